@@ -8,6 +8,7 @@ import {
   type Driver,
   type LoadedEntry,
   type LoadedStore,
+  type PositionSource,
   type ResourceRef,
   type Revision,
   type StoredEntry,
@@ -102,7 +103,12 @@ export class FsDriver implements Driver {
   }
 
   async load(): Promise<LoadedStore> {
-    return (await this.loadFound()).store;
+    const { store } = await this.loadFound();
+    return { ...store, position: this.#clock.loaded() };
+  }
+
+  get positions(): PositionSource {
+    return this.#clock.positions;
   }
 
   /** What core loads, and the files that it was made of. */
@@ -252,6 +258,9 @@ export class FsDriver implements Driver {
 
   async #remove(ref: ResourceRef): Promise<void> {
     this.#refuseUnreadable([ref]);
+    // No file keeps the position of a delete: the reservation does.
+    const moment = this.#clock.next();
+    if (!this.#clock.isSecure(moment)) await this.#clock.secure(moment);
     const target = storePath(ref);
     const paths = new Set(this.index.pathsOf(ref));
     if (!this.index.holdsAnother(target, ref)) paths.add(target);
@@ -303,7 +312,7 @@ export class FsDriver implements Driver {
       bytes: envelope,
       modified: timeOf(revision),
     }));
-    await this.#clock.secure(files.reduce((last, { modified }) => Math.max(last, modified), 0));
+    await this.#clock.secure(this.#clock.next());
     await replaceTree(this.#tree, files, this.index.paths());
     this.index.clear();
     for (const { path } of files) this.index.set(path);

@@ -71,6 +71,8 @@ export async function openFsBackend(options: FsBackendOptions, disk: Disk): Prom
       {
         name,
         defaultNamespace: options.defaultNamespace,
+        // Other writers give their files any time.
+        positions: isAlone ? driver.positions : undefined,
         capabilities: {
           durability,
           restore: "atomic",

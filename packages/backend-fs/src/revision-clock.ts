@@ -1,7 +1,7 @@
 /** Revisions as times of modification: unique moments that lie with the files themselves, and nowhere else. */
 
 import { crc32 } from "node:zlib";
-import type { Revision } from "@engenho/sdk";
+import type { Position, PositionSource, Revision } from "@engenho/sdk";
 import type { DurableTree } from "./durable-tree.ts";
 import { latestTime } from "./file-operations.ts";
 import { metaFile } from "./meta-file.ts";
@@ -11,6 +11,9 @@ import { metaFile } from "./meta-file.ts";
  * before one that was used, so that a clock set back, or a crash, makes none of them come again.
  */
 const reserve = 10_000_000;
+
+/** The end of a reservation is kept for positions: each write under way may take one beyond its own time. */
+const positionRoom = 10_000;
 
 /**
  * How far ahead of now a file may be and still be taken for one of ours, in microseconds: clocks are set back by
@@ -40,7 +43,23 @@ export class RevisionClock {
   readonly #tree: DurableTree;
   #last = 0;
   #reserved = 0;
+  #position = 0;
   #reserving: Promise<void> | undefined;
+
+  /** A resource's position is its file's time. Writes end in another order than they began, so an event's may be higher. */
+  readonly positions: PositionSource = {
+    of: (revision) => {
+      const time = timeOf(revision);
+      // A file that another program has dated far ahead, or before 1970, comes first.
+      return BigInt(time < 1 || time > this.#last ? 1 : time);
+    },
+    next: () => {
+      const secured = Math.min(this.#last, this.#reserved - positionRoom);
+      this.#position = Math.max(this.#position + 1, secured);
+      this.#last = Math.max(this.#last, this.#position);
+      return BigInt(this.#position);
+    },
+  };
 
   constructor(tree: DurableTree) {
     this.#tree = tree;
@@ -56,6 +75,12 @@ export class RevisionClock {
     if (modified <= Date.now() * 1000 + ahead) this.reserved(modified);
   }
 
+  /** The position of a store that was just loaded. */
+  loaded(): Position {
+    this.#position ||= Math.max(this.#last, 1);
+    return BigInt(this.#position);
+  }
+
   /** A moment that was never used, in microseconds since 1970. */
   next(): number {
     this.#last = Math.max(this.#last + 1, Date.now() * 1000);
@@ -69,7 +94,7 @@ export class RevisionClock {
 
   /** Resolves when no later opening can come before this moment any more. */
   async secure(moment: number): Promise<void> {
-    while (moment > this.#reserved) await this.#reserve(moment);
+    while (moment > this.#reserved - positionRoom) await this.#reserve(moment);
     // Ahead of need: with a busy thread pool it can take seconds. If it fails, whoever needs it tries again, and is told.
     if (!this.isSecure(moment)) this.#reserve(moment).catch(() => undefined);
   }

@@ -184,3 +184,44 @@ test(
     );
   },
 );
+
+async function positionOf(backend: StoreBackend): Promise<number> {
+  return Number((await backend.list("Pod", undefined, "yaml")).position);
+}
+
+test("each event has a higher position, and a resource keeps its own when the store is opened again", async () => {
+  const root = makeDirectory();
+  const store = await open(root);
+  const watch = await store.watch("Pod", undefined, "yaml");
+  await Promise.all(
+    ["a", "b", "c", "a"].map((name, i) => store.apply("yaml", podManifest(`${name}${i}`))),
+  );
+  await store.delete(podRef("b1"));
+  const positions: number[] = [];
+  for await (const event of watch) {
+    if (event.type !== "reset") positions.push(Number(event.position));
+    if (event.type === "deleted") break;
+  }
+  expect(positions).toEqual([...new Set(positions)].sort((a, b) => a - b));
+  expect(positions[5]).toBe(await positionOf(store));
+  const { position } = await store.get(podRef("c2"), "yaml");
+  expect(Number(position)).toBeGreaterThan(positions[0] as number);
+  expect(Number(position)).toBeLessThanOrEqual(positions[4] as number);
+  expect((await (await reopened(store, root)).get(podRef("c2"), "yaml")).position).toBe(position);
+});
+
+test.each([
+  ["a delete", (store: StoreBackend) => store.delete(podRef("a"))],
+  ["an empty restore", (store: StoreBackend) => store.restore(Uint8Array.of(0x80))],
+])("the position of %s outlasts a crash and a close", async (_, remove) => {
+  const root = makeDirectory();
+  const first = await open(root);
+  await first.apply("yaml", podManifest("a"));
+  const second = await reopened(first, root);
+  const before = await positionOf(second);
+  await remove(second);
+  const after = await positionOf(second);
+  expect(after).toBeGreaterThan(before);
+  expect(await positionOf(await open(crashed(root)))).toBeGreaterThanOrEqual(after);
+  expect(await positionOf(await reopened(second, root))).toBeGreaterThanOrEqual(after);
+});

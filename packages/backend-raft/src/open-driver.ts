@@ -20,6 +20,7 @@ export function openDriver(
     name: backendName,
     adapters,
     defaultNamespace,
+    positions: { of: (revision) => BigInt(revision) },
     capabilities: {
       durability: "process",
       sharing: "shared",

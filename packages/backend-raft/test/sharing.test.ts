@@ -35,6 +35,29 @@ describe.skipIf(server === undefined)("on one member", () => {
     expect(items).toHaveLength(1);
   });
 
+  test("every handle shows a change at the same position", async () => {
+    const prefix = "positions";
+    const [one, other] = [await open(cluster, { prefix }), await open(cluster, { prefix })];
+    const watches = await Promise.all(
+      [one, other].map((store) => store.watch("ConfigMap", undefined, "json")),
+    );
+    const { ref, revision } = await one.apply("json", configMap("one", "1"));
+    expect((await other.get(ref, "json")).position).toBe(revision);
+    await other.delete(ref);
+    const { position } = await (
+      await open(cluster, { prefix })
+    ).list("ConfigMap", undefined, "json");
+    expect(Number(position)).toBeGreaterThan(Number(revision));
+    for (const watch of watches) {
+      const seen = [];
+      for await (const event of watch) {
+        if ("resource" in event) seen.push(event.position);
+        if (event.type === "deleted") break;
+      }
+      expect(seen).toEqual([revision, position]);
+    }
+  });
+
   test("a restore by one handle is a reset for the other, and writes go on in both", async () => {
     const [one, other] = [await open(cluster), await open(cluster)];
     await one.apply("json", configMap("kept", "1"));

@@ -35,6 +35,8 @@ const shape: Readonly<Record<keyof Capabilities, Test>> = {
   reads: oneOf("linearizable", "read-your-writes"),
   formats: isTextList,
   maxBodyBytes: (value) => Number.isSafeInteger(value) && (value as number) > 0,
+  position: oneOf(undefined, true, false),
+  selection: oneOf(undefined, true, false),
   kinds: (value) =>
     value === "any" ||
     (Array.isArray(value) &&

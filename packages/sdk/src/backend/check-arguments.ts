@@ -1,7 +1,7 @@
 /** Refuses arguments of a wrong type, which TypeScript's users meet only by accident. */
 
 import { isBytes } from "../contract/is-bytes.ts";
-import type { ReadOptions, WatchOptions, WriteOptions } from "../contract/index.ts";
+import type { ListOptions, ReadOptions, WatchOptions, WriteOptions } from "../contract/index.ts";
 
 /** @throws TypeError naming the argument. */
 export function checkFormat(format: unknown): asserts format is string {
@@ -24,6 +24,17 @@ export function checkReadOptions(options: ReadOptions): void {
   const { signal } = options;
   if (signal !== undefined && !(signal instanceof AbortSignal))
     wrong("options.signal", "an AbortSignal", signal);
+}
+
+/** @throws TypeError naming the option. */
+export function checkListOptions(options: ListOptions): void {
+  checkReadOptions(options);
+  const { labelSelector, limit, after } = options;
+  if (labelSelector !== undefined) checkText("options.labelSelector", labelSelector);
+  if (limit !== undefined && (!Number.isInteger(limit) || limit < 1))
+    wrong("options.limit", "a positive integer", limit);
+  if (after !== undefined && (typeof after?.kind !== "string" || typeof after.name !== "string"))
+    wrong("options.after", "a reference", after);
 }
 
 /** @throws TypeError naming the option. */

@@ -4,8 +4,8 @@ import {
   BackendError,
   type ApplyResult,
   type Capabilities,
-  type Cursor,
   type Diagnostics,
+  type ListOptions,
   type LiveState,
   type ReadOptions,
   type Resource,
@@ -23,6 +23,7 @@ import { formatReference } from "../reference/index.ts";
 import {
   checkBytes,
   checkFormat,
+  checkListOptions,
   checkReadOptions,
   checkText,
   checkWatchOptions,
@@ -37,13 +38,14 @@ import type { ChangeStream } from "./changes/change-stream.ts";
 import type { CacheUpdater } from "./changes/cache-updater.ts";
 import type { Lifecycle } from "./lifecycle.ts";
 import { LiveReads } from "./live-reads.ts";
-import { renderAll } from "./watch/render-all.ts";
+import { listResources } from "./list-resources.ts";
+import { openWatch } from "./watch/open-watch.ts";
 import type { StoreState } from "./store-state.ts";
 import type { Clock } from "./async/clock.ts";
 import { nextTurn } from "./async/next-turn.ts";
 import { settledWithin } from "./async/timeout.ts";
 import { refuseAborted, unlessAborted } from "./async/unless-aborted.ts";
-import { type WatchScope, WatchStream } from "./watch/watch-stream.ts";
+import type { WatchScope } from "./watch/watch-stream.ts";
 import { Writer } from "./writes/writer.ts";
 
 /** How many live events may wait for a slow reader. */
@@ -112,11 +114,11 @@ export class CoreBackend implements StoreBackend {
       checkBytes("body", body);
       checkWriteOptions("apply", options);
       this.#admit("apply", options);
-      if (options.ifRevision !== undefined) {
-        this.#domain.precondition(options.ifRevision === "absent" ? "create" : "replace");
-      }
+      const write = options.ifRevision === "absent" ? "create" : "replace";
+      if (options.ifRevision !== undefined) this.#domain.precondition(write);
       const draft = draftApply(format, body, this.#domain, this.#state.adapters);
       about(draft.ref);
+      if (options.ifRevision !== undefined) this.#domain.precondition(write, draft.ref.kind);
       return this.#writer.apply(draft, options);
     });
   }
@@ -138,19 +140,24 @@ export class CoreBackend implements StoreBackend {
     kind: string,
     namespace: string | undefined,
     format: ResourceFormat,
-    options: ReadOptions = {},
+    options: ListOptions = {},
   ): Promise<ResourceList> {
     return this.#perform("list", undefined, async () => {
-      checkReadOptions(options);
+      checkListOptions(options);
       this.#admitScope("list", { kind, namespace, format }, options);
       if (this.#readsCatchUp) await this.#catchUp(options);
       this.#state.damage.refuseList(kind, namespace);
-      const { cache, broadcaster, renderer, turns } = this.#state;
-      // Both are of this moment, however long it takes to sort and to render.
-      const entries = cache.list(kind, namespace, turns);
-      const { cursor } = broadcaster;
-      const items = await renderAll(await entries, format, renderer, { ...options, turns });
-      return { items, cursor };
+      return listResources(this.#state, { kind, namespace, format }, options);
+    });
+  }
+
+  kinds(options: ReadOptions = {}): Promise<readonly string[]> {
+    return this.#perform("list", undefined, async () => {
+      checkReadOptions(options);
+      this.#admit("list", options);
+      if (this.#readsCatchUp) await this.#catchUp(options);
+      this.#state.damage.refuseList();
+      return this.#state.cache.kinds();
     });
   }
 
@@ -161,6 +168,7 @@ export class CoreBackend implements StoreBackend {
       if (options.ifRevision !== undefined) this.#domain.precondition("delete");
       const full = this.#addressed(ref);
       about(full);
+      if (options.ifRevision !== undefined) this.#domain.precondition("delete", full.kind);
       return this.#writer.delete(full, options);
     });
   }
@@ -178,7 +186,10 @@ export class CoreBackend implements StoreBackend {
       this.#admitScope("watch", scope, options);
       if (this.#readsCatchUp) await this.#catchUp(options);
       this.#state.damage.refuseList(kind, namespace);
-      return this.#openWatch(scope, options);
+      return openWatch(this.#state, scope, options, {
+        canResume: this.capabilities.resume,
+        reported: (error) => this.#reported(error, { verb: "watch" }),
+      });
     });
   }
 
@@ -305,15 +316,6 @@ export class CoreBackend implements StoreBackend {
     }
   }
 
-  /** The same for what is done in one step. */
-  #attempt(verb: Verb, step: () => void): void {
-    try {
-      step();
-    } catch (error) {
-      throw this.#reported(error, { verb });
-    }
-  }
-
   #reported(
     error: unknown,
     about: { readonly verb: Verb | "live" | "close"; readonly ref?: ResourceRef | undefined },
@@ -367,38 +369,5 @@ export class CoreBackend implements StoreBackend {
     const isShown = await unlessAborted(this.#updater.catchUpResource(ref, signal), signal);
     this.#lifecycle.checkOpen();
     return isShown;
-  }
-
-  #openWatch(scope: WatchScope, { signal, since }: WatchOptions): Watch {
-    // Nobody has listened to it since the last wait ended.
-    refuseAborted(signal);
-    const { damage, broadcaster, cache, renderer, turns } = this.#state;
-    const missed =
-      since === undefined || !this.capabilities.resume ? undefined : broadcaster.since(since);
-    const source = {
-      view: () => {
-        this.#attempt("watch", () => damage.refuseList(scope.kind, scope.namespace));
-        return cache.list(scope.kind, scope.namespace, turns);
-      },
-      turns,
-      get cursor(): Cursor {
-        return broadcaster.cursor;
-      },
-      get replayCursor(): Cursor {
-        return broadcaster.replayCursor;
-      },
-      render: (entry: Entry, format: ResourceFormat) => renderer.leniently(entry, format),
-      closed: (stream: WatchStream) => {
-        broadcaster.unsubscribe(stream);
-        signal?.removeEventListener("abort", abort);
-      },
-    };
-    const stream = new WatchStream(source, scope, missed);
-    const abort = (): void => void stream.close();
-    signal?.addEventListener("abort", abort);
-    broadcaster.subscribe(stream);
-    if (since !== undefined && missed === undefined)
-      stream.reset("the changes since that cursor can't be had");
-    return stream;
   }
 }

@@ -18,6 +18,7 @@ import { DirectUpdater } from "./changes/direct-updater.ts";
 import { Domain } from "./domain.ts";
 import type { CacheUpdater } from "./changes/cache-updater.ts";
 import { Lifecycle } from "./lifecycle.ts";
+import type { PositionSource } from "./positions.ts";
 import { StoreState } from "./store-state.ts";
 
 /** What `createBackend` needs beside the driver. */
@@ -34,6 +35,8 @@ export interface BackendOptions {
    * Other kinds stay without. Where `capabilities.kinds` lists the kinds, each has its own. Default: none.
    */
   readonly defaultNamespace?: string | undefined;
+  /** Shows the system's positions to readers, which is the claim `position`. Default: none. */
+  readonly positions?: PositionSource | undefined;
   /** Formats beside yaml, json, hcl and native, or in place of one of them. */
   readonly adapters?: readonly FormatAdapter[];
   /**
@@ -79,8 +82,10 @@ export async function createBackend(
 
 async function openBackend(driver: Driver, options: BackendOptions): Promise<StoreBackend> {
   const { name, adapters = [], closeTimeoutMs = 10_000, feedTimeoutMs = 10_000 } = options;
-  const { clock = systemClock } = options;
+  const { clock = systemClock, positions } = options;
   checkDriver(driver);
+  if (positions !== undefined && (positions.next === undefined) !== isFollowed(driver))
+    throw new TypeError("positions need either positions.next or driver.changes");
   checkTimeout("closeTimeoutMs", closeTimeoutMs);
   checkTimeout("feedTimeoutMs", feedTimeoutMs);
   const registry = createAdapterRegistry(adapters);
@@ -91,12 +96,21 @@ async function openBackend(driver: Driver, options: BackendOptions): Promise<Sto
     ...(driver.changes === undefined ? {} : { sharing: "shared" as const }),
     reads: driver.changes === undefined || driver.sync ? "linearizable" : "read-your-writes",
     formats: registry.formats,
+    selection: true,
     ...structuredClone(options.capabilities),
+    // Whatever the options say: they may be the claims of another backend, which this one wraps.
+    position: positions !== undefined,
   });
   checkClaims(capabilities, driver, registry.formats);
   // Whatever the options get wrong is said before the store is opened.
   const domain = new Domain(capabilities, options.defaultNamespace);
-  const state = new StoreState(registry, domain, clock, driver.mintRevision?.bind(driver));
+  const state = new StoreState(
+    registry,
+    domain,
+    clock,
+    driver.mintRevision?.bind(driver),
+    positions,
+  );
   const lifecycle = new Lifecycle(name);
   lifecycle.whenFailed(() => state.broadcaster.end(lifecycle.watchFailure()));
   try {

@@ -135,10 +135,13 @@ export class Domain {
     );
   }
 
-  /** A precondition. */
-  precondition(kind: "create" | "replace" | "delete"): void {
-    if (this.#capabilities.preconditions.includes(kind)) return;
-    throw new BackendError("unsupported", `a conditional ${kind} is not supported`, {
+  /** A precondition, for a kind if it is known already. */
+  precondition(write: "create" | "replace" | "delete", kind?: string): void {
+    const own = kind === undefined ? undefined : this.#entry(kind)?.preconditions;
+    if ((own ?? this.#capabilities.preconditions).includes(write)) return;
+    const entries = kind === undefined ? [...(this.#kinds?.values() ?? [])] : [];
+    if (entries.some(({ preconditions }) => preconditions?.includes(write))) return;
+    throw new BackendError("unsupported", `a conditional ${write} is not supported`, {
       field: "ifRevision",
     });
   }

@@ -5,6 +5,7 @@ export { nextTurn } from "./async/next-turn.ts";
 export {
   checkBytes,
   checkFormat,
+  checkListOptions,
   checkReadOptions,
   checkText,
   checkWatchOptions,
@@ -14,3 +15,5 @@ export { createBackend, type BackendOptions } from "./create-backend.ts";
 export { Domain } from "./domain.ts";
 export * from "./driver.ts";
 export * from "./feed-event.ts";
+export { type LabelSelector, parseLabelSelector } from "./label-selector.ts";
+export { type PositionSource } from "./positions.ts";

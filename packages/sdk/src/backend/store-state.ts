@@ -13,6 +13,8 @@ import { equalBytes } from "./cache/bytes.ts";
 import type { Entry } from "./cache/entry.ts";
 import type { EntryFinder } from "./cache/entry-finder.ts";
 import type { Position } from "./feed-event.ts";
+import type { PositionSource } from "./positions.ts";
+import { checkPosition } from "./changes/event-order.ts";
 import { EntryCache } from "./cache/cache.ts";
 import { damageAt, entryFound, readStore, type StoreContent } from "./cache/read-store.ts";
 import { Renderer } from "./watch/render.ts";
@@ -36,6 +38,8 @@ export class StoreState {
   /** Deletes that the system has begun, by key, until readers see that they have ended. */
   readonly pendingDeletes: Map<string, PendingDelete> = new Map();
   readonly #clock: Clock;
+  readonly #positions: PositionSource | undefined;
+  #position: Position | undefined;
   /** Resources whose last write had an unknown outcome, by key. */
   readonly #indeterminate = new Map<string, ResourceRef>();
   /** What is being judged, by key: what was absent twice may have been there in between. */
@@ -47,15 +51,32 @@ export class StoreState {
     domain: Domain,
     clock: Clock,
     mintRevision?: (envelope: Uint8Array) => Revision,
+    positions?: PositionSource,
   ) {
+    this.#positions = positions;
     const epoch = newEpoch();
     this.turns = Turns.of(clock);
     this.#clock = clock;
     this.adapters = adapters;
-    this.renderer = new Renderer(adapters, domain);
+    this.renderer = new Renderer(adapters, domain, positions);
     this.broadcaster = new Broadcaster(epoch);
     const mint = new RevisionMint(epoch);
     this.mintRevision = mintRevision ?? (() => mint.next());
+  }
+
+  /** The position that readers see; undefined without the claim. */
+  get position(): Position | undefined {
+    return this.#position;
+  }
+
+  /** The changes that follow belong to this position of the change stream. */
+  moveTo(position: Position): void {
+    if (this.#positions !== undefined) this.#position = position;
+  }
+
+  /** The position of the change that is being shown. */
+  #advance(): Position | undefined {
+    return (this.#position = this.#positions?.next?.() ?? this.#position);
   }
 
   /** Makes what the driver has stored all there is. Returns the point that it shows, where the system has points. */
@@ -77,7 +98,10 @@ export class StoreState {
   }
 
   /** Makes these all there is. Doubts stay: their writes may be younger. */
-  show({ cache, damaged }: StoreContent): void {
+  show({ cache, damaged, position }: StoreContent): void {
+    const isOpening = this.#position === undefined;
+    if (this.#positions?.next !== undefined && !isOpening) this.#advance();
+    else if (this.#positions !== undefined) this.moveTo(checkPosition(position, "load"));
     for (const judged of this.#judged.values()) judged.wasRemoved = true;
     for (const [key, { ref }] of this.pendingDeletes) {
       // What has changed meanwhile may have been removed and made anew.
@@ -94,7 +118,7 @@ export class StoreState {
     this.cache.set(entry);
     if (this.pendingDeletes.size > 0) this.#endDeleteOfOther(entry);
     this.damage.repair(entry.ref);
-    this.broadcaster.publish(type, entry);
+    this.broadcaster.publish(type, entry, this.#advance());
   }
 
   /** What has other bytes than what was being deleted has taken its place. */
@@ -114,7 +138,7 @@ export class StoreState {
     if (entry === undefined) return;
     const judged = this.#judged.get(key);
     if (judged !== undefined) judged.wasRemoved = true;
-    this.broadcaster.publish("deleted", entry);
+    this.broadcaster.publish("deleted", entry, this.#advance());
   }
 
   /** Takes over an entry that the system tells of; what is known already is no change. */

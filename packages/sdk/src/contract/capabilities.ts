@@ -21,6 +21,8 @@ export interface KindDomain {
   readonly fidelity?: Capabilities["fidelity"];
   /** Default: the backend's. */
   readonly maxBodyBytes?: number;
+  /** In place of the backend's, which should be those that every kind has: older callers know only them. Default: the backend's. */
+  readonly preconditions?: Capabilities["preconditions"];
 }
 
 /** The claims of one backend. {@link defaultCapabilities} gives the value of each that it leaves out. */
@@ -53,6 +55,13 @@ export interface Capabilities {
   readonly maxBodyBytes: number;
   /** The kinds it holds; `"any"` accepts every well-formed reference, and so does an entry `*` for other kinds. */
   readonly kinds: "any" | readonly KindDomain[];
+  /**
+   * Whether resources, lists and events have a `position`: a decimal integer that means the same to every handle and never falls,
+   * also after reopening. Default: no.
+   */
+  readonly position?: boolean;
+  /** Whether `list` honours `labelSelector`, `limit` and `after`. A backend that does not claim it may ignore them. Default: no. */
+  readonly selection?: boolean;
 }
 
 /** The value of every claim that a backend leaves out: what a Driver with no extras gets from the SDK. */

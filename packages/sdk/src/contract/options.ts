@@ -1,11 +1,21 @@
 /** What callers may ask of a verb beside its arguments. */
 
-import type { Cursor, Revision } from "./resource.ts";
+import type { Cursor, ResourceRef, Revision } from "./resource.ts";
 
 /** Options of every verb that only reads, and of restore. */
 export interface ReadOptions {
   /** Once aborted, the verb rejects with code `aborted`. */
   readonly signal?: AbortSignal;
+}
+
+/** Options of list. All but `signal` need the claim `selection`. */
+export interface ListOptions extends ReadOptions {
+  /** Only manifests whose `metadata.labels` match, as with `kubectl get -l`: `app=web,tier in (a, b),!old`. */
+  readonly labelSelector?: string;
+  /** At most so many items, the first in list order; `more` says whether others follow. */
+  readonly limit?: number;
+  /** Only what follows this reference in list order: the last item of the page before. Each page is of its own instant. */
+  readonly after?: ResourceRef;
 }
 
 /** Options of apply and delete. */

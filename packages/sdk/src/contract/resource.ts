@@ -49,6 +49,8 @@ export interface Resource {
   readonly format: ResourceFormat;
   /** The version that {@link body} shows: `ifRevision` takes it. */
   readonly revision: Revision;
+  /** With the claim `position`: higher with each write of this resource, and no higher than that of a list or event that shows it. */
+  readonly position?: string;
 }
 
 /** The resources of one kind at one point in time, ordered by namespace (none first), then name. */
@@ -57,6 +59,10 @@ export interface ResourceList {
   readonly items: readonly Resource[];
   /** The point in time that the list shows; `watch({since})` continues from it. */
   readonly cursor: Cursor;
+  /** With the claim `position`: the list shows every change whose event has this position or a lower one, and no other. */
+  readonly position?: string;
+  /** With a `limit`: whether it has left items out. */
+  readonly more?: boolean;
 }
 
 /** What an apply did. */

@@ -4,7 +4,7 @@
 
 import type { Capabilities } from "./capabilities.ts";
 import type { LiveState } from "./live-state.ts";
-import type { ReadOptions, WatchOptions, WriteOptions } from "./options.ts";
+import type { ListOptions, ReadOptions, WatchOptions, WriteOptions } from "./options.ts";
 import type {
   ApplyResult,
   Resource,
@@ -76,7 +76,7 @@ export interface StoreBackend extends AsyncDisposable {
     kind: string,
     namespace: string | undefined,
     format: ResourceFormat,
-    options?: ReadOptions,
+    options?: ListOptions,
   ): Promise<ResourceList>;
 
   /** Removes a resource, and resolves when it is gone. Missing is `not_found`. */
@@ -108,6 +108,9 @@ export interface StoreBackend extends AsyncDisposable {
    * if (state?.ready === false) console.log(state.reason);
    */
   live?(ref: ResourceRef, options?: ReadOptions): Promise<LiveState>;
+
+  /** The kinds of which the store has resources, in snapshot order; as fresh as a list. Every backend of `createBackend` has it. */
+  kinds?(options?: ReadOptions): Promise<readonly string[]>;
 
   /** How many resources the store holds, without I/O. */
   resourceCount(): number;

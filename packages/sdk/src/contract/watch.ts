@@ -14,6 +14,8 @@ export type WatchEvent =
       readonly resource: Resource;
       /** The point after this change. */
       readonly cursor: Cursor;
+      /** With the claim `position`: that of the change, which one transaction's changes share; in a replay, that of its bookmark. */
+      readonly position?: string;
     }
   /** Everything up to this cursor was delivered; the first one ends the initial state. */
   | {
@@ -21,6 +23,8 @@ export type WatchEvent =
       readonly type: "bookmark";
       /** Up to where everything was delivered. */
       readonly cursor: Cursor;
+      /** With the claim `position`: later changes have a higher one. */
+      readonly position?: string;
     }
   /** Forget what you know: a full replay and a bookmark follow. */
   | {

@@ -56,6 +56,8 @@ function handOn<V extends Verb>(
 class TracedBackend implements StoreBackend {
   /** Handed on as it is: it has no channel. Not there where the backend has none. */
   declare readonly live?: NonNullable<StoreBackend["live"]>;
+  /** Likewise. */
+  declare readonly kinds?: NonNullable<StoreBackend["kinds"]>;
   readonly #backend: StoreBackend;
   /** Those whose end is still to be told. */
   readonly #watches = new Set<WeakRef<TracedWatch>>();
@@ -65,6 +67,7 @@ class TracedBackend implements StoreBackend {
   constructor(backend: StoreBackend) {
     this.#backend = backend;
     if (backend.live !== undefined) this.live = backend.live.bind(backend);
+    if (backend.kinds !== undefined) this.kinds = backend.kinds.bind(backend);
   }
 
   get name(): string {

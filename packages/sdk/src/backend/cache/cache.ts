@@ -79,10 +79,14 @@ export class EntryCache {
     return kindShelf.sorted;
   }
 
+  /** The kinds that have entries, in snapshot order. */
+  kinds(): string[] {
+    return [...this.#kinds.keys()].sort(compareText);
+  }
+
   /** Every entry, in snapshot order. */
   all(turns: Turns): Promise<readonly Entry[]> {
-    const kinds = [...this.#kinds.keys()].sort(compareText);
-    return join(kinds.map((kind) => this.list(kind, undefined, turns)));
+    return join(this.kinds().map((kind) => this.list(kind, undefined, turns)));
   }
 
   /** Makes these entries all there is. What comes in list order, as snapshots do, costs a list and no more. */

@@ -17,6 +17,8 @@ import { equalReferences, formatReference } from "../../reference/index.ts";
  */
 export interface Entry extends Draft {
   readonly revision: Revision;
+  /** Noted when it is first read: making the text would be a fifth of each read. */
+  position?: string;
 }
 
 /** Everything of an entry but its revision. */

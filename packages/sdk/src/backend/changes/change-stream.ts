@@ -126,6 +126,7 @@ export class ChangeStream {
     // What is being loaded may be of another history, with a count of its own.
     const isNext = previous === this.#waiters.reached && !this.#isLoading;
     if (!isNext || this.#ending.signal.aborted) return this.passed(position);
+    this.#state.moveTo(position);
     show();
     this.#waiters.reach(position);
   }
@@ -182,6 +183,7 @@ export class ChangeStream {
 
   #take({ position, changes }: FeedEvent & { type: "changes" }): void {
     if (position <= this.#waiters.reached) return;
+    this.#state.moveTo(position);
     for (const change of changes) {
       if (change.type === "put") this.#state.found(change.entry);
       else if (change.type === "remove") this.#state.removed(change.ref);

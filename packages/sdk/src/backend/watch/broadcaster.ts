@@ -2,12 +2,14 @@
 
 import type { Cursor } from "../../contract/index.ts";
 import type { Entry } from "../cache/entry.ts";
+import type { Position } from "../feed-event.ts";
 
 /** One change of the store. */
 export interface Change {
   readonly type: "added" | "modified" | "deleted";
   readonly entry: Entry;
   readonly cursor: Cursor;
+  readonly position: Position | undefined;
 }
 
 /** What the broadcaster tells. None of these may throw or wait. */
@@ -63,10 +65,10 @@ export class Broadcaster {
     this.#subscribers.delete(subscriber);
   }
 
-  publish(type: Change["type"], entry: Entry): void {
+  publish(type: Change["type"], entry: Entry, position?: Position): void {
     if (this.#isHeld) return;
     this.#sequence++;
-    const change = { type, entry, cursor: this.cursor };
+    const change = { type, entry, cursor: this.cursor, position };
     this.#history.push(change);
     this.#historyBytes += entry.envelope.length;
     this.#trimHistory();

@@ -7,6 +7,8 @@ import {
   type ResourceRef,
 } from "../../contract/index.ts";
 import { type AdapterRegistry, detectFormat, transcode } from "../../adapters/index.ts";
+import { manifestLabels } from "../../adapters/manifest-labels.ts";
+import type { PositionSource } from "../positions.ts";
 import { copyBytes } from "../cache/bytes.ts";
 import { copyOfPayload, type Entry, payloadOf } from "../cache/entry.ts";
 import type { Domain } from "../domain.ts";
@@ -19,8 +21,11 @@ export class Renderer {
   readonly #translations = new Translations();
   /** What unlabelled payloads were found to be written in; undefined for opaque ones. */
   readonly #detected = new WeakMap<Entry, ResourceFormat | "opaque">();
+  readonly #labels = new WeakMap<Entry, ReadonlyMap<string, string>>();
+  readonly #positions: PositionSource | undefined;
 
-  constructor(adapters: AdapterRegistry, domain: Domain) {
+  constructor(adapters: AdapterRegistry, domain: Domain, positions?: PositionSource) {
+    this.#positions = positions;
     this.#adapters = adapters;
     this.#domain = domain;
   }
@@ -32,6 +37,8 @@ export class Renderer {
    * @throws BackendError `unsupported_format` if it has no rendering in this format.
    */
   strictly(entry: Entry, format: ResourceFormat): Resource {
+    if (this.#positions !== undefined)
+      entry.position ??= String(this.#positions.of(entry.revision));
     return resourceOf(entry, this.#body(entry, format), format);
   }
 
@@ -43,6 +50,19 @@ export class Renderer {
       if (!BackendError.is(error, "unsupported_format")) throw error;
       return this.strictly(entry, this.#ownFormat(entry) ?? "native");
     }
+  }
+
+  /** The entry's labels; its body is parsed for them once. */
+  labels(entry: Entry): ReadonlyMap<string, string> {
+    let labels = this.#labels.get(entry);
+    if (labels === undefined) {
+      labels = manifestLabels(
+        payloadOf(entry),
+        this.#adapters.find(this.#ownFormat(entry) ?? "native"),
+      );
+      this.#labels.set(entry, labels);
+    }
+    return labels;
   }
 
   #body(entry: Entry, format: ResourceFormat): Uint8Array {
@@ -78,8 +98,13 @@ export class Renderer {
 }
 
 /** Field by field rather than by spreads, since every event of every watch is one. */
-function resourceOf({ ref, revision }: Entry, body: Uint8Array, format: ResourceFormat): Resource {
+function resourceOf(
+  { ref, revision, position }: Entry,
+  body: Uint8Array,
+  format: ResourceFormat,
+): Resource {
   const { kind, name, namespace } = ref;
   const own = namespace === undefined ? { kind, name } : { kind, name, namespace };
-  return { ref: own, body, format, revision };
+  if (position === undefined) return { ref: own, body, format, revision };
+  return { ref: own, body, format, revision, position };
 }

@@ -3,6 +3,7 @@
 import type { Cursor, Resource, ResourceFormat, Watch, WatchEvent } from "../../contract/index.ts";
 import type { Turns } from "../async/turns.ts";
 import type { Entry } from "../cache/entry.ts";
+import type { Position } from "../feed-event.ts";
 import type { Change, Subscriber } from "./broadcaster.ts";
 
 /** What a watch needs of its backend. */
@@ -16,6 +17,7 @@ export interface WatchSource {
   /** The present point in the sequence of changes, and the one that replayed resources carry. */
   readonly cursor: Cursor;
   readonly replayCursor: Cursor;
+  readonly position?: Position | undefined;
   render(entry: Entry, format: ResourceFormat): Resource;
   /** Called once, when the watch has ended for whatever reason. */
   closed(stream: WatchStream): void;
@@ -59,7 +61,7 @@ export class WatchStream implements Watch, Subscriber {
     this.#source = source;
     this.#scope = scope;
     if (missed === undefined) this.#replayState();
-    else this.#replay = this.#replayChanges(missed, source.cursor);
+    else this.#replay = this.#replayChanges(missed, bookmarkOf(source));
   }
 
   change(change: Change): void {
@@ -195,27 +197,32 @@ export class WatchStream implements Watch, Subscriber {
 
   /** The state as it is now, whatever changes later. */
   #replayState(): void {
-    const { cursor, replayCursor } = this.#source;
+    const { replayCursor: cursor, position } = this.#source;
+    const bookmark = bookmarkOf(this.#source);
     const view = this.#source.view();
-    this.#replayLater(view.then((entries) => this.#replayView(entries, replayCursor, cursor)));
+    this.#replayLater(
+      view.then((entries) => this.#replayView(entries, { cursor, position }, bookmark)),
+    );
   }
 
   *#replayView(
     view: readonly Entry[],
-    replayCursor: Cursor,
-    cursor: Cursor,
+    { cursor, position }: Pick<Change, "cursor" | "position">,
+    bookmark: WatchEvent,
   ): Generator<WatchEvent> {
-    for (const entry of view) yield this.#event({ type: "added", entry, cursor: replayCursor });
-    yield { type: "bookmark", cursor };
+    for (const entry of view) yield this.#event({ type: "added", entry, cursor, position });
+    yield bookmark;
   }
 
-  *#replayChanges(missed: readonly Change[], cursor: Cursor): Generator<WatchEvent> {
+  *#replayChanges(missed: readonly Change[], bookmark: WatchEvent): Generator<WatchEvent> {
     for (const change of missed) if (this.#concerns(change)) yield this.#event(change);
-    yield { type: "bookmark", cursor };
+    yield bookmark;
   }
 
-  #event({ type, entry, cursor }: Change): WatchEvent {
-    return { type, resource: this.#source.render(entry, this.#scope.format), cursor };
+  #event({ type, entry, cursor, position }: Change): WatchEvent {
+    const resource = this.#source.render(entry, this.#scope.format);
+    if (position === undefined) return { type, resource, cursor };
+    return { type, resource, cursor, position: String(position) };
   }
 
   #concerns({ entry: { ref } }: Change): boolean {
@@ -234,4 +241,12 @@ export class WatchStream implements Watch, Subscriber {
     this.#replay = undefined;
     this.#paused = undefined;
   }
+}
+
+function bookmarkOf({ cursor, position }: WatchSource): WatchEvent {
+  return {
+    type: "bookmark",
+    cursor,
+    ...(position === undefined ? {} : { position: String(position) }),
+  };
 }

@@ -1,0 +1,31 @@
+/** Answers a list from the cache. */
+
+import type { ListOptions, ResourceList } from "../contract/index.ts";
+import type { Entry } from "./cache/entry.ts";
+import { selectEntries } from "./cache/select-entries.ts";
+import { parseLabelSelector } from "./label-selector.ts";
+import type { StoreState } from "./store-state.ts";
+import { renderAll } from "./watch/render-all.ts";
+import type { WatchScope } from "./watch/watch-stream.ts";
+
+/** The list of this moment, however long it takes to sort, select and render it. */
+export async function listResources(
+  { cache, broadcaster: { cursor }, position, renderer, turns }: StoreState,
+  { kind, namespace, format }: Omit<WatchScope, "bufferLimit">,
+  options: ListOptions,
+): Promise<ResourceList> {
+  const { labelSelector, limit, after } = options;
+  const selector = parseLabelSelector(labelSelector ?? "");
+  const matches = (entry: Entry): boolean => selector((key) => renderer.labels(entry).get(key));
+  const entries = await cache.list(kind, namespace, turns);
+  const { selected, more } =
+    (labelSelector ?? limit ?? after) === undefined
+      ? { selected: entries, more: false }
+      : await turns.run(selectEntries(entries, matches, options));
+  return {
+    items: await renderAll(selected, format, renderer, { ...options, turns }),
+    cursor,
+    ...(position === undefined ? {} : { position: String(position) }),
+    ...(limit === undefined ? {} : { more }),
+  };
+}

@@ -1,0 +1,59 @@
+/** Connects a new watch to the state of its store. */
+
+import type { Cursor, ResourceFormat, Watch, WatchOptions } from "../../contract/index.ts";
+import { refuseAborted } from "../async/unless-aborted.ts";
+import type { Entry } from "../cache/entry.ts";
+import type { Position } from "../feed-event.ts";
+import type { StoreState } from "../store-state.ts";
+import { type WatchScope, WatchStream } from "./watch-stream.ts";
+
+interface WatchOwner {
+  readonly canResume: boolean;
+  /** An error as the backend's callers get it. */
+  readonly reported: (error: unknown) => Error;
+}
+
+/** Begins with the changes since the cursor if they can be had, and otherwise with the present state. */
+export function openWatch(
+  state: StoreState,
+  scope: WatchScope,
+  { signal, since }: WatchOptions,
+  { canResume, reported }: WatchOwner,
+): Watch {
+  // It has had no listener since the last wait ended.
+  refuseAborted(signal);
+  const { damage, broadcaster, cache, renderer, turns } = state;
+  const missed = since === undefined || !canResume ? undefined : broadcaster.since(since);
+  const source = {
+    view: () => {
+      try {
+        damage.refuseList(scope.kind, scope.namespace);
+      } catch (error) {
+        throw reported(error);
+      }
+      return cache.list(scope.kind, scope.namespace, turns);
+    },
+    turns,
+    get cursor(): Cursor {
+      return broadcaster.cursor;
+    },
+    get replayCursor(): Cursor {
+      return broadcaster.replayCursor;
+    },
+    get position(): Position | undefined {
+      return state.position;
+    },
+    render: (entry: Entry, format: ResourceFormat) => renderer.leniently(entry, format),
+    closed: (stream: WatchStream) => {
+      broadcaster.unsubscribe(stream);
+      signal?.removeEventListener("abort", abort);
+    },
+  };
+  const stream = new WatchStream(source, scope, missed);
+  const abort = (): void => void stream.close();
+  signal?.addEventListener("abort", abort);
+  broadcaster.subscribe(stream);
+  if (since !== undefined && missed === undefined)
+    stream.reset("the changes since that cursor can't be had");
+  return stream;
+}
