@@ -110,3 +110,15 @@ test("a part that throws at once keeps no list waiting", async () => {
   await vi.advanceTimersByTimeAsync(10_000);
   expect((await listing).items).toEqual([]);
 });
+
+test("writes keep their order around a restore that is not awaited", async () => {
+  await using store = await mixOf(await memory("part"));
+  const empty = await store.snapshot();
+  await Promise.all([
+    store.apply("json", manifest("Pod", "before", "b")),
+    store.restore(empty),
+    store.apply("json", manifest("Pod", "after", "b")),
+  ]);
+  const { items } = await store.list("Pod", undefined, "json");
+  expect(items.map(({ ref }) => ref.name)).toEqual(["after"]);
+});

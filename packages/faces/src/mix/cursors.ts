@@ -4,15 +4,18 @@ import type { Cursor, StoreBackend } from "@engenho/sdk";
 import type { Cursors } from "./joined-watch.ts";
 import type { Placement } from "./routing.ts";
 
+/** What a cursor is valid for. */
+export type CursorScope = Pick<Placement, "parts" | "fingerprint">;
+
 /** Says up to where each part is known, and by which routes. */
-export function joinCursors({ parts, fingerprint }: Placement, cursors: Cursors): Cursor {
+export function joinCursors({ parts, fingerprint }: CursorScope, cursors: Cursors): Cursor {
   const known = parts.map((part) => cursors.get(part) ?? null);
   return JSON.stringify([fingerprint, ...known]) as Cursor;
 }
 
 /** The cursor of each of these parts; undefined if one is missing, or the cursor comes from other routes. */
 export function splitCursor(
-  { parts, fingerprint }: Placement,
+  { parts, fingerprint }: CursorScope,
   cursor: Cursor,
   needed: readonly StoreBackend[],
 ): Cursors | undefined {

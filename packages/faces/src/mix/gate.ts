@@ -2,7 +2,14 @@
 
 import { BackendError } from "@engenho/sdk";
 
-type Side = "write" | "read";
+type Side = "write" | "read" | "restore";
+
+/** A restore need not wait for earlier writes: the parts have received those, and keep the order themselves. */
+const waitsFor: Readonly<Record<Side, readonly Side[]>> = {
+  write: ["read", "restore"],
+  read: ["write", "restore"],
+  restore: ["read", "restore"],
+};
 
 interface Waiting {
   readonly side: Side;
@@ -10,9 +17,9 @@ interface Waiting {
   readonly begin: () => void;
 }
 
-/** Any number of writes at once, or any number of reads; who comes first is served first. */
+/** Any number of writes at once, any number of reads, or one restore, in the order of arrival. */
 export class Gate {
-  readonly #active: Record<Side, number> = { write: 0, read: 0 };
+  readonly #active: Record<Side, number> = { write: 0, read: 0, restore: 0 };
   readonly #waiting: Waiting[] = [];
 
   /** @throws BackendError `aborted` if the signal is aborted before the task has begun. */
@@ -37,7 +44,7 @@ export class Gate {
   }
 
   #isFree(side: Side): boolean {
-    return this.#active[side === "write" ? "read" : "write"] === 0;
+    return waitsFor[side].every((other) => this.#active[other] === 0);
   }
 
   #begin<T>(side: Side, task: () => Promise<T>): Promise<T> {

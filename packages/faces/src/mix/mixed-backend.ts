@@ -28,19 +28,16 @@ import {
   type WatchOptions,
   type WriteOptions,
 } from "@engenho/sdk";
-import { joinCursors, splitCursor } from "./cursors.ts";
+import { joinCursors } from "./cursors.ts";
 import { joinDiagnostics } from "./diagnostics.ts";
 import { draftFor } from "./draft.ts";
 import { Gate } from "./gate.ts";
 import { readParts } from "./joined-read.ts";
-import { type Cursors, JoinedWatch } from "./joined-watch.ts";
+import { joinWatches } from "./join-watches.ts";
 import { reportError } from "./report-error.ts";
 import { checkedEntries, restoreParts } from "./restore.ts";
 import type { Placement } from "./routing.ts";
-import { settledWithin, unlessAborted } from "./waiting.ts";
-
-/** As core has it. */
-const defaultBufferLimit = 1_024;
+import { settledWithin } from "./waiting.ts";
 
 /** How long close waits for accepted writes before it closes the parts, as core has it. */
 const closeTimeoutMs = 10_000;
@@ -65,7 +62,7 @@ export class MixedBackend implements StoreBackend {
   readonly #defaultNamespace: string | undefined;
   readonly #domain: Domain;
   readonly #gate: Gate = new Gate();
-  readonly #watches = new Set<JoinedWatch>();
+  readonly #watches = new Set<Watch>();
   #restoring: Promise<unknown> = Promise.resolve();
   #closing: Promise<void> | undefined;
   #isClosed = false;
@@ -155,42 +152,18 @@ export class MixedBackend implements StoreBackend {
     return this.#perform("watch", undefined, async () => {
       checkWatchOptions(options);
       const parts = this.#admitScope("watch", kind, namespace, format, options);
-      const { signal, since, bufferLimit = defaultBufferLimit } = options;
-      const known =
-        since === undefined || !this.capabilities.resume
-          ? undefined
-          : splitCursor(this.#placement, since, parts);
-      const open = (cursors?: Cursors): Promise<ReadonlyMap<StoreBackend, Watch>> =>
-        openWatches(parts, (part) => {
-          const from = cursors?.get(part);
-          const limits = { bufferLimit, ...(signal && { signal }) };
-          return part.watch(kind, namespace, format, from ? { ...limits, since: from } : limits);
-        });
-      const watches = await open(known);
-      const abort = (): void => void watch.close();
-      const watch = new JoinedWatch(
-        {
-          bufferLimit,
-          open,
-          isPlaced: (ref, part) => this.#placement.partOf(ref) === part,
-          joined: (cursors) => joinCursors(this.#placement, cursors),
-          restored: () => this.#restored(),
-          ended: (part) => (signal?.aborted === true ? undefined : this.#endedBy(part)),
-          reported: (error) => this.#reported(error, "watch"),
-          closed: (closed) => {
-            this.#watches.delete(closed);
-            signal?.removeEventListener("abort", abort);
-          },
-        },
-        watches,
-        known,
-        since !== undefined && known === undefined
-          ? "the changes since that cursor can't be had"
-          : undefined,
-      );
-      this.#watches.add(watch);
-      signal?.addEventListener("abort", abort);
-      if (signal?.aborted === true || this.#closing !== undefined) abort();
+      const watch = await joinWatches(parts, options, {
+        scope: this.#placement,
+        canResume: this.capabilities.resume,
+        watch: (part, given) => part.watch(kind, namespace, format, given),
+        isPlaced: (ref, part) => this.#placement.partOf(ref) === part,
+        restored: () => this.#restored(),
+        ended: (part) => this.#endedBy(part),
+        reported: (error) => this.#reported(error, "watch"),
+        opened: (one) => void this.#watches.add(one),
+        closed: (one) => void this.#watches.delete(one),
+      });
+      if (this.#closing !== undefined) await watch.close();
       return watch;
     });
   }
@@ -215,11 +188,12 @@ export class MixedBackend implements StoreBackend {
       checkBytes("snapshot", snapshot);
       checkReadOptions(options);
       this.#admit("restore", options);
-      // Known from here on, so that neither close nor a watch that begins anew overtakes it.
-      const before = this.#restoring;
-      const restoring = this.#restore(new Uint8Array(snapshot), options, before);
+      // Queued at once, so that no later write, close or reopened watch overtakes it.
+      const bytes = new Uint8Array(snapshot);
+      const restore = (): Promise<void> => this.#restore(bytes, options);
+      const restoring = this.#gate.run("restore", restore, options.signal);
       // Without a value: each would hold the one before it.
-      this.#restoring = Promise.allSettled([before, restoring]).then(() => {});
+      this.#restoring = Promise.allSettled([this.#restoring, restoring]).then(() => {});
       await restoring;
     });
   }
@@ -256,7 +230,7 @@ export class MixedBackend implements StoreBackend {
     const ending = [...this.#watches].map((watch) => watch.close());
     await Promise.all(ending);
     // Writes that wait for a read of several parts were accepted: they go first, unless that takes too long.
-    const accepted = Promise.all([this.#restoring, this.#gate.run("write", async () => {})]);
+    const accepted = this.#gate.run("write", async () => {});
     await settledWithin(accepted, closeTimeoutMs);
     const closed = await Promise.allSettled(this.#placement.parts.map((part) => part.close()));
     this.#isClosed = true;
@@ -280,7 +254,6 @@ export class MixedBackend implements StoreBackend {
   async #restore(
     snapshot: Uint8Array,
     options: ReadOptions,
-    before: Promise<unknown>,
   ): Promise<void> {
     const claims = {
       name: this.name,
@@ -289,8 +262,7 @@ export class MixedBackend implements StoreBackend {
       defaultNamespace: this.#defaultNamespace,
     };
     const entries = await checkedEntries(snapshot, claims, options);
-    await unlessAborted(before, options.signal);
-    await this.#write(() => restoreParts(this.#placement, entries, options), options);
+    await restoreParts(this.#placement, entries, options);
   }
 
   /** Resolves when no restore is under way, those that have begun meanwhile included. */
@@ -302,7 +274,7 @@ export class MixedBackend implements StoreBackend {
     }
   }
 
-  /** Writes wait while several parts are read. */
+  /** Writes wait while several parts are read or restored. */
   #write<T>(task: () => Promise<T>, { signal }: ReadOptions): Promise<T> {
     return this.#gate.run("write", task, signal);
   }
@@ -367,17 +339,4 @@ export class MixedBackend implements StoreBackend {
     this.#domain.format(format, kind);
     return this.#placement.partsOf(kind, namespace);
   }
-}
-
-/** All of them or none. */
-async function openWatches(
-  parts: readonly StoreBackend[],
-  open: (part: StoreBackend) => Promise<Watch>,
-): Promise<ReadonlyMap<StoreBackend, Watch>> {
-  const watches = new Map<StoreBackend, Watch>();
-  const opening = parts.map(async (part) => void watches.set(part, await open(part)));
-  const failed = (await Promise.allSettled(opening)).find((one) => one.status === "rejected");
-  if (failed === undefined) return watches;
-  for (const watch of watches.values()) await watch.close();
-  throw failed.reason;
 }

@@ -1,0 +1,112 @@
+/** A named way into a backend, which can be started and shut down. */
+
+import { BackendError, type Capabilities, checkWatchOptions, type StoreBackend } from "@engenho/sdk";
+import { faceError } from "../face-error.ts";
+import { checkBackend, type FaceDeclaration, type FaceKind } from "./face-kinds.ts";
+
+/**
+ * Passes every verb to its backend while it runs, and rejects with `not_started` while it does not.
+ *
+ * @example
+ * await using face = new Face(faces.nomad("jobs"), await createNomadBackend({ address })).start();
+ * await face.apply("hcl", job);
+ */
+export class Face implements StoreBackend {
+  /** As declared. Errors and diagnostics of the backend carry the backend's name. */
+  readonly name: string;
+  /** As declared. */
+  readonly kind: FaceKind;
+  readonly capabilities: Capabilities;
+  declare readonly live?: NonNullable<StoreBackend["live"]>;
+  readonly #backend: StoreBackend;
+  /** Exists while the face runs; aborting it ends the watches. */
+  #run: AbortController | undefined;
+  #isClosed = false;
+
+  /**
+   * A stopped face, which owns the backend from now on.
+   *
+   * @throws BackendError `face_backend_mismatch`; the backend stays the caller's then.
+   */
+  constructor(declaration: FaceDeclaration, backend: StoreBackend) {
+    checkBackend(declaration, backend);
+    this.name = declaration.name;
+    this.kind = declaration.kind;
+    this.capabilities = backend.capabilities;
+    this.#backend = backend;
+    if (backend.live !== undefined) this.live = this.#guarded(backend.live.bind(backend));
+  }
+
+  /** Whether it takes verbs. */
+  get isRunning(): boolean {
+    return this.#run !== undefined;
+  }
+
+  /**
+   * Starts it, also after a shutdown.
+   *
+   * @throws BackendError `already_started`, `closed`.
+   */
+  start(): this {
+    if (this.#isClosed) throw this.#stopped();
+    if (this.isRunning) throw faceError("already_started", `the face ${this.name} is already running`);
+    this.#run = new AbortController();
+    return this;
+  }
+
+  /**
+   * Ends its watches and refuses further verbs. The backend stays open and keeps the resources.
+   *
+   * @throws BackendError `not_started`, `closed`.
+   */
+  shutdown(): void {
+    this.#running().abort();
+    this.#run = undefined;
+  }
+
+  readonly apply: StoreBackend["apply"] = this.#guarded((...args) => this.#backend.apply(...args));
+  readonly get: StoreBackend["get"] = this.#guarded((...args) => this.#backend.get(...args));
+  readonly list: StoreBackend["list"] = this.#guarded((...args) => this.#backend.list(...args));
+  readonly delete: StoreBackend["delete"] = this.#guarded((...args) => this.#backend.delete(...args));
+  readonly snapshot: StoreBackend["snapshot"] = this.#guarded((...args) => this.#backend.snapshot(...args));
+  readonly restore: StoreBackend["restore"] = this.#guarded((...args) => this.#backend.restore(...args));
+  readonly watch: StoreBackend["watch"] = async (kind, namespace, format, options = {}) => {
+    checkWatchOptions(options);
+    const signals = [this.#running().signal, ...(options.signal ? [options.signal] : [])];
+    return this.#backend.watch(kind, namespace, format, { ...options, signal: AbortSignal.any(signals) });
+  };
+  readonly resourceCount: StoreBackend["resourceCount"] = () => this.#backend.resourceCount();
+  readonly subscriberCount: StoreBackend["subscriberCount"] = () => this.#backend.subscriberCount();
+  readonly diagnostics: StoreBackend["diagnostics"] = () => this.#backend.diagnostics();
+
+  /** Stops it for good and closes the backend. Idempotent. */
+  close(): Promise<void> {
+    this.#isClosed = true;
+    this.#run = undefined;
+    return this.#backend.close();
+  }
+
+  /** Closes it. */
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  #guarded<A extends unknown[], T>(verb: (...args: A) => Promise<T>): (...args: A) => Promise<T> {
+    return async (...args) => {
+      this.#running();
+      return verb(...args);
+    };
+  }
+
+  #running(): AbortController {
+    if (this.#run === undefined) throw this.#stopped();
+    return this.#run;
+  }
+
+  #stopped(): BackendError {
+    const details = { backend: this.name };
+    return this.#isClosed
+      ? new BackendError("closed", `the face ${this.name} is closed`, details)
+      : faceError("not_started", `the face ${this.name} is not running: call start()`, details);
+  }
+}

@@ -1,0 +1,123 @@
+/** Several independent clusters behind one handle. */
+
+import {
+  type AdapterRegistry, type ApplyResult, BackendError, checkBytes, checkWatchOptions, compareReferences, createAdapterRegistry,
+  defaultCapabilities, Domain, type FormatAdapter, formatReference, type ReadOptions, type Resource, type ResourceFormat,
+  type ResourceRef, type StoreBackend, type WatchOptions, type WriteOptions,
+} from "@engenho/sdk";
+import { faceError } from "../face-error.ts";
+import { draftFor } from "../mix/draft.ts";
+import { joinWatches } from "../mix/join-watches.ts";
+import { askMember, type FederatedWatch, type FromMember, markWatch } from "./member.ts";
+import { type Router, routerOf, type RoutingPolicy } from "./routing-policy.ts";
+
+/** What a federation is made of. */
+export interface FederationOptions {
+  /** Clusters, faces or backends. They stay the caller's, who may write to them directly and closes them. */
+  readonly members: readonly StoreBackend[];
+  /** Which member a resource goes to. */
+  readonly routing: RoutingPolicy;
+  /** The members' default namespace; it is filled in before routing. Default: none. */
+  readonly defaultNamespace?: string;
+  /** The members' formats beside yaml, json, hcl and native. */
+  readonly adapters?: readonly FormatAdapter[];
+}
+
+/**
+ * Routes calls to members and joins their lists and watches. It never answers with a part of the truth: a call fails if a
+ * member that it needs does.
+ *
+ * @example
+ * const all = new Federation({ members: [east, west], routing: { policy: "namespace", map: { shop: 1 }, defaultMember: 0 } });
+ * await all.apply("yaml", manifest);
+ */
+export class Federation {
+  /** In the order that was given. */
+  readonly members: readonly StoreBackend[];
+  readonly #route: Router;
+  readonly #readsAll: boolean;
+  readonly #adapters: AdapterRegistry;
+  readonly #domain: Domain;
+
+  /**
+   * Checks the routing, without I/O.
+   *
+   * @throws BackendError `empty_federation`, `bad_member_index`.
+   */
+  constructor({ members, routing, defaultNamespace, adapters }: FederationOptions) {
+    if (members.length === 0) throw faceError("empty_federation", "a federation needs a member");
+    if (new Set(members).size < members.length) throw new TypeError("a member is listed twice");
+    this.members = [...members];
+    this.#route = routerOf(routing, members.length);
+    this.#readsAll = routing.policy === "first";
+    this.#adapters = createAdapterRegistry(adapters);
+    const maxBodyBytes = Math.max(...members.map((one) => one.capabilities.maxBodyBytes));
+    const { formats } = this.#adapters;
+    this.#domain = new Domain({ ...defaultCapabilities, formats, maxBodyBytes }, defaultNamespace);
+  }
+
+  /** Applies to the member of the namespace that the manifest itself names. */
+  async apply(format: ResourceFormat, body: Uint8Array, options?: WriteOptions): Promise<ApplyResult> {
+    checkBytes("body", body);
+    const draft = draftFor(format, body, this.#domain, this.#adapters);
+    return this.#routed(draft.ref, (store) => {
+      const given = draft.bodyFor(store);
+      return store.apply(given.format, given.body, options);
+    });
+  }
+
+  /** Gets from the member that the reference is routed to. */
+  get(ref: ResourceRef, format: ResourceFormat, options?: ReadOptions): Promise<Resource> {
+    return this.#routed(ref, (store, full) => store.get(full, format, options));
+  }
+
+  /** Deletes from the member that the reference is routed to. */
+  delete(ref: ResourceRef, options?: WriteOptions): Promise<void> {
+    return this.#routed(ref, (store, full) => store.delete(full, options));
+  }
+
+  /** Lists the member of the namespace, or else all members; sorted by reference, then by member. */
+  async list(kind: string, namespace: string | undefined, format: ResourceFormat, { signal }: ReadOptions = {}): Promise<readonly (Resource & FromMember)[]> {
+    const lists = this.#covering(namespace).map(async (store) => {
+      const member = this.members.indexOf(store);
+      const listing = store.list(kind, namespace, format, signal && { signal });
+      return (await askMember(member, listing)).items.map((item) => ({ ...item, member }));
+    });
+    return (await Promise.all(lists)).flat().sort((a, b) => compareReferences(a.ref, b.ref));
+  }
+
+  /** Watches the members that {@link list} covers. Reading rejects with `unavailable` once one is shut down or closed. */
+  async watch(kind: string, namespace: string | undefined, format: ResourceFormat, options: WatchOptions = {}): Promise<FederatedWatch> {
+    checkWatchOptions(options);
+    const watch = await joinWatches(this.#covering(namespace), options, {
+      scope: { parts: this.members, fingerprint: "federation" },
+      // A member that cannot resume answers with a reset.
+      canResume: true,
+      watch: async (store, given) => {
+        const member = this.members.indexOf(store);
+        return markWatch(member, await askMember(member, store.watch(kind, namespace, format, given)));
+      },
+      isPlaced: () => true,
+      restored: async () => {},
+      ended: (store) => {
+        const reason = `member ${this.members.indexOf(store)}: ${store.name} was shut down or closed`;
+        return new BackendError("unavailable", reason, { backend: store.name, verb: "watch", outcome: "none" });
+      },
+      reported: (error) => error,
+    });
+    return watch as FederatedWatch;
+  }
+
+  async #routed<T>(given: ResourceRef, call: (store: StoreBackend, ref: ResourceRef) => Promise<T>): Promise<T> {
+    const ref = this.#domain.reference(given);
+    const member = this.#route(ref.namespace);
+    if (member !== undefined) return askMember(member, call(this.members[member] as StoreBackend, ref));
+    const reason = `no member takes ${formatReference(ref)}: map its namespace, or set defaultMember`;
+    throw faceError("no_route", reason, { ref });
+  }
+
+  #covering(namespace: string | undefined): readonly StoreBackend[] {
+    const member = namespace === undefined || this.#readsAll ? undefined : this.#route(namespace);
+    return member === undefined ? this.members : this.members.slice(member, member + 1);
+  }
+}

@@ -1,0 +1,37 @@
+/** Which member of a federation a namespace belongs to. */
+
+import { faceError } from "../face-error.ts";
+
+/** Where `apply`, `get` and `delete` go. Members are named by their index. */
+export type RoutingPolicy =
+  | {
+      /** To member 0. Lists and watches cover all members. */
+      readonly policy: "first";
+    }
+  | {
+      /** By the whole namespace, or by the longest key of `map` that the namespace begins with. */
+      readonly policy: "namespace" | "namespace-prefix";
+      /** The member of each namespace or prefix. */
+      readonly map: Readonly<Record<string, number>>;
+      /** The member of everything else, cluster-scoped resources included. Default: those are `no_route`. */
+      readonly defaultMember?: number;
+    };
+
+/** The member of a namespace, if it has one. */
+export type Router = (namespace: string | undefined) => number | undefined;
+
+/** @throws BackendError `bad_member_index`; TypeError for an unknown policy. */
+export function routerOf(routing: RoutingPolicy, memberCount: number): Router {
+  if (routing.policy === "first") return () => 0;
+  const { policy, map, defaultMember } = routing;
+  if (!["namespace", "namespace-prefix"].includes(policy))
+    throw new TypeError("policy must be first, namespace or namespace-prefix");
+  for (const index of [...Object.values(map), defaultMember ?? 0]) {
+    if (Number.isInteger(index) && index >= 0 && index < memberCount) continue;
+    const reason = `the routing names member ${index}, but the members are 0 to ${memberCount - 1}`;
+    throw faceError("bad_member_index", reason);
+  }
+  const longestFirst = Object.entries(map).sort(([a], [b]) => b.length - a.length);
+  return (namespace) =>
+    longestFirst.find(([key]) => (policy === "namespace" ? namespace === key : namespace?.startsWith(key)))?.[1] ?? defaultMember;
+}

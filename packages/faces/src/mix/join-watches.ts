@@ -1,0 +1,63 @@
+/** Opens the watches of several stores as one, for a mix or a federation. */
+
+import type { StoreBackend, Watch, WatchOptions } from "@engenho/sdk";
+import { type CursorScope, joinCursors, splitCursor } from "./cursors.ts";
+import { type Cursors, JoinedWatch, type WatchedParts } from "./joined-watch.ts";
+
+/** The SDK's default. */
+const defaultBufferLimit = 1_024;
+
+interface Owner extends Pick<WatchedParts, "isPlaced" | "restored" | "ended" | "reported"> {
+  readonly scope: CursorScope;
+  readonly canResume: boolean;
+  watch(part: StoreBackend, options: WatchOptions): Promise<Watch>;
+  opened?(watch: Watch): void;
+  closed?(watch: Watch): void;
+}
+
+export async function joinWatches(
+  parts: readonly StoreBackend[],
+  { signal, since, bufferLimit = defaultBufferLimit }: WatchOptions,
+  owner: Owner,
+): Promise<Watch> {
+  const known =
+    since !== undefined && owner.canResume ? splitCursor(owner.scope, since, parts) : undefined;
+  const open = (cursors?: Cursors): Promise<ReadonlyMap<StoreBackend, Watch>> =>
+    openAll(parts, (part) => {
+      const from = cursors?.get(part);
+      const limits = { bufferLimit, ...(signal && { signal }) };
+      return owner.watch(part, from ? { ...limits, since: from } : limits);
+    });
+  const abort = (): void => void watch.close();
+  const watched: WatchedParts = {
+    ...owner,
+    bufferLimit,
+    open,
+    joined: (cursors) => joinCursors(owner.scope, cursors),
+    ended: (part) => (signal?.aborted === true ? undefined : owner.ended(part)),
+    closed: (closed) => {
+      owner.closed?.(closed);
+      signal?.removeEventListener("abort", abort);
+    },
+  };
+  const isExpired = since !== undefined && known === undefined;
+  const reset = isExpired ? "the changes since that cursor can't be had" : undefined;
+  const watch = new JoinedWatch(watched, await open(known), known, reset);
+  owner.opened?.(watch);
+  signal?.addEventListener("abort", abort);
+  if (signal?.aborted === true) abort();
+  return watch;
+}
+
+/** All of them or none. */
+async function openAll(
+  parts: readonly StoreBackend[],
+  open: (part: StoreBackend) => Promise<Watch>,
+): Promise<ReadonlyMap<StoreBackend, Watch>> {
+  const watches = new Map<StoreBackend, Watch>();
+  const opening = parts.map(async (part) => void watches.set(part, await open(part)));
+  const failed = (await Promise.allSettled(opening)).find((one) => one.status === "rejected");
+  if (failed === undefined) return watches;
+  for (const watch of watches.values()) await watch.close();
+  throw failed.reason;
+}
