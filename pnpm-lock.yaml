@@ -121,7 +121,7 @@ catalogs:
       specifier: 5.1.1
       version: 5.1.1
     yaml:
-      specifier: 2.9.1
+      specifier: ^2.9.1
       version: 2.9.1
   docs:
     typescript:
@@ -378,15 +378,27 @@ importers:
       '@engenho/backend-kube':
         specifier: workspace:^
         version: link:../backend-kube
+      '@engenho/backend-nomad':
+        specifier: workspace:^
+        version: link:../backend-nomad
       '@engenho/backend-systemd':
         specifier: workspace:^
         version: link:../backend-systemd
+      '@engenho/conformance':
+        specifier: workspace:^
+        version: link:../conformance
+      '@engenho/faces':
+        specifier: workspace:^
+        version: link:../faces
       '@engenho/kube-face':
         specifier: workspace:^
         version: link:../kube-face
       '@engenho/sdk':
         specifier: workspace:^
         version: link:../sdk
+      yaml:
+        specifier: 'catalog:'
+        version: 2.9.1
     devDependencies:
       '@engenho/backend-raft':
         specifier: workspace:^
@@ -451,6 +463,9 @@ importers:
       '@engenho/backend-fs':
         specifier: workspace:^
         version: link:../backend-fs
+      '@engenho/backend-nomad':
+        specifier: workspace:^
+        version: link:../backend-nomad
       '@engenho/backend-raft':
         specifier: workspace:^
         version: link:../backend-raft

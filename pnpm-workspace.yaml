@@ -47,7 +47,7 @@ catalog:
   typescript: 7.0.2
   unstorage: 1.17.6
   vitest: 5.1.1
-  yaml: 2.9.1
+  yaml: ^2.9.1
 
 # typedoc cannot read TypeScript 7 yet: the documentation is made with the one before.
 catalogs:

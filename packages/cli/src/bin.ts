@@ -18,9 +18,15 @@ function untilEnded(): Promise<void> {
   });
 }
 
+/** Cut to the width: only the last row of a wrapped line could be erased. */
+function status(line: string): void {
+  process.stderr.write(`\r\u001b[K${line.slice(0, (process.stderr.columns || 80) - 1)}`);
+}
+
 process.exitCode = await main(process.argv.slice(2), {
   print: (line) => void process.stdout.write(`${line}\n`),
   tell: (line) => void process.stderr.write(`${line}\n`),
+  ...(process.stderr.isTTY && process.env["TERM"] !== "dumb" && { status }),
   environment: process.env,
   untilEnded,
 });

@@ -8,6 +8,8 @@ export interface Terminal {
   readonly print: (line: string) => void;
   /** Writes a line for people beside the answer. */
   readonly tell: (line: string) => void;
+  /** Replaces the line of progress; an empty one removes it. Missing where the output is a log. */
+  readonly status?: (line: string) => void;
   readonly environment: NodeJS.ProcessEnv;
   /** Resolves when the process is told to end. A command that does not call it is ended at once, as every program is. */
   readonly untilEnded: () => Promise<void>;
@@ -21,6 +23,8 @@ export type Options = Readonly<
 export interface Option extends ParseArgsOptionDescriptor {
   /** What stands for its value in the help. */
   readonly value?: string;
+  /** The only values that it takes. */
+  readonly choices?: readonly string[];
   readonly help: string;
 }
 
@@ -30,10 +34,15 @@ export interface Command {
   readonly usage: string;
   readonly help: string;
   readonly options: Readonly<Record<string, Option>>;
+  /** Whether `run` gets all arguments unparsed, for another program. */
+  readonly passesArguments?: true;
   readonly run: (values: readonly string[], options: Options, terminal: Terminal) => Promise<void>;
 }
 
-/** It was called in a way that cannot be. */
+/** A check ran to its end and found something. */
+export class Findings extends Error {}
+
+/** The command line is wrong. */
 export class UsageError extends Error {}
 
 /** The value of an option that takes one. */
@@ -73,7 +82,7 @@ export const storeOption: Option = {
   type: "string",
   short: "s",
   value: "ADDRESS",
-  help: "the store; default: the variable ENGENHO_STORE",
+  help: "the store, or the http:// URL of engenho serve; default: the variable ENGENHO_STORE",
 };
 
 /** @throws UsageError If nothing says which store. */

@@ -1,3 +1,4 @@
 /** Opens stores by their addresses, as the command `engenho` does. */
 
-export { openStore } from "./store-address.ts";
+export { openStore } from "./open-store.ts";
+export type { OpenOptions } from "./store-address.ts";

@@ -1,63 +1,71 @@
 /** Reads the manifests that `-f` names. */
 
-import { globSync } from "node:fs";
-import { readFile, stat } from "node:fs/promises";
+import { globSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { buffer } from "node:stream/consumers";
-import { BackendError, readJson, readManifests, readYaml, writeJson } from "@engenho/sdk";
+import {
+  BackendError,
+  manifestReference,
+  nomadHcl,
+  readJson,
+  readManifests,
+  readYaml,
+  type ResourceFormat,
+  type ResourceRef,
+  writeJson,
+} from "@engenho/sdk";
+import { at, readText } from "./read-input.ts";
 
-/** A manifest as an object, and where it stands. */
+/** A manifest, and where it stands. */
 export interface ReadManifest {
   /** `shop.yaml:12` */
   readonly place: string;
-  /** In JSON. */
-  readonly text: string;
-  readonly object: ManifestObject;
-}
-
-/** As much of a manifest as says where it belongs. */
-interface ManifestObject {
+  readonly ref: ResourceRef;
+  readonly format: ResourceFormat;
+  readonly body: Uint8Array;
+  /** What the Kubernetes API is sent; a Nomad job has none. */
+  readonly json?: string;
   readonly apiVersion: string;
   readonly kind: string;
-  readonly metadata: { readonly name: string; readonly namespace?: string };
 }
 
 /** All manifests, in the order of the files; those of a directory by name. @throws BackendError Which says where. */
 export async function readFiles(names: readonly string[]): Promise<readonly ReadManifest[]> {
-  const manifests: ReadManifest[] = [];
-  for (const name of names) {
-    for (const file of await filesOf(name)) {
-      const bytes = file === "-" ? await buffer(process.stdin) : await readFile(file);
-      manifests.push(...readOne(file, bytes));
-    }
+  const files: (readonly ReadManifest[])[] = [];
+  for (const file of names.flatMap(filesOf)) {
+    const text = await readText(file);
+    files.push(await at(file, () => readOne(file, text)));
   }
-  return manifests;
+  const manifests = files.flat();
+  if (names.length === 0 || manifests.length > 0) return manifests;
+  throw new BackendError("not_found", `there are no manifests in ${names.join(", ")}`);
 }
 
-async function filesOf(name: string): Promise<readonly string[]> {
-  if (name === "-") return [name];
-  const found = await stat(name).catch((error: NodeJS.ErrnoException) => {
-    const reason = error.code === "ENOENT" ? `${name} does not exist` : error.message;
-    throw new BackendError("not_found", reason, { cause: error });
-  });
-  if (!found.isDirectory()) return [name];
-  return globSync("*.{yaml,yml,json}", { cwd: name })
+function filesOf(name: string): readonly string[] {
+  if (statSync(name, { throwIfNoEntry: false })?.isDirectory() !== true) return [name];
+  return globSync("*.{yaml,yml,json,nomad,nomad.hcl}", { cwd: name })
     .toSorted()
     .map((file) => join(name, file));
 }
 
-function readOne(file: string, bytes: Uint8Array): readonly ReadManifest[] {
-  const isJson =
-    file.endsWith(".json") || /^\s*\{/.test(Buffer.from(bytes.subarray(0, 64)).toString());
-  const format = isJson ? "json" : "yaml";
-  try {
-    return readManifests(bytes, format).map(({ body, line }) => {
-      const value = isJson ? readJson(body) : readYaml(body);
-      const text = Buffer.from(writeJson(value)).toString();
-      return { place: `${file}:${line}`, text, object: JSON.parse(text) as ManifestObject };
-    });
-  } catch (error) {
-    if (!BackendError.is(error)) throw error;
-    throw new BackendError(error.code, `${file}: ${error.reason}`, { cause: error });
+function readOne(file: string, text: string): readonly ReadManifest[] {
+  const bytes = new TextEncoder().encode(text);
+  if (/\.(?:hcl|nomad)$/i.test(file)) {
+    const ref = nomadHcl.reference(bytes);
+    return [{ place: file, ref, format: "hcl", body: bytes, apiVersion: "nomad/v1", kind: "Job" }];
   }
+  const format = file.endsWith(".json") || /^\s*\{\s*"/.test(text) ? "json" : "yaml";
+  return readManifests(bytes, format).map(({ body, line }) => {
+    const value = format === "json" ? readJson(body) : readYaml(body);
+    const json = Buffer.from(writeJson(value)).toString();
+    const { apiVersion, kind } = JSON.parse(json) as Pick<ReadManifest, "apiVersion" | "kind">;
+    return {
+      place: `${file}:${line}`,
+      ref: manifestReference(value),
+      format,
+      body,
+      json,
+      apiVersion,
+      kind,
+    };
+  });
 }

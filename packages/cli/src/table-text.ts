@@ -16,25 +16,32 @@ export interface Table {
 /** Lines of cells under a line of headings, each column as wide as it must be. */
 export function alignedRows(rows: readonly (readonly string[])[]): readonly string[] {
   const widths = (rows[0] ?? []).map((_, column) =>
-    Math.max(...rows.map((row) => (row[column] ?? "").length)),
+    rows.reduce((width, row) => Math.max(width, row[column]?.length ?? 0), 0),
   );
-  return rows.map((row) =>
-    row
-      .map((cell, column) => cell.padEnd((widths[column] ?? 0) + 3))
-      .join("")
-      .trimEnd(),
-  );
+  return rows.map((row) => alignedRow(row, widths));
+}
+
+export function alignedRow(row: readonly string[], widths: readonly number[]): string {
+  return row
+    .map((cell, column) => cell.padEnd((widths[column] ?? 0) + 3))
+    .join("")
+    .trimEnd();
+}
+
+/** `1 resource`, `2 resources` */
+export function counted(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }
 
 /**
- * The lines of a table; none where it has no rows.
+ * The headings and rows of a table; nothing where it has no rows.
  *
  * @param prefix Stands before each name: `service/`.
  */
-export function tableLines(
+export function tableCells(
   { columnDefinitions, rows }: Table,
   show: { readonly isWide: boolean; readonly hasNamespaces: boolean; readonly prefix: string },
-): readonly string[] {
+): readonly (readonly string[])[] {
   if (rows.length === 0) return [];
   const shown = columnDefinitions
     .map(({ name, priority }, index) => ({ name, priority, index }))
@@ -48,5 +55,5 @@ export function tableLines(
       return name === "Name" ? `${show.prefix}${text}` : text;
     }),
   ]);
-  return alignedRows([[...(show.hasNamespaces ? ["NAMESPACE"] : []), ...headings], ...lines]);
+  return [[...(show.hasNamespaces ? ["NAMESPACE"] : []), ...headings], ...lines];
 }

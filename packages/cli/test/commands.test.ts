@@ -1,10 +1,11 @@
 /** What each command does to a store in a directory, and how it says that it could not. */
 
+import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeEach, describe, expect, test } from "vitest";
 import { openStore } from "../src/index.ts";
-import { engenho, temporaryDirectory } from "./support.ts";
+import { engenho, fileWith, filled, temporaryDirectory } from "./support.ts";
 
 const shop = `
 apiVersion: v1
@@ -99,13 +100,50 @@ test("delete takes nothing for a kind of the same name, and says that the other 
   expect((await engenho("get", "svc/web", "-n", "shop", "-s", store)).status).toBe(0);
 });
 
-test("a typing error in the address of a store empties no other one", async () => {
+test("delete takes a definition with its objects, in the file or not", async () => {
+  const cache = (name: string) =>
+    `---\n{ apiVersion: example.com/v1, kind: Cache, metadata: { name: ${name} } }\n`;
+  const declared = `
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: { name: caches.example.com }
+spec:
+  group: example.com
+  scope: Namespaced
+  names: { kind: Cache, plural: caches, singular: cache }
+  versions: [{ name: v1, served: true, storage: true, schema: { openAPIV3Schema: { type: object } } }]
+${cache("one")}`;
+  await filled(store, declared + cache("two"));
+  const result = await engenho("delete", "-f", await fileWith("all.yaml", declared), "-s", store);
+  expect(result).toMatchObject({ status: 0, told: "" });
+  await using opened = await openStore(store);
+  expect(opened.resourceCount()).toBe(0);
+});
+
+test("units of systemd are applied, shown and deleted beside Kubernetes' Services", async () => {
+  await filled(
+    store,
+    `${shop}---\napiVersion: systemd.engenho.dev/v1\nkind: Service\nmetadata: { name: web }`,
+  );
+  const names = () => engenho("get", "services,services.systemd", "-A", "-o", "name", "-s", store);
+  expect((await names()).printed).toMatch(/^service\/web\nservice.systemd.engenho.dev\/web$/m);
+  const { printed } = await engenho("get", "services.systemd", "-o", "json", "-s", store);
+  expect(JSON.parse(printed).items).toMatchObject([{ apiVersion: "systemd.engenho.dev/v1" }]);
+  expect((await engenho("delete", "service.systemd/web", "-s", store)).status).toBe(0);
+  expect((await names()).printed).toMatch(/service\/web$/);
+});
+
+test("a typing error in the address of a store empties no other one, and makes no directory", async () => {
   await apply();
   const wrong = join(place, "dta");
   const result = await engenho("copy", wrong, store, "--replace");
   expect(result.status).toBe(1);
-  expect(result.told).toContain("dta has no resources");
+  expect(result.told).toContain(`there is no store in ${wrong}`);
+  expect((await engenho("copy", "memory:", store, "--replace")).told).toContain("has no resources");
+  expect((await engenho("get", "cm", "-s", wrong)).status).toBe(1);
+  expect((await engenho("restore", wrong, join(place, "shop.yaml"))).status).toBe(1);
   expect(await engenho("snapshot", wrong, join(place, "backup"))).toMatchObject({ status: 1 });
+  expect(existsSync(wrong)).toBe(false);
   await using opened = await openStore(store);
   expect(opened.resourceCount()).toBe(2);
 });
@@ -126,6 +164,13 @@ test.each([
   [["get"], 2, "say which store"],
   [["get", "pods", "-s", "memory:", "--what"], 2, "--what"],
   [["get", "nothing", "-s", "memory:"], 2, "there is no kind nothing"],
+  [["get", "pods", "-o", "xml"], 2, "--output takes wide"],
+  [["delete", "pods", "", "-s", "memory:"], 2, "a name is empty"],
+  [["get", "jobs", "-s", "nomad:"], 1, "with NOMAD_ADDR set"],
+  [["watch", "pods", "-s", "memory:"], 1, "serve it"],
+  [["serve", "cluster.yaml", "--port", "0"], 2, "does not go with a cluster file"],
+  [["serve", "clutser.yaml"], 1, "clutser.yaml does not exist"],
+  [["completion", "csh"], 2, "bash, zsh or fish"],
   [["nothing"], 2, "there is no command nothing"],
   [["get", "pods", "-s", "ftp:x"], 1, "is no address of a store"],
   [["get", "pods", "-s", "etcd://host:2379"], 1, "etcd://host:2379/prefix"],

@@ -17,6 +17,10 @@ export type FaceErrorCode =
   | "bad_member_index"
   | "no_route";
 
-export function faceError(code: FaceErrorCode, reason: string, details?: BackendErrorDetails): BackendError {
+export function faceError(
+  code: FaceErrorCode,
+  reason: string,
+  details?: BackendErrorDetails,
+): BackendError {
   return new BackendError(code, reason, details);
 }

@@ -7,7 +7,11 @@ import { eventsOf, failureOf, manifest, memory, scheduler, upToBookmark } from "
 const pod = manifest("Pod", "web", "shop");
 const ref = { kind: "Pod", name: "web", namespace: "shop" };
 const allFaces = Object.entries(faces).map(([name, declare]) => declare(name));
-const builder = () => Cluster.builder().strategy(prescribedHomelab).face(faces.kubernetes()).topology(topologies.quorum3M);
+const builder = () =>
+  Cluster.builder()
+    .strategy(prescribedHomelab)
+    .face(faces.kubernetes())
+    .topology(topologies.quorum3M);
 const strategy = (millis: number, detector: number, voters: number) => ({
   name: "own",
   reconciliation: { millis },
@@ -15,24 +19,32 @@ const strategy = (millis: number, detector: number, voters: number) => ({
   consensus: { kind: { quorum_size: voters } },
 });
 
-test.each(allFaces)("$name keeps resources in its backend, and another face restores them", async (face) => {
-  const backend = await memory("own");
-  await using cluster = await builder().face(face).withFaceBackend(backend).start();
-  await cluster.apply("yaml", pod);
-  expect((await backend.get(ref, "yaml")).body).toEqual(pod);
-  await using other = await builder().topology(topologies.cluster3MNW).start();
-  await other.restore(await cluster.snapshot());
-  await cluster.delete(ref);
-  expect(backend.resourceCount()).toBe(0);
-  expect((await other.list("Pod", "shop", "yaml")).items).toMatchObject([{ body: pod }]);
-});
+test.each(allFaces)(
+  "$name keeps resources in its backend, and another face restores them",
+  async (face) => {
+    const backend = await memory("own");
+    await using cluster = await builder().face(face).withFaceBackend(backend).start();
+    await cluster.apply("yaml", pod);
+    expect((await backend.get(ref, "yaml")).body).toEqual(pod);
+    await using other = await builder().topology(topologies.cluster3MNW).start();
+    await other.restore(await cluster.snapshot());
+    await cluster.delete(ref);
+    expect(backend.resourceCount()).toBe(0);
+    expect((await other.list("Pod", "shop", "yaml")).items).toMatchObject([{ body: pod }]);
+  },
+);
 
 test("the first missing part is named", async () => {
   const partial = Cluster.builder();
-  expect(await failureOf(partial.start())).toMatchObject({ code: "missing_part", field: "strategy" });
+  expect(await failureOf(partial.start())).toMatchObject({
+    code: "missing_part",
+    field: "strategy",
+  });
   expect((await failureOf(partial.strategy(prescribedHomelab).start())).field).toBe("face");
   expect((await failureOf(partial.face(faces.kubernetes()).start())).field).toBe("topology");
-  expect(partial.topology(topologies.quorum3M).build().id).toBe("k8s-v1.34/homelab-3node/quorum_3m");
+  expect(partial.topology(topologies.quorum3M).build().id).toBe(
+    "k8s-v1.34/homelab-3node/quorum_3m",
+  );
 });
 
 test.each([
@@ -50,18 +62,23 @@ test.each(["solo", "pair", "meshAllPeers", "phalanx"] as const)("%s is too small
   expect(() => builder().topology(topologies[name]).build()).toThrow("topology_too_small");
 });
 
-test.each(allFaces.filter(({ name }) => name !== "nomad"))("$name refuses a backend of jobs, but not a mix with it", async (face) => {
-  const jobs = await scheduler();
-  const refused = await failureOf(builder().face(face).withFaceBackend(jobs).start());
-  expect([refused.code, jobs.diagnostics().state]).toEqual(["face_backend_mismatch", "closed"]);
-  const routes = [{ kinds: ["Job"], backend: await scheduler() }];
-  await using mixed = new Face(face, await mix({ routes, otherwise: await memory("rest") }));
-  expect(mixed.kind).toEqual(face.kind);
-});
+test.each(allFaces.filter(({ name }) => name !== "nomad"))(
+  "$name refuses a backend of jobs, but not a mix with it",
+  async (face) => {
+    const jobs = await scheduler();
+    const refused = await failureOf(builder().face(face).withFaceBackend(jobs).start());
+    expect([refused.code, jobs.diagnostics().state]).toEqual(["face_backend_mismatch", "closed"]);
+    const routes = [{ kinds: ["Job"], backend: await scheduler() }];
+    await using mixed = new Face(face, await mix({ routes, otherwise: await memory("rest") }));
+    expect(mixed.kind).toEqual(face.kind);
+  },
+);
 
 test("a Nomad face refuses a backend without HCL", async () => {
   await using backend = await memory("kube", { formats: ["yaml", "json", "native"] });
-  expect(() => new Face(faces.nomad("jobs"), backend)).toThrow("holds Job in hcl, and kube does not");
+  expect(() => new Face(faces.nomad("jobs"), backend)).toThrow(
+    "holds Job in hcl, and kube does not",
+  );
 });
 
 test("a shutdown ends watches and verbs, and the resources are there after a new start", async () => {
@@ -87,8 +104,14 @@ test("health counts, and notices a backend that is gone", async () => {
   await using cluster = await builder().face(faces.nomad("jobs")).withFaceBackend(backend).start();
   await cluster.apply("json", pod);
   expect(cluster.health()).toEqual({
-    name: "jobs", kind: { protocol: "nomad", version: "1.7" }, face_running: true, cluster_running: true,
-    resource_count: 1, subscriber_count: 0, strategy_name: "homelab-3node", topology_name: "quorum_3m",
+    name: "jobs",
+    kind: { protocol: "nomad", version: "1.7" },
+    face_running: true,
+    cluster_running: true,
+    resource_count: 1,
+    subscriber_count: 0,
+    strategy_name: "homelab-3node",
+    topology_name: "quorum_3m",
   });
   await backend.close();
   expect(cluster.health()).toMatchObject({ face_running: false, cluster_running: true });

@@ -8,14 +8,17 @@ let members: readonly Face[];
 
 beforeEach(async () => {
   members = await Promise.all(
-    Object.entries(faces).map(async ([name, declare]) => new Face(declare(name), await memory(name)).start()),
+    Object.entries(faces).map(async ([name, declare]) =>
+      new Face(declare(name), await memory(name)).start(),
+    ),
   );
   return () => Promise.all(members.map((member) => member.close()));
 });
 
 const map = { team: 1, "team-a": 2, default: 3 };
 const byNamespace = { policy: "namespace", map, defaultMember: 4 } as const;
-const federate = (routing: RoutingPolicy) => new Federation({ members, routing, defaultNamespace: "default" });
+const federate = (routing: RoutingPolicy) =>
+  new Federation({ members, routing, defaultNamespace: "default" });
 
 test.each([
   ["first", "team-a", 0],

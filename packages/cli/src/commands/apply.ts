@@ -12,9 +12,8 @@ import {
   UsageError,
 } from "../command.ts";
 import { applyAll } from "../apply-all.ts";
-import { KubeClient } from "../kube-client.ts";
+import { connect } from "../client.ts";
 import { readFiles } from "../read-files.ts";
-import { openStore } from "../store-address.ts";
 
 export const apply: Command = {
   name: "apply",
@@ -26,9 +25,8 @@ export const apply: Command = {
     if (files.length === 0 || values.length > 0) throw new UsageError("say which files: -f FILE");
     const address = addressOf(options, terminal);
     const manifests = await readFiles(files);
-    await using store = await openStore(address);
-    await using client = await KubeClient.open(store);
-    const namespace = textOption(options, "namespace") ?? "default";
+    await using client = await connect(terminal, address, "create");
+    const namespace = textOption(options, "namespace");
     const refused = await applyAll(client, manifests, namespace, terminal);
     if (refused > 0) {
       throw new BackendError("invalid_manifest", `${refused} of ${manifests.length} were refused`);

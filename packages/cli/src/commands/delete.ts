@@ -9,14 +9,17 @@ import {
   listOption,
   namespaceOption,
   storeOption,
+  type Terminal,
   textOption,
   UsageError,
 } from "../command.ts";
-import { KubeClient, type KnownKind, nameOf, pathOf } from "../kube-client.ts";
+import { isFoundation } from "../apply-all.ts";
+import { connect } from "../client.ts";
+import { type Kind, nameOf } from "../kinds/kind.ts";
+import { withProgress } from "../progress.ts";
 import { type ReadManifest, readFiles } from "../read-files.ts";
-import { selectObjects } from "../select-objects.ts";
+import { type Selected, selectObjects } from "../select-objects.ts";
 import { visible } from "../visible.ts";
-import { openStore } from "../store-address.ts";
 
 const lookMs = 100;
 
@@ -32,73 +35,81 @@ export const remove: Command = {
     }
     const address = addressOf(options, terminal);
     const manifests = await readFiles(files);
-    await using store = await openStore(address);
-    await using client = await KubeClient.open(store);
-    const namespace = textOption(options, "namespace") ?? "default";
+    await using client = await connect(terminal, address, "existing");
     const kinds = await client.kinds();
-    const named = values.length === 0 ? [] : selectObjects(values, kinds);
-    const nameless = named.find(({ name }) => name === undefined);
-    if (nameless !== undefined) {
-      throw new UsageError(`say which ${nameless.kind.plural}: by their names`);
+    const targets = values.length === 0 ? [] : [...selectObjects(values, options, kinds)];
+    const nameless = targets.find(({ query }) => query.name === undefined);
+    if (nameless !== undefined)
+      throw new UsageError(`say which ${nameless.kind.names[0]}: by their names`);
+    const all = targets.length + manifests.length;
+    const namespace = textOption(options, "namespace");
+    for (const manifest of manifests) {
+      const kind = kindOf(manifest, kinds);
+      if (kind !== undefined) targets.push({ kind, query: { namespace, ...manifest.ref } });
+      else
+        terminal.tell(
+          visible(`${manifest.place}: there is no kind ${manifest.kind} of ${manifest.apiVersion}`),
+        );
     }
-    const targets = [
-      ...named.map(({ kind, name }) => ({ kind, name, namespace })),
-      ...manifests.flatMap(({ object }) => {
-        const kind = kindOf(object, kinds);
-        return kind === undefined ? [] : [{ kind, namespace, ...object.metadata }];
-      }),
-    ];
-    // Of a kind that there is not, there is nothing.
-    const unknown = manifests.filter(({ object }) => kindOf(object, kinds) === undefined);
-    for (const { place, object } of unknown) {
-      terminal.tell(visible(`${place}: there is no kind ${object.kind} of ${object.apiVersion}`));
-    }
-    const left: (() => Promise<boolean>)[] = [];
-    let missing = unknown.length;
-    for (const { kind, name = "", namespace: own } of targets) {
-      try {
-        left.push(await deleteOne(client, kind, own, name));
-        terminal.print(`${nameOf(kind, name)} deleted`);
-      } catch (error) {
-        if (!BackendError.is(error, "not_found")) throw error;
-        missing++;
-        terminal.tell(visible(error.reason));
-      }
-    }
-    for (const isGone of left) {
-      while (!(await isGone())) await sleep(lookMs);
-    }
-    if (missing > 0) {
-      const all = named.length + manifests.length;
-      throw new BackendError("not_found", `${missing} of ${all} were not there`);
-    }
+    // Objects go before their definition, without which they cannot be reached.
+    const last = targets.filter(({ kind }) => isFoundation(kind));
+    let deleted = await deleteAll(
+      targets.filter(({ kind }) => !isFoundation(kind)),
+      terminal,
+    );
+    for (const target of last) await deleteAll(await definedBy(target, kinds), terminal);
+    deleted += await deleteAll(last, terminal);
+    if (deleted < all)
+      throw new BackendError("not_found", `${all - deleted} of ${all} were not there`);
   },
 };
 
 /** The kind of a manifest, whatever its version: groups can have kinds of the same name. */
-function kindOf(
-  { apiVersion, kind }: ReadManifest["object"],
-  kinds: readonly KnownKind[],
-): KnownKind | undefined {
+function kindOf({ apiVersion, kind }: ReadManifest, kinds: readonly Kind[]): Kind | undefined {
   const group = apiVersion.includes("/") ? apiVersion.slice(0, apiVersion.indexOf("/")) : "";
   return kinds.find((one) => one.kind === kind && one.group === group);
 }
 
-/** Whether it is gone can be asked then: a namespace goes behind what is in it. */
-async function deleteOne(
-  client: KubeClient,
-  kind: KnownKind,
-  namespace: string,
-  name: string,
-): Promise<() => Promise<boolean>> {
-  const path = pathOf(kind, namespace, name);
-  await client.ask(path, { method: "DELETE" });
-  return () =>
-    client.ask(path).then(
-      () => false,
-      (error: unknown) => {
-        if (BackendError.is(error, "not_found")) return true;
-        throw error;
-      },
-    );
+/** The objects of a CustomResourceDefinition. A server deletes them later, but this process has ended by then. */
+async function definedBy(target: Selected, kinds: readonly Kind[]): Promise<readonly Selected[]> {
+  if (target.kind.kind !== "CustomResourceDefinition" || !(await exists(target))) return [];
+  const kind = kinds.find(({ names, group }) => `${names[0]}.${group}` === target.query.name);
+  if (kind === undefined) return [];
+  const { rows } = await kind.table({ allNamespaces: true });
+  return rows.map(({ object }) => ({
+    kind,
+    query: { name: object.metadata.name, namespace: object.metadata.namespace },
+  }));
+}
+
+/** Waits until they are gone. @returns How many were there. */
+async function deleteAll(targets: readonly Selected[], terminal: Terminal): Promise<number> {
+  const label = ({ kind, query }: Selected): string => visible(nameOf(kind, query.name ?? ""));
+  const deleted: Selected[] = [];
+  for (const target of targets) {
+    try {
+      await target.kind.delete(target.query);
+      deleted.push(target);
+      terminal.print(`${label(target)} deleted`);
+    } catch (error) {
+      if (!BackendError.is(error, "not_found")) throw error;
+      terminal.tell(visible(error.reason));
+    }
+  }
+  for (const target of deleted) {
+    await withProgress(terminal, `waiting for the finalizers of ${label(target)}`, async () => {
+      while (await exists(target)) await sleep(lookMs);
+    });
+  }
+  return deleted.length;
+}
+
+async function exists({ kind, query }: Selected): Promise<boolean> {
+  try {
+    await kind.table(query);
+    return true;
+  } catch (error) {
+    if (BackendError.is(error, "not_found")) return false;
+    throw error;
+  }
 }

@@ -1,26 +1,54 @@
-/** `engenho serve`: makes kubectl work on a store. */
+/** `engenho serve`: makes kubectl work on a store, or starts the faces of a cluster file. */
 
-import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { createKubeFace, type KubeFaceOptions } from "@engenho/kube-face";
+import { createKubeFace, type KubeFace } from "@engenho/kube-face";
+import type { StoreBackend } from "@engenho/sdk";
+import { applyAll } from "../apply-all.ts";
+import { clientOf } from "../client.ts";
+import { openFace } from "../cluster-file/open-face.ts";
+import {
+  type FacePlan,
+  isClusterFile,
+  readClusterFile,
+} from "../cluster-file/read-cluster-file.ts";
 import {
   type Command,
+  exactly,
   filesOption,
   listOption,
   type Options,
+  type Terminal,
   textOption,
   UsageError,
 } from "../command.ts";
-import { applyAll } from "../apply-all.ts";
-import { KubeClient } from "../kube-client.ts";
-import { readFiles } from "../read-files.ts";
-import { openStore } from "../store-address.ts";
+import { faceOptionsOf, listenerKeys } from "../listener.ts";
+import { openFor } from "../open-store.ts";
+import { withProgress } from "../progress.ts";
+import { readFiles, type ReadManifest } from "../read-files.ts";
+import { at } from "../read-input.ts";
+import { counted } from "../table-text.ts";
+
+/** Something to serve. All its files have been read, so a mistake in one opens no store. */
+interface Service {
+  readonly name: string;
+  readonly manifests: readonly ReadManifest[];
+  readonly open: () => Promise<StoreBackend>;
+  readonly listen: (store: StoreBackend) => Promise<KubeFace | undefined>;
+}
+
+interface Started extends Service {
+  readonly store: StoreBackend;
+  readonly server: KubeFace | undefined;
+  /** How many manifests the store refused. */
+  readonly refused: number;
+}
 
 export const serve: Command = {
   name: "serve",
-  usage: "ADDRESS",
-  help: "makes kubectl work on a store, until it is ended",
+  usage: "ADDRESS | cluster.yaml",
+  help: "makes kubectl work on a store, or starts a file's faces",
   options: {
     port: { type: "string", short: "p", value: "PORT", help: "default: 8001" },
     filename: { ...filesOption, help: "manifests to apply before: a file, a directory or -" },
@@ -30,55 +58,89 @@ export const serve: Command = {
     "token-file": { type: "string", value: "FILE", help: "a file with what clients must show" },
   },
   async run(values, options, terminal) {
-    const [address, ...others] = values;
-    if (address === undefined || others.length > 0) throw new UsageError("it takes one ADDRESS");
-    const faceOptions = await optionsOf(options);
-    const manifests = await readFiles(listOption(options, "filename"));
-    await using store = await openStore(address);
-    if (manifests.length > 0) {
-      await using client = await KubeClient.open(store);
-      await applyAll(client, manifests, "default", { ...terminal, print: terminal.tell });
-    }
-    await using face = await createKubeFace(store, faceOptions);
-    const ended = terminal.untilEnded();
-    const directory = await mkdtemp(join(tmpdir(), "engenho-"));
-    try {
-      const kubeconfig = join(directory, "kubeconfig");
-      await writeFile(kubeconfig, face.kubeconfig, { mode: 0o600 });
-      terminal.tell(`${address} is at ${face.url}, until Ctrl-C. In another terminal:\n`);
-      terminal.print(`export KUBECONFIG=${quoted(kubeconfig)}`);
-      terminal.tell("kubectl get all --all-namespaces");
-      await ended;
-    } finally {
-      await rm(directory, { recursive: true, force: true });
-    }
+    const [address = ""] = exactly(values, "one ADDRESS");
+    if (!isClusterFile(address))
+      return start([await ofAddress(address, options, terminal)], [], terminal);
+    const [flag] = Object.keys(options);
+    if (flag !== undefined)
+      throw new UsageError(
+        `--${flag} does not go with a cluster file: each face has its settings there`,
+      );
+    const plans = await readClusterFile(address, terminal.environment);
+    return start(await Promise.all(plans.map((plan) => ofPlan(plan, terminal))), [], terminal);
   },
 };
 
-async function optionsOf(options: Options): Promise<KubeFaceOptions> {
-  const port = Number(textOption(options, "port") ?? 8001);
-  if (!Number.isInteger(port) || port < 0 || port > 65_535) {
-    throw new UsageError("--port takes a number from 0 to 65535");
-  }
-  const read = async (name: string): Promise<string | undefined> => {
-    const file = textOption(options, name);
-    return file === undefined ? undefined : readFile(file, "utf8");
-  };
-  const [host, cert, key] = [
-    textOption(options, "host"),
-    await read("tls-cert"),
-    await read("tls-key"),
-  ];
-  const token = (await read("token-file"))?.trim();
-  if ((cert === undefined) !== (key === undefined)) {
-    throw new UsageError("--tls-cert and --tls-key go together");
-  }
+async function ofAddress(address: string, options: Options, terminal: Terminal): Promise<Service> {
+  const listener = Object.fromEntries(listenerKeys.map((key) => [key, textOption(options, key)]));
+  const faceOptions = await faceOptionsOf(listener);
   return {
-    port,
-    ...(host === undefined ? {} : { host }),
-    ...(cert === undefined || key === undefined ? {} : { tls: { cert, key } }),
-    ...(token === undefined ? {} : { token }),
+    name: address,
+    manifests: await readFiles(listOption(options, "filename")),
+    open: () => openFor(terminal, address, "create"),
+    listen: (store) => createKubeFace(store, faceOptions),
   };
+}
+
+async function ofPlan(plan: FacePlan, terminal: Terminal): Promise<Service> {
+  const { declaration, listener } = plan;
+  const name = `${declaration.name} (${declaration.kind.protocol})`;
+  const faceOptions = listener && (await at(listener.place, () => faceOptionsOf(listener.value)));
+  const files = plan.manifests.map(({ place, value }) => at(place, () => readFiles([value])));
+  return {
+    name,
+    manifests: (await Promise.all(files)).flat(),
+    open: () =>
+      withProgress(terminal, `opening ${name}`, (onProgress) => openFace(plan, { onProgress })),
+    listen: async (store) =>
+      listener && at(listener.place, () => createKubeFace(store, faceOptions)),
+  };
+}
+
+/** Recursive, so that all close in reverse order: Node 22 has no AsyncDisposableStack. */
+async function start(
+  [service, ...rest]: readonly Service[],
+  started: readonly Started[],
+  terminal: Terminal,
+): Promise<void> {
+  if (service === undefined) return announceAndWait(started, terminal);
+  await using store = await service.open();
+  let refused = 0;
+  if (service.manifests.length > 0) {
+    await using client = await clientOf(store);
+    refused = await applyAll(client, service.manifests, undefined, {
+      ...terminal,
+      print: terminal.tell,
+    });
+  }
+  await using server = await service.listen(store);
+  await start(rest, [...started, { ...service, store, server, refused }], terminal);
+}
+
+async function announceAndWait(started: readonly Started[], terminal: Terminal): Promise<void> {
+  for (const { name, store, server } of started)
+    if (server === undefined)
+      terminal.tell(`${name} has ${counted(store.resourceCount(), "resource")}`);
+  if (started.every(({ server }) => server === undefined)) {
+    const refused = started.reduce((sum, one) => sum + one.refused, 0);
+    if (refused > 0) throw new Error(`${counted(refused, "manifest")} could not be applied`);
+    return;
+  }
+  const ended = terminal.untilEnded();
+  const directory = await mkdtemp(join(tmpdir(), "engenho-"));
+  try {
+    for (const [index, { name, server }] of started.entries()) {
+      if (server === undefined) continue;
+      const kubeconfig = join(directory, index === 0 ? "kubeconfig" : `kubeconfig-${index + 1}`);
+      await writeFile(kubeconfig, server.kubeconfig, { mode: 0o600 });
+      terminal.tell(`${name} is at ${server.url}, until Ctrl-C. In another terminal:\n`);
+      terminal.print(`export KUBECONFIG=${quoted(kubeconfig)}`);
+      terminal.tell("kubectl get all --all-namespaces");
+    }
+    await ended;
+  } finally {
+    await rm(directory, { recursive: true, force: true });
+  }
 }
 
 /** As one word of a shell. */

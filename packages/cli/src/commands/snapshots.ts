@@ -1,10 +1,18 @@
 /** `engenho snapshot`, `restore` and `copy`: everything of a store at once. */
 
-import { readFile, writeFile } from "node:fs/promises";
-import { buffer } from "node:stream/consumers";
-import { BackendError, type StoreBackend } from "@engenho/sdk";
+import { writeFile } from "node:fs/promises";
+import { BackendError, decodeSnapshot, type StoreBackend } from "@engenho/sdk";
 import { type Command, exactly, type Option, type Options, type Terminal } from "../command.ts";
-import { openStore } from "../store-address.ts";
+import { openFor } from "../open-store.ts";
+import { withProgress } from "../progress.ts";
+import { at, readInput } from "../read-input.ts";
+import { counted } from "../table-text.ts";
+
+interface Content {
+  readonly bytes: Uint8Array;
+  /** `3 resources` */
+  readonly size: string;
+}
 
 const replace: Option = {
   type: "boolean",
@@ -18,7 +26,7 @@ export const snapshot: Command = {
   options: {},
   async run(values, _, terminal) {
     const [address = "", file = ""] = exactly(values, "ADDRESS", "FILE");
-    const { bytes, size } = await snapshotOf(address);
+    const { bytes, size } = await snapshotOf(address, terminal);
     // Not over another file: it may be the only snapshot that there is.
     await writeFile(file, bytes, { flag: "wx", mode: 0o600 }).catch(
       (error: NodeJS.ErrnoException) => {
@@ -37,8 +45,10 @@ export const restore: Command = {
   options: { replace },
   async run(values, options, terminal) {
     const [address = "", file = ""] = exactly(values, "ADDRESS", "FILE");
-    const bytes = file === "-" ? await buffer(process.stdin) : await readFile(file);
-    await fill(address, bytes, options, terminal);
+    const bytes = await readInput(file);
+    // Before the store is opened, so that a wrong file creates no directory.
+    const { length } = await at(file, () => decodeSnapshot(bytes));
+    await fill(address, { bytes, size: counted(length, "resource") }, options, terminal);
   },
 };
 
@@ -49,40 +59,40 @@ export const copy: Command = {
   options: { replace },
   async run(values, options, terminal) {
     const [from = "", to = ""] = exactly(values, "FROM", "TO");
-    const { bytes } = await snapshotOf(from);
-    await fill(to, bytes, options, terminal);
+    const content = await snapshotOf(from, terminal);
+    await fill(to, content, options, terminal);
   },
 };
 
 /**
  * Everything of a store, which is closed behind it, so that one can be copied onto itself.
  *
- * @throws BackendError `not_found` for an empty one: a typing error in a path makes one, and would empty what is filled with it.
+ * @throws BackendError `not_found` for an empty one: a mistyped etcd prefix looks like that, and would empty what is filled with it.
  */
-async function snapshotOf(address: string): Promise<{ bytes: Uint8Array; size: string }> {
-  await using store = await openStore(address);
+async function snapshotOf(address: string, terminal: Terminal): Promise<Content> {
+  await using store = await openFor(terminal, address, "existing");
   if (store.resourceCount() === 0) {
     throw new BackendError("not_found", `${address} has no resources: is it another store?`);
   }
-  return { bytes: await store.snapshot(), size: count(store) };
+  const bytes = await withProgress(terminal, `reading ${address}`, () => store.snapshot());
+  return { bytes, size: count(store) };
 }
 
 async function fill(
   address: string,
-  bytes: Uint8Array,
+  { bytes, size }: Content,
   options: Options,
   terminal: Terminal,
 ): Promise<void> {
-  await using store = await openStore(address);
+  await using store = await openFor(terminal, address, "create");
   if (store.resourceCount() > 0 && options["replace"] !== true) {
     const reason = `${address} has ${count(store)}, which would be gone: say --replace if they may be`;
     throw new BackendError("conflict", reason);
   }
-  await store.restore(bytes);
+  await withProgress(terminal, `writing ${size} to ${address}`, () => store.restore(bytes));
   terminal.tell(`${count(store)} in ${address}`);
 }
 
 function count(store: StoreBackend): string {
-  const resources = store.resourceCount();
-  return `${resources} ${resources === 1 ? "resource" : "resources"}`;
+  return counted(store.resourceCount(), "resource");
 }

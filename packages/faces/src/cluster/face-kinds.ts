@@ -47,13 +47,22 @@ export const faces = {
     kind: { protocol: "kubernetes", version, certified_cncf: false },
   }),
   /** For Nomad jobs. */
-  nomad: (name: string, version = "1.7"): FaceDeclaration => ({ name, kind: { protocol: "nomad", version } }),
+  nomad: (name: string, version = "1.7"): FaceDeclaration => ({
+    name,
+    kind: { protocol: "nomad", version },
+  }),
   /** For systemd units. */
-  systemd: (name: string, userUnits = false): FaceDeclaration => ({ name, kind: { protocol: "systemd", user_units: userUnits } }),
+  systemd: (name: string, userUnits = false): FaceDeclaration => ({
+    name,
+    kind: { protocol: "systemd", user_units: userUnits },
+  }),
   /** For resources that no system acts on. */
   pureRaft: (name: string): FaceDeclaration => ({ name, kind: { protocol: "pure-raft" } }),
   /** For Pods on a single host. */
-  bareMetalSupervisor: (name: string): FaceDeclaration => ({ name, kind: { protocol: "bare-metal-supervisor" } }),
+  bareMetalSupervisor: (name: string): FaceDeclaration => ({
+    name,
+    kind: { protocol: "bare-metal-supervisor" },
+  }),
 };
 
 /** A typical resource of each face. Claims decide and names do not, so mixes and third-party backends qualify. */
@@ -66,12 +75,16 @@ const typical: Readonly<Record<FaceKind["protocol"], readonly [kind: string, Res
 };
 
 /** @throws BackendError `face_backend_mismatch` if the backend cannot hold what the face is for. */
-export function checkBackend({ name, kind: { protocol } }: FaceDeclaration, backend: StoreBackend): void {
+export function checkBackend(
+  { name, kind: { protocol } }: FaceDeclaration,
+  backend: StoreBackend,
+): void {
   if (!Object.hasOwn(typical, protocol))
     throw new TypeError(`protocol must be one of ${Object.keys(typical).join(", ")}`);
   const [kind, format] = typical[protocol];
   const entry = entryOf(backend, kind);
-  if (entry !== undefined && (entry.formats ?? backend.capabilities.formats).includes(format)) return;
+  if (entry !== undefined && (entry.formats ?? backend.capabilities.formats).includes(format))
+    return;
   const needed = kind === "*" ? "every kind" : `${kind} in ${format}`;
   const reason = `the ${protocol} face ${name} needs a backend that holds ${needed}, and ${backend.name} does not: use another one, or a mix`;
   throw faceError("face_backend_mismatch", reason, { backend: backend.name });

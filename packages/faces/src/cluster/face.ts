@@ -1,6 +1,11 @@
 /** A named way into a backend, which can be started and shut down. */
 
-import { BackendError, type Capabilities, checkWatchOptions, type StoreBackend } from "@engenho/sdk";
+import {
+  BackendError,
+  type Capabilities,
+  checkWatchOptions,
+  type StoreBackend,
+} from "@engenho/sdk";
 import { faceError } from "../face-error.ts";
 import { checkBackend, type FaceDeclaration, type FaceKind } from "./face-kinds.ts";
 
@@ -49,7 +54,8 @@ export class Face implements StoreBackend {
    */
   start(): this {
     if (this.#isClosed) throw this.#stopped();
-    if (this.isRunning) throw faceError("already_started", `the face ${this.name} is already running`);
+    if (this.isRunning)
+      throw faceError("already_started", `the face ${this.name} is already running`);
     this.#run = new AbortController();
     return this;
   }
@@ -67,13 +73,22 @@ export class Face implements StoreBackend {
   readonly apply: StoreBackend["apply"] = this.#guarded((...args) => this.#backend.apply(...args));
   readonly get: StoreBackend["get"] = this.#guarded((...args) => this.#backend.get(...args));
   readonly list: StoreBackend["list"] = this.#guarded((...args) => this.#backend.list(...args));
-  readonly delete: StoreBackend["delete"] = this.#guarded((...args) => this.#backend.delete(...args));
-  readonly snapshot: StoreBackend["snapshot"] = this.#guarded((...args) => this.#backend.snapshot(...args));
-  readonly restore: StoreBackend["restore"] = this.#guarded((...args) => this.#backend.restore(...args));
+  readonly delete: StoreBackend["delete"] = this.#guarded((...args) =>
+    this.#backend.delete(...args),
+  );
+  readonly snapshot: StoreBackend["snapshot"] = this.#guarded((...args) =>
+    this.#backend.snapshot(...args),
+  );
+  readonly restore: StoreBackend["restore"] = this.#guarded((...args) =>
+    this.#backend.restore(...args),
+  );
   readonly watch: StoreBackend["watch"] = async (kind, namespace, format, options = {}) => {
     checkWatchOptions(options);
     const signals = [this.#running().signal, ...(options.signal ? [options.signal] : [])];
-    return this.#backend.watch(kind, namespace, format, { ...options, signal: AbortSignal.any(signals) });
+    return this.#backend.watch(kind, namespace, format, {
+      ...options,
+      signal: AbortSignal.any(signals),
+    });
   };
   readonly resourceCount: StoreBackend["resourceCount"] = () => this.#backend.resourceCount();
   readonly subscriberCount: StoreBackend["subscriberCount"] = () => this.#backend.subscriberCount();

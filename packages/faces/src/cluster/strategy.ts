@@ -36,7 +36,12 @@ export interface Strategy {
 export const prescribedHomelab: Strategy = {
   name: "homelab-3node",
   consensus: {
-    kind: { algorithm: "open-raft", quorum_size: 3, election_timeout_ms: 150, snapshot_interval_entries: 1_000 },
+    kind: {
+      algorithm: "open-raft",
+      quorum_size: 3,
+      election_timeout_ms: 150,
+      snapshot_interval_entries: 1_000,
+    },
   },
   membership: { phi_threshold: 8, gossip_cadence_ms: 100, failure_detector_timeout_ms: 300 },
   content: { sync_cadence_ms: 200, gc_retention_ms: 60_000 },
@@ -48,15 +53,24 @@ export const prescribedHomelab: Strategy = {
 /** @throws BackendError for the first rule that is broken; TypeError for a number that is not a whole one. */
 export function checkStrategy({ consensus, membership, reconciliation }: Strategy): void {
   const cadence = wholeNumber("reconciliation.millis", reconciliation.millis);
-  const detector = wholeNumber("failure_detector_timeout_ms", membership.failure_detector_timeout_ms);
+  const detector = wholeNumber(
+    "failure_detector_timeout_ms",
+    membership.failure_detector_timeout_ms,
+  );
   const voters = wholeNumber("quorum_size", consensus.kind.quorum_size);
-  if (cadence === 0) throw faceError("zero_reconciliation_cadence", "reconciliation.millis must be more than 0");
+  if (cadence === 0)
+    throw faceError("zero_reconciliation_cadence", "reconciliation.millis must be more than 0");
   if (detector >= cadence) {
     const reason = `failure_detector_timeout_ms (${detector}) must be less than reconciliation.millis (${cadence})`;
     throw faceError("detector_outpaces_reconciliation", reason);
   }
-  if (voters < 3) throw faceError("quorum_too_small", `quorum_size is ${voters}: surviving a loss takes 3 voters`);
-  if (voters % 2 === 0) throw faceError("even_quorum", `quorum_size is ${voters}: use ${voters - 1} or ${voters + 1}`);
+  if (voters < 3)
+    throw faceError(
+      "quorum_too_small",
+      `quorum_size is ${voters}: surviving a loss takes 3 voters`,
+    );
+  if (voters % 2 === 0)
+    throw faceError("even_quorum", `quorum_size is ${voters}: use ${voters - 1} or ${voters + 1}`);
 }
 
 /** NaN and undefined would pass every comparison. */

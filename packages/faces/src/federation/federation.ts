@@ -1,9 +1,24 @@
 /** Several independent clusters behind one handle. */
 
 import {
-  type AdapterRegistry, type ApplyResult, BackendError, checkBytes, checkWatchOptions, compareReferences, createAdapterRegistry,
-  defaultCapabilities, Domain, type FormatAdapter, formatReference, type ReadOptions, type Resource, type ResourceFormat,
-  type ResourceRef, type StoreBackend, type WatchOptions, type WriteOptions,
+  type AdapterRegistry,
+  type ApplyResult,
+  BackendError,
+  checkBytes,
+  checkWatchOptions,
+  compareReferences,
+  createAdapterRegistry,
+  defaultCapabilities,
+  Domain,
+  type FormatAdapter,
+  formatReference,
+  type ReadOptions,
+  type Resource,
+  type ResourceFormat,
+  type ResourceRef,
+  type StoreBackend,
+  type WatchOptions,
+  type WriteOptions,
 } from "@engenho/sdk";
 import { faceError } from "../face-error.ts";
 import { draftFor } from "../mix/draft.ts";
@@ -57,7 +72,11 @@ export class Federation {
   }
 
   /** Applies to the member of the namespace that the manifest itself names. */
-  async apply(format: ResourceFormat, body: Uint8Array, options?: WriteOptions): Promise<ApplyResult> {
+  async apply(
+    format: ResourceFormat,
+    body: Uint8Array,
+    options?: WriteOptions,
+  ): Promise<ApplyResult> {
     checkBytes("body", body);
     const draft = draftFor(format, body, this.#domain, this.#adapters);
     return this.#routed(draft.ref, (store) => {
@@ -77,7 +96,12 @@ export class Federation {
   }
 
   /** Lists the member of the namespace, or else all members; sorted by reference, then by member. */
-  async list(kind: string, namespace: string | undefined, format: ResourceFormat, { signal }: ReadOptions = {}): Promise<readonly (Resource & FromMember)[]> {
+  async list(
+    kind: string,
+    namespace: string | undefined,
+    format: ResourceFormat,
+    { signal }: ReadOptions = {},
+  ): Promise<readonly (Resource & FromMember)[]> {
     const lists = this.#covering(namespace).map(async (store) => {
       const member = this.members.indexOf(store);
       const listing = store.list(kind, namespace, format, signal && { signal });
@@ -87,7 +111,12 @@ export class Federation {
   }
 
   /** Watches the members that {@link list} covers. Reading rejects with `unavailable` once one is shut down or closed. */
-  async watch(kind: string, namespace: string | undefined, format: ResourceFormat, options: WatchOptions = {}): Promise<FederatedWatch> {
+  async watch(
+    kind: string,
+    namespace: string | undefined,
+    format: ResourceFormat,
+    options: WatchOptions = {},
+  ): Promise<FederatedWatch> {
     checkWatchOptions(options);
     const watch = await joinWatches(this.#covering(namespace), options, {
       scope: { parts: this.members, fingerprint: "federation" },
@@ -95,23 +124,34 @@ export class Federation {
       canResume: true,
       watch: async (store, given) => {
         const member = this.members.indexOf(store);
-        return markWatch(member, await askMember(member, store.watch(kind, namespace, format, given)));
+        return markWatch(
+          member,
+          await askMember(member, store.watch(kind, namespace, format, given)),
+        );
       },
       isPlaced: () => true,
       restored: async () => {},
       ended: (store) => {
         const reason = `member ${this.members.indexOf(store)}: ${store.name} was shut down or closed`;
-        return new BackendError("unavailable", reason, { backend: store.name, verb: "watch", outcome: "none" });
+        return new BackendError("unavailable", reason, {
+          backend: store.name,
+          verb: "watch",
+          outcome: "none",
+        });
       },
       reported: (error) => error,
     });
     return watch as FederatedWatch;
   }
 
-  async #routed<T>(given: ResourceRef, call: (store: StoreBackend, ref: ResourceRef) => Promise<T>): Promise<T> {
+  async #routed<T>(
+    given: ResourceRef,
+    call: (store: StoreBackend, ref: ResourceRef) => Promise<T>,
+  ): Promise<T> {
     const ref = this.#domain.reference(given);
     const member = this.#route(ref.namespace);
-    if (member !== undefined) return askMember(member, call(this.members[member] as StoreBackend, ref));
+    if (member !== undefined)
+      return askMember(member, call(this.members[member] as StoreBackend, ref));
     const reason = `no member takes ${formatReference(ref)}: map its namespace, or set defaultMember`;
     throw faceError("no_route", reason, { ref });
   }

@@ -23,7 +23,10 @@ export async function askMember<T>(member: number, answer: Promise<T>): Promise<
     return await answer;
   } catch (error) {
     if (!BackendError.is(error)) throw error;
-    throw new BackendError(error.code, `member ${member}: ${error.reason}`, { ...error, cause: error });
+    throw new BackendError(error.code, `member ${member}: ${error.reason}`, {
+      ...error,
+      cause: error,
+    });
   }
 }
 

@@ -33,5 +33,7 @@ export function routerOf(routing: RoutingPolicy, memberCount: number): Router {
   }
   const longestFirst = Object.entries(map).sort(([a], [b]) => b.length - a.length);
   return (namespace) =>
-    longestFirst.find(([key]) => (policy === "namespace" ? namespace === key : namespace?.startsWith(key)))?.[1] ?? defaultMember;
+    longestFirst.find(([key]) =>
+      policy === "namespace" ? namespace === key : namespace?.startsWith(key),
+    )?.[1] ?? defaultMember;
 }

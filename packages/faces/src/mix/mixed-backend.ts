@@ -251,10 +251,7 @@ export class MixedBackend implements StoreBackend {
     });
   }
 
-  async #restore(
-    snapshot: Uint8Array,
-    options: ReadOptions,
-  ): Promise<void> {
+  async #restore(snapshot: Uint8Array, options: ReadOptions): Promise<void> {
     const claims = {
       name: this.name,
       capabilities: this.capabilities,

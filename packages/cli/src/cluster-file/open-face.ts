@@ -1,0 +1,41 @@
+/** Starts one face of a cluster file on its store. */
+
+import { Face, mix, type Route } from "@engenho/faces";
+import type { StoreBackend } from "@engenho/sdk";
+import { at } from "../read-input.ts";
+import {
+  defaultNamespace,
+  openAddress,
+  type OpenOptions,
+  type StoreAddress,
+} from "../store-address.ts";
+import type { FacePlan, Placed } from "./read-cluster-file.ts";
+
+/** @throws BackendError With the line of the store at fault; nothing stays open. */
+export async function openFace(
+  { declaration, store }: FacePlan,
+  options: OpenOptions,
+): Promise<Face> {
+  // Routes to the same address share a handle: with two, each resource would be listed twice.
+  const parts = new Map<string, StoreBackend>();
+  const open = async ({ place, value }: Placed<StoreAddress>): Promise<StoreBackend> => {
+    const key = JSON.stringify(value);
+    const part = parts.get(key) ?? (await at(place, () => openAddress(value, options)));
+    parts.set(key, part);
+    return part;
+  };
+  try {
+    const routes: Route[] = [];
+    for (const { store: part, ...match } of store.value.routes)
+      routes.push({ ...match, backend: await open(part) });
+    const otherwise = await open(store.value.otherwise);
+    const { misplaced } = store.value;
+    const whole = { name: declaration.name, routes, otherwise, misplaced, defaultNamespace };
+    return await at(store.place, async () =>
+      new Face(declaration, routes.length === 0 ? otherwise : await mix(whole)).start(),
+    );
+  } catch (error) {
+    await Promise.allSettled([...parts.values()].map((part) => part.close()));
+    throw error;
+  }
+}

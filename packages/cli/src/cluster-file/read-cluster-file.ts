@@ -1,0 +1,165 @@
+/** Reads and checks a whole cluster file, and opens no store. */
+
+import { dirname, isAbsolute, join } from "node:path";
+import { type FaceDeclaration, faces, type Route } from "@engenho/faces";
+import { BackendError } from "@engenho/sdk";
+import { defaultPort, isPort, type Listener, listenerKeys } from "../listener.ts";
+import { at, readText } from "../read-input.ts";
+import { parseAddress, type StoreAddress } from "../store-address.ts";
+import { Setting } from "./setting.ts";
+
+/** A value with its `file:line`. */
+export interface Placed<T> {
+  readonly place: string;
+  readonly value: T;
+}
+
+/** A face as the file declares it. */
+export interface FacePlan {
+  readonly declaration: FaceDeclaration;
+  readonly store: Placed<StorePlan>;
+  readonly manifests: readonly Placed<string>[];
+  /** Only a Kubernetes face listens. */
+  readonly listener: Placed<Listener> | undefined;
+}
+
+/** A single store has no routes. */
+interface StorePlan {
+  readonly routes: readonly (Omit<Route, "backend"> & { readonly store: Placed<StoreAddress> })[];
+  readonly otherwise: Placed<StoreAddress>;
+  readonly misplaced: "refuse" | "move";
+}
+
+const declarers = {
+  kubernetes: faces.kubernetes,
+  nomad: faces.nomad,
+  systemd: faces.systemd,
+  "pure-raft": faces.pureRaft,
+  "bare-metal-supervisor": faces.bareMetalSupervisor,
+};
+const protocols = Object.keys(declarers) as (keyof typeof declarers)[];
+
+const fileAndFace = /^(.*\.ya?ml)(?:#(.*))?$/i;
+
+export function isClusterFile(address: string): boolean {
+  return fileAndFace.test(address);
+}
+
+/** All faces of `cluster.yaml`, or the one of `cluster.yaml#name`. @throws BackendError With file and line. */
+export async function readClusterFile(
+  address: string,
+  environment: NodeJS.ProcessEnv,
+): Promise<readonly FacePlan[]> {
+  const [, file = address, wanted] = fileAndFace.exec(address) ?? [];
+  const reader = new FaceReader(dirname(file), environment);
+  const root = Setting.parse(file, await readText(file)).fields(["faces"]);
+  const plans: FacePlan[] = [];
+  for (const face of root.faces.items()) plans.push(await reader.read(face));
+  if (wanted === undefined) return plans;
+  const plan = plans.find(({ declaration }) => declaration.name === wanted);
+  if (plan !== undefined) return [plan];
+  const names = plans.map(({ declaration }) => declaration.name).join(", ");
+  throw new BackendError("not_found", `${file} has no face ${wanted}; it has ${names}`);
+}
+
+class FaceReader {
+  readonly #base: string;
+  readonly #environment: NodeJS.ProcessEnv;
+  /** The face of each name and store. */
+  readonly #owners = new Map<string, Setting>();
+  #nextPort = defaultPort;
+
+  constructor(base: string, environment: NodeJS.ProcessEnv) {
+    this.#base = base;
+    this.#environment = environment;
+  }
+
+  async read(face: Setting): Promise<FacePlan> {
+    const { name, protocol, store, manifests, ...listening } = face.fields(
+      ["name", "protocol", "store"],
+      ["manifests", ...listenerKeys],
+    );
+    if (!/^[\p{L}\p{N}_-]+$/u.test(name.text()))
+      throw name.wrong("may have letters, digits, _ and -");
+    this.#reserve(name.text(), name, face);
+    const declaration = declarers[protocol.oneOf(protocols)](name.text());
+    const listens = declaration.kind.protocol === "kubernetes";
+    const [given] = Object.values(listening);
+    if (!listens && given !== undefined) throw given.wrong("is for kubernetes faces only");
+    return {
+      declaration,
+      store: { place: store.place, value: await this.#store(store, face) },
+      manifests:
+        manifests?.items().map((one) => ({ place: one.place, value: this.#path(one) })) ?? [],
+      listener: listens
+        ? { place: (given ?? face).place, value: this.#listener(listening) }
+        : undefined,
+    };
+  }
+
+  #listener({ port, host, ...files }: Partial<Record<keyof Listener, Setting>>): Listener {
+    if (port !== undefined && !isPort(port.text()))
+      throw port.wrong("must be a number from 0 to 65535");
+    const number = Number(port?.text() ?? this.#nextPort);
+    if (number > 0) this.#nextPort = number + 1;
+    const paths = Object.entries(files).map(([key, file]) => [key, this.#path(file)] as const);
+    return { ...Object.fromEntries(paths), port: `${number}`, host: host?.text() };
+  }
+
+  async #store(store: Setting, face: Setting): Promise<StorePlan> {
+    if (!store.isMapping)
+      return { routes: [], otherwise: await this.#address(store, face), misplaced: "refuse" };
+    const mix = store.fields(["routes", "otherwise"], ["misplaced"]);
+    const routes: StorePlan["routes"][number][] = [];
+    for (const route of mix.routes.items()) {
+      const { kinds, namespaces, store: part } = route.fields(["store"], ["kinds", "namespaces"]);
+      if (!kinds && !namespaces) throw route.wrong("needs kinds or namespaces");
+      routes.push({
+        ...(kinds && {
+          kinds: words(
+            kinds,
+            /^[A-Z][\w.-]*$/,
+            "a kind as manifests spell it, as in [Job, ConfigMap]",
+          ),
+        }),
+        ...(namespaces && {
+          namespaces: words(namespaces, /^[^\s,*]+$/, "a whole namespace, as in [shop, team-a]"),
+        }),
+        store: await this.#address(part, face),
+      });
+    }
+    const misplaced = mix.misplaced?.oneOf(["refuse", "move"]) ?? "refuse";
+    return { routes, otherwise: await this.#address(mix.otherwise, face), misplaced };
+  }
+
+  async #address(setting: Setting, face: Setting): Promise<Placed<StoreAddress>> {
+    const text = setting.text();
+    if (isClusterFile(text)) throw setting.wrong("cannot be another cluster file");
+    // `store: memory` would quietly make a directory of that name.
+    if (!/[:/\\]/.test(text))
+      throw setting.wrong(
+        `is ambiguous: write ./${text} for a directory, or an address with its colon`,
+      );
+    const value = await at(setting.place, () => parseAddress(text, this.#environment, this.#base));
+    if (value.backend !== "memory") this.#reserve(JSON.stringify(value), setting, face);
+    return { place: setting.place, value };
+  }
+
+  #path(setting: Setting): string {
+    return isAbsolute(setting.text()) ? setting.text() : join(this.#base, setting.text());
+  }
+
+  #reserve(key: string, setting: Setting, face: Setting): void {
+    const owner = this.#owners.get(key) ?? face;
+    if (owner !== face) throw setting.wrong(`is already used by the face at ${owner.place}`);
+    this.#owners.set(key, face);
+  }
+}
+
+/** A route for `jobs` or `team-*` would match nothing, and resources would quietly go elsewhere. */
+function words(list: Setting, pattern: RegExp, expected: string): readonly string[] {
+  return list.items().map((item) => {
+    if (!pattern.test(item.text())) throw item.wrong(`must be ${expected}`);
+    return item.text();
+  });
+}

@@ -1,0 +1,78 @@
+/** `engenho watch`: shows resources, then every change of them. */
+
+import { BackendError } from "@engenho/sdk";
+import { connect } from "../client.ts";
+import { addressOf, type Command, storeOption, textOption, UsageError } from "../command.ts";
+import { type KindEvent, nameOf } from "../kinds/kind.ts";
+import { queryOptions, type Selected, selectObjects } from "../select-objects.ts";
+import { alignedRow, type Table, tableCells } from "../table-text.ts";
+import { visible } from "../visible.ts";
+
+export const watch: Command = {
+  name: "watch",
+  usage: "KIND [NAME]",
+  help: "shows resources and then their changes, until Ctrl-C",
+  options: {
+    ...queryOptions,
+    output: {
+      type: "string",
+      short: "o",
+      value: "FORMAT",
+      choices: ["wide", "name", "json"],
+      help: "default: a table",
+    },
+    store: storeOption,
+  },
+  async run(values, options, terminal) {
+    const address = addressOf(options, terminal);
+    await using client = await connect(terminal, address, "existing");
+    const [selected, ...others] = selectObjects(values, options, await client.kinds());
+    if (selected === undefined || others.length > 0)
+      throw new UsageError("it takes one kind, and at most one name");
+    if (!client.seesOthers) {
+      const reason = `no other process can write to ${address} while it is open here: serve it, and give the server's URL as --store`;
+      throw new BackendError("unsupported", reason);
+    }
+    const stop = new AbortController();
+    void terminal.untilEnded().then(() => stop.abort());
+    const format = textOption(options, "output");
+    const linesOf = printerOf(selected, format);
+    for await (const event of selected.kind.watch(
+      selected.query,
+      format === "json" ? "object" : "table",
+      stop.signal,
+    ))
+      for (const line of linesOf(event)) terminal.print(line);
+    if (!stop.signal.aborted)
+      throw new BackendError("unavailable", `${address} has ended the watch`);
+  },
+};
+
+/** Later rows are unknown, so columns start with some room and only grow. */
+function printerOf(
+  { kind, query }: Selected,
+  format: string | undefined,
+): (event: KindEvent) => readonly string[] {
+  const show = {
+    isWide: format === "wide",
+    hasNamespaces: query.allNamespaces === true && kind.isNamespaced,
+    prefix: "",
+  };
+  let widths: readonly number[] = [];
+  return ({ type, object, text }) => {
+    if (format === "json") return [visible(text)];
+    if (type === "RESET") return [type];
+    if (type === "ERROR")
+      throw new BackendError("unavailable", (object as { message: string }).message);
+    const table = object as Table;
+    if (format === "name")
+      return table.rows.map((row) => visible(`${type} ${nameOf(kind, row.object.metadata.name)}`));
+    const [headings = [], cells = []] = tableCells(table, show);
+    const row = [type, ...cells];
+    const rows = widths.length === 0 ? [["EVENT", ...headings], row] : [row];
+    widths = row.map((_, column) =>
+      Math.max(widths[column] ?? "MODIFIED".length, ...rows.map((one) => one[column]?.length ?? 0)),
+    );
+    return rows.map((one) => alignedRow(one, widths));
+  };
+}

@@ -1,0 +1,142 @@
+/** Nomad's jobs and systemd's units, which the Kubernetes API does not know: they go to the store as they are written. */
+
+import {
+  BackendError,
+  type LiveState,
+  type Resource,
+  type ResourceRef,
+  type StoreBackend,
+} from "@engenho/sdk";
+import { UsageError } from "../command.ts";
+import type { Table } from "../table-text.ts";
+import type { Kind, Query } from "./kind.ts";
+
+const unitGroup = "systemd.engenho.dev";
+const unitKinds = ["Service", "Timer", "Socket", "Path", "Target"];
+
+/** Puts them first where the store cannot hold Kubernetes' kind of the same name: on Nomad, `jobs` means Nomad's. */
+export function withSystemKinds(store: StoreBackend, others: readonly Kind[]): readonly Kind[] {
+  const own = [
+    systemKind(store, "nomad", "Job"),
+    ...unitKinds.map((kind) => systemKind(store, unitGroup, kind)),
+  ].flat();
+  const leads = ({ kind }: Kind): boolean => !holds(store, kind, "yaml");
+  const leading = own.filter(leads).map((kind) => ({ ...kind, categories: ["all"] }));
+  return [...leading, ...others, ...own.filter((kind) => !leads(kind))];
+}
+
+function holds(
+  { capabilities: { kinds, formats } }: StoreBackend,
+  kind: string,
+  format: string,
+): boolean {
+  if (kinds === "any") return formats.includes(format);
+  const entry = kinds.find((one) => one.kind === kind) ?? kinds.find((one) => one.kind === "*");
+  return entry !== undefined && (entry.formats ?? formats).includes(format);
+}
+
+/** Empty if the store does not hold it. */
+function systemKind(store: StoreBackend, group: string, kind: string): readonly Kind[] {
+  const isJob = group === "nomad";
+  const stored = isJob ? kind : `${kind}.${group}`;
+  const format = isJob ? "hcl" : "json";
+  if (!holds(store, stored, format)) return [];
+  const singular = kind.toLowerCase();
+  // A directory keeps Kubernetes' Jobs under the same kind.
+  const isOwn = (one: Resource): boolean => one.format === format || !holds(store, stored, "yaml");
+  const isWanted = (one: Resource, { name }: Query): boolean =>
+    isOwn(one) && (name ?? one.ref.name) === one.ref.name;
+  const scopeOf = ({ labels, allNamespaces, namespace }: Query): string | undefined => {
+    if (labels !== undefined) throw new UsageError("--selector is for Kubernetes' kinds");
+    return allNamespaces ? undefined : namespace;
+  };
+  const find = async (query: Query): Promise<readonly Resource[]> => {
+    const { items } = await store.list(stored, scopeOf(query), format);
+    const found = items.filter((one) => isWanted(one, query) && isInScope(one.ref, query));
+    if (query.name === undefined) return found;
+    if (found.length > 0) return found.slice(0, 1);
+    throw new BackendError("not_found", `${singular}s.${group} "${query.name}" not found`);
+  };
+  const isInScope = ({ namespace }: ResourceRef, query: Query): boolean =>
+    query.allNamespaces === true ||
+    namespace === (query.namespace ?? (isJob ? jobNamespace(store) : undefined));
+  const described: Kind = {
+    group,
+    kind,
+    apiVersion: `${group}/v1`,
+    isNamespaced: true,
+    names: [`${singular}s`, singular],
+    categories: [],
+    async apply(manifest, namespace) {
+      if (namespace !== undefined && manifest.ref.namespace === undefined)
+        throw new BackendError(
+          "invalid_manifest",
+          `write the namespace into the ${singular}: --namespace is for Kubernetes' kinds`,
+        );
+      const { operation } = await store.apply(manifest.format, manifest.body);
+      return operation === "replaced" ? "configured" : operation;
+    },
+    table: async (query) => tableOf(store, await find(query)),
+    async text(query, wanted) {
+      if (wanted !== format)
+        throw new UsageError(
+          `${singular}s.${group} take --output ${isJob ? "hcl" : "yaml or json"}`,
+        );
+      const texts = (await find(query)).map(textOf);
+      return isJob || query.name !== undefined
+        ? texts.join("\n")
+        : `{"items":[${texts.join(",")}]}`;
+    },
+    async *watch(query, form, signal) {
+      for await (const event of await store.watch(stored, scopeOf(query), format, { signal })) {
+        const type = event.type.toUpperCase();
+        if (event.type === "reset") yield { type, object: null, text: JSON.stringify({ type }) };
+        if (!("resource" in event)) continue;
+        const { resource } = event;
+        if (!isWanted(resource, query) || !isInScope(resource.ref, query)) continue;
+        const object =
+          form === "table"
+            ? await tableOf(store, [resource])
+            : { ...resource.ref, source: textOf(resource) };
+        yield { type, object, text: JSON.stringify({ type, object }) };
+      }
+    },
+    async delete(query) {
+      for (const { ref } of await find(query)) await store.delete(ref);
+    },
+  };
+  return [described];
+}
+
+/** Of jobs that name none; `NOMAD_NAMESPACE` changes it. */
+function jobNamespace({ capabilities: { kinds } }: StoreBackend): string {
+  const entry = kinds === "any" ? undefined : kinds.find(({ kind }) => kind === "Job");
+  return entry?.defaultNamespace ?? "default";
+}
+
+function textOf({ body }: Resource): string {
+  return new TextDecoder().decode(body);
+}
+
+async function tableOf(store: StoreBackend, resources: readonly Resource[]): Promise<Table> {
+  const rows: Table["rows"][number][] = [];
+  for (const { ref } of resources) {
+    const state = await liveState(store, ref);
+    rows.push({ cells: [ref.name, state?.ready, state?.reason], object: { metadata: ref } });
+  }
+  return {
+    columnDefinitions: ["Name", "Ready", "Status"].map((name) => ({ name, priority: 0 })),
+    rows,
+  };
+}
+
+/** Undefined if the store's system shows none, or the resource has been deleted meanwhile. */
+export async function liveState(
+  store: StoreBackend,
+  ref: ResourceRef,
+): Promise<LiveState | undefined> {
+  return store.live?.(ref).catch((error: unknown) => {
+    if (BackendError.is(error, "not_found")) return undefined;
+    throw error;
+  });
+}

@@ -1,0 +1,27 @@
+/** Says what a command is doing once it takes longer than a second. */
+
+import type { Terminal } from "./command.ts";
+import { visible } from "./visible.ts";
+
+/** A log cannot rewrite its last line, so it gets fewer. */
+const logSeconds = 10;
+
+export async function withProgress<T>(
+  { status, tell }: Terminal,
+  activity: string,
+  work: (report: (detail: string) => void) => Promise<T>,
+): Promise<T> {
+  let text = activity;
+  let seconds = 0;
+  const timer = setInterval(() => {
+    const line = visible(`${text} (${++seconds} s)`);
+    if (status !== undefined) status(line);
+    else if (seconds % logSeconds === 0) tell(line);
+  }, 1_000);
+  try {
+    return await work((detail) => void (text = `${activity}: ${detail}`));
+  } finally {
+    clearInterval(timer);
+    if (seconds > 0) status?.("");
+  }
+}

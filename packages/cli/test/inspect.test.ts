@@ -1,0 +1,57 @@
+/** The commands that look at stores: watch, diff and doctor. */
+
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { configMap, engenho, filled, start, temporaryDirectory } from "./support.ts";
+
+const storeWith = async (manifests: string) => filled(await temporaryDirectory(), manifests);
+
+test("watch follows a served directory, and fails when the server goes away", async () => {
+  const store = await storeWith(configMap("one"));
+  const server = start(["serve", store, "--port", "0"]);
+  const url = await server.shows(/is at (\S+),/);
+  expect((await engenho("get", "cm", "-s", store)).told).toContain("give the server's URL");
+  const table = start(["watch", "cm", "-s", url]);
+  const named = start(["watch", "cm/one", "-o", "json", "-s", url]);
+  await Promise.all([table.shows(/ADDED/), named.shows(/ADDED/)]);
+  await filled(url, configMap("two") + configMap("one", String.raw`a\u2028b`));
+  await engenho("delete", "cm/one", "-s", url);
+  await table.shows(
+    /^EVENT +NAME +DATA +AGE\nADDED +one .*\nADDED +two .*\nMODIFIED +one .*\nDELETED +one /,
+  );
+  expect((await table.stop()).status).toBe(0);
+  await named.shows(/DELETED/);
+  await server.stop();
+  const { status, printed } = await named.ended;
+  expect(status).toBe(1);
+  expect(printed.split("\n").map((line) => JSON.parse(line).object.data.colour)).toEqual([
+    "blue",
+    "a\u2028b",
+    "a\u2028b",
+  ]);
+});
+
+test("diff names resources and fields, and no values", async () => {
+  const from = await storeWith(configMap("a") + configMap("b") + configMap("same"));
+  const to = await storeWith(configMap("b", "red") + configMap("c") + configMap("same"));
+  expect(await engenho("diff", from, to)).toMatchObject({
+    status: 3,
+    printed: "- ConfigMap default/a\n~ ConfigMap default/b: data.colour\n+ ConfigMap default/c",
+  });
+  expect((await engenho("diff", from, to, "--exact")).printed).toMatch(/same: .*metadata.uid/);
+  const backup = join(await temporaryDirectory(), "backup");
+  await engenho("snapshot", from, backup);
+  expect(await engenho("diff", backup, from, "--exact")).toMatchObject({ status: 0, printed: "" });
+  expect((await engenho("diff", from, `${to}-missing`)).status).toBe(1);
+});
+
+test("doctor finds a missing store and a damaged file", async () => {
+  const store = await storeWith(configMap("one"));
+  expect((await engenho("doctor", store)).status).toBe(0);
+  await writeFile(join(store, "ConfigMap/default/one.envelope"), "torn");
+  const { status, printed } = await engenho("doctor", `${store}-missing`, store);
+  expect(status).toBe(3);
+  expect(printed).toMatch(/^problem +there is no store in/m);
+  expect(printed).toMatch(/^problem .*one.envelope is damaged/m);
+});

@@ -1,0 +1,73 @@
+/** What the command does for a shell: completion, progress, and the suite's exit codes. */
+
+import { execFileSync, spawnSync } from "node:child_process";
+import { join } from "node:path";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { checkInstalled } from "../src/optional-packages.ts";
+import { withProgress } from "../src/progress.ts";
+import { engenho, fileWith } from "./support.ts";
+
+test.each([
+  ["d", "delete diff doctor"],
+  ["get --s", "--selector --store"],
+  ["get pods -o y", "yaml"],
+  ["watch dep", "deployments"],
+  ["delete -f dep", ""],
+])("bash completes %s", async (typed, offered) => {
+  const { printed } = await engenho("completion", "bash");
+  const tab = `COMP_WORDS=(engenho ${typed}); COMP_CWORD=${typed.split(" ").length}; _engenho`;
+  const script = `${printed}\n${tab}; printf %s "\${COMPREPLY[*]}"`;
+  expect(execFileSync("bash", ["-c", script], { encoding: "utf8" })).toBe(offered);
+});
+
+test.each([
+  ["nothing for quick work", true, 900, []],
+  [
+    "a line that is erased on a terminal",
+    true,
+    2_000,
+    ["work: half (1 s)", "work: half (2 s)", ""],
+  ],
+  ["few lines in a log", false, 25_000, ["work: half (10 s)", "work: half (20 s)"]],
+])("progress is %s", async (_, isTerminal, ms, expected) => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const lines: string[] = [];
+  const tell = (line: string): void => void lines.push(line);
+  const terminal = { print() {}, tell, environment: {}, untilEnded: async () => {} };
+  await withProgress(
+    isTerminal ? { ...terminal, status: tell } : terminal,
+    "work",
+    async (report) => {
+      report("half");
+      vi.advanceTimersByTime(ms);
+    },
+  );
+  vi.advanceTimersByTime(60_000);
+  expect(lines).toEqual(expected);
+});
+
+test("a package that is missing is named", () => {
+  expect(() => checkInstalled("@engenho/none")).toThrow("npm install @engenho/none");
+});
+
+test.each([
+  ["a sound backend", "{}", 0],
+  ["one that deletes nothing", "{ delete: async () => {} }", 3],
+])("engenho test judges %s", async (_, changes, expected) => {
+  const sdk = new URL("../../sdk/src/index.ts", import.meta.url);
+  const subject = await fileWith(
+    "subject.mjs",
+    `import { createInMemoryBackend } from ${JSON.stringify(sdk)};
+    export default { name: "mine", open: async () => Object.assign(await createInMemoryBackend(), ${changes}) };`,
+  );
+  const args = [
+    join(import.meta.dirname, "../src/bin.ts"),
+    "test",
+    subject,
+    "--filter",
+    "CORE-051",
+  ];
+  const { status, output } = spawnSync(process.execPath, args, { encoding: "utf8" });
+  expect(status, output.join("")).toBe(expected);
+});
