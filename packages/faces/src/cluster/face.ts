@@ -23,6 +23,7 @@ export class Face implements StoreBackend {
   readonly kind: FaceKind;
   readonly capabilities: Capabilities;
   declare readonly live?: NonNullable<StoreBackend["live"]>;
+  declare readonly kinds?: NonNullable<StoreBackend["kinds"]>;
   readonly #backend: StoreBackend;
   /** Exists while the face runs; aborting it ends the watches. */
   #run: AbortController | undefined;
@@ -40,6 +41,7 @@ export class Face implements StoreBackend {
     this.capabilities = backend.capabilities;
     this.#backend = backend;
     if (backend.live !== undefined) this.live = this.#guarded(backend.live.bind(backend));
+    if (backend.kinds !== undefined) this.kinds = this.#guarded(backend.kinds.bind(backend));
   }
 
   /** Whether it takes verbs. */

@@ -51,6 +51,7 @@ export function claimsOf(
     formats: isAny ? common(formats) : [...new Set(formats.flat())],
     maxBodyBytes: (isAny ? Math.min : Math.max)(...claim("maxBodyBytes")),
     kinds,
+    ...(claim("selection").every(Boolean) && { selection: true }),
   };
   if (claims.formats.length === 0) throw new TypeError("the parts have no format in common");
   return Object.freeze(claims);

@@ -9,6 +9,7 @@ import {
   type WatchEvent,
 } from "@engenho/sdk";
 import { EventQueue } from "./event-queue.ts";
+import { withoutPosition } from "./positions.ts";
 
 /** Up to where a reader knows each part. */
 export type Cursors = ReadonlyMap<StoreBackend, Cursor>;
@@ -170,7 +171,9 @@ export class JoinedWatch implements Watch {
 
   #pass({ part }: Source, event: Exclude<WatchEvent, { readonly type: "reset" }>): void {
     this.#cursors.set(part, event.cursor);
-    this.#queue.push({ ...event, cursor: this.#parts.joined(this.#cursors) });
+    const cursor = this.#parts.joined(this.#cursors);
+    if (event.type === "bookmark") this.#queue.push({ type: event.type, cursor });
+    else this.#queue.push({ type: event.type, resource: withoutPosition(event.resource), cursor });
   }
 
   /** A reset is about everything that the reader knows, so that every part is watched anew. */

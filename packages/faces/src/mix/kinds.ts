@@ -57,13 +57,13 @@ function domainOf(
 ): KindDomain | undefined {
   const usual = usualNamespace(kind, defaultNamespace);
   const domains: (KindDomain &
-    Required<Pick<KindDomain, "formats" | "fidelity" | "maxBodyBytes">>)[] = [];
+    Required<Pick<KindDomain, "formats" | "fidelity" | "maxBodyBytes" | "preconditions">>)[] = [];
   for (const part of parts) {
     const entry = entryOf(part, kind);
     if (entry === undefined) return undefined;
-    const { formats, fidelity, maxBodyBytes } = part.capabilities;
+    const { formats, fidelity, maxBodyBytes, preconditions } = part.capabilities;
     const place = entry.kind === kind && part.capabilities.kinds !== "any" ? {} : usual;
-    domains.push({ formats, fidelity, maxBodyBytes, ...place, ...entry, kind });
+    domains.push({ formats, fidelity, maxBodyBytes, preconditions, ...place, ...entry, kind });
   }
   for (const field of ["scope", "defaultNamespace", "names"] as const)
     if (new Set(domains.map((domain) => domain[field])).size > 1)
@@ -76,7 +76,8 @@ function domainOf(
     domains.map((domain) => domain.fidelity),
   );
   const maxBodyBytes = Math.min(...domains.map((domain) => domain.maxBodyBytes));
-  return { ...domains[0], kind, formats, fidelity, maxBodyBytes };
+  const preconditions = common(domains.map((domain) => domain.preconditions));
+  return { ...domains[0], kind, formats, fidelity, maxBodyBytes, preconditions };
 }
 
 /** Where a kind is that names no namespace, if any kind is taken: an entry of a list says so itself. */

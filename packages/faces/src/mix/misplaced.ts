@@ -16,6 +16,7 @@ import {
   type WriteOptions,
 } from "@engenho/sdk";
 import { takesEnvelopes } from "./draft.ts";
+import { entryOf } from "./kinds.ts";
 import type { Placement } from "./routing.ts";
 
 interface Misplaced {
@@ -77,21 +78,23 @@ async function move(
     ? envelope
     : encodeEnvelope({ ...decodeEnvelope(envelope), ref: full });
   const there = await find(to, full, "native");
-  if (there === undefined) await to.apply("native", body, onlyOver(to, "create", "absent"));
+  if (there === undefined) await to.apply("native", body, onlyOver(to, ref, "create", "absent"));
   else if (!isSame(there.body, body)) {
     const reason = `${formatReference(ref)} is in ${from.name} and, with other content, in ${to.name}: delete one of them`;
     throw new BackendError("conflict", reason, { verb: "open", ref });
   }
-  await from.delete(ref, onlyOver(from, "delete", revision));
+  await from.delete(ref, onlyOver(from, ref, "delete", revision));
 }
 
 /** Keeps a write from going over what others have written, where the part can. */
 function onlyOver(
-  { capabilities }: StoreBackend,
+  part: StoreBackend,
+  { kind }: ResourceRef,
   write: "create" | "delete",
   ifRevision: Revision | "absent",
 ): WriteOptions {
-  return capabilities.preconditions.includes(write) ? { ifRevision } : {};
+  const preconditions = entryOf(part, kind)?.preconditions ?? part.capabilities.preconditions;
+  return preconditions.includes(write) ? { ifRevision } : {};
 }
 
 /** What a part has under exactly this reference: it may put in a default namespace of its own. */

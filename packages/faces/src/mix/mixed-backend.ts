@@ -7,15 +7,16 @@ import {
   type Capabilities,
   checkBytes,
   checkFormat,
+  checkListOptions,
   checkReadOptions,
   checkText,
   checkWatchOptions,
   checkWriteOptions,
-  compareReferences,
   decodeSnapshot,
   type Diagnostics,
   Domain,
   encodeSnapshot,
+  type ListOptions,
   type LiveState,
   type ReadOptions,
   type Resource,
@@ -28,12 +29,13 @@ import {
   type WatchOptions,
   type WriteOptions,
 } from "@engenho/sdk";
-import { joinCursors } from "./cursors.ts";
 import { joinDiagnostics } from "./diagnostics.ts";
 import { draftFor } from "./draft.ts";
 import { Gate } from "./gate.ts";
+import { joinKinds, joinLists } from "./joined-list.ts";
 import { readParts } from "./joined-read.ts";
 import { joinWatches } from "./join-watches.ts";
+import { withoutPosition } from "./positions.ts";
 import { reportError } from "./report-error.ts";
 import { checkedEntries, restoreParts } from "./restore.ts";
 import type { Placement } from "./routing.ts";
@@ -57,6 +59,8 @@ export class MixedBackend implements StoreBackend {
   readonly capabilities: Capabilities;
   /** Not there where no part has it. */
   declare readonly live?: NonNullable<StoreBackend["live"]>;
+  /** Only there where every part has it. */
+  declare readonly kinds?: NonNullable<StoreBackend["kinds"]>;
   readonly #placement: Placement;
   readonly #adapters: AdapterRegistry;
   readonly #defaultNamespace: string | undefined;
@@ -77,6 +81,8 @@ export class MixedBackend implements StoreBackend {
     this.#domain = new Domain(capabilities, defaultNamespace);
     if (placement.parts.some((part) => part.live !== undefined))
       this.live = (ref, options = {}) => this.#live(ref, options);
+    if (placement.parts.every((part) => part.kinds !== undefined))
+      this.kinds = (options = {}) => this.#kinds(options);
   }
 
   apply(
@@ -89,10 +95,10 @@ export class MixedBackend implements StoreBackend {
       checkBytes("body", body);
       checkWriteOptions("apply", options);
       this.#admit("apply", options);
-      if (options.ifRevision !== undefined)
-        this.#domain.precondition(options.ifRevision === "absent" ? "create" : "replace");
       const draft = draftFor(format, body, this.#domain, this.#adapters);
       about(draft.ref);
+      const write = options.ifRevision === "absent" ? "create" : "replace";
+      if (options.ifRevision !== undefined) this.#domain.precondition(write, draft.ref.kind);
       const part = this.#placement.partOf(draft.ref);
       const given = draft.bodyFor(part);
       return this.#write(() => part.apply(given.format, given.body, options), options);
@@ -107,7 +113,7 @@ export class MixedBackend implements StoreBackend {
       const full = this.#domain.reference(ref);
       about(full);
       this.#domain.format(format, full.kind);
-      return this.#placement.partOf(full).get(full, format, options);
+      return this.#placement.partOf(full).get(full, format, options).then(withoutPosition);
     });
   }
 
@@ -115,20 +121,22 @@ export class MixedBackend implements StoreBackend {
     kind: string,
     namespace: string | undefined,
     format: ResourceFormat,
-    options: ReadOptions = {},
+    options: ListOptions = {},
   ): Promise<ResourceList> {
-    return this.#perform("list", undefined, async () => {
-      checkReadOptions(options);
+    return this.#perform("list", undefined, () => {
+      checkListOptions(options);
       const parts = this.#admitScope("list", kind, namespace, format, options);
-      const lists = await readParts(this.#gate, parts, options, (part, given) =>
+      if (
+        !this.capabilities.selection &&
+        (options.labelSelector ?? options.limit ?? options.after) !== undefined
+      )
+        throw new BackendError(
+          "unsupported",
+          "not every part takes labelSelector, limit and after",
+        );
+      return joinLists(this.#gate, this.#placement, parts, options, (part, given) =>
         part.list(kind, namespace, format, given),
       );
-      const cursors = new Map(lists.map(([part, { cursor }]) => [part, cursor]));
-      const items = lists.flatMap(([part, list]) =>
-        list.items.filter(({ ref }) => this.#placement.partOf(ref) === part),
-      );
-      if (lists.length > 1) items.sort((a, b) => compareReferences(a.ref, b.ref));
-      return { items, cursor: joinCursors(this.#placement, cursors) };
     });
   }
 
@@ -136,9 +144,9 @@ export class MixedBackend implements StoreBackend {
     return this.#perform("delete", ref, (about) => {
       checkWriteOptions("delete", options);
       this.#admit("delete", options);
-      if (options.ifRevision !== undefined) this.#domain.precondition("delete");
       const full = this.#domain.reference(ref);
       about(full);
+      if (options.ifRevision !== undefined) this.#domain.precondition("delete", full.kind);
       return this.#write(() => this.#placement.partOf(full).delete(full, options), options);
     });
   }
@@ -236,6 +244,14 @@ export class MixedBackend implements StoreBackend {
     this.#isClosed = true;
     const failed = closed.find((one) => one.status === "rejected");
     if (failed !== undefined) throw this.#reported(failed.reason, "close");
+  }
+
+  #kinds(options: ReadOptions): Promise<readonly string[]> {
+    return this.#perform("list", undefined, () => {
+      checkReadOptions(options);
+      this.#admit("list", options);
+      return joinKinds(this.#gate, this.#placement, options);
+    });
   }
 
   #live(ref: ResourceRef, options: ReadOptions): Promise<LiveState> {
