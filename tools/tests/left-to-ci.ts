@@ -10,6 +10,7 @@ const longest: Readonly<Record<string, readonly string[]>> = {
     "test/trouble.test.ts",
   ],
   "packages/conformance": ["test/killed.test.ts", "test/sound-backends.test.ts"],
+  "packages/faces": ["test/conformance.test.ts"],
   "packages/kube-face": ["test/alike/alike.test.ts"],
   // They install the packages, and type what the pages tell a newcomer to type.
   "tests/packaging": [

@@ -100,6 +100,7 @@ test.each([
   ["1: the file is empty", "# nothing\n"],
   ["1: apiVersion is unknown: a cluster file takes faces", configMap("settings")],
   ["2: an item of faces needs protocol", "faces:\n  - name: a\n"],
+  ["2: .*ordinary space", plain.replace("name: ", "name:\u00a0")],
   ["3: protocol must be one of", plain.replace("kubernetes", "k8s")],
   ["4: prot is unknown", plain.replace("port", "prot")],
   ["4: port must be a number", plain.replace("0", "80000")],

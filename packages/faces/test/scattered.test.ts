@@ -7,9 +7,11 @@ import { scatterInMemory } from "./scattered.ts";
 import { memory, scheduler } from "./support.ts";
 
 const seed = Number(process.env["SEED"]);
+const full = process.env["SOAK"] === "true";
 
 conformance(defineSubject({ name: "scattered in memory", open: () => scatterInMemory(3) }), {
   seed,
+  full,
 });
 
 // What differs is what it takes.
@@ -22,5 +24,5 @@ conformance(
         otherwise: await memory("rest"),
       }),
   }),
-  { seed, requirements: requirements.filter(({ profile }) => profile === "core") },
+  { seed, full, requirements: requirements.filter(({ profile }) => profile === "core") },
 );

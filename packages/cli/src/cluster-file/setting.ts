@@ -3,6 +3,7 @@
 import { BackendError } from "@engenho/sdk";
 import {
   type Document,
+  type ErrorCode,
   isAlias,
   isMap,
   isNode,
@@ -16,6 +17,13 @@ interface Source {
   readonly document: Document;
   readonly placeOf: (offset: number) => string;
 }
+
+/** For the usual mistakes, which the parser names in the terms of YAML's specification. */
+const plainer: Partial<Record<ErrorCode, string>> = {
+  BLOCK_AS_IMPLICIT_KEY:
+    'check the indentation, and quote a value that ends in a colon ("memory:")',
+  MULTILINE_IMPLICIT_KEY: 'expected "key: value", with an ordinary space after the colon',
+};
 
 export class Setting {
   /** `cluster.yaml:7` */
@@ -40,13 +48,8 @@ export class Setting {
     const options = { lineCounter, prettyErrors: false, schema: "failsafe" };
     const documents = parseAllDocuments(text.replaceAll(/\r\n?/g, "\n"), options);
     const [error] = documents.flatMap(({ errors }) => errors);
-    if (error !== undefined) {
-      const hint =
-        error.code === "BLOCK_AS_IMPLICIT_KEY"
-          ? ': check the indentation, and quote a value that ends in a colon ("memory:")'
-          : "";
-      throw invalid(placeOf(error.pos[0]), error.message + hint);
-    }
+    if (error !== undefined)
+      throw invalid(placeOf(error.pos[0]), plainer[error.code] ?? error.message);
     const [first, second] = documents
       .filter(({ contents }) => !isScalar(contents) || contents.value !== "")
       .map((document) => new Setting({ document, placeOf }, "a cluster file", document.contents));
