@@ -45,8 +45,10 @@ function namedBy(
   if (first === "") throw new UsageError("say what: pods, deploy/web, all");
   if (first.includes("/")) {
     return values.map((value) => {
-      const [kind = "", name = "", ...rest] = value.split("/");
-      if (kind === "" || name === "" || rest.length > 0) {
+      // The name of a Nomad job may have slashes.
+      const [kind = "", ...rest] = value.split("/");
+      const name = rest.join("/");
+      if (kind === "" || name === "") {
         throw new UsageError(`${value} is not KIND/NAME`);
       }
       return { kind: kindCalled(kind, kinds), name };

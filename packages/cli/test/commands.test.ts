@@ -171,6 +171,7 @@ test.each([
   [["serve", "cluster.yaml", "--port", "0"], 2, "does not go with a cluster file"],
   [["serve", "clutser.yaml"], 1, "clutser.yaml does not exist"],
   [["completion", "csh"], 2, "bash, zsh or fish"],
+  [["get", "job.nomad/a/b", "-s", "memory:"], 1, '"a/b" not found'],
   [["nothing"], 2, "there is no command nothing"],
   [["get", "pods", "-s", "ftp:x"], 1, "is no address of a store"],
   [["get", "pods", "-s", "etcd://host:2379"], 1, "etcd://host:2379/prefix"],
