@@ -3,6 +3,7 @@
 import type { BenchCase } from "../src/bench-case.ts";
 import { applyCases } from "./sdk/apply.ts";
 import { conformanceCases } from "./sdk/conformance.ts";
+import { loopCases } from "./sdk/event-loop.ts";
 import { memoryCases } from "./sdk/memory.ts";
 import { readCases } from "./sdk/read.ts";
 import { snapshotCases } from "./sdk/snapshot.ts";
@@ -13,6 +14,7 @@ export const cases: readonly BenchCase[] = [
   ...readCases,
   ...watchCases,
   ...snapshotCases,
+  ...loopCases,
   ...memoryCases,
   ...conformanceCases,
 ];

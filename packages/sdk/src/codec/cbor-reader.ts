@@ -40,8 +40,11 @@ export class CborReader {
   #argument = 0;
   /** The head read last, where it begins: what an error points at. */
   #headOffset = 0;
+  readonly #origin: number;
 
-  constructor(bytes: Uint8Array) {
+  /** @param origin What errors add to their offsets, where these bytes are a part of others. */
+  constructor(bytes: Uint8Array, origin: number = 0) {
+    this.#origin = origin;
     this.#bytes = bytes;
   }
 
@@ -388,7 +391,7 @@ export class CborReader {
 
   /** Refuses the bytes, pointing at the item read last. */
   fail(reason: string): never {
-    throw new BackendError("corrupt", `${reason} (at byte ${this.#headOffset})`);
+    throw new BackendError("corrupt", `${reason} (at byte ${this.#origin + this.#headOffset})`);
   }
 }
 

@@ -16,8 +16,9 @@ export function readSnapshot(
   bytes: Uint8Array,
   take: TakeBytes,
   visit: (entry: ReadEntry) => void,
+  origin: number = 0,
 ): void {
-  const reader = new CborReader(bytes);
+  const reader = new CborReader(bytes, origin);
   let before: ResourceRef | undefined;
   reader.readArray("the snapshot", (index) => {
     const entry = reader.skipIf(arrayOfTwo)

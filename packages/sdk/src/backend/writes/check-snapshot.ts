@@ -2,17 +2,19 @@
 
 import { BackendError, type ResourceRef, type Revision } from "../../contract/index.ts";
 import { type ReadEntry, readSnapshot } from "../../codec/snapshot-reader.ts";
+import { splitSnapshot } from "../../codec/split-snapshot.ts";
+import { atOnce, type Steps } from "../../codec/steps.ts";
 import { compareReferences, referenceKey } from "../../reference/index.ts";
 import type { Domain } from "../domain.ts";
 import { draftFromEnvelope, type Entry, entryOf } from "../cache/entry.ts";
-import { Slabs } from "../cache/slabs.ts";
+import { copyBytes } from "../cache/bytes.ts";
 import { Failures } from "./failures.ts";
 
 /** What the error of a refused snapshot begins with. */
 export const refusal = "the snapshot cannot be restored";
 
 /**
- * The snapshot's entries, in snapshot order, copied from its bytes.
+ * The snapshot's entries, in snapshot order. Its bytes are copied at once, since the caller may overwrite them; the steps do the rest.
  *
  * @throws BackendError `corrupt` for bytes that are not a snapshot; the first offender's code for one
  * whose entries this backend cannot hold, naming each.
@@ -21,19 +23,42 @@ export function checkSnapshot(
   bytes: Uint8Array,
   domain: Domain,
   mint: (envelope: Uint8Array) => Revision,
-): Entry[] {
-  const slabs = new Slabs(bytes);
-  const copy = (start: number, end: number): Uint8Array => slabs.copy(start, end);
+): Steps<Entry[]> {
+  return checkCopy(copyOf(bytes), domain, mint);
+}
+
+/** Visits each entry of a snapshot, whose envelope the store may keep. */
+type ReadCopy = (visit: (item: ReadEntry) => void) => Steps<void>;
+
+function copyOf(snapshot: Uint8Array): ReadCopy {
+  const split = splitSnapshot(snapshot);
+  const parts = split ?? [{ bytes: copyBytes(snapshot), origin: 0 }];
+  return function* (visit) {
+    for (const { bytes, origin } of parts) {
+      // A view would keep all of a snapshot that is in one piece.
+      const take = (start: number, end: number): Uint8Array =>
+        split === undefined ? bytes.slice(start, end) : bytes.subarray(start, end);
+      readSnapshot(bytes, take, visit, origin);
+      if (parts.length > 1) yield;
+    }
+  };
+}
+
+function* checkCopy(
+  read: ReadCopy,
+  domain: Domain,
+  mint: (envelope: Uint8Array) => Revision,
+): Steps<Entry[]> {
   const seen = new SeenReferences();
   const offenders = new Failures();
   const entries: Entry[] = [];
   let given: ReadonlySet<string> | undefined;
-  readSnapshot(bytes, copy, (item) => {
+  yield* read((item) => {
     try {
       let ref = domain.ownReference(item.ref, entries.at(-1)?.ref);
       if (ref !== item.ref && domain.mayLackNamespace) {
         // In its default namespace, it would meet another one of the snapshot.
-        given ??= givenReferences(bytes);
+        given ??= givenReferences(read);
         if (given.has(referenceKey(ref))) ({ ref } = item);
       }
       const entry = checkEntry(item, ref, domain, mint);
@@ -69,10 +94,9 @@ class SeenReferences {
 }
 
 /** The keys of all references as they stand in the snapshot. */
-function givenReferences(bytes: Uint8Array): ReadonlySet<string> {
+function givenReferences(read: ReadCopy): ReadonlySet<string> {
   const keys = new Set<string>();
-  const view = (start: number, end: number): Uint8Array => bytes.subarray(start, end);
-  readSnapshot(bytes, view, ({ ref }) => keys.add(referenceKey(ref)));
+  atOnce(read(({ ref }) => keys.add(referenceKey(ref))));
   return keys;
 }
 

@@ -7,6 +7,7 @@ import {
   type Revision,
   type WriteOptions,
 } from "../../contract/index.ts";
+import type { Steps } from "../../codec/steps.ts";
 import { referenceKey } from "../../reference/index.ts";
 import { awaitWrite, Deadline, Turn } from "./await-write.ts";
 import {
@@ -135,12 +136,14 @@ export class Writer {
     });
   }
 
-  /** Makes these entries all there is. Watches are told to start over when it ends, however it ends. */
-  restore(entries: readonly Entry[], signal: AbortSignal | undefined): Promise<void> {
+  /** Makes the entries that these steps give all there is. Watches are told to start over when it ends, however it ends. */
+  restore(checking: Steps<readonly Entry[]>, signal: AbortSignal | undefined): Promise<void> {
     const turn = new Turn();
     const result = this.#queue.exclusive(async () => {
       turn.take();
       this.#lifecycle.checkSound();
+      // In its turn: revisions are minted here, after those of earlier writes.
+      const entries = await this.#state.turns.run(checking);
       // What others have written decides what is left to do.
       await this.#updater.catchUp();
       await this.#checkWritten(entries, turn);

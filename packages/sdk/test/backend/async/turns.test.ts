@@ -1,6 +1,12 @@
 /** What takes long lets others have a turn. */
 
-import { encodeSnapshot, type StoreBackend, type Watch, type WatchEvent } from "@engenho/sdk";
+import {
+  createInMemoryBackend,
+  encodeSnapshot,
+  type StoreBackend,
+  type Watch,
+  type WatchEvent,
+} from "@engenho/sdk";
 import { ManualClock } from "@engenho/testbed";
 import { expect, test } from "vitest";
 import { body, open, ref } from "../support.ts";
@@ -99,6 +105,16 @@ test("a large snapshot is taken in turns, and has nothing that was written meanw
   expect(await turnsOf(taking)).toBeGreaterThan(5);
   await writing;
   expect(await taking).toEqual(before);
+});
+
+test("a large snapshot is read in turns", async () => {
+  await using backend = await createInMemoryBackend({ clock: new SlowClock() });
+  const entries = names.map((name) => ({
+    ref: ref(name),
+    envelope: body(name, "1".repeat(2_000)),
+  }));
+  expect(await turnsOf(backend.restore(encodeSnapshot(entries)))).toBeGreaterThan(5);
+  expect(backend.resourceCount()).toBe(names.length);
 });
 
 test("a large restore writes one by one in turns", async () => {

@@ -4,6 +4,7 @@ import { k8sJson, k8sYaml, nomadHcl } from "../../../src/adapters/index.ts";
 import { checkSnapshot } from "../../../src/backend/writes/check-snapshot.ts";
 import { Domain } from "../../../src/backend/domain.ts";
 import { decodeEnvelope, decodeSnapshot } from "../../../src/codec/index.ts";
+import { atOnce } from "../../../src/codec/steps.ts";
 import { BackendError, defaultCapabilities, type Revision } from "../../../src/contract/index.ts";
 import { CatalogSnapshotError } from "../../../src/codec/catalog-snapshot-error.ts";
 import { CatalogSnapshot } from "../../../src/sealed/index.ts";
@@ -16,7 +17,7 @@ const domain = new Domain(defaultCapabilities);
 export const readers: Readonly<Record<Reader, (input: Uint8Array) => void>> = {
   envelope: tolerant((input) => decodeEnvelope(input)),
   snapshot: tolerant((input) => decodeSnapshot(input)),
-  restore: tolerant((input) => checkSnapshot(input, domain, () => "1" as Revision)),
+  restore: tolerant((input) => atOnce(checkSnapshot(input, domain, () => "1" as Revision))),
   sealed: tolerant((input) => CatalogSnapshot.decode(input)),
   hcl: tolerant(nomadHcl.reference),
   yaml: (input) => {

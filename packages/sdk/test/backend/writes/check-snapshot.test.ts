@@ -1,0 +1,64 @@
+/** What a restore copies: bytes of the store's own, in parts that do not grow with what they copy. */
+
+import { createBackend, createInMemoryBackend, encodeEnvelope, encodeSnapshot } from "@engenho/sdk";
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { splitSnapshot } from "../../../src/codec/split-snapshot.ts";
+import { MapDriver } from "../map-driver.ts";
+import { failure } from "../support.ts";
+
+const entriesOf = (sizes: readonly number[]) =>
+  sizes.map((size, i) => {
+    const ref = { kind: "Job", name: `job-${i}`, ...(size % 2 === 0 ? {} : { namespace: "a" }) };
+    return { ref, envelope: encodeEnvelope({ ref, payload: new Uint8Array(size).fill(i) }) };
+  });
+
+test("a restore has the bytes of its call, in buffers of bounded size", async () => {
+  await fc.assert(
+    fc.asyncProperty(
+      fc.array(fc.nat(70_000), { maxLength: 30, size: "max" }),
+      fc.nat(100),
+      async (sizes, offset) => {
+        const snapshot = encodeSnapshot(entriesOf(sizes));
+        // A view that begins somewhere in its buffer, as a snapshot may.
+        const given = Buffer.concat([new Uint8Array(offset), snapshot]).subarray(offset);
+        expect(splitSnapshot(given)?.every(({ bytes }) => bytes.buffer.byteLength < 140_000)).toBe(
+          true,
+        );
+        await using backend = await createInMemoryBackend();
+        const restoring = backend.restore(given);
+        given.fill(7);
+        await restoring;
+        expect(Buffer.compare(await backend.snapshot(), snapshot)).toBe(0);
+      },
+    ),
+    { numRuns: 30 },
+  );
+});
+
+test("damage far into a snapshot is named by its offset in the whole", async () => {
+  const snapshot = Buffer.from(encodeSnapshot(entriesOf([70_000, 70_000, 70_000])));
+  const at = snapshot.indexOf("job-2");
+  snapshot[at] = 0xff;
+  await using backend = await createInMemoryBackend();
+  expect((await failure(backend.restore(snapshot))).message).toContain(`(at byte ${at - 1})`);
+});
+
+test.each([
+  ["in order", ["a", "a"]],
+  ["out of order", ["b", "a", "b"]],
+  ["by its default namespace", ["a", "a/default"]],
+])("a reference that is there twice is refused: %s", async (_, names) => {
+  const kinds = [{ kind: "Job", scope: "namespaced", defaultNamespace: "default" }] as const;
+  const options = { name: "test", capabilities: { kinds } };
+  await using backend = await createBackend(new MapDriver(), options);
+  const entries = names.map((address) => {
+    const [name = "", namespace] = address.split("/");
+    const ref = { kind: "Job", name, ...(namespace === undefined ? {} : { namespace }) };
+    return { ref, envelope: encodeEnvelope({ ref, payload: new Uint8Array([1]) }) };
+  });
+  const error = await failure(backend.restore(encodeSnapshot(entries)));
+  expect(error).toMatchObject({ code: "corrupt" });
+  expect(error.message).toContain("there twice");
+  expect(backend.resourceCount()).toBe(0);
+});
