@@ -4,7 +4,7 @@
  */
 
 import { nextTick } from "node:process";
-import { BackendError } from "@engenho/sdk";
+import { BackendError, nextTurn } from "@engenho/sdk";
 import type { Draft } from "./etcd/codec.ts";
 import type { EtcdClient } from "./etcd/etcd-client.ts";
 import { isTooLarge } from "./etcd/etcd-error.ts";
@@ -68,11 +68,12 @@ export class WriteGroups {
   #schedule(): void {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
-    const soon = this.#hasCompany ? setImmediate : nextTick;
-    soon(() => {
+    const send = (): void => {
       this.#isScheduled = false;
       while (this.#waiting.length > 0 && this.#underWay < AT_ONCE) void this.#send(this.#next());
-    });
+    };
+    if (this.#hasCompany) void nextTurn().then(send);
+    else nextTick(send);
   }
 
   /** The first one, and what goes with it: what makes room must not be refused with what needs it. */

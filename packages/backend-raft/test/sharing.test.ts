@@ -1,7 +1,7 @@
 /** Several handles and several stores on one cluster. */
 
 import { etcd, type EtcdCluster, serverForTests, startEtcd } from "@engenho/testbed";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { encodeEnvelope, type StoreBackend } from "@engenho/sdk";
 import { configMap, contentOf, failureOf, follow, gateway, open, valueOf } from "./support.ts";
 
@@ -56,6 +56,15 @@ describe.skipIf(server === undefined)("on one member", () => {
       }
       expect(seen).toEqual([revision, position]);
     }
+  });
+
+  test("writes that come together are done under fake timers", async () => {
+    const store = await open(cluster, { prefix: "fake-timers" });
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    for (const round of ["1", "2", "3"])
+      await Promise.all(["a", "b", "c"].map((name) => store.apply("json", configMap(name, round))));
+    expect(await contentOf(store)).toEqual({ a: "3", b: "3", c: "3" });
   });
 
   test("a restore by one handle is a reset for the other, and writes go on in both", async () => {
