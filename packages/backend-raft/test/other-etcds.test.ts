@@ -9,6 +9,7 @@ import {
   type FoundServer,
   newestEtcd,
   oldestEtcd,
+  oldestEtcd36,
   serverForTests,
   startEtcd,
 } from "@engenho/testbed";
@@ -18,6 +19,7 @@ import { configMap, contentOf, failureOf, gateway, open } from "./support.ts";
 const isCi = process.env["CI"] === "true";
 if (!isCi) console.warn("testbed: SKIPPED the oldest and the newest etcd, which are for CI=true");
 const oldest = isCi ? await serverForTests(oldestEtcd) : undefined;
+const oldest36 = isCi ? await serverForTests(oldestEtcd36) : undefined;
 const newest = isCi ? await serverForTests(newestEtcd) : undefined;
 
 async function start(
@@ -43,6 +45,7 @@ test.skipIf(oldest === undefined)(
 
 describe.skipIf(!isCi).each([
   ["oldest", oldest],
+  ["oldest 3.6", oldest36],
   ["newest", newest],
 ] as const)("on the %s etcd, writes at once", (_name, server) => {
   test("are refused when the database is full, as single ones are", async () => {

@@ -12,9 +12,10 @@ export { type Nomad, type NomadOptions, startNomad } from "./nomad/start-nomad.t
 export { freePorts } from "./run/free-ports.ts";
 export { type Network, networkProblem } from "./run/network.ts";
 export { ManualClock, settled } from "./manual-clock.ts";
-export { etcd, newestEtcd, oldestEtcd } from "./servers/etcd.ts";
+export { etcd, newestEtcd, oldestEtcd, oldestEtcd36 } from "./servers/etcd.ts";
 export { kubeApiserver, kubectl } from "./servers/kubernetes.ts";
 export { type FoundServer, findServer, ServerMissingError } from "./servers/find-server.ts";
 export type { ServerKind } from "./servers/server-kind.ts";
 export { serverForTests } from "./servers/server-for-tests.ts";
+export { kubernetesYaml } from "./servers/yaml-reader.ts";
 export { startSystemd, type SystemdMachine, systemdProblem } from "./systemd/start-systemd.ts";

@@ -1,10 +1,16 @@
 /** YAML is read as Kubernetes reads it: held against what its own reader makes of the same manifests. */
 
-import { expect, test } from "vitest";
+import { execFileSync } from "node:child_process";
+import { kubernetesYaml, serverForTests } from "@engenho/testbed";
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
 import { BackendError } from "../../src/contract/index.ts";
 import { DecimalNumber, type ManifestValue } from "../../src/adapters/index.ts";
 import { bodyText } from "../../src/adapters/yaml/body-text.ts";
 import { DocumentReader } from "../../src/adapters/yaml/document-reader.ts";
+import { writeYaml } from "../../src/adapters/yaml/write-yaml.ts";
+import { decode, text as nastyText } from "./arbitrary-values.ts";
+import { randomYaml } from "./random-yaml.ts";
 import vectors from "../vectors/kubernetes-yaml.json" with { type: "json" };
 import random from "../vectors/random-yaml.json" with { type: "json" };
 
@@ -47,16 +53,77 @@ const reasons: readonly string[] = [
   "the text is not what its tag says",
 ];
 
+/** The same for refusals with a message of other faults, by the line that they name. */
+const refusedLines: readonly RegExp[] = [
+  /^%/, // To Kubernetes, a directive ends the document.
+  /[!&]\S* +[:!]|&[\w-]+[,\]}:?]/, // An anchor or a tag without its node.
+  /\d{19}/, // A key of 64 bits, in a value that a repeated key replaces.
+];
+
+/** Taken here and refused there: `...` before any document, `!!float` on an integer of 64 bits. */
+const takenHere = /^\s*\.\.\.|!!float \d{19}/;
+
+function isKnownRefusal(refusal: string, yaml: string): boolean {
+  const line = yaml.split(/\r\n|[\n\r\x85]/)[Number(/^line (\d+)/.exec(refusal)?.[1]) - 1] ?? "";
+  return (
+    reasons.some((reason) => refusal.includes(reason)) ||
+    refusedLines.some((known) => known.test(line))
+  );
+}
+
 test("random manifests are read as Kubernetes reads them, or refused for a known reason", () => {
-  const faults = (random.rows as readonly Row[]).flatMap((row) => {
+  expect(faultsOf(random.rows)).toEqual([]);
+});
+
+const program = await serverForTests(kubernetesYaml);
+const seed = Number(process.env["SEED"]);
+const share = process.env["SOAK"] === "true" ? 1 : 0.1;
+
+describe.skipIf(program === undefined)(`beside Kubernetes' reader itself, seed ${seed}`, () => {
+  function readThere(texts: readonly string[]): Row[] {
+    const options = {
+      input: JSON.stringify(texts),
+      encoding: "utf8",
+      maxBuffer: Infinity,
+    } as const;
+    const read: Row[] = JSON.parse(execFileSync(program?.path ?? "", options));
+    return texts.map((yaml, i) => ({ yaml, ...read[i] }));
+  }
+
+  test(`${100_000 * share} edited manifests are read alike, or refused for a known reason`, () => {
+    const originals = [...rows, ...(random.rows as readonly Row[])].flatMap(({ yaml, json }) =>
+      yaml !== undefined && json !== undefined && yaml.length < 2_000 ? [yaml] : [],
+    );
+    const read = readThere(randomYaml(originals, 100_000 * share, seed));
+    expect(read.filter(({ json }) => json !== undefined).length).toBeGreaterThan(read.length / 3);
+    expect(faultsOf(read).slice(0, 3)).toEqual([]);
+  });
+
+  test(`${40_000 * share} nasty texts that are written here are read there as they were`, () => {
+    const values = fc.sample(nastyText, { numRuns: 40_000 * share, seed }).map(
+      (text) =>
+        new Map<string, ManifestValue>([
+          ["list", [text, new Map([[text, text]])]],
+          ["last", text],
+        ]),
+    );
+    const read = readThere(values.map((value) => decode(writeYaml(value))));
+    expect(read.filter(({ json }, i) => json !== goJson(values[i] ?? null)).slice(0, 3)).toEqual(
+      [],
+    );
+  });
+});
+
+function faultsOf(compared: readonly Row[]): readonly Row[] {
+  return compared.flatMap((row) => {
     const { json, refusal = "" } = attempt(bodyOf(row));
     const isRight =
       json === row.json ||
-      (json === undefined && reasons.some((reason) => refusal.includes(reason)));
+      (json === undefined && isKnownRefusal(refusal, row.yaml ?? "")) ||
+      (row.json === undefined && takenHere.test(row.yaml ?? ""));
     return isRight ? [] : [{ ...row, read: json, refusal }];
   });
-  expect(faults).toEqual([]);
-});
+}
 
 /** The first document as Go writes it, or why it is refused. */
 function attempt(body: Uint8Array): { readonly json?: string; readonly refusal?: string } {

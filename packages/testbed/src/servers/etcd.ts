@@ -27,6 +27,14 @@ export const oldestEtcd: ServerKind = {
   go: { ...etcd.go, directory: new URL("../../go/oldest-etcd/", import.meta.url) },
 };
 
+/** The same of the next line. */
+export const oldestEtcd36: ServerKind = {
+  ...etcd,
+  variable: "ENGENHO_OLDEST_ETCD_3_6",
+  minimumVersion: "3.6.0",
+  go: { ...etcd.go, directory: new URL("../../go/oldest-etcd-3.6/", import.meta.url) },
+};
+
 /** The newest line of etcd: a cluster may be updated before this package is. */
 export const newestEtcd: ServerKind = {
   ...etcd,
