@@ -5,6 +5,7 @@
  */
 
 import { tmpdir } from "node:os";
+import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { platformProblem } from "./run/platform.mjs";
 import { runSteps } from "./run/run-steps.mjs";
@@ -27,5 +28,7 @@ if (task === undefined || problem !== undefined) {
   const temporary = temporaryDirectory(own);
   if (temporary !== own) console.log(`Temporary files go to ${temporary}: ${own} is memory.`);
   process.env.TMPDIR = temporary;
+  // Tests start hundreds of processes, each of which would strip the types of the same sources.
+  process.env.NODE_COMPILE_CACHE ??= resolve("node_modules/.cache/node");
   process.exitCode = await runSteps([[install()], ...task(passedArguments)]);
 }

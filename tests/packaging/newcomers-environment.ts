@@ -8,7 +8,7 @@ import { runCommand } from "../run-command.ts";
 export async function newcomersEnvironment(): Promise<NodeJS.ProcessEnv> {
   const path = process.env["PATH"]?.split(delimiter) ?? [];
   const outside = path.filter((directory) => !directory.includes("node_modules"));
-  const own = { ...process.env, PATH: outside.join(delimiter) };
+  const own = { ...process.env, PATH: outside.join(delimiter), NODE_COMPILE_CACHE: undefined };
   // npm looks for its settings beside the Node that runs it, which below is another one.
   const { output } = await runCommand("npm", ["config", "get", "globalconfig"], tmpdir(), own);
   const globalconfig = output.trim().split("\n").at(-1) ?? "";

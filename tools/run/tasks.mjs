@@ -182,8 +182,6 @@ export const tasks = {
         live: true,
       },
     ],
-    // A report, never a gate: a bar that is missed on somebody's machine fails nothing.
-    ...(isCi ? [[bench(["--small"])]] : []),
   ],
 };
 
