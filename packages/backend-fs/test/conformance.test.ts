@@ -20,7 +20,8 @@ const of = (...profiles: readonly Profile[]): object => ({
 });
 
 // DUR-010 ends it at each of some 600 steps, which takes a busy machine longer than the usual 30 s.
-conformance(subject, { seed, timeoutMs: 120_000 });
+// Its large lives are left to `npm start`, which the tests of the README run.
+conformance(subject, { seed, timeoutMs: 120_000, thoroughSeconds: 3 });
 // Writes take another way to the disk.
 if (!isQuick) conformance(journalSubject, of("core", "durability", "snapshot"));
 

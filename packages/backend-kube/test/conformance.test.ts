@@ -19,7 +19,10 @@ if (server !== undefined) {
   const { default: subject, kubeSubject } = await import("../conformance.ts");
   // Each call goes to real processes, which a busy machine lets wait.
   const settings = { seed: Number(process.env["SEED"]), timeoutMs: 120_000 };
-  conformance(subject, settings);
+  conformance(subject, {
+    ...settings,
+    thoroughSeconds: process.env["SOAK"] === "true" ? undefined : 3,
+  });
   conformance(kubeSubject("kube-apiserver, reads from memory", { reads: "read-your-writes" }), {
     ...settings,
     thoroughSeconds: 1,

@@ -35,6 +35,7 @@ if (server !== undefined) {
   conformance(subject, {
     seed: Number(process.env["SEED"]),
     timeoutMs: 120_000,
+    thoroughSeconds: 1,
     requirements: requirements.filter(
       ({ id, profile }) => profile === "core" && !suddenEnds.has(id),
     ),

@@ -33,7 +33,7 @@ export const concurrencyMutants: readonly Mutant[] = [
     id: "revision-compared-by-body",
     title: "compares the body of a revision instead of the revision",
     breaks: ["CONC-003"],
-    says: /over (?:the first|an earlier) revision: expected a rejection with "conflict"/,
+    says: /revision.*: expected a rejection with "conflict"/,
     make: inMemory(comparesBodies),
   },
   {
@@ -61,7 +61,7 @@ export const concurrencyMutants: readonly Mutant[] = [
     id: "list-one-by-one",
     title: "lists one resource after another",
     breaks: ["CONC-007"],
-    says: /a list shows \d+ in the resource that is written first and \d+ in the other/,
+    says: /a list beside a writer/,
     make: inMemory(listsOneByOne),
   },
   {
@@ -200,8 +200,9 @@ function comparesBodies(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
       const key = body instanceof Uint8Array ? Buffer.from(body).toString("base64") : "";
       const known = told.get(key);
       const isConditional = known !== undefined && typeof options?.ifRevision === "string";
+      const copy = isConditional ? new Uint8Array(body) : body;
       const given = isConditional ? await condition(known, options) : options;
-      const result = await sound.apply(format, body, given);
+      const result = await sound.apply(format, copy, given);
       told.set(key, result.ref);
       const now = await present(result.ref);
       if (now?.revision === result.revision)

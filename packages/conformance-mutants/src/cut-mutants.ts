@@ -11,8 +11,8 @@ export const cutMutants: readonly Mutant[] = [
   {
     id: "list-first-page",
     title: "lists the first page only",
-    breaks: ["CORE-051", "SNAP-004"],
-    says: /names in a list after an apply beside many resources/,
+    breaks: ["CONC-012"],
+    says: /is missing/,
     make: inMemory((sound, reached) => ({
       list: async (...args) => {
         const { items, cursor } = await sound.list(...args);
@@ -24,14 +24,14 @@ export const cutMutants: readonly Mutant[] = [
   {
     id: "watch-first-page",
     title: "replays the first page only",
-    breaks: ["WATCH-001"],
-    says: /names in the initial state of a watch of many resources/,
+    breaks: ["CONC-012"],
+    says: /does not deliver|has no such resource/,
     make: inMemory(changingInitialState((events) => events.slice(0, page))),
   },
   {
     id: "restore-first-batch",
     title: "restores the first batch only",
-    breaks: ["SNAP-004", "SNAP-024"],
+    breaks: ["SNAP-024"],
     mayFail: ["WATCH-001", "CORE-051"],
     make: inMemory((sound, reached) => ({
       restore: async (bytes, options) => {
@@ -45,7 +45,7 @@ export const cutMutants: readonly Mutant[] = [
   {
     id: "snapshot-first-page",
     title: "puts the first page only into a snapshot",
-    breaks: ["SNAP-004"],
+    breaks: ["SNAP-024"],
     make: inMemory((sound, reached) => ({
       snapshot: async (options) => {
         const bytes = await sound.snapshot(options);
@@ -60,7 +60,7 @@ export const cutMutants: readonly Mutant[] = [
     title: "delivers live events to the first twenty watches only",
     breaks: ["WATCH-013"],
     mayFail: ["CONC-010"],
-    says: /watch 21 of 50/,
+    says: /^watch 2\d /,
     hangs: true,
     make: inMemory((sound, reached) => {
       let count = 0;

@@ -39,7 +39,7 @@ export const diskMutants: readonly Mutant[] = [
     id: "disk-removal-not-synced",
     title: "does not sync the directory that it has removed a file from",
     breaks: ["CORE-105", "DUR-011"],
-    says: /behind the delete/,
+    says: /and should be gone/,
     make: onDisk((disk, reached) => {
       let hasRemoved = false;
       return {
@@ -93,7 +93,7 @@ export const diskMutants: readonly Mutant[] = [
   {
     id: "disk-leftover-in-the-way",
     title: "cannot write while a file that an earlier write was ended in is there",
-    breaks: ["DUR-008", "DUR-005", "DUR-009", "DUR-011"],
+    breaks: ["DUR-008", "DUR-009", "DUR-011"],
     says: /the same write once more/,
     make: onDisk((disk, reached) => ({
       write: async (path, bytes) => {

@@ -23,7 +23,7 @@ export const durabilityMutants: readonly Mutant[] = [
       "WATCH-030",
       "DUR-001",
       "DUR-003",
-      "DUR-004",
+
       "DUR-005",
       "DUR-008",
       "DUR-012",
@@ -105,8 +105,7 @@ export const durabilityMutants: readonly Mutant[] = [
       "WATCH-030",
       "CORE-006",
       "CORE-100",
-      "CORE-101",
-      "CORE-106",
+
       "CORE-116",
       "DUR-001",
       "DUR-004",

@@ -20,6 +20,8 @@ import type { Reached } from "./mutant.ts";
 export class Disk extends Map<string, LoadedEntry> {
   /** What a bug keeps beside the entries. */
   readonly notes: Map<string, number> = new Map();
+  /** Whether the subject has made it fail. */
+  isFailing = false;
 
   /** As a sudden end leaves it. */
   copy(): Disk {
@@ -48,14 +50,13 @@ export function durableMemory(
 ): Subject {
   const disks = new Map<string, Disk>();
   const locked = new Set<Disk>();
-  const failing = new Set<Disk>();
   const open = async (disk: Disk): ReturnType<Subject["open"]> => {
     if (locked.has(disk)) throw new BackendError("locked", "it is open", { verb: "open" });
     locked.add(disk);
-    failing.delete(disk);
+    disk.isFailing = false;
     const driver = { ...soundDriver(disk), ...driverBug(disk, reached) };
     const put: Driver["put"] = async (...args) => {
-      if (failing.has(disk)) throw new StoreFailedError("the memory has failed");
+      if (disk.isFailing) throw new StoreFailedError("the memory has failed");
       await driver.put(...args);
     };
     const close = async (): Promise<void> => {
@@ -85,7 +86,7 @@ export function durableMemory(
       disks.set(survivor.directory, diskOf(context).copy());
       return open(diskOf(survivor));
     },
-    fail: async (context) => void failing.add(diskOf(context)),
+    fail: async (context) => void (diskOf(context).isFailing = true),
     damage: {
       truncate: async (context, ref) => {
         // Wherever a bug has put it.

@@ -22,7 +22,7 @@ export const externalMutants: readonly Mutant[] = [
   {
     id: "theirs-unlisted-at-first",
     title: "lists as before until it has written something itself",
-    breaks: ["EXT-001", "EXT-002"],
+    breaks: ["EXT-001"],
     make: followed(listsAsBefore),
   },
   {

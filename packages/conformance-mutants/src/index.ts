@@ -1,5 +1,6 @@
 /** Known-bad backends, each one bug: what proves that every requirement of the suite can fail. */
 
+import { aftermathMutants } from "./aftermath-mutants.ts";
 import { claimMutants } from "./claim-mutants.ts";
 import { concurrencyMutants } from "./concurrency-mutants.ts";
 import { cutMutants } from "./cut-mutants.ts";
@@ -12,6 +13,8 @@ import { externalMutants } from "./external-mutants.ts";
 import { externalNarrowMutants } from "./external-narrow-mutants.ts";
 import { jobMutants } from "./job-mutants.ts";
 import { lifecycleMutants } from "./lifecycle-mutants.ts";
+import { longLifeMutants } from "./long-life-mutants.ts";
+import { extraMutants } from "./extra-mutants.ts";
 import type { Mutant } from "./mutant.ts";
 import { narrowMutants } from "./narrow-mutants.ts";
 import { outsideMutants } from "./outside/index.ts";
@@ -63,5 +66,8 @@ export const mutants: readonly Mutant[] = [
   ...restoreMutants,
   ...narrowMutants,
   ...cutMutants,
+  ...longLifeMutants,
+  ...aftermathMutants,
+  ...extraMutants,
   ...outsideMutants,
 ];

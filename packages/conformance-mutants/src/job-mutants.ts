@@ -80,7 +80,7 @@ export const jobMutants: readonly Mutant[] = [
     id: "job-watched-as-native",
     title: "watches a job in HCL as native where it cannot be translated",
     breaks: ["WATCH-008"],
-    says: /format of a job applied as hcl in a watch in yaml/,
+    says: /format: expected "hcl", got "native"/,
     make: inMemory((sound, reached) => ({
       watch: async (kind, namespace, format, options) => {
         const distorted = distorting(async function* (events) {

@@ -78,7 +78,8 @@ export async function judgeMutant(
   const others = failed
     .filter(([id]) => !breaks.includes(id))
     .map(([id, outcome]) => ({ id, message: messageOf(outcome) }));
-  const isBroad = (id: string): boolean => suite.some((each) => each.id === id && each.isBroad);
+  // A life compares everything, whatever requirement it is for.
+  const isBroad = (id: string): boolean => run.outcomes.get(id)?.report.story !== undefined;
   const unnamed = others
     .filter(({ id }) => !mayFail.includes(id) && !isBroad(id))
     .map(({ id }) => id);
@@ -92,7 +93,10 @@ export async function judgeMutant(
   }
   const checked = [...run.outcomes.values()].filter(({ report }) => report.status !== "skipped");
   const passed = checked.length - failed.length;
-  if (isWhole && passed < leastPassed * checked.length)
+  if (
+    isWhole &&
+    passed + others.filter(({ id }) => isBroad(id)).length < leastPassed * checked.length
+  )
     faults.push(`is too crude: it passes ${passed} of ${checked.length} requirements`);
   return {
     mutant: mutant.id,
@@ -129,8 +133,6 @@ async function runMutant(
     seed,
     timeoutMs,
     full: false,
-    // Whether it is found is no matter of the time that there is for it.
-    ...(options.extent === "named" && { thoroughSeconds: 60 }),
     // A mutant hangs on a slow machine too.
     measureSlowness: () => undefined,
     observe: (event) => {

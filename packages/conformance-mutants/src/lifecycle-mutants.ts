@@ -134,7 +134,7 @@ export const lifecycleMutants: readonly Mutant[] = [
   {
     id: "first-delete-not-ready",
     title: "is not ready for a delete before anything else was called",
-    breaks: ["CORE-110", "DUR-008", "DUR-019"],
+    breaks: ["CORE-110", "DUR-008"],
     says: /delete as the first verb: expected "not_found", got "unavailable"/,
     make: durable(warmsUp),
   },
@@ -168,7 +168,7 @@ export const lifecycleMutants: readonly Mutant[] = [
     id: "others-end-watches",
     title: "ends the watches when another handle is refused",
     breaks: ["CORE-113"],
-    says: /a watch opened before the other handle: the watch ended/,
+    says: /subscriberCount/,
     make: losesWatchesToOthers,
   },
   {

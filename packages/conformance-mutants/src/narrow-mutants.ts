@@ -16,21 +16,21 @@ export const narrowMutants: readonly Mutant[] = [
     id: "watch-resume-forgets-namespace",
     title: "forgets the namespace of a watch that is resumed",
     breaks: ["WATCH-014", "WATCH-017"],
-    says: /changes that a resumed watch delivers/,
+    says: /is none of its resources/,
     make: inMemory(resuming((_, format) => [undefined, format])),
   },
   {
     id: "watch-resume-as-native",
     title: "answers a resumed watch as native",
     breaks: ["WATCH-014"],
-    says: /format of the \w+ event of a watch resumed in json/,
+    says: /since the cursor .* format: expected/,
     make: inMemory(resuming((namespace) => [namespace, "native"])),
   },
   {
     id: "conditions-not-for-native",
     title: "ignores ifRevision for native bodies",
     breaks: ["CORE-044", "CORE-045", "CORE-046"],
-    says: /apply over a stale revision: expected a rejection/,
+    says: /\(native, .* expected a rejection/,
     make: inMemory((sound, reached) => ({
       apply: (format, body, options) => {
         if (format !== "native" || typeof options?.ifRevision !== "string")
@@ -113,7 +113,7 @@ export const narrowMutants: readonly Mutant[] = [
     id: "unchanged-without-namespace",
     title: "leaves the namespace out of the answer where nothing changed",
     breaks: ["CORE-040"],
-    says: /apply, unchanged: reference/,
+    says: /: reference/,
     make: inMemory((sound, reached) => ({
       apply: async (...args) => {
         const { ref, ...result } = await sound.apply(...args);
@@ -168,7 +168,7 @@ export const narrowMutants: readonly Mutant[] = [
     id: "watch-rounds-numbers",
     title: "rounds numbers in what it watches as JSON",
     breaks: ["WATCH-007"],
-    says: /body of the \w+ event of yaml in json/,
+    says: /1844674407|90071992/,
     make: inMemory(
       changing((event) => {
         if (!("resource" in event) || event.resource.format !== "json") return event;

@@ -80,7 +80,7 @@ export const referenceMutants: readonly Mutant[] = [
   {
     id: "traversal-taken-by-apply",
     title: "takes a traversal for a name in apply",
-    breaks: ["CORE-034", "WATCH-006"],
+    breaks: ["CORE-034"],
     make: inMemory((sound, reached) => ({
       apply: async (format, body, options) => {
         const kept = body instanceof Uint8Array ? new Uint8Array(body) : body;

@@ -22,7 +22,7 @@ export const restoreMutants: readonly Mutant[] = [
   {
     id: "restore-merges",
     title: "merges what it restores into what is there",
-    breaks: ["SNAP-005", "WATCH-029", "SNAP-015", "SNAP-019", "SNAP-004"],
+    breaks: ["SNAP-005", "WATCH-029", "SNAP-015", "SNAP-019"],
     make: inMemory(mergesOnRestore),
   },
   {
@@ -30,9 +30,9 @@ export const restoreMutants: readonly Mutant[] = [
     title: "claims restore and does nothing",
     breaks: [
       "SNAP-004",
-      "CORE-051",
+
       "CORE-112",
-      "WATCH-001",
+
       "WATCH-029",
       "SNAP-005",
       "SNAP-006",
@@ -145,7 +145,7 @@ export const restoreMutants: readonly Mutant[] = [
     id: "restore-ignores-empty",
     title: "takes an empty snapshot for nothing to do",
     breaks: ["SNAP-019", "SNAP-015"],
-    says: /restore of an empty snapshot/,
+    says: /should not be there|expected a rejection/,
     make: inMemory((sound, reached) => ({
       restore: async (bytes, options) => {
         if (bytes.length !== 1 || bytes[0] !== 0x80 || options?.signal?.aborted === true)

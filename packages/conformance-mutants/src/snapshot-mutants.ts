@@ -19,14 +19,14 @@ export const snapshotMutants: readonly Mutant[] = [
     id: "snapshot-utf16-order",
     title: "orders a snapshot by UTF-16 units",
     breaks: ["SNAP-002"],
-    says: /order of a snapshot's entries/,
+    says: /order and encoding/,
     make: inMemory(changingSnapshot(orderedByUnits)),
   },
   {
     id: "snapshot-has-revisions",
     title: "writes revisions into its snapshots",
     breaks: ["SNAP-003", "SNAP-002", "SNAP-004", "SNAP-012", "SNAP-016"],
-    says: /after another history/,
+    says: /that it was never given/,
     make: inMemory(writesRevisions),
   },
   {
@@ -51,7 +51,7 @@ export const snapshotMutants: readonly Mutant[] = [
     id: "snapshot-torn",
     title: "reads kind after kind for a snapshot, while writes go on",
     breaks: ["SNAP-017"],
-    says: /in the resource that is written first/,
+    says: /mixes moments/,
     make: inMemory(readsKindAfterKind),
   },
 ];

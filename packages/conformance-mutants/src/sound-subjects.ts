@@ -65,8 +65,8 @@ function addsStatus(sound: StoreBackend): Partial<StoreBackend> {
     ...watch(sound, () => {}),
     get: async (...args) => longer(await sound.get(...args)),
     list: async (...args) => {
-      const { items, cursor } = await sound.list(...args);
-      return { items: items.map(longer), cursor };
+      const list = await sound.list(...args);
+      return { ...list, items: list.items.map(longer) };
     },
   };
 }

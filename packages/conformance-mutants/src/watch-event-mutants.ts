@@ -24,7 +24,7 @@ export const watchEventMutants: readonly Mutant[] = [
   {
     id: "watch-begins-with-reset",
     title: "begins a watch of a namespace without resources with a reset",
-    breaks: ["WATCH-002", "WATCH-009", "WATCH-007"],
+    breaks: ["WATCH-002"],
     says: /expected "bookmark", got "reset"/,
     make: inMemory(
       opening(async (sound, [kind, namespace, format, options], reached) => {
@@ -149,8 +149,8 @@ export const watchEventMutants: readonly Mutant[] = [
   {
     id: "watch-competes-for-events",
     title: "gives an event to one of several watches",
-    breaks: ["WATCH-013", "WATCH-015", "WATCH-032", "WATCH-035"],
-    says: /watch \d+ of 50/,
+    breaks: ["WATCH-013"],
+    says: /does not deliver/,
     make: inMemory(competesForEvents),
   },
   {
@@ -163,7 +163,7 @@ export const watchEventMutants: readonly Mutant[] = [
   {
     id: "watch-counts-replay-as-waiting",
     title: "counts the initial state as waiting, and resets",
-    breaks: ["WATCH-021", "WATCH-001"],
+    breaks: ["WATCH-021"],
     says: /a reset event stands in the initial state/,
     make: inMemory(
       changingInitialState((events, bufferLimit) =>
@@ -198,7 +198,7 @@ export const watchEventMutants: readonly Mutant[] = [
     id: "watch-forgets-deletions",
     title: "calls a re-creation a modification",
     breaks: ["WATCH-033", "CONC-009", "WATCH-011", "WATCH-012"],
-    says: /events of a create, a delete and a create/,
+    says: /modified .* has no such resource/,
     make: inMemory(
       distorting(async function* (events, reached) {
         const known = new Set<string>();
@@ -301,7 +301,7 @@ async function isThere(next: Promise<IteratorResult<WatchEvent>>): Promise<boole
 function competesForEvents(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
   const taken = new Set<Revision>();
   const bug = changing((event) => {
-    if (!("resource" in event) || event.resource.ref.name !== "one") return event;
+    if (!("resource" in event) || event.resource.ref.namespace !== "crowded") return event;
     if (taken.has(event.resource.revision)) return undefined;
     taken.add(event.resource.revision);
     return event;

@@ -11,7 +11,7 @@ export const watchOpeningMutants: readonly Mutant[] = [
     id: "watch-ignores-format",
     title: "gives events in YAML, whatever the watch asks for",
     breaks: ["WATCH-007", "WATCH-014"],
-    says: /format of the added event in json/,
+    says: /format: expected "json"/,
     make: inMemory(
       opening((sound, [kind, namespace, format, options], reached) => {
         if (format === "yaml" || format === "x-unknown")
@@ -25,7 +25,7 @@ export const watchOpeningMutants: readonly Mutant[] = [
     id: "watch-every-namespace",
     title: "delivers every namespace to a watch of one",
     breaks: ["WATCH-009", "CORE-035", "WATCH-002", "WATCH-014", "WATCH-017"],
-    says: /events of other kinds and namespaces/,
+    says: /is none of its resources/,
     make: inMemory(
       opening((sound, [kind, namespace, format, options], reached) => {
         if (namespace === undefined || /^$|\0|\.\./.test(namespace) || namespace.length > 253)
@@ -39,14 +39,14 @@ export const watchOpeningMutants: readonly Mutant[] = [
     id: "watch-kind-by-prefix",
     title: "takes the kind of a watch for the beginning of one",
     breaks: ["WATCH-009"],
-    says: /events of other kinds and namespaces/,
+    says: /is none of its resources/,
     make: inMemory(opening(takesKindsByPrefix)),
   },
   {
     id: "watch-registers-late",
     title: "registers a watch after its replay, so that there is a gap",
     breaks: ["WATCH-011", "WATCH-019", "WATCH-029", "WATCH-035"],
-    says: /end of its history|compared with a list/,
+    says: /^watch /,
     make: inMemory(
       opening(async (sound, [kind, namespace, format, options], reached) => {
         const list = await sound.list(kind, namespace, format).catch(() => undefined);
@@ -62,7 +62,7 @@ export const watchOpeningMutants: readonly Mutant[] = [
     id: "watch-replays-late",
     title: "replays after it has registered a watch, so that there are duplicates",
     breaks: ["WATCH-011", "WATCH-019", "WATCH-029", "WATCH-035"],
-    says: /end of its history/,
+    says: /^watch /,
     make: inMemory(
       opening(async (sound, [kind, namespace, format, options], reached) => {
         const watch = await sound.watch(kind, namespace, format, options);
@@ -77,14 +77,14 @@ export const watchOpeningMutants: readonly Mutant[] = [
     id: "watch-resume-loses-first",
     title: "loses the first missed change when a watch is resumed",
     breaks: ["WATCH-014", "CONC-010", "WATCH-015", "WATCH-016", "WATCH-017", "WATCH-032"],
-    says: /changes that a resumed watch delivers/,
+    says: /since the cursor of a list/,
     make: inMemory(distorting(losesFirstMissed)),
   },
   {
     id: "watch-resume-repeats",
     title: "delivers the cursor's own event again when a watch is resumed",
     breaks: ["WATCH-015"],
-    says: /changes that a resumed watch delivers/,
+    says: /since the cursor of an event/,
     make: inMemory(repeatsCursorsEvent),
   },
   {
@@ -147,7 +147,7 @@ export const watchOpeningMutants: readonly Mutant[] = [
     id: "watch-resumes-replay",
     title: "gives replayed events the bookmark's cursor, as if the rest had come",
     breaks: ["WATCH-035"],
-    says: /compared with a list/,
+    says: /before the first bookmark/,
     make: inMemory(
       changingInitialState((events, _, bookmark) =>
         events.map((event) =>
@@ -196,7 +196,7 @@ export const watchOpeningMutants: readonly Mutant[] = [
     title: "serves reads that lag behind the events",
     breaks: [
       "WATCH-028",
-      "CORE-040",
+
       "CORE-051",
       "CORE-054",
       "CORE-058",

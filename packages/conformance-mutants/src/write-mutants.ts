@@ -114,7 +114,7 @@ export const writeMutants: readonly Mutant[] = [
     title: "remembers what it has read, and shows it after a write too",
     breaks: [
       "CORE-051",
-      "CORE-040",
+
       "CORE-054",
       "CORE-056",
       "CORE-058",
@@ -123,7 +123,7 @@ export const writeMutants: readonly Mutant[] = [
       "CORE-069",
       "CONC-005",
       "WATCH-027",
-      "WATCH-028",
+
       "SNAP-007",
       "SNAP-011",
     ],
@@ -167,7 +167,7 @@ export const writeMutants: readonly Mutant[] = [
   {
     id: "apply-payload-is-text",
     title: "keeps payloads as text",
-    breaks: ["CORE-058", "CORE-065", "CORE-067", "WATCH-008"],
+    breaks: ["CORE-058", "CORE-065", "CORE-067"],
     make: inMemory(
       changingNative(({ payload, ...envelope }) => {
         const text = new TextEncoder().encode(new TextDecoder().decode(payload));

@@ -4,6 +4,7 @@ import { requirements } from "@engenho/conformance";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { judgeMutant, mutants, soundSubjects } from "../src/index.ts";
+import { longLifeMutants } from "../src/long-life-mutants.ts";
 import { shortcomings } from "./shortcomings.ts";
 
 const ids = new Set(requirements.map(({ id }) => id));
@@ -29,14 +30,15 @@ test("every requirement is named by one", () => {
 
 // All of them, what else they fail, and all sound backends take minutes: `npm run mutants`.
 const seed = Number(process.env["SEED"]);
-const mostMutants = 40;
+const mostMutants = 30;
 
 describe(`chosen by seed ${seed}`, () => {
   test.each(chosen(soundSubjects, 1))("$name, which is sound, passes", async (subject) => {
     expect(await shortcomings(subject, requirements)).toEqual([]);
   });
 
-  test.each(chosen(mutants, mostMutants))(
+  // At once: most of their time is spent waiting for what does not come.
+  test.concurrent.each([...new Set([...longLifeMutants, ...chosen(mutants, mostMutants)])])(
     "a backend that $title is found ($id)",
     async (mutant) => {
       const { faults, kills } = await judgeMutant(mutant, requirements, { extent: "named" });

@@ -8,7 +8,11 @@ export async function shortcomings(
   subject: Subject,
   suite: readonly Requirement[],
 ): Promise<readonly unknown[]> {
-  const { subjects } = await runSuite([subject], suite, { seed: 1, full: false });
+  const { subjects } = await runSuite([subject], suite, {
+    seed: 1,
+    full: false,
+    thoroughSeconds: 1,
+  });
   const judged = subjects.flatMap(({ requirements }) => requirements);
   expect(judged.length).toBeGreaterThan(8);
   return judged

@@ -37,6 +37,13 @@ const denials: Readonly<Record<string, Claims>> = {
   "json only": { formats: ["json"] },
   "small bodies": { maxBodyBytes: 8_192 },
   "two kinds": { kinds: [{ kind: "ConfigMap" }, { kind: "Job", scope: "namespaced" }] },
+  "preconditions for the second kind only": {
+    preconditions: [],
+    kinds: [{ kind: "Job" }, { kind: "ConfigMap", preconditions: ["create", "replace", "delete"] }],
+  },
+  "no preconditions for the first kind": {
+    kinds: [{ kind: "Job", preconditions: [] }, { kind: "ConfigMap" }],
+  },
   "one kind": { kinds: [{ kind: "Job" }] },
   "read-your-writes": { reads: "read-your-writes" },
 };

@@ -172,9 +172,10 @@ describe("steps", () => {
     expect(steps).toEqual(["first", "survivor"]);
   });
 
-  test("of making a store that are not told are a failure", async () => {
+  test("may be none while a store is made", async () => {
     const silent: Subject = { ...sound, crash: (_, survivor) => sound.open(survivor), steps: true };
-    await expectFailure(requirements, "DUR-009", /there was none of making a store/, silent);
+    const { requirements: judged } = await judge(requirements, silent, { filter: "DUR-009" });
+    expect(judged).toMatchObject([{ status: "passed" }]);
   });
 
   test("that a subject says it has and does not are a failure", async () => {

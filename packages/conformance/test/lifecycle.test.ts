@@ -8,7 +8,11 @@ import { judge } from "./support/fake-backend.ts";
 test("a subject that cannot fail is not judged by what follows a failure, and is conformant", async () => {
   const subject = durableMemory();
   expect(subject.fail).toBeUndefined();
-  const { profiles, requirements: judged, notApplicable } = await judge(requirements, subject);
+  const {
+    profiles,
+    requirements: judged,
+    notApplicable,
+  } = await judge(requirements, subject, { thoroughSeconds: 0.3 });
   const ids = new Set(judged.map(({ id }) => id));
   for (const id of ["CORE-114", "CORE-115", "CORE-116", "WATCH-036"]) expect(ids).not.toContain(id);
   expect(notApplicable).toBe(requirements.length - judged.length);

@@ -2,11 +2,13 @@
 
 import { referenceKey, type StoreBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
+import { climb, compare, fall, living, load } from "../src/harness/lives/index.ts";
+import { afterTimeJump } from "../src/harness/time-jump.ts";
 import { Life } from "../src/harness/lives/life.ts";
 import { snapshotOf } from "../src/harness/lives/model.ts";
 import { Random } from "../src/harness/lives/random.ts";
 import { assertLiving } from "../src/harness/check-context.ts";
-import { requirements, wrapSubject } from "../src/index.ts";
+import { wrapSubject } from "../src/index.ts";
 import inMemory from "../subjects/in-memory.ts";
 import { delegate } from "./support/delegate.ts";
 import { judge, requirement } from "./support/fake-backend.ts";
@@ -29,13 +31,15 @@ function forgetful(backend: StoreBackend): StoreBackend {
 
 test("a life that goes wrong is told in a few steps, and its name repeats it", async () => {
   const subject = wrapSubject(inMemory, forgetful);
-  const suite = requirements.filter(({ id }) => id === "CONC-003");
+  const suite = [requirement("T-1", living([[[load, 2], climb, compare, fall, climb, climb]], []))];
   const { requirements: found } = await judge(suite, subject);
   expect(found).toMatchObject([{ status: "failed", life: expect.any(String) }]);
   const [{ story = [], life, message } = {}] = found;
   expect(story.length).toBeLessThan(6);
   const again = await judge(suite, subject, { life });
-  expect(again.requirements).toMatchObject([{ status: "failed", message, story }]);
+  expect(again.requirements).toMatchObject([
+    { status: "failed", message, story: story.with(-1, expect.any(String)) },
+  ]);
 });
 
 test("the same seed makes the same choices, and another one others", () => {
@@ -70,4 +74,47 @@ test("a reader is owed nothing that looks like what it has", async () => {
   });
   const { requirements: found } = await judge([check], inMemory, { timeoutMs: 2_000 });
   expect(found).toMatchObject([{ status: "passed" }]);
+});
+
+test("a failure names the least size that goes wrong, and the writes of its resource", async () => {
+  const subject = wrapSubject(inMemory, (backend) =>
+    delegate(backend, {
+      list: async (...args) => {
+        const list = await backend.list(...args);
+        return { ...list, items: list.items.slice(0, 5) };
+      },
+    }),
+  );
+  const check = requirement("T-1", living([[[load, 9]]], []));
+  const [{ story } = {}] = (await judge([check], subject)).requirements;
+  expect(story).toEqual([
+    expect.stringMatching(/^apply 6 resources/),
+    expect.stringMatching(/r-5: in step 1 revision/),
+  ]);
+});
+
+test("a jump of the clocks fires the timers of its own requirement, and no other's", async () => {
+  const fired: string[] = [];
+  const [ready, jumped, seen] = [
+    Promise.withResolvers<void>(),
+    Promise.withResolvers<number>(),
+    Promise.withResolvers<void>(),
+  ];
+  const { now } = Date;
+  const own = requirement("T-1", async () => {
+    setTimeout(() => fired.push("own"), 600_000);
+    await ready.promise;
+    await afterTimeJump(1, 3_600_000, () => (jumped.resolve(Date.now()), seen.promise));
+  });
+  const other = requirement("T-2", async () => {
+    using _ = setTimeout(() => fired.push("other"), 600_000);
+    ready.resolve();
+    const ahead = (await jumped.promise) - Date.now();
+    seen.resolve();
+    expect(ahead).toBeGreaterThan(3_000_000);
+  });
+  const { requirements: found } = await judge([own, other], inMemory);
+  expect(found).toMatchObject([{ status: "passed" }, { status: "passed" }]);
+  expect(fired).toEqual(["own"]);
+  expect(Date.now).toBe(now);
 });

@@ -144,7 +144,7 @@ describe("progress", () => {
     return written();
   };
 
-  test("in a log: a line at the start, for each failure and at the end", async () => {
+  test("in a log: a line at the start, for the first failure and at the end", async () => {
     const lines = (await run(false, {})).trimEnd().split("\n");
     expect(lines).toHaveLength(3);
     expect(lines[0]).toMatch(/^fake: 0\/4 checked/);

@@ -15,7 +15,8 @@ test.for(files)("%s", async (file) => {
   const module = (await import(`${import.meta.dirname}/sound/${file}`)) as {
     readonly default: Subject;
   };
-  const lives = { seed: Number(process.env["SEED"]), thoroughSeconds: 0.3 };
+  const thoroughSeconds = process.env["SOAK"] === "true" ? undefined : 0.3;
+  const lives = { seed: Number(process.env["SEED"]), thoroughSeconds, full: false };
   const options = { ...lives, timeoutMs: 120_000 };
   const { errors, requirements: judged } = await judge(requirements, module.default, options);
   const failures = judged.filter(({ status }) => status === "failed");

@@ -61,8 +61,8 @@ function returningBuffers(backend: StoreBackend): StoreBackend {
     snapshot: async (...args) => pooled(await backend.snapshot(...args)),
     get: async (...args) => read(await backend.get(...args)),
     list: async (...args) => {
-      const { items, cursor } = await backend.list(...args);
-      return { items: items.map(read), cursor };
+      const list = await backend.list(...args);
+      return { ...list, items: list.items.map(read) };
     },
   });
 }

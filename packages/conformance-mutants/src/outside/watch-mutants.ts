@@ -49,7 +49,7 @@ export const outsideWatchMutants: readonly Mutant[] = [
   {
     id: "outside-replay-counts-as-buffered",
     title: "counts the replay towards bufferLimit, and begins with a reset",
-    breaks: ["WATCH-021", "WATCH-001"],
+    breaks: ["WATCH-021"],
     make: inMemory((sound, reached) => ({
       watch: async (kind, namespace, format, options) => {
         const watch = await sound.watch(kind, namespace, format, options);

@@ -22,7 +22,7 @@ export const outsideWriteMutants: readonly Mutant[] = [
   {
     id: "outside-precondition-of-the-same",
     title: "answers unchanged instead of conflict when the bytes are there already",
-    breaks: ["CORE-046", "CORE-045", "CORE-054"],
+    breaks: ["CORE-046", "CORE-045"],
     mayFail: ["CONC-001"],
     make: inMemory((sound, reached) => ({
       apply: async (format, body, options) => {
@@ -61,7 +61,7 @@ export const outsideWriteMutants: readonly Mutant[] = [
   {
     id: "outside-delete-ignores-precondition",
     title: "has no conditional delete, says so, and deletes all the same",
-    breaks: ["CORE-015", "WATCH-006"],
+    breaks: ["CORE-015"],
     make: inMemory(
       (sound, reached) => ({
         delete: (ref, options) => {

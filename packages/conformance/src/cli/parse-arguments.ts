@@ -40,8 +40,8 @@ Options:
   --profile NAME   only this profile: ${profiles.join(", ")} (may be repeated)
   --filter TEXT    only requirements with this in their id or title; /…/ is a regular expression
   --seed N         make other random choices, or those of an earlier run (default: 1)
-  --thorough       look for failures in random lives of a store for two minutes
-  --lives S        the same for S seconds
+  --thorough       go on with other and larger lives of a store for two minutes
+  --lives S        the same for S seconds; below 10 it is a quick look that leaves out large stores
   --life STEPS     repeat one of those lives, as a failure names it
   --timeout S      seconds without progress after which a check is given up (default: 30; 60 with CI=true)
   --report DIR     write the report into DIR: conformance.html, .md, .xml (JUnit), .json, badge.svg, badge.json

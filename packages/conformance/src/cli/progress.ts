@@ -59,7 +59,8 @@ export function createProgress(terminal: Terminal, verbose: boolean): Progress {
           if (verbose) {
             terminal.line(requirementLine(terminal, report));
             if (details !== undefined) terminal.line(indent(details));
-          } else if (report.status === "failed") {
+          } else if (report.status === "failed" && failed === 1) {
+            // Later ones often have the same cause: the summary sorts them.
             terminal.line(`${subject}: ${paint.red("failed")} ${report.id} ${report.message}`);
           }
           break;

@@ -22,37 +22,48 @@ export function summaryLines(report: Report, options: SummaryOptions): string[] 
     ...report.subjects.flatMap((subject) => findings(report, subject, paint)),
     "",
     ...table(report, paint),
-    ...report.subjects.flatMap((subject) => wholeProfilesLeftOut(report, subject)),
-    ...report.subjects.flatMap(({ name, notJudged = [] }) =>
-      notJudged.map((what) => `${name}: not judged: ${what}`),
-    ),
+    ...report.subjects.flatMap((subject) => leftOut(report, subject)),
     "",
     verdict(report, paint) + (reportPath === undefined ? "" : ` Report: ${reportPath}`),
   ];
 }
 
-/** What did not pass, with what to do about it; what fails alike is told once, by the shortest story. */
+/** So many failures are told in full, and so many other symptoms of each. */
+const mostTold = 3;
+
+/** What has failed. What fails alike is told once; the shortest story comes first. */
+function failures(report: Report, subject: SubjectReport, paint: Paint): string[] {
+  const failed = subject.requirements
+    .filter(({ status }) => status === "failed")
+    .toSorted((a, b) => (a.story?.length ?? 0) - (b.story?.length ?? 0));
+  return [...Map.groupBy(failed, likeness).values()].flatMap((group, index) => {
+    const [first, ...others] = group as [RequirementReport, ...RequirementReport[]];
+    const ids = group.map(({ id }) => id);
+    if (index >= mostTold && first.story === undefined && decides(first))
+      return [`  ${paint.red("failed")} ${someOf(ids)} ${first.message}`];
+    const symptoms = [...Map.groupBy(group, symptom).values()].slice(1, 1 + mostTold);
+    const replay = replayCommand(report, [subject], first.id);
+    return [
+      `  ${paint.red("failed")} ${paint.bold(`${first.id} ${first.level} ${first.title}`)}`,
+      `    ${first.message}`,
+      ...(first.story ?? []).map((step, i) => `      ${i + 1}. ${step}`),
+      ...(first.provisional
+        ? ["    provisional: it decides nothing before the next major version"]
+        : []),
+      ...(others.length > 0 ? [`    the same for ${someOf(ids.slice(1))}`] : []),
+      ...symptoms.map(([one]) => `    in ${one?.id} it shows as: ${one?.message}`),
+      ...(replay === undefined ? [] : [paint.dim(`    ${replay}`)]),
+    ];
+  });
+}
+
+/** What did not pass, with what to do about it. */
 function findings(report: Report, subject: SubjectReport, paint: Paint): string[] {
   const lines: string[] = subject.errors.map((error) => `  ${paint.red("error")} ${error}`);
-  const alike = Map.groupBy(
-    subject.requirements.filter(({ status }) => status === "failed"),
-    likeness,
-  );
+  lines.push(...failures(report, subject, paint));
   for (const each of subject.requirements) {
     const head = `${each.id} ${each.level} ${each.title}`;
-    if (each.status === "failed") {
-      const [first, ...others] = (alike.get(likeness(each)) ?? [])
-        .toSorted((one, other) => (one.story?.length ?? 0) - (other.story?.length ?? 0))
-        .map(({ id }) => id);
-      if (first !== each.id) continue;
-      lines.push(`  ${paint.red("failed")} ${paint.bold(head)}`, `    ${each.message}`);
-      lines.push(...(each.story ?? []).map((step, i) => `      ${i + 1}. ${step}`));
-      if (each.provisional)
-        lines.push("    provisional: it decides nothing before the next major version");
-      if (others.length > 0) lines.push(`    the same for ${someOf(others)}`);
-      const replay = replayCommand(report, [subject], each.id);
-      if (replay !== undefined) lines.push(paint.dim(`    ${replay}`));
-    } else if (each.status === "known-failure") {
+    if (each.status === "known-failure") {
       lines.push(
         `  ${paint.yellow("known failure")} ${head}`,
         `    ${each.reason}: ${each.message}`,
@@ -81,6 +92,11 @@ function whereToLook(report: Report, { requirements }: SubjectReport, paint: Pai
 /** One bug shows in many lives. What decides is never told under the name of what does not. */
 function likeness(report: RequirementReport): string {
   return `${decides(report)} ${report.story === undefined ? report.message : "lives"}`;
+}
+
+/** The verb that a message begins with, and the sentence that it names. */
+function symptom({ message = "" }: RequirementReport): string {
+  return `${/^[a-z]+/.exec(message)?.[0]} ${/[A-Z]+-\d{3}/.exec(message)?.[0]}`;
 }
 
 /** The first few of a list of ids, and how many more there are. */
@@ -117,16 +133,17 @@ function table(report: Report, paint: Paint): string[] {
   return align([head.map(paint.bold), ...body], [3, 4, 5, 6, 7, 8]);
 }
 
-/** A profile of which nothing applies has no result, and is not kept quiet about. */
-function wholeProfilesLeftOut(report: Report, { name, profiles }: SubjectReport): string[] {
-  const leftOut = Map.groupBy(
-    report.requirements.filter(({ profile }) => profiles[profile] === undefined),
-    ({ profile }) => profile,
+/** One line for the profiles of which nothing applies, and for what the subject gives no means to judge. */
+function leftOut(report: Report, { name, profiles, notJudged = [] }: SubjectReport): string[] {
+  const absent = new Set(
+    report.requirements.map(({ profile }) => profile).filter((profile) => !profiles[profile]),
   );
-  return [...leftOut].map(
-    ([profile, { length }]) =>
-      `${name}: ${profile} does not apply to what it claims (${length} requirements)`,
-  );
+  const means = notJudged.map((line) => /the subject has no (.*)\)$/.exec(line)?.[1] ?? line);
+  const parts = [
+    ...(absent.size > 0 ? [`claims nothing of ${[...absent].join(", ")}`] : []),
+    ...(means.length > 0 ? [`more can be judged if its subject has ${means.join(", ")}`] : []),
+  ];
+  return parts.length === 0 ? [] : [`${name}: ${parts.join("; ")}`];
 }
 
 function verdict(report: Report, paint: Paint): string {

@@ -52,6 +52,7 @@ function firstDifference(actual: unknown, expected: unknown): string | undefined
 
 /** Fails unless the bytes are the same, and says where they part. */
 export function assertBytes(actual: Uint8Array, expected: Uint8Array, what: string): void {
+  if (actual instanceof Uint8Array && Buffer.compare(actual, expected) === 0) return;
   const length = Math.min(actual.length, expected.length);
   let at = 0;
   while (at < length && actual[at] === expected[at]) at++;
@@ -107,6 +108,12 @@ export function assertResource(
 
 /** Fails unless both name the same resource; a namespace that is undefined is none. */
 export function assertReference(actual: ResourceRef, expected: ResourceRef, what: string): void {
+  if (
+    actual.name === expected.name &&
+    actual.kind === expected.kind &&
+    actual.namespace === expected.namespace
+  )
+    return;
   const plain = ({ kind, name, namespace }: ResourceRef): unknown[] => [
     kind,
     name,
@@ -226,7 +233,8 @@ function same(a: unknown, b: unknown): boolean {
 }
 
 function firstLine(text: string): string {
-  return cut(text.split("\n", 1)[0] ?? "", 200);
+  // A name of 253 letters would leave no room for the reason.
+  return cut(text.split("\n", 1)[0]?.replaceAll(/(.)\1{40,}/gu, "$1$1$1$1…") ?? "", 200);
 }
 
 function cut(text: string, length: number): string {

@@ -4,10 +4,10 @@ import { type MeasureSlowness, measureSlowness } from "./machine.ts";
 
 /** How many random lives of a store a requirement is held against. */
 export interface LifeSettings {
-  /** At most so many. */
+  /** So many random ones follow the scripted ones. */
   readonly count: number;
-  /** None begins after so many seconds. */
-  readonly seconds: number;
+  /** With it, lives go on for so many seconds. */
+  readonly seconds: number | undefined;
   /** The one life to repeat, and which of its steps, as a failure has named it. */
   readonly only?: string | undefined;
 }
@@ -41,15 +41,17 @@ export interface CheckOptions {
   readonly measureSlowness?: (() => string | undefined) | undefined;
   /** Full sizes rather than quick ones. Default: whether the environment says `CI=true`. */
   readonly full?: boolean | undefined;
-  /** Seconds to look for failures in random lives of a store. Default: what a few lives take. */
+  /**
+   * Seconds for which each profile looks for failures in lives of a store. Below 10 the lives are small and some are left out,
+   * which finds less. Default: every scripted life and a few random ones, however long they take.
+   */
   readonly thoroughSeconds?: number | undefined;
   /** One of those lives only, as a failure has named it. */
   readonly life?: string | undefined;
 }
 
 /** What a requirement is held against by default. */
-const fewLives = 10;
-const fewSeconds = 6;
+const fewLives = 2;
 
 /** Fills in what the options leave out. */
 export function resolveSettings(options: CheckOptions): CheckSettings {
@@ -60,8 +62,8 @@ export function resolveSettings(options: CheckOptions): CheckSettings {
     measureSlowness: options.measureSlowness ?? measureSlowness,
     full,
     lives: {
-      count: options.thoroughSeconds === undefined ? fewLives : Infinity,
-      seconds: options.thoroughSeconds ?? fewSeconds,
+      count: fewLives,
+      seconds: options.thoroughSeconds,
       only: options.life,
     },
   };

@@ -24,6 +24,9 @@ export async function settleWithin<T>(
 /** In so many ticks a limit is counted. */
 const ticksOfALimit = 20;
 
+/** So many turns of the event loop follow them: other checks make turns long, and a store may have to queue for one. */
+const turnsOfALimit = 200;
+
 /** No check needs a tenth as much progress: more is a store that never comes to an end. */
 export const mostProgress = 100_000;
 
@@ -51,7 +54,12 @@ export async function settleUnlessIdle<T>(
     const tick = (): void => {
       idle = scope.progress === seen ? idle + 1 : 0;
       seen = scope.progress;
-      if (idle === ticksOfALimit || seen > mostProgress) resolve(timedOut);
+      if (seen > mostProgress) resolve(timedOut);
+      else if (idle === ticksOfALimit) void giveUp(seen);
+    };
+    const giveUp = async (progress: number): Promise<void> => {
+      for (let turn = 0; turn < turnsOfALimit; turn++) await turnOfTheLoop();
+      if (scope.progress === progress) resolve(timedOut);
     };
     timer = runOutsideScopes(() => setInterval(tick, milliseconds / ticksOfALimit));
   });

@@ -10,7 +10,13 @@ import {
   type ResourceRef,
   type StoreBackend,
 } from "@engenho/sdk";
-import { formatsOf, namedKinds, takesNamespaces, takesPlainNames } from "./kind-claims.ts";
+import {
+  formatsOf,
+  namedKinds,
+  preconditionsOf,
+  takesNamespaces,
+  takesPlainNames,
+} from "./kind-claims.ts";
 import { suiteFormats, suiteManifest, suiteValue } from "./suite-manifest.ts";
 import type { ManifestRequest, Subject, SubjectManifest } from "./subject.ts";
 
@@ -53,6 +59,8 @@ export class Fixtures {
   readonly format: ResourceFormat;
   /** Every format in which there are manifests that the backend takes. */
   readonly formats: readonly ResourceFormat[];
+  /** The conditions that writes of the first kind may have. */
+  readonly preconditions: Capabilities["preconditions"];
   /** Whether the subject brings them: its system may refuse any other. */
   readonly isBrought: boolean;
 
@@ -72,6 +80,7 @@ export class Fixtures {
     const kinds = this.#kindsOf(this.format);
     this.kind = kinds[0] ?? "ConfigMap";
     this.otherKind = kinds[1] ?? this.kind;
+    this.preconditions = preconditionsOf(capabilities, this.kind);
   }
 
   /** A reference of the first kind in namespace `default`. */

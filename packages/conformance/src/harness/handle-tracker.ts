@@ -15,6 +15,7 @@ export interface LiveHandle {
   readonly origin: { readonly stack?: string };
   /** Asked where no destruction is announced in time. */
   readonly isAlive?: () => boolean;
+  readonly timer?: NodeJS.Timeout;
 }
 
 /** Types of asynchronous resources that Node destroys the moment they are closed. */
@@ -36,11 +37,12 @@ const owners = new Map<number, RequirementScope>();
 const hook = createHook({
   // Node 24 can leave promises out, which costs nothing then; Node 22 does not know the option.
   trackPromises: false,
-  init(asyncId, type) {
+  init(asyncId, type, _trigger, resource) {
     const what = handleTypes.get(type);
     const scope = what === undefined ? undefined : currentScope();
     if (what === undefined || scope === undefined || scope.ended) return;
-    scope.handles.set(asyncId, { what, origin: captureOrigin() });
+    const timer = type === "Timeout" && { timer: resource as NodeJS.Timeout };
+    scope.handles.set(asyncId, { what, origin: captureOrigin(), ...timer });
     owners.set(asyncId, scope);
   },
   destroy(asyncId) {
@@ -93,6 +95,13 @@ export function leakedHandles(scope: RequirementScope): string[] {
     lines.push(place === undefined ? handle.what : `${handle.what} made at ${displayPlace(place)}`);
   }
   return lines;
+}
+
+/** The timers that a scope's own code has set. */
+export function pendingTimers({ handles }: RequirementScope): readonly NodeJS.Timeout[] {
+  return [...handles.values()].flatMap(({ timer, origin }) =>
+    timer === undefined || isRuntimeTimer(stackFrames(origin.stack ?? "")) ? [] : [timer],
+  );
 }
 
 /** Stops following a scope whose result stands. */

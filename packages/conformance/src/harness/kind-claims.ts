@@ -26,6 +26,14 @@ export function textFormatsOf(capabilities: Capabilities, kind: string): readonl
   return ["json", "yaml"].filter((format) => formatsOf(capabilities, kind).includes(format));
 }
 
+/** The conditions that writes of a kind may have. */
+export function preconditionsOf(
+  { kinds, preconditions }: Capabilities,
+  kind: string,
+): Capabilities["preconditions"] {
+  return domainOf(kinds, kind)?.preconditions ?? preconditions;
+}
+
 /** Whether a kind's bodies come back as they were applied. */
 export function keepsBytes({ kinds, fidelity }: Capabilities, kind: string): boolean {
   return (domainOf(kinds, kind)?.fidelity ?? fidelity) === "bytes";

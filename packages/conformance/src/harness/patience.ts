@@ -1,7 +1,7 @@
 /** How long a check waits for one thing that must come. It is time, not state: a slow system needs more of it. */
 
 import { AssertionError } from "node:assert";
-import { formatDuration, settleWithinTicks, timedOut } from "./deadline.ts";
+import { formatDuration, settleUnlessIdle, timedOut } from "./deadline.ts";
 import { measureSlowness } from "./machine.ts";
 import { currentScope } from "./requirement-scope.ts";
 import { NotJudgedSignal } from "./skip-signal.ts";
@@ -14,10 +14,14 @@ export function patienceMs(): number {
   return Math.max(leastPatienceMs, (currentScope()?.timeoutMs ?? 0) / 6);
 }
 
-/** The promise's result; fails once patience is over. */
-export async function withPatience<T>(promise: Promise<T>, what: string): Promise<T> {
+/** The promise's result; fails once patience is over. With a `scope`, patience begins anew at each progress in it. */
+export async function withPatience<T>(
+  promise: Promise<T>,
+  what: string,
+  scope: { readonly progress: number } = { progress: 0 },
+): Promise<T> {
   const patience = patienceMs();
-  const result = await settleWithinTicks(promise, patience);
+  const result = await settleUnlessIdle(promise, patience, scope);
   if (result !== timedOut) return result;
   return hitLimit(`${what} within ${formatDuration(patience)}`);
 }

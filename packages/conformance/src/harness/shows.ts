@@ -12,11 +12,12 @@ export async function shows(
 ): Promise<void> {
   const isLive = capabilities.reads === "linearizable";
   const end = performance.now() + patienceMs();
-  for (;;) {
+  for (let looks = 0; ; looks++) {
     const failure = await rejection(assertion());
     if (failure === undefined) return;
     if (isLive || !(failure.value instanceof AssertionError)) throw failure.value;
-    if (performance.now() >= end) hitLimit(failure.value.message);
+    // Time passes unseen while another check holds the event loop.
+    if (performance.now() >= end && looks >= 50) hitLimit(failure.value.message);
     await new Promise((resolve) => setTimeout(resolve, 10));
   }
 }

@@ -17,8 +17,13 @@ export function makeTemporaryDirectory(): string {
 
 /** Removes such a directory with all that is in it. */
 export async function removeTemporaryDirectory(directory: string): Promise<void> {
-  // Whatever is still writing there gets a moment: the retries are for ENOTEMPTY and EBUSY.
-  await rm(directory, { recursive: true, force: true, maxRetries: 5, retryDelay: 20 });
+  try {
+    // At a fraction of the cost of `rm`, which hands each file to a thread twice.
+    rmSync(directory, { recursive: true, force: true });
+  } catch {
+    // Whatever is still writing there gets a moment: the retries are for ENOTEMPTY and EBUSY.
+    await rm(directory, { recursive: true, force: true, maxRetries: 5, retryDelay: 20 });
+  }
   present.delete(directory);
   if (present.size === 0) process.off("exit", removeAll);
 }

@@ -94,6 +94,6 @@ export function describeEvent({ type, resource: { ref, revision } }: ChangeEvent
 }
 
 /** What the event of a write is described as. */
-export function describeExpected({ type, manifest, revision }: ExpectedChange): string {
+function describeExpected({ type, manifest, revision }: ExpectedChange): string {
   return `${type} ${formatReference(manifest.ref)} ${revision}`;
 }

@@ -13,7 +13,7 @@ import { type Manifest, nativeManifest } from "../harness/fixtures.ts";
 import type { PreparedSubject } from "../harness/prepare-subject.ts";
 import type { Sample } from "../harness/subject.ts";
 import { trickyJson, trickyReference, trickyYaml } from "../requirements/core/tricky-manifests.ts";
-import { weirdNames } from "../requirements/core/weird-names.ts";
+import { weirdNames } from "../harness/weird-names.ts";
 
 const encoder = new TextEncoder();
 

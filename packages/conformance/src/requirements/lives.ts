@@ -1,28 +1,81 @@
-/** Random lives of a store beside a model of it, a requirement for each profile: what the narrow ones do not think of. */
+/**
+ * Lives of a store beside a model of it, for each profile. The scripts go where backends have their limits: sizes are a little beyond
+ * the usual pages, batches and logs of 128, 1,024 and 2,048. The deck behind them is dealt at random.
+ */
 
-import { type Deck, runLives } from "../harness/lives/run-lives.ts";
-import { breakDown, crash, damage, reopen } from "../harness/lives/steps/ends.ts";
-import { handle, outside } from "../harness/lives/steps/others.ts";
-import { abort, overlap, parallel, race, swap } from "../harness/lives/steps/races.ts";
 import {
-  again,
-  load,
-  move,
-  restore,
-  snapshot,
-  spoil,
-  unload,
-} from "../harness/lives/steps/snapshots.ts";
-import { crowd, hold, lag, lapse, pause, unwatch, watch } from "../harness/lives/steps/watches.ts";
-import {
+  type Script,
+  abort,
+  acknowledge,
+  agree,
+  alike,
   apply,
   back,
+  beside,
+  breakDown,
+  chorus,
+  churn,
+  climb,
+  closeBusy,
   compare,
+  crash,
+  crashIn,
+  crowd,
+  damage,
+  disturb,
+  endRestoring,
+  everyFormat,
+  fall,
+  fill,
+  firstCalls,
+  firstCallsAfterOthers,
+  flood,
+  follow,
+  hold,
+  join,
+  kill,
+  lag,
+  lapse,
+  leave,
+  living,
+  load,
+  longest,
+  mark,
+  move,
+  namesakes,
   near,
+  outside,
+  overlap,
+  parallel,
+  race,
+  recover,
   refuse,
   remove,
+  reopen,
+  respell,
+  restart,
+  restore,
+  resume,
+  retrace,
+  rollBack,
+  scripted,
+  shorten,
+  silence,
+  sizes,
+  snapshot,
+  spoil,
+  swap,
+  times,
+  together,
+  translate,
+  triples,
+  undo,
+  unload,
+  unwatch,
+  watch,
   write,
-} from "../harness/lives/steps/writes.ts";
+} from "../harness/lives/index.ts";
+import { paces } from "../harness/lives/pause.ts";
 import { concurrencyMust } from "./concurrency/must.ts";
 import { durabilityMust } from "./durability/must.ts";
 import { externalMust } from "./external/must.ts";
@@ -31,15 +84,9 @@ import { restores } from "../harness/snapshot-claims.ts";
 import { snapshotMust } from "./snapshot/must.ts";
 import { watchMust } from "./watch/must.ts";
 
-const living =
-  (deck: Deck): Requirement["check"] =>
-  (context) =>
-    runLives(context, deck);
-
-const writes: Deck = [
-  [apply, 5],
-  [remove, 3],
-];
+const writes = [...times(4, apply), ...times(2, remove)];
+const verbs = ["apply", "delete", "restore"] as const;
+const overlaps = (["create", "replace", "delete", "restore"] as const).map(overlap);
 
 export const answersFollow: Requirement = concurrencyMust({
   id: "CONC-003",
@@ -48,16 +95,16 @@ export const answersFollow: Requirement = concurrencyMust({
   why: "Bugs of state need two or three calls to show: a body that comes back, a delete after a conflict.",
   fix: "Read the calls that the failure tells one by one; the last answer is the wrong one.",
   isBroad: true,
-  check: living([
-    ...writes,
-    ...([
-      [back, 1],
-      [near, 1],
-      [write, 1, 40],
-      [refuse, 1, 100],
-      [compare, 1],
-    ] as const),
-  ]),
+  check: living(
+    [
+      [follow, [alike("name"), 100], [alike("namespace"), 100], [alike("kind"), 30], move],
+      [[longest, 8], everyFormat("watches"), compare, reopen, move],
+      [follow, [sizes, 1_100], compare, reopen, move, restart, follow, shorten, compare],
+      [mark, follow, near, [resume, 2], kill, compare, shorten, translate, respell],
+      [follow, namesakes, [refuse, 130], [climb, 12], back],
+    ],
+    [...writes, back, respell, [write, 20], compare],
+  ),
 });
 
 export const overlappingCalls: Requirement = concurrencyMust({
@@ -67,16 +114,54 @@ export const overlappingCalls: Requirement = concurrencyMust({
   why: "What two calls do to each other once is found in a third, weeks later.",
   fix: "Look at what calls of one resource share: caches, queues, signals.",
   isBroad: true,
-  check: living([
-    ...writes,
-    ...([
-      [parallel, 2, 40],
-      [overlap, 4],
-      [abort, 4],
-      [race, 3, 8],
-      [swap, 1, 20],
-    ] as const),
-  ]),
+  check: living(
+    [
+      [follow, [triples, 54], ...times(6, [parallel, 30]), [parallel, 150], [swap, 20]],
+      [fill, ...times(6, together, ...overlaps), restart, together],
+      [fill, follow, ...times(30, abort)],
+      [fill, ...times(2, [beside("list"), 12], [beside("snapshot"), 12], [beside("watch"), 3])],
+    ],
+    [...writes, ...overlaps, ...times(3, abort, [race, 6]), [parallel, 20], together, watch],
+  ),
+});
+
+export const largeStores: Requirement = concurrencyMust({
+  id: "CONC-012",
+  title:
+    "A store with more than a thousand resources, or after more than a thousand overlapping writes, keeps every promise that a small one keeps.",
+  why: "Reads in pages and compactions take several steps, and only a large store has writes between them.",
+  fix: "Read all pages at one version of the store; keep the writes that arrive while a log is compacted.",
+  isBroad: true,
+  check: living(
+    [
+      [
+        fill,
+        mark,
+        follow,
+        hold,
+        [load, 1_100],
+        [resume, 2],
+        compare,
+        restart,
+        [beside("list"), 2],
+        [beside("snapshot"), 2],
+        [beside("watch"), 1],
+        compare,
+        [unload, 1_050],
+      ],
+      [[load, 6], restart, [unload, 2], follow, [churn(6), 1_100]],
+    ],
+    [[load, 20], [unload, 15], [churn(3), 30], reopen],
+  ),
+});
+
+export const silentWatches: Requirement = watchMust({
+  id: "WATCH-038",
+  title:
+    "After a long silence a watch delivers the next change, or rejects with `unavailable` or `timeout`; it never ends or falls behind without a word.",
+  why: "Most watches are silent for most of their time, and their readers take silence for no change.",
+  fix: "Look at idle timeouts and at what expires by age. A connection that is made anew goes on from the last position.",
+  check: scripted(fill, mark, follow, [load, 3], silence),
 });
 
 export const readersKnowTheState: Requirement = watchMust({
@@ -86,23 +171,48 @@ export const readersKnowTheState: Requirement = watchMust({
   why: "This is the promise that everything built on a watch rests on: follow the rules, and your copy is true.",
   fix: "Run it alone with the seed of the failure, and follow the one watch that the message names.",
   isBroad: true,
-  check: living([
-    ...writes,
-    ...([
-      [watch, 6],
-      [unwatch, 3],
-      [lapse, 3, 4],
-      [lag, 3, 1_200],
-      [hold, 2],
-      [crowd, 1, 25],
-      [pause, 1],
-      [write, 2, 60],
-      [parallel, 1, 30],
-      [restore, 1, 20],
-      [compare, 2],
-      [reopen, 1],
-    ] as const),
-  ]),
+  check: living(
+    [
+      [[lag, 2_200]],
+      [
+        [lapse(3), 10],
+        retrace,
+        [lapse(1), 5],
+        [lapse(10), 5],
+        [restore, 4],
+        [write, 10],
+        rollBack,
+        fill,
+      ],
+      [fill, follow, [load, 8], [write, 20], retrace, [restore, 6], [write, 6], retrace],
+      [[crowd, 70], [follow, 4], respell, back, fill, hold, hold, [restore, 3], [restore, 3], fill],
+      ...[restart, kill, rollBack].map((end): Script => [
+        [climb, 3],
+        mark,
+        [load, 4],
+        fall,
+        mark,
+        end,
+        [resume, 4],
+        fill,
+        [write, 30],
+        [resume, 4],
+        end,
+        [climb, 12],
+        [resume, 8],
+      ]),
+    ],
+    [
+      ...writes,
+      ...times(3, watch, watch, unwatch, hold),
+      [lapse(2), 3],
+      [write, 20],
+      [parallel, 20],
+      [restore, 8],
+      compare,
+      reopen,
+    ],
+  ),
 });
 
 export const wholeStores: Requirement = snapshotMust({
@@ -113,21 +223,33 @@ export const wholeStores: Requirement = snapshotMust({
   fix: "Look at what is cut into parts: pages of lists, batches of a restore, and what is left of the state before it.",
   appliesTo: restores,
   isBroad: true,
-  check: living([
-    ...writes,
-    ...([
-      [load, 3, 1_200],
-      [unload, 2],
-      [restore, 3, 2_000],
-      [again, 1, 12],
-      [spoil, 1, 40],
-      [snapshot, 2],
-      [move, 1],
-      [reopen, 2],
-      [watch, 2],
-      [write, 1, 200],
-    ] as const),
-  ]),
+  check: living(
+    [
+      [fill, [spoil, 1_100], [restore, 2_100], restart, compare, [restore, 3]],
+      [fill, [endRestoring, 1_100], [restore, 3]],
+      [
+        fill,
+        snapshot,
+        follow,
+        ...times(2, rollBack, [write, 10], rollBack, rollBack, kill),
+        ...times(12, [restore, 2], restart),
+      ],
+      [
+        fill,
+        follow,
+        ...times(5, [disturb("abort"), 30], [disturb("restore"), 12], [spoil, 8], apply),
+      ],
+    ],
+    [
+      ...writes,
+      [load, 30],
+      [unload, 20],
+      ...times(2, [restore, 20], snapshot, rollBack, reopen, watch),
+      [disturb("abort"), 10],
+      [spoil, 10],
+      move,
+    ],
+  ),
 });
 
 export const survivingLives: Requirement = durabilityMust({
@@ -137,22 +259,68 @@ export const survivingLives: Requirement = durabilityMust({
   why: "What one opening leaves behind is met by the next but one.",
   fix: "Look at what is kept beside the resources: counters, positions, logs, and what clears them.",
   isBroad: true,
-  check: living([
-    ...writes,
-    ...([
-      [crash, 5, 60],
-      [reopen, 3],
-      [damage, 1],
-      [breakDown, 1],
-      [write, 2, 60],
-      [back, 2],
-      [restore, 2, 40],
-      [again, 1, 12],
-      [snapshot, 1],
-      [watch, 2],
-      [handle, 1],
-    ] as const),
-  ]),
+  check: living(
+    [
+      [
+        fill,
+        ...firstCalls,
+        ...paces.flatMap((pace) => times(2, [join(pace), 20], [closeBusy, 20], closeBusy)),
+      ],
+      ...[restart, kill].flatMap((end): Script[] => [
+        [[climb, 12], end, [climb, 3], fall, end, [climb, 3], fall, end, end, [climb, 3]],
+        [[climb, 3], end, fall, [climb, 3], end, rollBack, end, [climb, 3]],
+      ]),
+      [
+        fill,
+        snapshot,
+        [climb, 3],
+        rollBack,
+        restart,
+        [climb, 140],
+        fall,
+        restart,
+        restart,
+        [climb, 3],
+      ],
+      [
+        ...paces.flatMap((pace) => times(2, [acknowledge(pace), 8])),
+        [acknowledge(), 12],
+        [acknowledge(), 140],
+      ],
+      [
+        [load, 6],
+        [restore, 2],
+        [churn(1), 1_100],
+        restart,
+        compare,
+        ...times(6, [churn(1), 45], restart, [write, 10], kill),
+      ],
+      ...verbs.map((verb): Script => [
+        fill,
+        follow,
+        hold,
+        shorten,
+        breakDown(verb),
+        [damage(verb), verb === "apply" ? 300 : 1],
+      ]),
+      // Twice, for each way to end.
+      ...(["writes", "restore"] as const).map((verb) =>
+        [0, 1, 2, 3, 4, 5, 7, 10].flatMap((at) => times(2, recover(verb, at))),
+      ),
+    ],
+    [
+      ...writes,
+      ...times(2, [crash, 8], reopen, back, watch),
+      [crash, 12],
+      [crashIn("restore"), 10],
+      damage("delete"),
+      breakDown("apply"),
+      [write, 30],
+      [restore, 10],
+      snapshot,
+      rollBack,
+    ],
+  ),
 });
 
 export const livesWithOthers: Requirement = externalMust({
@@ -162,16 +330,47 @@ export const livesWithOthers: Requirement = externalMust({
   why: "A client that acts on a copy that has missed one change undoes what others did.",
   fix: "Look at how a handle that opens joins its first load to the changes that follow it.",
   isBroad: true,
-  check: living([
-    ...writes,
-    ...([
-      [outside, 6],
-      [handle, 4],
-      [watch, 4],
-      [unwatch, 1],
-      [race, 2, 8],
-      [restore, 1, 20],
-      [compare, 1],
-    ] as const),
-  ]),
+  check: living(
+    [
+      [fill, ...paces.flatMap((pace) => times(5, [join(pace), pace === "callbacks" ? 40 : 200]))],
+      [
+        fill,
+        follow,
+        [join(), 4],
+        follow,
+        ...times(3, [chorus, 30], [race, 4], [race, 4]),
+        [restore, 6],
+        agree,
+        [write, 30],
+        agree,
+        [resume, 8],
+        leave,
+        fill,
+        agree,
+      ],
+      [fill, ...firstCallsAfterOthers, follow, undo],
+      [
+        [flood, 20],
+        mark,
+        follow,
+        [flood, 1_100],
+        [resume, 2],
+        [join("turns"), 100],
+        [join("milliseconds"), 200],
+        [flood, 140],
+        rollBack,
+        agree,
+      ],
+    ],
+    [
+      ...writes,
+      ...times(3, [outside, 3], [join(), 6], watch),
+      leave,
+      unwatch,
+      back,
+      [race, 6],
+      [restore, 10],
+      agree,
+    ],
+  ),
 });

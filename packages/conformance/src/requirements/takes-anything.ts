@@ -1,6 +1,6 @@
 /** Which subjects a requirement about odd kinds, names and contents can be held against, and which about plain ones. */
 
-import type { ResourceFormat } from "@engenho/sdk";
+import type { Capabilities, ResourceFormat } from "@engenho/sdk";
 import { Fixtures } from "../harness/fixtures.ts";
 import type { Requirement } from "./requirement.ts";
 
@@ -16,4 +16,11 @@ export function takesAnything(setup: Setup, ...formats: readonly ResourceFormat[
 export function bringsOwn(setup: Setup, ...formats: readonly ResourceFormat[]): boolean {
   const [, { manifest }] = setup;
   return manifest !== undefined && new Fixtures(...setup).kindIn(...formats) !== undefined;
+}
+
+/** Applies where writes of the suite's first kind may have all of these conditions. */
+export function takesConditions(
+  ...needed: Capabilities["preconditions"]
+): NonNullable<Requirement["appliesTo"]> {
+  return (...setup) => needed.every((one) => new Fixtures(...setup).preconditions.includes(one));
 }

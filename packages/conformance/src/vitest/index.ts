@@ -75,7 +75,10 @@ export function conformance(subject: Subject, options: ConformanceOptions = {}):
               );
             }
             if (report.status === "failed") {
-              throw new Error(`${report.message} (seed ${settings.seed})`, { cause: details });
+              const story = (report.story ?? []).map((step, i) => `\n  ${i + 1}. ${step}`).join("");
+              throw new Error(`${report.message} (seed ${settings.seed})${story}`, {
+                cause: details,
+              });
             }
           });
         }

@@ -27,6 +27,7 @@ export const ableSetup: Setup = {
   capabilities: {
     ...defaultCapabilities,
     ...{ durability: "process", restore: "atomic", sharing: "shared", externalWrites: true },
+    ...{ position: true, selection: true },
   },
   subject: {
     ...{ name: "able", open: never, reopen: never, crash: never, cutPower: never, fail: never },
@@ -45,6 +46,8 @@ export const changes: readonly Change[] = [
   ...values("snapshot", ["per-kind", "none"]),
   ...values("restore", ["resumable", "none"]),
   ...values("resume", [false]),
+  ...values("position", [false]),
+  ...values("selection", [false]),
   ...values("externalWrites", [false]),
   ...values("sharing", ["private", "exclusive"]),
   ...values("reads", ["read-your-writes"]),

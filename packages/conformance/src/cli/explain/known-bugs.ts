@@ -21,7 +21,7 @@ export const knownBugs: Readonly<Record<string, string>> = {
   "CORE-014":
     "claims any kind, and takes those that the suite writes most only; claims a list of kinds, and takes any; claims to take every other kind, and takes those that it lists only",
   "CORE-015":
-    "denies preconditions, and has them; has no conditional delete, says so, and deletes all the same",
+    "denies preconditions, and has them; denies preconditions for one kind, and has them; has no conditional delete, says so, and deletes all the same",
   "CORE-016": "denies durability, and comes back with half of each manifest",
   "CORE-017": "claims an exclusive store that everybody can open",
   "CORE-018": "claims a shared store whose handles see their own writes only",
@@ -51,7 +51,7 @@ export const knownBugs: Readonly<Record<string, string>> = {
   "CORE-040":
     "calls every write of its created; leaves the namespace out of the answer where nothing changed",
   "CORE-041":
-    "writes identical bytes again, with a new revision; decides by the payload alone what is unchanged, whatever the format",
+    "writes identical bytes again, with a new revision; takes an envelope in another spelling for the one that it was given last; decides by the payload alone what is unchanged, whatever the format",
   "CORE-042":
     "merges a manifest into the one that is there; writes a shorter body over a longer one without cutting it",
   "CORE-043": "makes revisions of the content",
@@ -64,13 +64,12 @@ export const knownBugs: Readonly<Record<string, string>> = {
   "CORE-048": "hands out one body twice",
   "CORE-049": "takes JSON that it has not parsed to its end",
   "CORE-050": "gives a new revision to what a refused apply would have replaced",
-  "CORE-051":
-    "remembers what it has read, and shows it after a write too; lists the first page only",
+  "CORE-051": "remembers what it has read, and shows it after a write too",
   "CORE-052": "lets writes of one resource overtake each other",
   "CORE-053":
     "checks a revision, and writes a moment later; tries a write again that was refused, without its precondition",
   "CORE-054":
-    "remembers what it has read, and shows it after a write too; forgets the options of apply; writes over whatever is there once it was asked for a revision; announces a write before it checks the precondition; checks a revision, and writes a moment later; tries a write again that was refused, without its precondition; serves reads that lag behind the events; answers unchanged instead of conflict when the bytes are there already",
+    "remembers what it has read, and shows it after a write too; forgets the options of apply; writes over whatever is there once it was asked for a revision; announces a write before it checks the precondition; checks a revision, and writes a moment later; tries a write again that was refused, without its precondition; serves reads that lag behind the events",
   "CORE-055": "takes a snapshot whether or not the signal is aborted",
   "CORE-056":
     "leaves half of an apply that is aborted; says that an apply was given up, and writes it later; says that a delete was given up, and goes on with it; says that a delete was given up, and does it later",
@@ -97,6 +96,9 @@ export const knownBugs: Readonly<Record<string, string>> = {
   "CORE-074": "lists a job in HCL as native where it cannot be translated",
   "CORE-075": "calls a namespace without resources not found",
   "CORE-076": "never takes a deleted resource off its count",
+  "CORE-077": "names a kind whose last resource is deleted",
+  "CORE-078": "claims selection, and passes on no label selector",
+  "CORE-079": "takes the highest position among the resources for that of a list",
   "CORE-080": "has nothing against deleting what is not there",
   "CORE-081": "deletes a name in every namespace",
   "CORE-082":
@@ -107,7 +109,7 @@ export const knownBugs: Readonly<Record<string, string>> = {
   "CORE-091":
     "makes another class of the errors of delete; does not say what a failed delete has left, nor which backend it was; says that a retry helps after invalid_manifest; says that a retry helps after not_found",
   "CORE-092":
-    "quotes a broken manifest in the error's message; keeps the whole manifest in the cause of an error; quotes the manifest where it says that it is none, a Secret too",
+    "quotes a broken manifest in the error's message; keeps the whole manifest in the cause of an error; gives the error of JSON.parse as a cause, which quotes ten letters; quotes the manifest where it says that it is none, a Secret too",
   "CORE-093": "calls what it cannot read a format that it does not know",
   "CORE-100":
     "claims durability, and keeps nothing; trims what it stores, which shows when it is opened again; drops what is larger than a value of its system may be, and acknowledges it",
@@ -118,7 +120,7 @@ export const knownBugs: Readonly<Record<string, string>> = {
   "CORE-103":
     "writes over what it stores in place, in two steps; writes over a file in place, so that a crash finds a part of it",
   "CORE-104":
-    "counts its revisions from the beginning when it is opened again; loads version numbers as revisions, which begin at 1 again after a delete",
+    "counts its revisions from the beginning when it is opened again; counts revisions on from the highest one among its resources; loads version numbers as revisions, which begin at 1 again after a delete",
   "CORE-105":
     "renames a file that it has not synced; does not sync the directory that it has renamed a file in; does not sync the directory that it has removed a file from; syncs the directory before it renames, rather than after",
   "CORE-106":
@@ -131,7 +133,7 @@ export const knownBugs: Readonly<Record<string, string>> = {
   "CORE-114": "serves reads from a store that has failed; asks for retries of what cannot succeed",
   "CORE-115": "calls itself open when it has failed; does not say why it has failed",
   "CORE-116": "comes back empty after a failure",
-  "WATCH-001": "replays the present state in reverse order; replays the first page only",
+  "WATCH-001": "replays the present state in reverse order",
   "WATCH-002": "begins a watch of a namespace without resources with a reset",
   "WATCH-003": "announces an update as added",
   "WATCH-004":
@@ -178,16 +180,17 @@ export const knownBugs: Readonly<Record<string, string>> = {
   "WATCH-031": "takes cursors from before it was opened again for the present",
   "WATCH-032": "takes a bookmark's cursor when it is read, ahead of events that are waiting",
   "WATCH-033": "calls a re-creation a modification",
-  "WATCH-034": "delivers a modification before the one that came first",
+  "WATCH-034": "resumes a watch with the first 1,000 changes only",
   "WATCH-035": "gives replayed events the bookmark's cursor, as if the rest had come",
   "WATCH-036": "ends watches quietly when it fails",
   "WATCH-037": "leaves a watch no sooner than the next event comes",
+  "WATCH-038":
+    "ends a watch without a word after five minutes; loses the event that ends a minute of silence",
   "SNAP-001": "spells the snapshot of an empty store with indefinite length",
   "SNAP-002":
     "orders a snapshot by UTF-16 units; decodes every envelope and encodes it anew for a snapshot",
   "SNAP-003": "writes revisions into its snapshots",
-  "SNAP-004":
-    "leaves the first entry out of its snapshots; claims restore and does nothing; restores the first batch only; puts the first page only into a snapshot",
+  "SNAP-004": "leaves the first entry out of its snapshots; claims restore and does nothing",
   "SNAP-005": "merges what it restores into what is there",
   "SNAP-006": "restores entries in snapshot order only",
   "SNAP-007": "restores envelopes in its own spelling",
@@ -211,7 +214,7 @@ export const knownBugs: Readonly<Record<string, string>> = {
     "claims restore and does nothing; empties the store before it restores; restores entry by entry although it claims to be atomic; forgets the format of what it restores",
   "SNAP-022": "restores what is too large to be applied",
   "SNAP-023": "overflows its stack on nested bytes",
-  "SNAP-024": "restores the first batch only",
+  "SNAP-024": "restores the first batch only; puts the first page only into a snapshot",
   "CONC-001": "shares a get that is under way with whoever asks for the same",
   "CONC-002": "reads from two replicas in turn",
   "CONC-003": "compares the body of a revision instead of the revision",
@@ -224,7 +227,10 @@ export const knownBugs: Readonly<Record<string, string>> = {
   "CONC-009": "reads the body of an event after its write",
   "CONC-010":
     "takes the cursor of a list after its items; asks for a list's cursor after its items: a write in between is in neither",
-  "CONC-011": "shares a get that is under way with whoever asks for the same",
+  "CONC-011":
+    "answers an apply with an equal one that is under way, whatever came between them; goes on showing in get what was there before a write that was aborted and has landed",
+  "CONC-012":
+    "lists the first page only; replays the first page only; reads a snapshot in pages of 1,000, a turn apart; does not store the write at which it compacts its log of 1,024",
   "DUR-001": "acknowledges a write before it is stored while another one is under way",
   "DUR-002":
     "takes a file that says that it is writing for another process, even after a sudden end",
@@ -257,7 +263,8 @@ export const knownBugs: Readonly<Record<string, string>> = {
   "DUR-021": "takes what it may not read for missing",
   "DUR-022": "does not look at the checksums that it stores",
   "DUR-023": "opens a store whatever its version",
-  "DUR-024": "counts its revisions from the number that it has stored when it was last closed",
+  "DUR-024":
+    "acknowledges a write with the flush that was under way when it came; adds what an interrupted restore had staged to the next one; brings back at a compaction what a restore has removed; leaves out at a compaction what it cannot read; stays open after a delete has met the failure of its system",
   "EXT-001":
     "lists as before until it has written something itself; counts what it has created and deleted itself",
   "EXT-002":
@@ -278,5 +285,5 @@ export const knownBugs: Readonly<Record<string, string>> = {
     "tells watches of others' changes after its own; lists a body that others wrote in place of the one that it has put over it",
   "EXT-011": "keeps what others have created when it restores",
   "EXT-012": "denies external writes and shows them",
-  "EXT-013": "counts what it has created and deleted itself",
+  "EXT-013": "reads its position a turn after the entries that it loads",
 };

@@ -7,6 +7,7 @@ import {
   type Revision,
   type WriteOptions,
 } from "@engenho/sdk";
+import { preconditionsOf } from "../kind-claims.ts";
 import type { Model } from "./model.ts";
 import type { Random } from "./random.ts";
 
@@ -22,11 +23,12 @@ export const unconditional: Condition = { options: undefined, holds: true, text:
 /** None, one that holds, or the revision of another time or place, as far as the backend takes them. */
 export function anyCondition(
   random: Random,
-  { preconditions }: Capabilities,
+  claims: Capabilities,
   model: Model,
   ref: ResourceRef,
   verb: "apply" | "delete",
 ): Condition {
+  const preconditions = preconditionsOf(claims, ref.kind);
   const present = model.present.get(referenceKey(ref));
   if (random.chance(0.4)) return unconditional;
   if (verb === "apply" && preconditions.includes("create") && random.chance(0.4)) {
@@ -52,6 +54,6 @@ export function anyCondition(
 }
 
 /** That the resource has this revision. */
-export function over(revision: Revision, holds: boolean, text: string): Condition {
+export function over(revision: Revision | "absent", holds: boolean, text: string): Condition {
   return { options: { ifRevision: revision }, holds, text };
 }

@@ -32,16 +32,34 @@ export interface Entry {
 export type Extent = "small" | "any" | "large";
 
 /** Texts that a format without quotes would take for something else, and pieces of which others are made. */
-const words =
-  "yes no on null ~ true 012 0o17 0x1F 1e3 1_000 .5 .inf 2001-01-01 12:30:45 << 9007199254740993 1.10 +1 -0".split(
+export const words: readonly string[] = [
+  ..."yes no on off y N Yes OFF null Null NULL ~ true False 012 0o17 0x1F 0b11 1e3 1E+3 1_000 .5 1. .inf -.Inf .NaN 2001-01-01 12:30:45 << = 9007199254740993 1.10 +1 -0 *a &a !a @a %a `a [a] {a} | > - ? a: --- ... 'a' __proto__".split(
     " ",
-  );
+  ),
+  ...[
+    "",
+    " a",
+    "a ",
+    "a: b",
+    "a #b",
+    "\u2028",
+    "- a",
+    "a\n",
+    "a\n\n",
+    " a\nb",
+    "a \nb",
+    "a\r\nb",
+    "\ta",
+    "\\n",
+  ],
+];
 const pieces = [
-  ..." \n\n\n\t:#-?,[]{}&*!|>%@`'\"\\=.~a0\u00e9\u00a0\u2028\u{1f600}",
+  ..." \n\n\n\t:#-?,[]{}&*!|>%@`'\"\\=.~a0\u00e9\u00a0\u{1f600}",
   ...["\r\n", "%{a}", "e\u0301", "---"],
 ];
 
-function trap(random: Random): string {
+/** One of those words, or a few of those pieces. */
+export function trap(random: Random): string {
   if (random.chance(0.4)) return random.pick(words);
   return Array.from({ length: 1 + random.below(5) }, () => random.pick(pieces)).join("");
 }
@@ -54,19 +72,42 @@ export class Drafts {
   readonly #fixtures: Fixtures;
   readonly #backend: StoreBackend;
 
+  readonly #formats = new Map<string, readonly ResourceFormat[]>();
+  #lastValue = 1_000_000;
+  /** Whether any payload is taken and comes back as it is; and any document in JSON and YAML. */
+  readonly takesBytes: boolean;
+  readonly takesText: boolean;
+  readonly takesAnyReference: boolean;
+
   constructor(backend: StoreBackend) {
     this.#backend = backend;
     this.#fixtures = fixturesOf(backend);
+    const isExact = backend.capabilities.fidelity === "bytes";
+    this.takesAnyReference = this.#fixtures.takesAnything("native");
+    this.takesBytes = isExact && this.takesAnyReference;
+    this.takesText = isExact && this.#fixtures.takesAnything("json", "yaml");
   }
 
   /** The formats that a kind is applied in, and read in. */
   formats(kind: string): readonly ResourceFormat[] {
     const { formats } = this.#fixtures;
     const isAny = this.#fixtures.takesAnything();
-    return formatsOf(this.#backend.capabilities, kind).filter(
-      (format) =>
-        this.#fixtures.takes(format, kind) ||
-        (isAny && format !== "hcl" && formats.includes(format)),
+    const taken =
+      this.#formats.get(kind) ??
+      formatsOf(this.#backend.capabilities, kind).filter(
+        (format) =>
+          this.#fixtures.takes(format, kind) ||
+          (isAny && format !== "hcl" && formats.includes(format)),
+      );
+    this.#formats.set(kind, taken);
+    return taken;
+  }
+
+  /** Kinds that have every format between them. */
+  kinds(): ReadonlySet<string> {
+    const fixtures = this.#fixtures;
+    return new Set(
+      fixtures.formats.map((format) => fixtures.manifest({ name: "a", format }).ref.kind),
     );
   }
 
@@ -77,10 +118,7 @@ export class Drafts {
 
   /** A new body of this resource. */
   draft(random: Random, ref: ResourceRef, extent: Extent = "any"): Entry {
-    const formats = this.formats(ref.kind);
-    // Where bodies are spelled anew, the same text in two formats may be one or two.
-    const isExact = keepsBytes(this.#backend.capabilities, ref.kind);
-    const as = isExact ? random.pick(formats) : (formats[0] as ResourceFormat);
+    const as = this.#anyFormat(random, ref);
     const value = String(random.below(extent === "small" ? 1_000_000 : 6));
     const limit = maxBodyBytesOf(this.#backend.capabilities, ref.kind);
     const extra = this.#extra(random, extent, limit);
@@ -89,6 +127,42 @@ export class Drafts {
       ? this.#envelope(random, ref, value, extra)
       : this.#fixtures.manifestOf(ref, { value, format: as, ...(extra !== "" && { extra }) }).body;
     return this.#read(ref, as, made, value);
+  }
+
+  /** A small body that no resource has had. */
+  fresh(
+    random: Random,
+    ref: ResourceRef,
+    as: ResourceFormat = this.#anyFormat(random, ref),
+  ): Entry {
+    const value = String(++this.#lastValue);
+    return this.#read(ref, as, this.#fixtures.manifestOf(ref, { value, format: as }).body, value);
+  }
+
+  /** An envelope around bytes that are no manifest; only where it `takesBytes`. */
+  opaque(ref: ResourceRef, payload: Uint8Array): Entry {
+    const entry = this.#read(ref, "native", encodeEnvelope({ ref, payload }), "");
+    return {
+      ...entry,
+      format: undefined,
+      text: `native, ${payload.length} bytes in an envelope of ${entry.body.length}`,
+    };
+  }
+
+  /** A manifest with this text as its data; only where it `takesText`. */
+  document(ref: ResourceRef, as: ResourceFormat, data: string, labels?: object): Entry {
+    const plain = Buffer.from(this.#fixtures.manifestOf(ref, { format: "json" }).body).toString();
+    const head = labels === undefined ? "$&" : `$&"labels":${JSON.stringify(labels)},`;
+    const body = new TextEncoder().encode(
+      plain.replace('"metadata":{', head).replace('{"value":"0"}', () => data),
+    );
+    return this.#read(ref, as, body, JSON.stringify(data.slice(0, 24)));
+  }
+
+  /** Where bodies are spelled anew, the same text in two formats may be one or two. */
+  #anyFormat(random: Random, { kind }: ResourceRef): ResourceFormat {
+    const isExact = keepsBytes(this.#backend.capabilities, kind);
+    return random.pick(this.formats(kind).slice(0, isExact ? undefined : 1));
   }
 
   /** The same but for one letter, far inside. */
@@ -146,14 +220,13 @@ export class Drafts {
       const envelope = encodeEnvelope({ ref, format: as, payload: body });
       return { ref, format: as, payload: body, envelope, value, as, body, text };
     }
-    const { format = formatFound(body), payload } = decodeEnvelope(body);
+    const { payload, format = formatFound(payload) } = decodeEnvelope(body);
     return { ref, format, payload, envelope: body, value, as, body, text };
   }
 }
 
 /** What an envelope without a format has inside, of what is made here: JSON begins with a brace, YAML with its version. */
-function formatFound(envelope: Uint8Array): ResourceFormat | undefined {
-  const { payload } = decodeEnvelope(envelope);
+function formatFound(payload: Uint8Array): ResourceFormat | undefined {
   const start = new TextDecoder().decode(payload.subarray(0, 12));
   return start.startsWith("{") ? "json" : start.startsWith("apiVersion") ? "yaml" : undefined;
 }

@@ -3,8 +3,11 @@
 import {
   type ApplyResult,
   type Capabilities,
+  decodeSnapshot,
+  encodeSnapshot,
   type ErrorCode,
   referenceKey,
+  type Resource,
   type ResourceFormat,
   type ResourceRef,
   type StoreBackend,
@@ -19,9 +22,13 @@ import {
   rejection,
 } from "../assertions.ts";
 import type { Instance, LivingContext } from "../check-context.ts";
+import { settleWithin, timedOut } from "../deadline.ts";
 import { fixturesOf } from "../fixtures.ts";
-import { keepsBytes } from "../kind-claims.ts";
+import { preconditionsOf } from "../kind-claims.ts";
 import { withPatience } from "../patience.ts";
+import { currentScope, noteProgress } from "../requirement-scope.ts";
+import type { OutsideWriter } from "../subject.ts";
+import { awaitedLater, pause } from "./pause.ts";
 import { shows } from "../shows.ts";
 import { snapshots } from "../snapshot-claims.ts";
 import { type Condition, unconditional } from "./conditions.ts";
@@ -29,7 +36,8 @@ import { Drafts, type Entry, tell } from "./drafts.ts";
 import { Model, type Present, refOf, sameBytes, snapshotOf } from "./model.ts";
 import type { Random } from "./random.ts";
 import { populate, type Population, tellReference } from "./references.ts";
-import { assertShows, formatShown } from "./shows-entry.ts";
+import { assertShows, formatShown, showsEntry } from "./shows-entry.ts";
+import { assertAmong, itemsOf } from "./states.ts";
 import { Watches } from "./watches.ts";
 
 /** A snapshot and what it holds. */
@@ -40,14 +48,23 @@ export interface TakenSnapshot {
   readonly text: string;
 }
 
+/** An apply; without an entry, a delete. */
+export interface Write {
+  readonly ref: ResourceRef;
+  readonly entry: Entry | undefined;
+}
+
 /** Who is told of a store's steps now. */
 interface Steps {
   listener: (() => void) | undefined;
 }
 
+/** A life of a narrow requirement asks for little beside its steps, so that one bug fails few requirements. */
+export type LifeContext = LivingContext & { readonly isBroad?: boolean };
+
 /** One store, from its first opening on. */
 export class Life {
-  readonly context: LivingContext;
+  readonly context: LifeContext;
   readonly claims: Capabilities;
   readonly drafts: Drafts;
   readonly population: Population;
@@ -69,6 +86,8 @@ export class Life {
   backend: StoreBackend;
   /** Up to where each handle has been seen to know the store's changes. */
   readonly #current = new Map<StoreBackend, number>();
+  #outside: Promise<OutsideWriter> | undefined;
+  #ends = 0;
 
   /** Opens a new store. */
   static async begin(context: LivingContext, random: Random): Promise<Life> {
@@ -91,6 +110,35 @@ export class Life {
     return this.claims.durability !== "none" && this.context.subject.reopen !== undefined;
   }
 
+  get isBroad(): boolean {
+    return this.context.isBroad === true;
+  }
+
+  get canWatch(): boolean {
+    return this.claims.verbs.includes("watch");
+  }
+
+  get canEnd(): boolean {
+    return this.isDurable && this.context.subject.crash !== undefined && this.others.length === 0;
+  }
+
+  /** The ways in which it can end suddenly, in turn; undefined if there is none. */
+  nextEnd(): "crash" | "cutPower" | undefined {
+    if (!this.canEnd) return undefined;
+    const canCut =
+      this.claims.durability === "power-loss" && this.context.subject.cutPower !== undefined;
+    return canCut && this.isOriginal && this.#ends++ % 2 === 0 ? "cutPower" : "crash";
+  }
+
+  takes(precondition: Capabilities["preconditions"][number], { kind }: ResourceRef): boolean {
+    return preconditionsOf(this.claims, kind).includes(precondition);
+  }
+
+  /** Another client of the store's system. */
+  outside(): Promise<OutsideWriter> {
+    return (this.#outside ??= this.instance.outside());
+  }
+
   get #hasOthers(): boolean {
     return this.others.length > 0 || this.claims.externalWrites;
   }
@@ -102,7 +150,49 @@ export class Life {
   /** Tells a step. With several handles it says which one is called. */
   say(line: string): void {
     const number = this.handles.indexOf(this.backend) + 1;
-    this.story.push(this.others.length === 0 ? line : `${line} [by handle ${number}]`);
+    this.model.step = this.story.push(
+      this.others.length === 0 ? line : `${line} [by handle ${number}]`,
+    );
+  }
+
+  /** The last writes of the resource that a failure names: a step of many writes does not tell them. */
+  background(message: string): readonly string[] {
+    const told = [...new Set(this.model.log)].map((key) => ({
+      key,
+      text: tellReference(refOf(key)),
+    }));
+    const [named] = told
+      .filter(({ text }) => message.includes(text))
+      .sort((a, b) => b.text.length - a.text.length);
+    if (named === undefined) return [];
+    const writes = this.model.history(named.key).filter(({ how }) => how !== "renewed");
+    const last = writes
+      .slice(-4)
+      .map(
+        ({ entry, revision = "unseen", step }) =>
+          `in step ${step} ${entry === undefined ? "deleted" : `revision ${revision} (${entry.text})`}`,
+      );
+    return [`the failure. Last of ${writes.length} writes of ${named.text}: ${last.join("; ")}`];
+  }
+
+  /** Where a body comes from that should not be there. */
+  origin(read: Resource): string {
+    const change = this.model
+      .history(referenceKey(read.ref))
+      .find(({ entry }) => entry && showsEntry(this.backend, entry, read.format, read, ""));
+    return change === undefined
+      ? `a body of ${read.body.length} bytes that it was never given`
+      : `its body of step ${change.step} (${change.entry?.text})`;
+  }
+
+  /** A write that changes the resource: a new body, or in this share of the cases its deletion. */
+  change(random: Random, ref: ResourceRef, deletes = 0.35): Write {
+    const isDelete = this.model.present.has(referenceKey(ref)) && random.chance(deletes);
+    return { ref, entry: isDelete ? undefined : this.drafts.fresh(random, ref) };
+  }
+
+  plan(random: Random, refs: readonly ResourceRef[], deletes?: number): readonly Write[] {
+    return refs.map((ref) => this.change(random, ref, deletes));
   }
 
   ref(random: Random): ResourceRef {
@@ -116,7 +206,11 @@ export class Life {
 
   /** Goes on with any of the handles, once it knows what the others have written. */
   async changeHandle(random: Random): Promise<void> {
-    this.backend = random.pick(this.handles);
+    await this.use(random.pick(this.handles));
+  }
+
+  async use(handle: StoreBackend): Promise<void> {
+    this.backend = handle;
     await this.catchUp();
   }
 
@@ -125,7 +219,7 @@ export class Life {
     const { backend, model } = this;
     const from = this.#current.get(backend) ?? 0;
     this.#current.set(backend, model.log.length);
-    if (!this.#hasOthers) return;
+    if (!this.#hasOthers || this.claims.reads === "linearizable") return;
     for (const key of new Set(model.log.slice(from))) {
       if (model.history(key).at(-1)?.by === backend) continue;
       const ref = refOf(key);
@@ -133,14 +227,23 @@ export class Life {
     }
   }
 
-  /** The same of a call about the whole store, which takes as long as it takes: the check has a limit of its own. */
-  async longAnswer<T>(what: string, call: Promise<T>): Promise<T> {
-    return await assertResolves(call, what);
+  /** The answer to a call about the whole store. It gets a tenth of a second for each resource beyond the check's own limit. */
+  async longAnswer<T>(what: string, call: Promise<T>, more = 0): Promise<T> {
+    const answer = assertResolves(call, what);
+    for (let left = this.model.present.size + more; left > 20; left -= 10) {
+      if ((await settleWithin(answer, 1_000)) !== timedOut) break;
+      noteProgress();
+    }
+    return await answer;
   }
 
   /** The call's answer; it has to come, and to be no refusal. */
   async answer<T>(what: string, call: Promise<T>): Promise<T> {
-    return await withPatience(assertResolves(call, what), `${what} has not answered`);
+    return await withPatience(
+      assertResolves(call, what),
+      `${what} has not answered`,
+      currentScope(),
+    );
   }
 
   /** Fails unless the call is refused with one of these codes, and without an effect. */
@@ -151,23 +254,79 @@ export class Life {
     ref?: ResourceRef,
   ): Promise<void> {
     const expected = { outcome: "none", ...(ref !== undefined && { ref }) } as const;
-    await withPatience(assertRejects(call, codes, what, expected), `${what} has not answered`);
+    await withPatience(
+      assertRejects(call, codes, what, expected),
+      `${what} has not answered`,
+      currentScope(),
+    );
   }
 
-  async apply(entry: Entry, { options, holds, text }: Condition = unconditional): Promise<void> {
-    const { backend } = this;
-    const what = `apply ${tell(entry)}${text}`;
-    const call = backend.apply(entry.as, entry.body, ...(options === undefined ? [] : [options]));
-    if (!holds) return await this.refused(what, call, ["conflict"], entry.ref);
-    this.applied(entry, await this.answer(what, call), what);
+  apply(entry: Entry, condition?: Condition): Promise<void> {
+    return this.write({ ref: entry.ref, entry }, condition);
+  }
+
+  delete(ref: ResourceRef, condition?: Condition): Promise<void> {
+    return this.write({ ref, entry: undefined }, condition);
+  }
+
+  write(write: Write, condition?: Condition): Promise<void> {
+    return this.expect(write, this.issue(write, condition?.options), condition);
+  }
+
+  /** Writes of different resources by so many clients; with `random` these get out of step. */
+  async writeAll(writes: readonly Write[], clients = 40, random?: Random): Promise<void> {
+    const queue = writes.values();
+    const client = async (): Promise<void> => {
+      for (const write of queue) {
+        if (random !== undefined) await pause(random, random.pick(["callbacks", "turns"]));
+        await this.write(write);
+      }
+    };
+    await Promise.all(Array.from({ length: clients }, client));
+  }
+
+  /** Makes the call, and judges nothing. */
+  issue(
+    { ref, entry }: Write,
+    options?: Condition["options"],
+    by: StoreBackend = this.backend,
+  ): Promise<ApplyResult | void> {
+    const rest = options === undefined ? [] : [options];
+    if (entry === undefined) return awaitedLater(by.delete(ref, ...rest));
+    // A part of a Buffer, whose `slice` copies nothing and whose `buffer` has more. It stays the caller's (CORE-047).
+    const body = Buffer.concat([Uint8Array.of(0), entry.body]).subarray(1);
+    const call = awaitedLater(by.apply(entry.as, body, ...rest));
+    if (this.isBroad) body.fill("overwritten by the caller ");
+    return call;
+  }
+
+  /** Judges the answer to a write that is the next one of its resource, and notes it. */
+  async expect(
+    { ref, entry }: Write,
+    call: Promise<ApplyResult | void>,
+    { holds, text }: Omit<Condition, "options"> = unconditional,
+    by: StoreBackend = this.backend,
+  ): Promise<void> {
+    const what = `${entry === undefined ? `delete ${tellReference(ref)}` : `apply ${tell(entry)}`}${text}`;
+    if (entry === undefined && !this.model.present.has(referenceKey(ref)))
+      return await this.refused(what, call, ["not_found"], ref);
+    if (!holds) return await this.refused(what, call, ["conflict"], ref);
+    const result = await this.answer(what, call);
+    if (entry === undefined) this.model.write(referenceKey(ref), undefined, { by });
+    else this.#applied(entry, result as ApplyResult, what, by);
+  }
+
+  async restore({ bytes, entries, text }: TakenSnapshot): Promise<void> {
+    await this.longAnswer(`restore of ${text}`, this.backend.restore(bytes), entries.size);
+    this.model.restore(entries);
   }
 
   /** Compares what an apply has told with what was there, and notes it. */
-  applied(
+  #applied(
     entry: Entry,
     { ref, operation, revision }: ApplyResult,
     what: string,
-    by: StoreBackend = this.backend,
+    by: StoreBackend,
   ): void {
     const key = referenceKey(entry.ref);
     const present = this.model.present.get(key);
@@ -177,20 +336,6 @@ export class Life {
     assertReference(ref, entry.ref, what);
     if (isSame) this.model.learn(key, present as Present, revision);
     else this.model.write(key, entry, { revision, by });
-  }
-
-  async delete(
-    ref: ResourceRef,
-    { options, holds, text }: Condition = unconditional,
-  ): Promise<void> {
-    const { backend } = this;
-    const what = `delete ${tellReference(ref)}${text}`;
-    const call = backend.delete(ref, ...(options === undefined ? [] : [options]));
-    const isThere = this.model.present.has(referenceKey(ref));
-    if (!isThere) return await this.refused(what, call, ["not_found"], ref);
-    if (!holds) return await this.refused(what, call, ["conflict"], ref);
-    await this.answer(what, call);
-    this.model.write(referenceKey(ref), undefined, { by: backend });
   }
 
   async get(ref: ResourceRef, format: ResourceFormat): Promise<void> {
@@ -204,8 +349,7 @@ export class Life {
     const read = await this.answer(what, call);
     assertShows(backend, present.entry, format, read, what);
     this.model.learn(referenceKey(ref), present, read.revision);
-    // The bytes are the reader's.
-    read.body.fill(0x2a);
+    this.scribble(read);
   }
 
   async list(kind: string, namespace: string | undefined, format: ResourceFormat): Promise<void> {
@@ -219,25 +363,38 @@ export class Life {
       const [found, wanted] = [item?.ref, present?.entry.ref].map(
         (ref) => ref && referenceKey(ref),
       );
-      if (item === undefined || present === undefined || found !== wanted)
+      if (item === undefined || present === undefined || found !== wanted) {
+        const isMissing =
+          present !== undefined && !items.some(({ ref }) => referenceKey(ref) === wanted);
+        const isDue = due.some(({ entry }) => referenceKey(entry.ref) === found);
+        const fault = isMissing
+          ? `${name(present.entry.ref)} is missing`
+          : `${name(item?.ref)} ${isDue ? "is out of order, or there twice" : "should not be there"}`;
         return fail(
-          `${what} (CORE-070): item ${i + 1} should be ${name(present?.entry.ref)}, it is ${name(item?.ref)} (${due.length} expected, ${items.length} found)`,
+          `${what} (CORE-070): ${fault}, at item ${i + 1} (${due.length} expected, ${items.length} found)`,
         );
+      }
       const about = `${what}, ${tellReference(present.entry.ref)}`;
       assertShows(backend, present.entry, format, item, about);
       model.learn(referenceKey(item.ref), present, item.revision);
-      item.body.fill(0x2a);
+      this.scribble(item);
     }
-    this.watches.keep(this.watches.markOf(cursor, `of "${what}"`));
+    this.watches.keep(this.watches.markOf(cursor, { kind, namespace, format }, "of a list"));
+  }
+
+  /** The bytes that were read are the reader's (CORE-048). */
+  scribble({ body }: Resource): void {
+    if (this.isBroad)
+      Buffer.from(body.buffer, body.byteOffset, body.length).fill("overwritten by a reader ");
   }
 
   /** Compares everything that can be asked with the model. */
   async compare(random: Random): Promise<void> {
     const { kinds, namespaces, refs } = this.population;
-    const present = [...this.model.present.values()].map(({ entry }) => entry.ref);
+    const present = this.model.refs();
     const questions = [
       async () => {
-        for (const kind of new Set([...kinds, ...this.model.kinds()]))
+        for (const kind of new Set([...kinds, ...present.map((ref) => ref.kind)]))
           await this.list(kind, undefined, this.format(random, kind));
       },
       async () => {
@@ -246,11 +403,11 @@ export class Life {
           await this.list(kind, namespace, this.format(random, kind));
       },
       async () => {
-        for (const ref of [...random.some(present, 20), ...random.some(refs, 8)])
+        for (const ref of [...random.some(present, 10), ...random.some(refs, 5)])
           await this.get(ref, this.format(random, ref.kind));
       },
       async () => {
-        if (snapshots(this.claims)) await this.snapshot();
+        if (this.isBroad && snapshots(this.claims)) await this.snapshot();
       },
     ];
     // Any of them may be the first after what went before.
@@ -263,13 +420,20 @@ export class Life {
   async snapshot(): Promise<Uint8Array> {
     const bytes = await this.longAnswer("snapshot", this.backend.snapshot());
     const entries = this.model.entries();
-    const isExact = [...entries.values()].every(({ ref }) => keepsBytes(this.claims, ref.kind));
-    if (isExact) assertBytes(bytes, snapshotOf(entries.values()), "snapshot (SNAP-002)");
+    const due = snapshotOf(entries.values());
+    if (Buffer.compare(bytes, due) === 0) return bytes;
+    const what = `a snapshot of ${entries.size} resources (SNAP-002)`;
+    assertAmong(this, { what, items: itemsOf(bytes), isInstant: true }, [entries]);
+    assertBytes(bytes, encodeSnapshot(decodeSnapshot(bytes)), `${what}: order and encoding`);
     return bytes;
   }
 
   /** Compares the counts; those of others' writes may come later, as what `get` shows of them. */
   async assertCounts(): Promise<void> {
+    // They are current after a read (EXT-001).
+    if (this.#hasOthers)
+      for (const kind of this.population.kinds)
+        await this.answer("list", this.backend.list(kind, "nowhere", this.drafts.fullest(kind)));
     const compare = async (): Promise<void> => this.#assertCounts();
     await (this.#hasOthers ? shows(this.backend, compare) : compare());
   }
@@ -300,23 +464,28 @@ export class Life {
     const ref = this.population.refs[0] as ResourceRef;
     const late = closed.get(ref, this.drafts.fullest(ref.kind));
     await this.refused("get of a handle that was closed (CORE-112)", late, ["closed"]);
+    // It has nothing to write or to unlock any more.
+    await this.answer("close of a handle that was closed (CORE-003)", closed.close());
   }
 
   /** Opens the store that was closed. */
   async openAnew(): Promise<void> {
     this.backend = await this.longAnswer("reopen", this.instance.reopen());
     this.model.renew();
+    if (this.context.subject.outside !== undefined) this.#outside = undefined;
   }
 
   /** Closes this store, and goes on with a new one, of which nothing is known. */
   async beginAnew(): Promise<void> {
     await this.leaveFor(await this.context.openAnother(() => this.steps.listener?.()), true);
     [this.model, this.watches] = [new Model(), new Watches(this)];
+    this.model.step = this.story.length;
   }
 
   /** Closes this store, and goes on with what was left of it. */
   async leaveFor(instance: Instance, isOriginal = false): Promise<void> {
     await this.end();
+    this.#outside = undefined;
     [this.instance, this.backend, this.isOriginal] = [instance, instance.backend, isOriginal];
   }
 

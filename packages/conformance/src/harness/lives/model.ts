@@ -3,7 +3,6 @@
 import {
   compareReferences,
   encodeSnapshot,
-  referenceKey,
   type ResourceRef,
   type Revision,
   type StoreBackend,
@@ -27,6 +26,8 @@ export interface Change {
   readonly by: StoreBackend | undefined;
   /** Its place among the changes of the whole store. */
   readonly at: number;
+  /** The line of the story that it belongs to. */
+  readonly step: number;
 }
 
 /** What is known of a change beside the resource. */
@@ -41,6 +42,8 @@ export class Model {
   readonly present: Map<string, Present> = new Map();
   /** The key of every change, in their order. */
   readonly log: string[] = [];
+  /** The line that the story is at. */
+  step = 0;
   readonly #histories = new Map<string, Change[]>();
 
   /** Every change of a resource, the latest last. */
@@ -50,7 +53,14 @@ export class Model {
 
   /** Notes a write that has taken effect; without an entry it is a deletion. */
   write(key: string, entry: Entry | undefined, { revision, how = "made", by }: About = {}): void {
-    const change: Change = { entry, revision: undefined, how, by, at: this.log.length };
+    const change: Change = {
+      entry,
+      revision: undefined,
+      how,
+      by,
+      at: this.log.length,
+      step: this.step,
+    };
     const history = this.#histories.get(key) ?? [];
     this.#histories.set(key, history);
     history.push(change);
@@ -84,7 +94,7 @@ export class Model {
     if (typeof revision !== "string" || revision === "")
       fail(`${what} has the revision ${JSON.stringify(revision)} (CORE-040)`);
     const history = this.history(key);
-    const index = history.indexOf(change);
+    const index = history.lastIndexOf(change);
     // One that was only renewed may have kept the revision of its last change.
     const made = history.findLastIndex(({ how }, i) => i <= index && how !== "renewed");
     const isNew = history.every(
@@ -106,8 +116,12 @@ export class Model {
 
   /** What a list of a kind has, in its order. */
   listed(kind: string, namespace?: string): readonly Present[] {
-    const entries = listed(this.entries().values(), kind, namespace);
-    return entries.map(({ ref }) => this.present.get(referenceKey(ref)) as Present);
+    return [...this.present.values()]
+      .filter(
+        ({ entry: { ref } }) =>
+          ref.kind === kind && (namespace === undefined || ref.namespace === namespace),
+      )
+      .sort((a, b) => compareReferences(a.entry.ref, b.entry.ref));
   }
 
   /** Of each resource, the place of the last change before this one of the store. */
@@ -122,23 +136,9 @@ export class Model {
     return new Map([...this.present].map(([key, { entry }]) => [key, entry]));
   }
 
-  /** The kinds of which there is something. */
-  kinds(): readonly string[] {
-    return [...new Set([...this.present.values()].map(({ entry }) => entry.ref.kind))];
+  refs(): ResourceRef[] {
+    return [...this.present.values()].map(({ entry }) => entry.ref);
   }
-}
-
-/** Those of a kind, in the order of lists. */
-export function listed(
-  entries: Iterable<Entry>,
-  kind: string,
-  namespace?: string,
-): readonly Entry[] {
-  return [...entries]
-    .filter(
-      ({ ref }) => ref.kind === kind && (namespace === undefined || ref.namespace === namespace),
-    )
-    .sort((a, b) => compareReferences(a.ref, b.ref));
 }
 
 /** The bytes of a snapshot of these. */

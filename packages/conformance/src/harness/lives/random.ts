@@ -26,6 +26,12 @@ export class Random {
     return this.next() < share;
   }
 
+  /** Bytes that do not compress, and are no text. */
+  bytes(length: number): Uint8Array {
+    const words = new Uint32Array((length >> 2) + 1).map(() => this.below(2 ** 32));
+    return new Uint8Array(words.buffer, 0, length).fill(0xff, 0, 2);
+  }
+
   /** One of a list that is not empty. */
   pick<T>(list: readonly T[]): T {
     return list[this.below(list.length)] as T;

@@ -2,6 +2,7 @@
 
 import {
   BackendError,
+  compareReferences,
   type Cursor,
   referenceKey,
   type Resource,
@@ -30,6 +31,8 @@ export interface WatchRequest {
 /** A cursor, and what who has it knows: of each resource, which of its changes was the last. */
 export interface Mark {
   readonly cursor: Cursor;
+  /** How many changes of the store it covers at most. */
+  readonly at: number;
   readonly known: () => ReadonlyMap<string, number>;
   /** What it can be used for; undefined is anything. */
   readonly request: WatchRequest | undefined;
@@ -46,6 +49,8 @@ export interface OpenWatch {
   /** Aborts the signal that it was given. */
   readonly abort: AbortController;
   readonly since: Mark | undefined;
+  /** How many changes the store had when it was asked for. */
+  readonly at: number;
 }
 
 /** An event, and what `get` has shown of its resource when it was read: a revision, or null for none. */
@@ -54,7 +59,7 @@ interface Received {
   readonly shown: Promise<Revision | null | undefined> | undefined;
 }
 
-/** Of so many events, one is followed by a `get`. */
+/** Of so many of the first events, one is followed by a `get`. */
 const eventsPerGet = 3;
 
 /** Reads in the background; what has come is looked at when the store is at rest. */
@@ -75,6 +80,13 @@ export class Reader {
   #isReplay: boolean;
   /** Whether it had to begin anew. */
   wasReset = false;
+  /** The cursors of its first events. */
+  readonly marks: Mark[] = [];
+  /** From this change of the store on, it is owed those of resources that it knows nothing of. */
+  #owedFrom: number;
+  /** How many changes the store had when it was opened. */
+  readonly #openedAt: number;
+  #lastReplayed: ResourceRef | undefined;
   #hasBookmark = false;
   #received = 0;
   /** Up to where the store's changes were looked at, and of which resources something may be missing. */
@@ -85,10 +97,12 @@ export class Reader {
   readonly #reading: Promise<void>;
   #end: { readonly error?: unknown } | undefined;
 
-  constructor(life: Life, { backend, watch, request, name, abort, since }: OpenWatch) {
+  constructor(life: Life, { backend, watch, request, name, abort, since, at }: OpenWatch) {
+    this.#openedAt = at;
     [this.#life, this.backend, this.watch, this.request] = [life, backend, watch, request];
     [this.name, this.abort] = [name, abort];
     this.#isReplay = since === undefined;
+    this.#owedFrom = since?.at ?? Infinity;
     this.#known = new Map(since?.known());
     for (const [key, place] of this.#known)
       if (this.#isMine(key) && this.#change(key, place)?.entry !== undefined) this.#copy.add(key);
@@ -105,6 +119,11 @@ export class Reader {
     this.#hold = isHeld ? Promise.withResolvers() : undefined;
   }
 
+  /** Reads one event more, and stops again. */
+  sip(): void {
+    this.hold(true);
+  }
+
   /** Waits until the reader has all that is there; fails if something comes that should not, or does not come. */
   async settle(): Promise<void> {
     while (!this.isHeld) {
@@ -113,10 +132,15 @@ export class Reader {
       const missing = this.#missing();
       if (missing === undefined) return;
       if (this.#end !== undefined)
-        fail(`${this.name} has ended (${show(this.#end.error)}) before ${missing}`);
+        fail(
+          `${this.name} has ended ${"error" in this.#end ? `with ${show(this.#end.error)}` : "by itself, without an error,"} before it delivered ${missing}`,
+        );
       const { promise, resolve } = Promise.withResolvers<void>();
       this.#wake = resolve;
-      await withPatience(promise, `${this.name} does not deliver ${missing} (WATCH-034)`);
+      await withPatience(
+        promise,
+        `${this.name} does not deliver ${missing} (WATCH-034; ${this.#progress()})`,
+      );
     }
   }
 
@@ -131,7 +155,10 @@ export class Reader {
     try {
       for await (const event of this.watch) {
         noteProgress();
-        const isAsked = "resource" in event && this.#received++ % eventsPerGet === 0;
+        const isAsked =
+          "resource" in event &&
+          this.#received++ < 100 &&
+          (this.#life.watches.isCalm || this.#received % eventsPerGet === 1);
         const shown = isAsked ? this.#shown(event.resource.ref) : undefined;
         this.#inbox.push({ event, shown });
         this.#wake();
@@ -142,6 +169,10 @@ export class Reader {
       this.#end = { error };
     }
     this.#wake();
+  }
+
+  #progress(): string {
+    return `it has delivered ${this.#received} changes and ${this.wasReset ? "a" : "no"} reset`;
   }
 
   /** Undefined where that cannot be told. */
@@ -155,15 +186,18 @@ export class Reader {
 
   #take(event: WatchEvent, shown: Revision | null | undefined): void {
     if (event.type === "reset") {
+      if (this.#life.watches.isCalm)
+        fail(`${this.name}: a reset came (${event.reason}) although nothing was lost (WATCH-020)`);
+      this.#lastReplayed = undefined;
       [this.#isReplay, this.#hasBookmark, this.#known] = [true, false, new Map()];
-      this.wasReset = true;
+      [this.wasReset, this.#owedFrom] = [true, Infinity];
       this.#copy.clear();
       this.#unsure.clear();
       return;
     }
     if (event.type === "bookmark") {
       // What is missing in a whole state shows in any resource.
-      if (this.#isReplay) this.#seen = 0;
+      if (this.#isReplay) [this.#seen, this.#owedFrom] = [0, this.#life.model.log.length];
       [this.#isReplay, this.#hasBookmark] = [false, true];
       return this.#mark(event.cursor, "a bookmark");
     }
@@ -180,9 +214,32 @@ export class Reader {
       fail(
         `${what} comes where its reader ${isThere ? "has that resource" : "has no such resource"} (WATCH-011)`,
       );
+    if (this.#isReplay) {
+      if (
+        this.#lastReplayed !== undefined &&
+        compareReferences(this.#lastReplayed, resource.ref) > 0
+      )
+        fail(`${what} comes out of list order in the initial state (WATCH-001)`);
+      this.#lastReplayed = resource.ref;
+    }
     const [place, latest] = this.#placesOf(key, type === "deleted", resource, what);
+    const { at, by } = this.#change(key, place) as Change;
+    if (
+      this.#life.watches.isCalm &&
+      this.#hasBookmark &&
+      by === this.backend &&
+      at < this.#openedAt
+    )
+      fail(`${what} is older than the watch, and comes behind its bookmark (WATCH-014)`);
     // A deletion shows what was there before it.
-    const told = this.#change(key, type === "deleted" ? place - 1 : place);
+    let told = this.#change(key, type === "deleted" ? place - 1 : place);
+    // Changes of others may come as one: then it is what the reader knows, or anything since.
+    if (type === "deleted" && told?.by !== this.backend)
+      told =
+        this.#life.model
+          .history(key)
+          .slice(this.#known.get(key))
+          .find(({ revision }) => revision === resource.revision) ?? told;
     if (told?.entry !== undefined) {
       assertShows(this.backend, told.entry, this.request.format, resource, what);
       if (told.how !== "unsure" && latest === place)
@@ -197,9 +254,11 @@ export class Reader {
     this.#open.add(key);
     if (type === "deleted") this.#copy.delete(key);
     else this.#copy.add(key);
-    // Few, as each remembers the whole state.
-    if (place % 4 === 0 && this.#known.size < 100)
-      this.#mark(event.cursor, `the event "${type} ${tellReference(resource.ref)}"`);
+    this.#life.scribble(resource);
+    this.#mark(
+      event.cursor,
+      `an event "${type}"${this.#hasBookmark ? "" : " before the first bookmark"}`,
+    );
   }
 
   /** What was read behind an event is what it shows, or newer. */
@@ -247,15 +306,12 @@ export class Reader {
       return fail(
         `${what} with revision ${resource.revision}: no write since ${before === undefined ? "the beginning" : `revision ${history[before]?.revision}`} explains it (WATCH-012)`,
       );
-    const skipped =
-      before === undefined || this.#isReplay
-        ? undefined
-        : history
-            .slice(from, place)
-            .find((change) => change.how === "made" && change.by === this.backend);
-    if (skipped !== undefined)
+    const skipped = this.#isReplay
+      ? []
+      : history.slice(from, place).filter((change) => this.#isOwed(change, before));
+    if (skipped[0] !== undefined)
       fail(
-        `${what} comes before ${skipped.entry === undefined ? "its deletion" : `the event of revision ${skipped.revision}`} (WATCH-012)`,
+        `${what} with revision ${resource.revision} skips ${skipped.length} changes of it, first ${skipped[0].entry === undefined ? "its deletion" : `revision ${skipped[0].revision}`} (WATCH-012; ${this.#progress()})`,
       );
     const unsure = this.#unsure.get(key);
     const latest = isDeletion
@@ -268,6 +324,11 @@ export class Reader {
     return [place, latest ?? place];
   }
 
+  /** Whether a change has an event of its own: those of others may come as one. */
+  #isOwed({ how, by, at }: Change, known: number | undefined): boolean {
+    return how === "made" && by === this.backend && (known !== undefined || at >= this.#owedFrom);
+  }
+
   /** What the reader still lacks, in words. */
   #missing(): string | undefined {
     const { model } = this.#life;
@@ -277,32 +338,36 @@ export class Reader {
     for (const key of this.#open) {
       const present = model.present.get(key);
       const known = this.#unsure.get(key) ?? this.#known.get(key);
-      const owed =
-        known === undefined
-          ? undefined
-          : model
-              .history(key)
-              .slice(known + 1)
-              .find(({ how }) => how === "made");
-      const text = tellReference(refOf(key));
-      if (present !== undefined && !this.#copy.has(key)) return `that ${text} is there`;
-      if (present === undefined && this.#copy.has(key)) return `that ${text} is gone`;
-      if (owed !== undefined) return `revision ${owed.revision} of ${text}`;
+      const owed = model
+        .history(key)
+        .slice((known ?? -1) + 1)
+        .find((change) =>
+          present === undefined ? this.#isOwed(change, known) : change.how === "made",
+        );
+      const text = (): string => tellReference(refOf(key));
+      if (present !== undefined && !this.#copy.has(key)) return `that ${text()} is there`;
+      if (present === undefined && this.#copy.has(key)) return `that ${text()} is gone`;
+      if (owed !== undefined) return `the change of ${text()} in step ${owed.step}`;
       this.#open.delete(key);
     }
     return undefined;
   }
 
   #mark(cursor: Cursor, text: string): void {
-    if (this.#unsure.size > 0) return;
+    // Few, as each remembers the whole state.
+    if (this.#unsure.size > 0 || this.#known.size > 100 || this.marks.length > 60) return;
+    const { model, story, watches } = this.#life;
+    if (watches.isCalm && this.#isReplay) return;
     const known = new Map(this.#known);
+    const where = `of ${text}${this.wasReset ? " after a reset" : ""} in step ${story.length}`;
     const mark = {
       cursor,
+      at: model.log.length,
       known: () => known,
       request: this.request,
-      text: `of ${text} of ${this.name}`,
+      text: where,
     };
-    this.#life.watches.keep(mark);
+    if (this.marks.push(mark) % 4 === 0) watches.keep(mark);
   }
 
   #change(key: string, place: number): Change | undefined {

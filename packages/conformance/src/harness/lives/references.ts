@@ -19,6 +19,14 @@ const families: readonly (readonly string[])[] = [
   ["\uff5e", "\u{1f600}", "~", "\u0001"],
   ["_cluster", "_meta.json", "con", "a b", " a"],
 ];
+
+/** As long as references can be, in letters and in bytes; each differs from another in the last letter of one field. */
+export const longestRefs: readonly ResourceRef[] = ["n", "\u{1f600}"].flatMap((letter) => {
+  const [one, two] = [long(letter, "1"), long(letter, "2")];
+  const ref = { kind: one, namespace: one, name: one };
+  return [ref, { ...ref, name: two }, { ...ref, namespace: two }, { ...ref, kind: two }];
+});
+
 const spaces = ["a", "ab", "a-b", "default", "_cluster", "A", long("s", "1"), "web", "a/b"];
 const kinds: readonly (readonly [string, string])[] = [
   ["ConfigMap", "Job"],
@@ -36,7 +44,13 @@ export interface Population {
   /** Those to list by; undefined is none. */
   readonly namespaces: readonly (string | undefined)[];
   readonly refs: readonly ResourceRef[];
+  /** Each kind in each namespace that it can have; the first has one. */
+  readonly places: readonly [Place, ...Place[]];
+  /** Whether any name is taken. */
+  readonly isOdd: boolean;
 }
+
+type Place = Omit<ResourceRef, "name">;
 
 /** Some references that the backend takes. */
 export function populate(random: Random, claims: Capabilities, fixtures: Fixtures): Population {
@@ -44,12 +58,13 @@ export function populate(random: Random, claims: Capabilities, fixtures: Fixture
   if (!fixtures.takesAnything() || claims.maxBodyBytes < 8_192)
     return plainPopulation(random, claims, fixtures);
   const some = random.pick(kinds);
-  const namespaces = [undefined, ...random.some(spaces, 2)];
+  const namespaces = [...random.some(spaces, 2), undefined];
   const names = new Set([
     ...random.some(random.pick(families), 3),
     ...random.some(families.flat(), 2),
   ]);
-  const refs = random.some(cross(some, namespaces, [...names]), 11);
+  const places = placesOf(claims, some, namespaces);
+  const refs = random.some(cross(places, [...names]), 11);
   const [kind] = some;
   // Joined by this they would make the same key.
   const mark = random.pick(separators);
@@ -63,7 +78,7 @@ export function populate(random: Random, claims: Capabilities, fixtures: Fixture
   // As long as a reference can be.
   if (kind.length > 100)
     for (const last of "12") refs.push({ kind, namespace: long("s", "1"), name: long("n", last) });
-  return { kinds: some, namespaces, refs: unique(refs) };
+  return { kinds: some, namespaces, refs: unique(refs), places, isOdd: true };
 }
 
 /** Each of them once. */
@@ -78,22 +93,34 @@ function plainPopulation(random: Random, claims: Capabilities, fixtures: Fixture
     ["web", "web-1", "web-10"],
   ]);
   const namespaces = ["default", "another", undefined];
-  const refs = cross(some, namespaces, names).filter(
-    ({ kind, namespace }) => namespace !== undefined || takesClusterScope(claims, kind),
-  );
-  return { kinds: some, namespaces, refs: random.some(refs, 12) };
+  const places = placesOf(claims, some, namespaces);
+  return {
+    kinds: some,
+    namespaces,
+    refs: random.some(cross(places, names), 12),
+    places,
+    isOdd: false,
+  };
 }
 
-function cross(
+function placesOf(
+  claims: Capabilities,
   some: readonly string[],
-  namespaces: readonly (string | undefined)[],
-  names: readonly string[],
-): ResourceRef[] {
+  namespaces: Population["namespaces"],
+): Population["places"] {
   return some.flatMap((kind) =>
-    namespaces.flatMap((namespace) =>
-      names.map((name) => (namespace === undefined ? { kind, name } : { kind, name, namespace })),
+    namespaces.flatMap((namespace): Place[] =>
+      namespace !== undefined
+        ? [{ kind, namespace }]
+        : takesClusterScope(claims, kind)
+          ? [{ kind }]
+          : [],
     ),
-  );
+  ) as [Place, ...Place[]];
+}
+
+function cross(places: readonly Place[], names: readonly string[]): ResourceRef[] {
+  return places.flatMap((place) => names.map((name) => ({ ...place, name })));
 }
 
 const told = new WeakMap<ResourceRef, string>();
@@ -107,7 +134,7 @@ export function tellReference(ref: ResourceRef): string {
 
 function shortened({ kind, name, namespace }: ResourceRef): string {
   const short = (text: string): string =>
-    text.length > 40 ? `${text.slice(0, 4)}…${text.slice(-1)} (${text.length} letters)` : text;
+    text.length > 40 ? `${text.slice(0, 4)}…${text.slice(-1)} (${[...text].length} letters)` : text;
   const place = namespace === undefined ? {} : { namespace: short(namespace) };
   return formatReference({ kind: short(kind), name: short(name), ...place });
 }

@@ -1,20 +1,21 @@
-/** Has stores live through random steps, and tells the shortest life that goes wrong. */
+/** Has stores live through scripted and random steps, and tells the shortest life that goes wrong. */
 
 import { assertLiving, type CheckContext, type LivingContext } from "../check-context.ts";
 import { errorLine } from "../error-line.ts";
-import { fixturesOf } from "../fixtures.ts";
+import { nextTurn } from "../next-turn.ts";
 import { currentScope } from "../requirement-scope.ts";
 import { isSkip } from "../skip-signal.ts";
 import { StoryError } from "../story-error.ts";
-import type { Subject } from "../subject.ts";
-import { Life } from "./life.ts";
+import { Life, type LifeContext } from "./life.ts";
 import { Random } from "./random.ts";
 import type { Act } from "./steps/act.ts";
 import { reopen } from "./steps/ends.ts";
 import { compare } from "./steps/writes.ts";
 
-/** What may happen in a life: how often beside the rest, and up to how many things at once. */
-export type Deck = readonly (readonly [act: Act, weight: number, size?: number])[];
+/** Steps, each with its size where that is not 1. */
+export type Script = readonly (Act | readonly [act: Act, size: number])[];
+
+type Check = (context: CheckContext) => Promise<void>;
 
 /** One step of a life. */
 interface Step {
@@ -32,94 +33,88 @@ interface Failure {
   readonly story: readonly string[];
 }
 
-/** So long shorter lives are tried, in milliseconds. */
-const shrinkingMs = 5_000;
+/** A budget of fewer seconds has no room for every script, nor for steps larger than `hurriedSize`. */
+const hurriedSeconds = 10;
+const hurriedSize = 24;
 
-/** One bug shows in many lives: so many of a subject's are made shorter. */
-const mostShrunk = 2;
-const failed = new WeakMap<Subject, number>();
-
-/** Fails with the first life that goes wrong, made as short as it can be. */
-export async function runLives(context: CheckContext, deck: Deck): Promise<void> {
-  assertLiving(context);
-  const { count, seconds, only } = context.lives;
-  if (only !== undefined) return await repeatLife(context, deck, only);
-  const slowness = await slownessOf(context);
-  const isTimeLeft = budgetOf(seconds, count === Infinity);
-  for (let number = 0; number < count && isTimeLeft(); number++) {
-    const seed = context.seed + number;
-    const failure = await live(context, seed, stepsOf(deck, seed, slowness));
-    if (failure === undefined) continue;
-    const { subject } = context;
-    const earlier = failed.get(subject) ?? 0;
-    failed.set(subject, earlier + 1);
-    throw told(number, earlier < mostShrunk ? await shrink(context, seed, failure) : failure);
-  }
+/** The same steps several times; each makes choices of its own. */
+export function times(count: number, ...script: Script): Script {
+  return Array.from({ length: count }, () => script).flat();
 }
 
-/**
- * Seconds of the processor, so that a busy machine finds what a quiet one does, and at most four times as many for a store
- * that makes others work; seconds of the clock where the caller has given them.
- */
-function budgetOf(seconds: number, isExact: boolean): () => boolean {
-  const [started, before] = [performance.now(), process.threadCpuUsage()];
-  return () => {
-    const passed = (performance.now() - started) / 1_000;
-    if (isExact) return passed < seconds;
-    const { user, system } = process.threadCpuUsage(before);
-    return (user + system) / 1e6 < seconds && passed < 4 * seconds;
+/** A check of one short life. */
+export function scripted(...script: Script): Check {
+  return async (context) => {
+    assertLiving(context);
+    await judgeLife(context, 0, [...script, compare], (size) => size);
   };
 }
 
-/** The steps of one life that an earlier failure has named: `12:0x1,7x30`. */
-async function repeatLife(context: LivingContext, deck: Deck, only: string): Promise<void> {
-  const [number = 0, ...kept] = only.split(/[:,]/).map((part) => Number.parseInt(part, 10));
-  const sizes = only
-    .split(/[:,]/)
-    .slice(1)
-    .map((part) => Number(part.split("x")[1]));
-  const all = stepsOf(deck, context.seed + number, 1);
-  const steps = kept.flatMap((place, i) => {
-    const step = all[place];
-    return step === undefined ? [] : [{ ...step, size: sizes[i] ?? step.size }];
-  });
-  const failure = await live(context, context.seed + number, steps);
-  if (failure !== undefined) throw told(number, failure);
-}
-
-function told(number: number, { error, steps, story }: Failure): StoryError {
-  const kept = steps.map(({ place, size }) => `${place}x${size}`).join(",");
-  return new StoryError(errorLine(error), story, `${number}:${kept}`);
+/** The same, skipped where the subject lacks the means: what cannot be tried has not passed. */
+export function scriptedWith(
+  means: "crash" | "damage" | "reopen" | "outside" | "cutPower",
+  ...script: Script
+): Check {
+  return async (context) => {
+    if (means === "outside") await context.outside();
+    else if (context.subject?.[means] === undefined) context.skip(`the subject has no ${means}()`);
+    await scripted(...script)(context);
+  };
 }
 
 /**
- * By how much smaller the steps of a slow store are: 1 where a write takes less than 0.4 ms, as in memory. The quickest of ten
- * counts, so that it is the same on a busy machine.
+ * A check of every script, and then of lives that are dealt from a deck. By default neither the clock nor the seed decides which
+ * scripts run, or how large. With a budget that goes on in rounds, of which every second one has larger steps.
  */
-async function slownessOf({ backend }: CheckContext): Promise<number> {
-  let quickest = Infinity;
-  for (let value = 0; value < 10; value++) {
-    const { format, body } = fixturesOf(backend).manifest({ name: "timed", value });
-    const before = performance.now();
-    await backend.apply(format, body);
-    quickest = Math.min(quickest, performance.now() - before);
-  }
-  return quickest < 0.4 ? 1 : quickest < 4 ? 3 : quickest < 20 ? 5 : 25;
+export function living(scripts: readonly Script[], deck: Script): Check {
+  return async (context) => {
+    assertLiving(context);
+    const { count, seconds = 0, only } = context.lives;
+    const round = scripts.length + count;
+    const isHurried = seconds > 0 && seconds < hurriedSeconds;
+    const end = performance.now() + 1_000 * seconds;
+    const judge = (number: number): Promise<void> => {
+      const random = new Random(context.seed + number);
+      const script = scripts[number % round] ?? random.some([...deck, ...deck], 30);
+      const growth = Math.floor(number / round) % 2 === 1 ? 5 : 1;
+      const sized = (size: number): number =>
+        isHurried ? Math.min(size, hurriedSize) : size > 100 ? size * growth : size;
+      return judgeLife({ ...context, isBroad: true }, number, [...script, compare, reopen], sized);
+    };
+    if (only !== undefined) return await judge(Number.parseInt(only, 10));
+    // In a hurry a random life comes first: it has some of everything.
+    let number = isHurried ? round - 1 : 0;
+    while (number < round || performance.now() < end) await judge(number++);
+  };
 }
 
-/** Dealt like cards, so that nothing is long in coming. */
-function stepsOf(deck: Deck, seed: number, slowness: number): readonly Step[] {
+/** Fails if the life goes wrong, with the shortest form of it that is found. */
+async function judgeLife(
+  context: LifeContext,
+  number: number,
+  script: Script,
+  sized: (size: number) => number,
+): Promise<void> {
+  const seed = context.seed + number;
   const random = new Random(seed);
-  const cards = deck.flatMap(([act, weight, most = 1]) =>
-    Array.from({ length: weight }, () => ({ act, most })),
-  );
-  const count = 10 + random.below(25);
-  const dealt: typeof cards = [];
-  while (dealt.length < count) dealt.push(...random.some(cards, cards.length));
-  const ends = [compare, reopen].map((act) => ({ act, most: 1 }));
-  return [...dealt.slice(0, count), ...ends].map(({ act, most }, place) => {
-    const size = Math.ceil((most * random.pick([0.1, 0.3, 1])) / slowness);
-    return { act, size, seed: random.below(2 ** 31), place };
+  const all = script.map((each, place) => {
+    const [act, size] = typeof each === "function" ? [each, 1] : each;
+    return { act, size: sized(size), seed: random.below(2 ** 31), place };
+  });
+  const { only } = context.lives;
+  const failure = await live(context, seed, only === undefined ? all : named(all, only));
+  if (failure === undefined) return;
+  const { error, steps, story } =
+    only === undefined ? await shrink(context, seed, failure) : failure;
+  const kept = steps.map(({ place, size }) => `${place}x${size}`).join(",");
+  throw new StoryError(errorLine(error), story, `${number}:${kept}`);
+}
+
+/** The steps that an earlier failure has named: `12:0x1,7x30`. */
+function named(all: readonly Step[], only: string): readonly Step[] {
+  return [...only.matchAll(/(\d+)x(\d+)/g)].flatMap(([, place, size]) => {
+    const step = all[Number(place)];
+    return step === undefined ? [] : [{ ...step, size: Number(size) }];
   });
 }
 
@@ -130,40 +125,48 @@ async function live(
   steps: readonly Step[],
 ): Promise<Failure | undefined> {
   const scope = currentScope();
-  // What is counted against stores that never come to an end is counted for each life.
-  if (scope !== undefined) scope.progress = 0;
   const life = await Life.begin(context, new Random(seed));
   let begun = 0;
   try {
     for (const { act, size, seed: own } of steps) {
       begun++;
+      // What is counted against stores that never come to an end is counted for each step, and large ones get more.
+      if (scope !== undefined) scope.progress = -100 * size;
       await life.changeHandle(new Random(own));
       await act(life, new Random(own), size);
+      // A store in memory would keep the other requirements waiting.
+      if (size > hurriedSize) await nextTurn();
     }
     await life.end();
     return undefined;
   } catch (error) {
     if (isSkip(error)) throw error;
+    const story = [...life.story, ...life.background(errorLine(error))];
     // A store that hangs is closed with the check.
     life.abandon();
-    return { error, steps: steps.slice(0, begun), story: life.story };
+    return { error, steps: steps.slice(0, begun), story };
   }
 }
 
-/** Leaves out steps and makes them smaller as long as the life goes wrong. */
-async function shrink(context: LivingContext, seed: number, first: Failure): Promise<Failure> {
-  const end = performance.now() + shrinkingMs;
+/** Leaves out steps as long as the life goes wrong, and finds the least size of each: it is often a limit in the backend. */
+async function shrink(context: LifeContext, seed: number, first: Failure): Promise<Failure> {
+  const end = performance.now() + (context.isBroad ? 6_000 : 500);
+  // So many whatever the clock says, unless each has to wait for something that does not come.
+  let tries = context.isBroad && !errorLine(first.error).includes("--timeout") ? 12 : 0;
   let least = first;
   const fails = async (steps: readonly Step[]): Promise<boolean> => {
-    const failure = performance.now() < end ? await live(context, seed, steps) : undefined;
+    const failure =
+      tries-- > 0 || performance.now() < end ? await live(context, seed, steps) : undefined;
     if (failure !== undefined) least = failure;
     return failure !== undefined;
   };
-  for (let size = least.steps.length >> 1; size >= 1; size >>= 1)
+  for (let size = least.steps.length - 1; size >= 1; size >>= 1)
     for (let from = least.steps.length - 1 - size; from >= 0; from -= size)
       await fails(least.steps.toSpliced(from, size));
   for (let i = 0; i < least.steps.length; i++)
-    for (let step = least.steps[i]; step !== undefined && step.size > 1; step = least.steps[i])
-      if (!(await fails(least.steps.with(i, { ...step, size: step.size >> 1 })))) break;
+    for (let passing = 0, step; (step = least.steps[i]) && step.size > passing + 1;) {
+      const size = (passing + step.size) >> 1;
+      if (!(await fails(least.steps.with(i, { ...step, size })))) passing = size;
+    }
   return least;
 }

@@ -1,6 +1,6 @@
 /** Whether what a read gives is what the store has to keep, as closely as its fidelity promises. */
 
-import { isDeepStrictEqual } from "node:util";
+import { inspect, isDeepStrictEqual } from "node:util";
 import {
   k8sJson,
   k8sYaml,
@@ -8,7 +8,7 @@ import {
   type ResourceFormat,
   type StoreBackend,
 } from "@engenho/sdk";
-import { assertBytes, assertEqual, assertReference, fail, show } from "../assertions.ts";
+import { assertBytes, assertEqual, assertReference, fail } from "../assertions.ts";
 import { fixturesOf } from "../fixtures.ts";
 import { assertManifestKept } from "../kept-fields.ts";
 import { keepsBytes } from "../kind-claims.ts";
@@ -44,15 +44,36 @@ export function assertShows(
     else assertEqual(fixturesOf(backend).valueOf(read), entry.value, `${what}: value (CORE-019)`);
   } else if (format === "native") assertBytes(read.body, envelope, `${what} (CORE-064)`);
   else if (format === entry.format) assertBytes(read.body, payload, `${what} (CORE-061)`);
-  else if (
-    payload.length < longestCompared &&
-    !isDeepStrictEqual(parsed(format, read.body), parsed(entry.format, payload))
-  )
-    fail(`${what} (CORE-062): ${show(read.body)} does not say what was applied, ${show(payload)}`);
+  else if (payload.length < longestCompared && !isKnown(translations.get(entry), read.body)) {
+    assertSameValue(
+      parsed(format, read.body),
+      parsed(entry.format, payload),
+      `${what}, translated from ${entry.format} (CORE-062): `,
+    );
+    translations.set(entry, new Uint8Array(read.body));
+  }
+}
+
+/** Translations that were found right: parsing is most of what a comparison costs. */
+const translations = new WeakMap<Entry, Uint8Array>();
+const isKnown = (known: Uint8Array | undefined, body: Uint8Array): boolean =>
+  known !== undefined && Buffer.compare(known, body) === 0;
+
+/** Names the innermost part that differs. */
+function assertSameValue(read: unknown, applied: unknown, path: string): void {
+  if (isDeepStrictEqual(read, applied)) return;
+  const [found, wanted] = [read, applied].map((value) =>
+    Array.isArray(value) ? new Map(value.entries()) : value,
+  );
+  if (found instanceof Map && wanted instanceof Map)
+    for (const [key, value] of wanted) assertSameValue(found.get(key), value, `${path}.${key}`);
+  fail(`${path} was applied as ${inspect(applied)} and reads as ${inspect(read)}`);
 }
 
 /** The same as a question. */
 export function showsEntry(...given: Parameters<typeof assertShows>): boolean {
+  const [{ capabilities }, { ref, envelope }, asked, { body }] = given;
+  if (asked === "native" && keepsBytes(capabilities, ref.kind)) return isKnown(envelope, body);
   try {
     assertShows(...given);
     return true;

@@ -15,6 +15,8 @@ export class Watches {
   readonly #readers = new Set<Reader>();
   readonly #marks: Mark[] = [];
   #count = 0;
+  /** Whether nothing happens that would be a reason for a reset. */
+  isCalm = false;
 
   constructor(life: Life) {
     this.#life = life;
@@ -34,11 +36,40 @@ export class Watches {
     else this.#marks[(this.#life.model.log.length * 7) % mostMarks] = mark;
   }
 
-  /** What the cursor of a list of a store at rest stands for. */
-  markOf(cursor: Cursor, text: string): Mark {
-    const { model } = this.#life;
-    const at = model.log.length;
-    return { cursor, known: () => model.placesBefore(at), request: undefined, text };
+  /** What the cursor of a list stands for that shows so many changes. */
+  markOf(
+    cursor: Cursor,
+    request: WatchRequest,
+    text: string,
+    at: number = this.#life.model.log.length,
+  ): Mark {
+    const { model, story } = this.#life;
+    return {
+      cursor,
+      at,
+      known: () => model.placesBefore(at),
+      request,
+      text: `${text} in step ${story.length}`,
+    };
+  }
+
+  get marks(): readonly Mark[] {
+    return [...this.#marks];
+  }
+
+  forgetMarks(): void {
+    this.#marks.length = 0;
+  }
+
+  /** Reads all that came since a cursor, and closes the watch. */
+  async resume(request: WatchRequest, since: Mark, bufferLimit?: number): Promise<Reader> {
+    return await this.finish(await this.open(request, since, bufferLimit));
+  }
+
+  async finish(reader: Reader): Promise<Reader> {
+    await reader.settle();
+    await this.shut(reader, ["close"]);
+    return reader;
   }
 
   anyMark(random: Random): Mark | undefined {
@@ -50,15 +81,19 @@ export class Watches {
     const { backend } = this.#life;
     const { kind, namespace, format } = request;
     const place = namespace === undefined ? "" : ` in ${JSON.stringify(namespace)}`;
-    const name = `watch ${++this.#count} (${tellReference({ kind, name: "*" })}${place} as ${format})`;
+    const name = `watch ${++this.#count} (${tellReference({ kind, name: "*" })}${place} as ${format}${since === undefined ? "" : `, since the cursor ${since.text}`})`;
+    const at = this.#life.model.log.length;
     const abort = new AbortController();
     const options = {
       signal: abort.signal,
       ...(since !== undefined && { since: since.cursor }),
       ...(bufferLimit !== undefined && { bufferLimit }),
     };
-    const watch = await this.#life.answer(name, backend.watch(kind, namespace, format, options));
-    const reader = new Reader(this.#life, { backend, watch, request, name, abort, since });
+    const watch = await this.#life.longAnswer(
+      name,
+      backend.watch(kind, namespace, format, options),
+    );
+    const reader = new Reader(this.#life, { backend, watch, request, name, abort, since, at });
     this.#readers.add(reader);
     return reader;
   }

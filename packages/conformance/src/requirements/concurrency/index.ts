@@ -2,7 +2,7 @@
 
 import type { Requirement } from "../requirement.ts";
 import { concurrencyHistoryRequirements } from "./histories.ts";
-import { answersFollow, overlappingCalls } from "../lives.ts";
+import { answersFollow, overlappingCalls, largeStores } from "../lives.ts";
 import { concurrencyRaceRequirements } from "./races.ts";
 import { concurrencyReadRequirements } from "./reads.ts";
 import { concurrencyUnknownWriteRequirements } from "./unknown-writes.ts";
@@ -12,6 +12,7 @@ export const concurrencyRequirements: readonly Requirement[] = [
   ...concurrencyHistoryRequirements,
   answersFollow,
   overlappingCalls,
+  largeStores,
   ...concurrencyRaceRequirements,
   ...concurrencyUnknownWriteRequirements,
   ...concurrencyReadRequirements,

@@ -88,7 +88,7 @@ class Client {
   async perform({ do: what, on, value }: Call): Promise<void> {
     const { recorder, refs } = this.#stage;
     const ref = refs[on];
-    const { preconditions } = this.#backend.capabilities;
+    const { preconditions } = fixturesOf(this.#backend);
     const isDelete = what === "delete" || what === "deleteOver";
     let ifRevision: Revision | "absent" | undefined;
     if (what === "create" && preconditions.includes("create")) ifRevision = "absent";

@@ -1,11 +1,11 @@
 /** CONC: lists and snapshots that are taken while others write. */
 
 import type { Capabilities, ResourceRef } from "@engenho/sdk";
-import { assert, show } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { fixturesOf } from "../../harness/fixtures.ts";
 import { HistoryRecorder } from "../../harness/history-recorder.ts";
 import { nextTurn } from "../../harness/next-turn.ts";
+import { beside, fill, scripted, times } from "../../harness/lives/index.ts";
 import type { Requirement } from "../requirement.ts";
 import { assertOrder } from "./assert-order.ts";
 import { concurrencyMust } from "./must.ts";
@@ -25,7 +25,7 @@ export const concurrencyReadRequirements: readonly Requirement[] = [
     title: "A list that is taken beside writers shows all of its resources at one instant.",
     why: "Two resources that were never there together are compared by who reads the list.",
     fix: "Take all items from one version of the store: an immutable map, a read transaction, the system's own list call.",
-    check: listsShowOneInstant,
+    check: scripted(fill, ...times(2, [beside("list"), 4])),
     appliesTo: isLinearizable,
   }),
   concurrencyMust({
@@ -79,46 +79,4 @@ async function readsHaveAPlace(
   });
   await Promise.all([writing, read(2), read(3)]);
   assertOrder(recorder.history, `a ${verb} beside writers`);
-}
-
-/** A writer raises a counter in one resource and then in another: a list shows them equal, or the first ahead by one. */
-async function listsShowOneInstant({ backend, full }: CheckContext): Promise<void> {
-  const fixtures = fixturesOf(backend);
-  // The one that is written first stands last: a reader that goes along meets it late.
-  const [first, second] = ["counter-1", "counter-0"];
-  const write = async (name: string, value: number): Promise<void> => {
-    const { format, body } = fixtures.manifest({ name, value });
-    await backend.apply(format, body);
-  };
-  await write(first, 0);
-  await write(second, 0);
-  let isWriting = true;
-  const writer = async (): Promise<void> => {
-    for (let value = 1; value <= (full ? 100 : 15); value++) {
-      await write(first, value);
-      await write(second, value);
-      // Or everything is written before a reader that takes its time looks again.
-      if (value % 2 === 0) await nextTurn();
-    }
-  };
-  const reader = async (): Promise<void> => {
-    while (isWriting) {
-      const { items } = await backend.list(fixtures.kind, undefined, fixtures.format);
-      const counters = new Map(
-        items.map((item) => [item.ref.name, Number(fixtures.valueOf(item))]),
-      );
-      const [ahead, behind] = [counters.get(first), counters.get(second)];
-      const isOneInstant =
-        ahead !== undefined && behind !== undefined && (ahead === behind || ahead === behind + 1);
-      assert(
-        isOneInstant,
-        `a list shows ${show(ahead)} in the resource that is written first and ${show(behind)} in the other`,
-      );
-      await nextTurn();
-    }
-  };
-  const writing = writer().finally(() => {
-    isWriting = false;
-  });
-  await Promise.all([writing, reader(), reader()]);
 }

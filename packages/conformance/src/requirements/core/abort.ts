@@ -6,29 +6,26 @@ import type { CheckContext } from "../../harness/check-context.ts";
 import { fixturesOf, type Manifest } from "../../harness/fixtures.ts";
 import { nextTurn } from "../../harness/next-turn.ts";
 import type { Requirement } from "../requirement.ts";
+import { coreMust } from "./must.ts";
 import { verbCalls } from "./verb-calls.ts";
 
 export const abortRequirements: readonly Requirement[] = [
-  {
+  coreMust({
     id: "CORE-055",
-    level: "MUST",
-    profile: "core",
     title:
       "Every verb called with a signal that is aborted already rejects with `aborted`, outcome `none`, and has no effect.",
     why: "A caller that has given up must be able to rely on nothing happening.",
     fix: "Look at `signal.aborted` before anything else, in every verb.",
     check: abortedSignalsReject,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-056",
-    level: "MUST",
-    profile: "core",
     title:
       "An `apply` or `delete` that is aborted on its way tells the truth: resolved means done, outcome `none` means not done, now or later, and what is there is the old body or what was to come.",
     why: "A caller that aborts decides by the outcome whether it must look again.",
     fix: "Say `none` only while the write has not been handed to the system, and `unknown` from then on; never stop halfway through a write.",
     check: abortedWritesTellTheTruth,
-  },
+  }),
 ];
 
 async function abortedSignalsReject({ backend, capabilities }: CheckContext): Promise<void> {

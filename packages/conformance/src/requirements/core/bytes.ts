@@ -8,50 +8,43 @@ import { assertBytes, assertEqual, assertResolves } from "../../harness/assertio
 import type { CheckContext } from "../../harness/check-context.ts";
 import { fixturesOf, type Manifest } from "../../harness/fixtures.ts";
 import type { Requirement } from "../requirement.ts";
+import { coreMust } from "./must.ts";
 import { takesAnything } from "../takes-anything.ts";
 
 export const byteRequirements: readonly Requirement[] = [
-  {
+  coreMust({
     id: "CORE-047",
-    level: "MUST",
-    profile: "core",
     title:
       "`apply` copies the caller's bytes before it returns: what happens to them afterwards changes nothing, and they are not changed.",
     why: "Callers use buffers again; a store that keeps a view of one changes its content afterwards.",
     fix: "Copy with `slice()` before the first `await`; `subarray` and `Buffer.from(arrayBuffer)` share memory.",
     check: callersBytesAreCopied,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-048",
-    level: "MUST",
-    profile: "core",
     title:
       "The bytes that `get` and `list` return are the reader's: overwriting them changes neither the store nor another read.",
     why: "A reader that parses in place or redacts would change what everybody else reads.",
     fix: "Copy the body in each read, or keep what you hand out apart from what you store.",
     check: returnedBytesAreTheReaders,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-057",
-    level: "MUST",
-    profile: "core",
     title:
       "An empty payload is a payload: a native envelope with one is a resource like any other.",
     why: "An empty payload is legal, and a truth test on its length makes the resource disappear.",
     fix: "Compare with `undefined` rather than by truth, and mind systems that read an empty value as a missing one.",
     appliesTo: (...setup) => takesAnything(setup, "native"),
     check: emptyPayloadIsAResource,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-058",
-    level: "MUST",
-    profile: "core",
     title: "Whatever bytes a native envelope has as its payload, they come back exactly.",
     why: "Payloads are bytes; a detour through text changes those that are not UTF-8.",
     fix: "Store binary (a BLOB, a byte column, base64 where only text is taken), never a string made by `TextDecoder`.",
     appliesTo: (...setup) => takesAnything(setup, "native") && setup[0].fidelity === "bytes",
     check: anyPayloadComesBack,
-  },
+  }),
 ];
 
 async function callersBytesAreCopied({ backend, capabilities }: CheckContext): Promise<void> {

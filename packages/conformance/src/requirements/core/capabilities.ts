@@ -11,7 +11,12 @@ import {
 } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { Fixtures, fixturesOf } from "../../harness/fixtures.ts";
-import { maxBodyBytesOf, namedKinds, takesOtherKinds } from "../../harness/kind-claims.ts";
+import {
+  maxBodyBytesOf,
+  namedKinds,
+  preconditionsOf,
+  takesOtherKinds,
+} from "../../harness/kind-claims.ts";
 import {
   largestManifest,
   largestTriedBody,
@@ -19,81 +24,71 @@ import {
 } from "../../harness/large-manifests.ts";
 import { suiteFormats } from "../../harness/suite-manifest.ts";
 import { assertKept } from "../../harness/kept-fields.ts";
+import { everyFormat, scripted } from "../../harness/lives/index.ts";
 import type { Requirement } from "../requirement.ts";
+import { coreMust } from "./must.ts";
 import { verbCalls } from "./verb-calls.ts";
 
 export const capabilityRequirements: readonly Requirement[] = [
-  {
+  coreMust({
     id: "CORE-010",
-    level: "MUST",
-    profile: "core",
     title:
       "`capabilities` has every claim of contract 1, each with one of its values, no two of them at odds, `apply`, `get`, `list` and `delete` among its verbs, and never changes while the backend is open.",
     why: "Callers and this suite decide by the claims alone; one that is missing, contradictory or changing makes them decide wrongly.",
     fix: "Start from `defaultCapabilities`, change what differs, and build the object once when the store opens.",
     check: claimsAreComplete,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-011",
-    level: "MUST",
-    profile: "core",
     title:
       "A verb that is not among `capabilities.verbs`, a snapshot or restore claimed to be `none`, rejects with `unsupported`, naming the verb and the backend; every other one does not.",
     why: "A verb that is not there must say so, or a caller takes doing nothing for success.",
     fix: "Either take the claim away from `verbs`, `snapshot` or `restore`, or make the verb work; without it, reject with `unsupported`.",
     check: unclaimedVerbsAreUnsupported,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-012",
-    level: "MUST",
-    profile: "core",
     title:
       "`apply` and `get` take every format of `capabilities.formats` that the suite can write, and every verb refuses any other with `unsupported_format`, naming it.",
     why: "A format that is claimed and refused breaks callers, and one that is guessed at stores bodies that nobody can read.",
     fix: "Compare `formats` with the adapters that you pass, and refuse what is in neither before the body is read.",
     check: formatsAreAsClaimed,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-013",
-    level: "MUST",
-    profile: "core",
     title:
       "A body of `capabilities.maxBodyBytes` is taken and comes back; one byte more is `too_large` and changes nothing.",
     why: "Callers split or refuse what is too large by this number; a system's own limit below it loses data late.",
     fix: "Set `maxBodyBytes` to what your system holds (a row, a message, a value), and compare with `>` rather than `>=`.",
     check: bodySizeIsLimited,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-014",
-    level: "MUST",
-    profile: "core",
     title:
       "A backend whose `kinds` is `any` takes a kind that nobody has heard of, and so does one with an entry `*`; one with a list takes each kind on it, and otherwise refuses any other with `invalid_reference`, field `kind`.",
     why: "A kind that is taken and cannot be listed, or refused although it is claimed, makes a resource that nobody can manage.",
     fix: 'Claim `kinds: "any"` only if the system stores any text as a kind; otherwise list each one, and refuse others with field `kind`.',
     check: kindsAreAsClaimed,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-015",
-    level: "MUST",
-    profile: "core",
     title:
-      "A precondition that is not among `capabilities.preconditions` is `unsupported` and nothing is written.",
+      "A precondition that is not among the `preconditions` of its kind, or else of the backend, is `unsupported` and nothing is written.",
     why: "A precondition that is ignored lets two clients overwrite each other while both believe that they were guarded.",
     fix: "Refuse an `ifRevision` that you cannot honour with `unsupported` before anything is written.",
-    appliesTo: ({ preconditions }) => preconditions.length < 3,
+    appliesTo: ({ preconditions, kinds }) =>
+      preconditions.length < 3 ||
+      (kinds !== "any" && kinds.some((kind) => (kind.preconditions?.length ?? 3) < 3)),
     check: unclaimedPreconditionsAreUnsupported,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-019",
-    level: "MUST",
-    profile: "core",
     title:
       "With `fidelity` `bytes`, `get` returns exactly the bytes that were applied; with `semantic`, every applied field has an equal value.",
     why: "Comments, signatures and hashes live in bytes; a caller that is promised bytes compares them.",
     fix: 'Store the body that was applied beside what you parse from it, or claim `fidelity: "semantic"`.',
-    check: fidelityIsAsClaimed,
-  },
+    check: scripted(everyFormat("reads")),
+  }),
 ];
 
 const allowed: Readonly<
@@ -279,49 +274,31 @@ async function unclaimedPreconditionsAreUnsupported({
   capabilities,
 }: CheckContext): Promise<void> {
   const fixtures = fixturesOf(backend);
-  const first = fixtures.manifest({ name: "one", value: 1 });
-  const second = fixtures.manifest({ name: "one", value: 2 });
-  const { revision } = await backend.apply(first.format, first.body);
-  const { preconditions } = capabilities;
-  if (!preconditions.includes("create")) {
-    const fresh = fixtures.manifest({ name: "fresh" });
-    await assertRejects(
-      backend.apply(fresh.format, fresh.body, { ifRevision: "absent" }),
-      "unsupported",
-      "a conditional create",
-    );
-  }
-  if (!preconditions.includes("replace")) {
-    await assertRejects(
-      backend.apply(second.format, second.body, { ifRevision: revision }),
-      "unsupported",
-      "a conditional replace",
-    );
-  }
-  if (!preconditions.includes("delete")) {
-    await assertRejects(
-      backend.delete(first.ref, { ifRevision: revision }),
-      "unsupported",
-      "a conditional delete",
-    );
-  }
-  assertEqual(backend.resourceCount(), 1, "resources after refused conditional writes");
-  assertEqual(
-    (await backend.get(first.ref, first.format)).revision,
-    revision,
-    "revision after refused conditional writes",
+  const listed = capabilities.kinds === "any" ? [] : namedKinds(capabilities.kinds);
+  const narrowed = listed.filter(
+    (each) => each.preconditions && each.scope !== "cluster" && fixtures.canWrite(each),
   );
-}
-
-async function fidelityIsAsClaimed({ backend, capabilities }: CheckContext): Promise<void> {
-  const fixtures = fixturesOf(backend);
-  for (const format of fixtures.formats.filter((one) => one !== "native")) {
-    const manifest = fixtures.manifest({
-      name: `faithful-${format}`,
-      value: "kept: exactly",
-      format,
-    });
-    await backend.apply(format, manifest.body);
-    assertKept(capabilities, manifest, await backend.get(manifest.ref, format), `get as ${format}`);
+  for (const kind of new Set([
+    fixtures.kind,
+    fixtures.otherKind,
+    ...narrowed.map((each) => each.kind),
+  ])) {
+    const { ref, format, body } = fixtures.manifest({ kind, name: "one" });
+    const other = (name: string): Uint8Array => fixtures.manifest({ kind, name, value: 2 }).body;
+    const { revision } = await backend.apply(format, body);
+    const writes = {
+      create: () => backend.apply(format, other("fresh"), { ifRevision: "absent" }),
+      replace: () => backend.apply(format, other("one"), { ifRevision: revision }),
+      delete: () => backend.delete(ref, { ifRevision: revision }),
+    };
+    for (const verb of ["create", "replace", "delete"] as const)
+      if (!preconditionsOf(capabilities, kind).includes(verb))
+        await assertRejects(writes[verb](), "unsupported", `a conditional ${verb} of a ${kind}`);
+    const { items } = await backend.list(kind, undefined, format);
+    assertEqual(
+      items.map((item) => item.revision),
+      [revision],
+      "revisions after refused conditional writes",
+    );
   }
 }

@@ -1,6 +1,6 @@
 /** CORE 064–068: the native form. */
 
-import { type Capabilities, decodeEnvelope, encodeEnvelope } from "@engenho/sdk";
+import { type Capabilities, encodeEnvelope } from "@engenho/sdk";
 import {
   assertBytes,
   assertEqual,
@@ -12,7 +12,9 @@ import type { CheckContext } from "../../harness/check-context.ts";
 import { Fixtures, fixturesOf, type Manifest } from "../../harness/fixtures.ts";
 import { formatsOf, textFormatsOf } from "../../harness/kind-claims.ts";
 import { assertKept } from "../../harness/kept-fields.ts";
+import { everyFormat, scripted } from "../../harness/lives/index.ts";
 import type { Requirement } from "../requirement.ts";
+import { coreMust } from "./must.ts";
 import { unusualEnvelope } from "../unusual-envelope.ts";
 import { trickyJson, trickyReference, trickyYaml } from "./tricky-manifests.ts";
 import { bringsOwn, takesAnything } from "../takes-anything.ts";
@@ -20,22 +22,18 @@ import { bringsOwn, takesAnything } from "../takes-anything.ts";
 const encoder = new TextEncoder();
 
 export const envelopeRequirements: readonly Requirement[] = [
-  {
+  coreMust({
     id: "CORE-064",
-    level: "MUST",
-    profile: "core",
     title:
       "`get` as `native` is the envelope: the full reference, the format that was applied, and the applied bytes.",
     why: "The envelope is how resources travel between backends, and it must say by itself what it is.",
     fix: "Store the envelope, or build it from the full reference, the format and the bytes as they were applied.",
     appliesTo: (...setup) =>
       setup[0].fidelity === "bytes" && alsoNative(setup[0], new Fixtures(...setup)).length > 0,
-    check: nativeIsTheEnvelope,
-  },
-  {
+    check: scripted(everyFormat("reads")),
+  }),
+  coreMust({
     id: "CORE-065",
-    level: "MUST",
-    profile: "core",
     title:
       "A native envelope that was applied is kept byte for byte, in whatever spelling and with whatever other keys it has.",
     why: "Other implementations keep keys of their own in envelopes, and check bytes that they have written.",
@@ -44,11 +42,9 @@ export const envelopeRequirements: readonly Requirement[] = [
       setup[0].fidelity === "bytes" &&
       (takesAnything(setup, "native") || bringsOwn(setup, "native")),
     check: nativeIsKeptAsSpelled,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-066",
-    level: "MUST",
-    profile: "core",
     title:
       "An envelope without a format whose payload is a manifest of its own reference is read in the format that the payload is in.",
     why: "Envelopes of older writers carry no format, and their manifests should still be readable.",
@@ -58,29 +54,25 @@ export const envelopeRequirements: readonly Requirement[] = [
         (text) => takesAnything(setup, "native", text) || bringsOwn(setup, "native", text),
       ),
     check: unlabelledPayloadIsRecognised,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-067",
-    level: "MUST",
-    profile: "core",
     title:
       "An envelope without a format whose payload is anything else, a manifest of another reference too, is opaque: read as `native` only.",
     why: "A body that only looks like a manifest, or is another resource's, would be shown as this one's.",
     fix: "Compare the reference of the detected manifest with the envelope's before rendering it.",
     appliesTo: (...setup) => ["json", "yaml"].some((text) => takesAnything(setup, "native", text)),
     check: otherPayloadsAreOpaque,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-068",
-    level: "MUST",
-    profile: "core",
     title:
       "An applied native body that is no well-formed envelope (duplicate keys, a date tag, invalid UTF-8, trailing bytes) is `invalid_manifest`.",
     why: "An envelope that readers understand differently is two resources in one.",
     fix: "Decode with the SDK's `decodeEnvelope`; general CBOR libraries take duplicate keys, tags and trailing bytes.",
     appliesTo: (...setup) => takesAnything(setup, "native") || bringsOwn(setup, "native"),
     check: damagedEnvelopesAreRefused,
-  },
+  }),
 ];
 
 /** A manifest in each text format, of kinds that can be read as native too. */
@@ -89,26 +81,6 @@ function alsoNative(capabilities: Capabilities, fixtures: Fixtures): readonly Ma
     .filter((format) => format !== "native")
     .map((format) => fixtures.manifest({ name: `as-${format}`, format }))
     .filter(({ ref: { kind } }) => formatsOf(capabilities, kind).includes("native"));
-}
-
-async function nativeIsTheEnvelope({ backend, capabilities }: CheckContext): Promise<void> {
-  for (const { ref: expected, format, body } of alsoNative(capabilities, fixturesOf(backend))) {
-    await backend.apply(format, body);
-    const read = await backend.get(expected, "native");
-    const envelope = decodeEnvelope(read.body);
-    assertEqual(
-      [read.format, envelope.format],
-      ["native", format],
-      "format of the resource and of its payload",
-    );
-    assertReference(envelope.ref, expected, "the envelope");
-    assertBytes(envelope.payload, body, "the envelope's payload");
-    assertBytes(
-      read.body,
-      encodeEnvelope({ ref: expected, format, payload: body }),
-      "the envelope, which should be deterministic CBOR",
-    );
-  }
 }
 
 async function nativeIsKeptAsSpelled({ backend }: CheckContext): Promise<void> {

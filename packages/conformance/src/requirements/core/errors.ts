@@ -12,48 +12,41 @@ import {
 import type { CheckContext } from "../../harness/check-context.ts";
 import { fixturesOf, type Manifest } from "../../harness/fixtures.ts";
 import type { Requirement } from "../requirement.ts";
+import { coreMust } from "./must.ts";
 
 export const errorRequirements: readonly Requirement[] = [
-  {
+  coreMust({
     id: "CORE-090",
-    level: "MUST",
-    profile: "core",
     title:
       "An argument of a wrong type makes the verb reject with a TypeError; nothing throws synchronously, nothing changes.",
     why: "A synchronous throw passes by the caller's `catch` on the promise and ends the process.",
     fix: "Make every verb an `async` function, and check the arguments' types before anything else.",
     check: wrongTypesReject,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-091",
-    level: "MUST",
-    profile: "core",
     title:
       "Every other failure is a BackendError whose message begins with its code, on one line, and which says the verb, the backend, the outcome and whether a retry can help.",
     why: "Callers and operators decide by code, outcome and `retryable`; an error without them leaves only guessing.",
     fix: "Turn whatever the system throws into a `BackendError` at one place around all verbs; keep the original as `cause`.",
     check: errorsAreComplete,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-092",
-    level: "MUST",
-    profile: "core",
     title:
       "No error message, and none of its causes', repeats what a manifest keeps in its values.",
     why: "Manifests hold passwords, and error messages end up in logs.",
     fix: "Say where the fault is (field, line, column) rather than what is there; parsers' messages often quote their input.",
     check: messagesKeepSecrets,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-093",
-    level: "MUST",
-    profile: "core",
     title:
       "Failures of different causes have different codes: a missing resource, a bad reference, a bad manifest and an unknown format can be told apart.",
     why: "A caller creates on `not_found`, mends on `invalid_manifest` and gives up on `unsupported_format`; one code for all makes it do the wrong one.",
     fix: "Check reference, format and body one after the other, each with its own code.",
     check: codesTellCausesApart,
-  },
+  }),
 ];
 
 /** Calls that TypeScript would not let pass. One thing is wrong with each: which of two is found first is open. */
@@ -169,7 +162,17 @@ async function messagesKeepSecrets({ backend, capabilities }: CheckContext): Pro
     hcl: `job "a" {\n  password = "${secret}"\n  password = "${secret}"\n  broken = <<EOF\n${secret}`,
     native: `\u00a2${secret}`,
   };
-  for (const [format, text] of Object.entries(bodies)) {
+  // Parsers quote a few letters around the fault, and checks of fields the whole value.
+  const quotes = (text: string): boolean =>
+    [secret.slice(0, 6), secret.slice(-6)].some((part) => text.includes(part));
+  const faults = [
+    `{"a":"${secret}",}}`,
+    `{"a":"${secret}"x}`,
+    `{"a":"${secret}`,
+    `{"kind":"Secret","data":"${secret}"}`,
+  ];
+  const more = ["json", "yaml"].flatMap((format) => faults.map((text) => [format, text] as const));
+  for (const [format, text] of [...Object.entries(bodies), ...more]) {
     if (!capabilities.formats.includes(format)) continue;
     const error = await assertRejects(
       backend.apply(format, new TextEncoder().encode(text)),
@@ -178,7 +181,7 @@ async function messagesKeepSecrets({ backend, capabilities }: CheckContext): Pro
     );
     for (const [depth, message] of messagesOf(error).entries()) {
       const whose = depth === 0 ? "the message" : `the message of cause ${depth}`;
-      assert(!message.includes(secret), `${whose} repeats a value of the manifest: ${message}`);
+      assert(!quotes(message), `${whose} repeats a value of the manifest: ${message}`);
     }
   }
   assert(

@@ -14,43 +14,38 @@ import { keepsBytes } from "../../harness/kind-claims.ts";
 import { withPatience } from "../../harness/patience.ts";
 import { canFail, failStore } from "../fail-store.ts";
 import type { Requirement } from "../requirement.ts";
+import { coreMust } from "./must.ts";
 import { verbCalls } from "./verb-calls.ts";
 import { assertVerbsWork } from "./verbs-work.ts";
 
 export const failureRequirements: readonly Requirement[] = [
-  {
+  coreMust({
     id: "CORE-114",
-    level: "MUST",
-    profile: "core",
     title:
       "Once a store has failed, every verb rejects with `unavailable`, outcome `none`, and says that a retry does not help.",
     why: "After a failure nobody can vouch for what is stored, and a write that seems to work makes it worse.",
     fix: "Throw a `StoreFailedError` from the driver, or set a failed state that every verb checks first.",
     appliesTo: canFail,
     check: failedVerbsReject,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-115",
-    level: "MUST",
-    profile: "core",
     title:
       "A store that has failed says so: `diagnostics` has the state `failed` and a `lastError`, and the counts still answer.",
     why: "An operator must find out from outside that the store needs to be opened anew.",
     fix: "Keep the state and the error's one line for `diagnostics` when the store fails.",
     appliesTo: canFail,
     check: failedStoresSaySo,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-116",
-    level: "MUST",
-    profile: "core",
     title:
       "A store that has failed can be closed; opened anew, it has every write that was acknowledged and takes every verb.",
     why: "A store that cannot be closed after a failure cannot be repaired without killing the process.",
     fix: "Let `close` free everything without writing, and let `open` recover what was acknowledged.",
     appliesTo: canFail,
     check: failedStoresOpenAnew,
-  },
+  }),
 ];
 
 /** A store with a resource, failed. */

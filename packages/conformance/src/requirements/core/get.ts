@@ -14,6 +14,7 @@ import { fixturesOf } from "../../harness/fixtures.ts";
 import { keepsBytes } from "../../harness/kind-claims.ts";
 import { assertKept } from "../../harness/kept-fields.ts";
 import type { Requirement } from "../requirement.ts";
+import { coreMust } from "./must.ts";
 import {
   assertSaysSame,
   assertSaysTricky,
@@ -29,30 +30,24 @@ const ref = trickyReference;
 const encoder = new TextEncoder();
 
 export const getRequirements: readonly Requirement[] = [
-  {
+  coreMust({
     id: "CORE-060",
-    level: "MUST",
-    profile: "core",
     title:
       "`get` and `delete` of a resource that is not there are `not_found`; the error carries the reference, the verb and the backend.",
     why: 'Controllers take `not_found` for "create it", and any other code for trouble.',
     fix: 'Map only the system\'s own "not there" to `not_found`; a refused permission or a timeout is something else.',
     check: missingIsNotFound,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-061",
-    level: "MUST",
-    profile: "core",
     title:
       "Every sample manifest, applied, is read back under its reference with its bytes as they were (every field, if `fidelity` is `semantic`).",
     why: "This is the least that a store is for: manifests as people write them come back.",
     fix: "Compare the sample that the message names with what your system returns for it.",
     check: samplesComeBack,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-062",
-    level: "MUST",
-    profile: "core",
     title:
       "`get` in another format translates between YAML and JSON and loses nothing: integers above 2^53, long decimals, text that looks like a number, order and unusual keys survive.",
     why: "A number that is rounded or a text that turns into a boolean on its way changes what runs.",
@@ -60,18 +55,16 @@ export const getRequirements: readonly Requirement[] = [
     appliesTo: (...setup) =>
       takesAnything(setup, "yaml", "json") || bringsOwn(setup, "yaml", "json"),
     check: translationIsLossless,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-063",
-    level: "MUST",
-    profile: "core",
     title:
       "`get` never returns a body in a format other than the one asked for: what the other format cannot say is `unsupported_format`, with the reason.",
     why: "A caller parses what it asked for, and fails far away on anything else.",
     fix: "Reject with `unsupported_format` and the reason where there is no translation; do not return the stored body.",
     appliesTo: (...setup) => takesAnything(setup, "yaml", "json"),
     check: untranslatableIsUnsupported,
-  },
+  }),
 ];
 
 async function missingIsNotFound({ backend }: CheckContext): Promise<void> {

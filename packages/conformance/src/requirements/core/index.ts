@@ -9,6 +9,7 @@ import { deleteRequirements } from "./delete.ts";
 import { durabilityRequirements } from "./durability.ts";
 import { envelopeRequirements } from "./envelopes.ts";
 import { errorRequirements } from "./errors.ts";
+import { extraRequirements } from "./extras.ts";
 import { failureRequirements } from "./failure.ts";
 import { getRequirements } from "./get.ts";
 import { jobRequirements } from "./jobs.ts";
@@ -34,6 +35,7 @@ export const coreRequirements: readonly Requirement[] = [
   ...envelopeRequirements,
   ...jobRequirements,
   ...listRequirements,
+  ...extraRequirements,
   ...deleteRequirements,
   ...errorRequirements,
   ...durabilityRequirements,

@@ -10,6 +10,7 @@ import type { CheckContext } from "../../harness/check-context.ts";
 import { Fixtures } from "../../harness/fixtures.ts";
 import { keepsBytes, takesClusterScope } from "../../harness/kind-claims.ts";
 import type { Requirement } from "../requirement.ts";
+import { coreMust } from "./must.ts";
 
 const encoder = new TextEncoder();
 type AppliesTo = NonNullable<Requirement["appliesTo"]>;
@@ -21,39 +22,33 @@ const takesAnyJob: AppliesTo = (...setup) =>
   takesJobs(...setup) && !new Fixtures(...setup).isBrought;
 
 export const jobRequirements: readonly Requirement[] = [
-  {
+  coreMust({
     id: "CORE-038",
-    level: "MUST",
-    profile: "core",
     title:
       "The reference of a Nomad job in HCL is the kind `Job`, the job's `id` or else its label, and its `namespace`; what nested blocks, strings, heredocs and comments say is not the job's.",
     why: "A job that is stored under the name of one of its tasks or of a comment is never found again.",
     fix: "Use the SDK's HCL adapter, or read `id` and `namespace` from the body of the `job` block only.",
     appliesTo: takesAnyJob,
     check: jobsAreFound,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-039",
-    level: "MUST",
-    profile: "core",
     title:
       "A job in HCL whose `id` or `namespace` would have to be evaluated is `invalid_manifest`, with the argument as `field`, and leaves nothing behind.",
     why: "A name that Nomad would evaluate later is unknown now; a guess stores the job under a name that it will not have.",
     fix: "Refuse an `id` or `namespace` that is anything but a plain string or null.",
     appliesTo: takesJobs,
     check: expressionsAreRefused,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-069",
-    level: "MUST",
-    profile: "core",
     title:
       "A job in HCL comes back with its comments, blanks, line ends and byte order mark as they were applied.",
     why: "Jobs are written and reviewed by people, whose comments and layout carry meaning.",
     fix: "Keep the bytes; do not trim, strip the byte order mark, change line ends or format.",
     appliesTo: (...setup) => takesAnyJob(...setup) && keepsBytes(setup[0], "Job"),
     check: jobsComeBackExactly,
-  },
+  }),
 ];
 
 /** Bodies, and the name and namespace that each must get. */

@@ -6,23 +6,20 @@ import type { CheckContext } from "../../harness/check-context.ts";
 import { Fixtures, fixturesOf, type Manifest } from "../../harness/fixtures.ts";
 import { namedKinds, takesName } from "../../harness/kind-claims.ts";
 import type { Requirement } from "../requirement.ts";
+import { coreMust } from "./must.ts";
 
 export const kindRequirements: readonly Requirement[] = [
-  {
+  coreMust({
     id: "CORE-022",
-    level: "MUST",
-    profile: "core",
     title:
       "A kind whose `scope` is `cluster` takes no reference with a namespace, one that is `namespaced` and has no `defaultNamespace` none without: `apply`, `get` and `delete` refuse it with `invalid_reference`, field `namespace`, and nothing is written.",
     why: "A client that asks `kinds` where a resource belongs must not find it somewhere else, or twice: once with a namespace and once without.",
     fix: "Check the namespace of every reference against the kind's `scope` before anything else; `createBackend` does it from `kinds`.",
     appliesTo: (...setup) => narrowed(setup[0], new Fixtures(...setup), misplaced).length > 0,
     check: scopesAreAsClaimed,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-023",
-    level: "MUST",
-    profile: "core",
     title:
       "Where a kind has a `defaultNamespace`, whatever names no namespace is in that one: what is applied without it is read and deleted with it, and the other way round.",
     why: "The same job, named with its default namespace and without, is one job to the system; two references for it make a get miss what an apply wrote.",
@@ -30,18 +27,16 @@ export const kindRequirements: readonly Requirement[] = [
     appliesTo: (...setup) =>
       narrowed(setup[0], new Fixtures(...setup), defaultNamespaceOf).length > 0,
     check: defaultNamespacesAreAsClaimed,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-024",
-    level: "MUST",
-    profile: "core",
     title:
       "A name that a kind's `names` do not match is refused by `apply`, `get` and `delete` with `invalid_reference`, field `name`, and nothing is written.",
     why: "A name that the system cannot have fails later, in the system's own words, or is taken for another one; the claim lets clients ask before.",
     fix: "Match names against `names` (with the `u` flag, at both ends) before anything is written; `createBackend` does it from `kinds`.",
     appliesTo: (...setup) => narrowed(setup[0], new Fixtures(...setup), refusedName).length > 0,
     check: namesAreAsClaimed,
-  },
+  }),
 ];
 
 /** The kinds that make a claim, each with what is to be tried of it. */

@@ -12,32 +12,27 @@ import type { CheckContext } from "../../harness/check-context.ts";
 import { fixturesOf } from "../../harness/fixtures.ts";
 import { withPatience } from "../../harness/patience.ts";
 import type { Requirement } from "../requirement.ts";
+import { coreMust } from "./must.ts";
 import { verbCalls } from "./verb-calls.ts";
 
 export const lifecycleRequirements: readonly Requirement[] = [
-  {
+  coreMust({
     id: "CORE-001",
-    level: "MUST",
-    profile: "core",
     title:
       "Two stores in different places share nothing: what one is told, the other does not know.",
     why: "Stores that leak into each other show one tenant's resources to another, and make every other result here worthless.",
     fix: "Look for state outside what `open` makes (a module-level Map, a table or prefix that every store uses), and for an `open` that ignores its `directory`.",
     check: twoStoresShareNothing,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-002",
-    level: "MUST",
-    profile: "core",
     title: "A new store is empty: it counts no resources, lists none and finds none.",
     why: "Whoever opens a place for the first time takes what is in it for their own resources.",
     fix: "Look at what `open` leaves behind from a run before, and at files of your own (a lock, metadata) that are listed as resources.",
     check: newStoreIsEmpty,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-003",
-    level: "MUST",
-    profile: "core",
     title:
       "`close` can be called any number of times, at once or one after another, and resolves each time.",
     why: "Shutdown paths overlap (a signal handler, `await using`, a supervisor), and a second `close` that throws or hangs keeps the process from ending.",
@@ -47,20 +42,16 @@ export const lifecycleRequirements: readonly Requirement[] = [
       await assertResolves(both, "each of two calls of close at once");
       await assertResolves(backend.close(), "close of a closed backend");
     },
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-004",
-    level: "MUST",
-    profile: "core",
     title: "After `close` every verb rejects with `closed` and has no effect.",
     why: "A write that slips in after `close` is never flushed, or lands in a store that somebody else has opened meanwhile.",
     fix: "Check the state first in every verb, before anything is awaited; a whole backend must do it itself, `createBackend` does.",
     check: closedVerbsReject,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-005",
-    level: "MUST",
-    profile: "core",
     title: "After `close`, `diagnostics` still answers and says that the state is `closed`.",
     why: "Monitoring asks when things are down, and a `diagnostics` that throws then hides why.",
     fix: "Answer from fields in memory, and let `close` set the state rather than take them away.",
@@ -73,21 +64,17 @@ export const lifecycleRequirements: readonly Requirement[] = [
         "diagnostics after close",
       );
     },
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-006",
-    level: "MUST",
-    profile: "core",
     title:
       "`close` waits for the writes that were accepted before it; none of them is left without an answer.",
     why: "A caller whose promise never settles hangs, and one whose write was dropped silently believes that it is stored.",
     fix: "Count the writes that were accepted, let `close` wait for them, and reject what is left after a bound with `closed` and outcome `unknown`.",
     check: closeAnswersAcceptedWrites,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-007",
-    level: "MUST",
-    profile: "core",
     title: "Leaving an `await using` block closes the backend.",
     why: "`await using` is how most code closes a store; one that it leaves open keeps its lock and its timers.",
     fix: "Let `[Symbol.asyncDispose]` call `close` and return its promise.",
@@ -96,17 +83,15 @@ export const lifecycleRequirements: readonly Requirement[] = [
       const { ref, format } = fixturesOf(backend).manifest({ name: "late" });
       await assertRejects(backend.get(ref, format), "closed", "get after the block");
     },
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-008",
-    level: "MUST",
-    profile: "core",
     title:
       "`diagnostics` gives, without any I/O, the contract, the backend's name, its state and the counts of resources, watches and damaged entries.",
     why: "Health checks call `diagnostics` all the time, and must not wait for a slow system or disagree with what the store holds.",
     fix: "Return the fields of `Diagnostics` from memory; the counts must be those of `resourceCount` and `subscriberCount`.",
     check: diagnosticsAreTrue,
-  },
+  }),
 ];
 
 async function twoStoresShareNothing(context: CheckContext): Promise<void> {

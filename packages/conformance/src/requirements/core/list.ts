@@ -1,6 +1,5 @@
 /** CORE 070–079: list. */
 
-import { staysRightInWrites } from "../../harness/lives/decks.ts";
 import { encodeEnvelope, type ResourceRef, type StoreBackend } from "@engenho/sdk";
 import { assertBytes, assertEqual, assertReference } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
@@ -14,107 +13,78 @@ import {
 } from "../../harness/kind-claims.ts";
 import { suiteFormats } from "../../harness/suite-manifest.ts";
 import { assertKept } from "../../harness/kept-fields.ts";
+import {
+  alike,
+  climb,
+  compare,
+  fall,
+  fill,
+  mark,
+  scripted,
+  write,
+} from "../../harness/lives/index.ts";
 import type { Requirement } from "../requirement.ts";
+import { coreMust } from "./must.ts";
 import { bringsOwn, takesAnything } from "../takes-anything.ts";
 
 export const listRequirements: readonly Requirement[] = [
-  {
+  coreMust({
     id: "CORE-070",
-    level: "MUST",
-    profile: "core",
     title:
       "`list` with a namespace gives that namespace's resources of the kind; without one, those of every namespace and the cluster-scoped ones.",
     why: "A controller lists everything of a kind to know what to do, and tears down what the list lacks.",
     fix: "Without a namespace, include every namespace and the cluster-scoped resources; an SQL `namespace = NULL` matches nothing.",
     appliesTo: (...setup) => takesAnything(setup) || bringsOwn(setup),
-    check: staysRightInWrites,
-  },
-  {
+    check: scripted(fill, mark),
+  }),
+  coreMust({
     id: "CORE-071",
-    level: "MUST",
-    profile: "core",
     title:
       "`list` gives no other kind's and no other namespace's resources, however alike their names are.",
     why: "A prefix that matches more than it should shows one tenant's resources in another's list.",
     fix: "End the prefix with the separator, compare fields for equality, and mind `LIKE` with `_` and `%`.",
     appliesTo: (...setup) => takesAnything(setup, "native"),
-    check: listTakesNamesWhole,
-  },
-  {
+    check: scripted([alike("kind"), 12], [alike("namespace"), 12]),
+  }),
+  coreMust({
     id: "CORE-072",
-    level: "MUST",
-    profile: "core",
     title: "A list is ordered by namespace (none first), then name, each by its UTF-8 bytes.",
     why: "Lists are compared, paged and hashed across backends, which works only in one order.",
     fix: "Sort by UTF-8 bytes with the SDK's `compareReferences`; JavaScript's own order is that of UTF-16, and databases have collations.",
     appliesTo: (...setup) => takesAnything(setup, "native") || bringsOwn(setup),
     check: listIsOrdered,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-073",
-    level: "MUST",
-    profile: "core",
     title: "Each item of a list has the reference, body, format and revision that `get` gives.",
     why: "A caller guards a write with the revision from a list, and compares a list's bodies with what `get` gave it.",
     fix: "Make the items by the same code that serves `get`.",
     check: listAgreesWithGet,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-074",
-    level: "MUST",
-    profile: "core",
     title:
       "An item that has no rendering in the listed format comes in the format it is in, and says so; the others are not affected.",
     why: "One manifest that has no JSON must not hide the other hundred.",
     fix: "Catch what translation throws for each item, and give that one in its own format.",
     appliesTo: (...setup) => ["json", "yaml"].some((text) => takesAnything(setup, "native", text)),
     check: listIsLenient,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-075",
-    level: "MUST",
-    profile: "core",
     title: "A kind or namespace without resources lists as nothing; that is no error.",
     why: "Callers list before anything is there, and an error then looks like an outage.",
     fix: "Return no items where the system says that the table, directory or prefix is missing.",
-    check: staysRightInWrites,
-  },
-  {
+    check: scripted(compare, climb, fall, mark),
+  }),
+  coreMust({
     id: "CORE-076",
-    level: "MUST",
-    profile: "core",
     title: "`resourceCount` is the number of resources of all kinds, after every write.",
     why: "Quotas and dashboards read the count, and a count that drifts never comes back.",
     fix: "Derive it from the mirror's size rather than adding and subtracting.",
-    check: staysRightInWrites,
-  },
+    check: scripted(fill, compare, [write, 12]),
+  }),
 ];
-
-async function listTakesNamesWhole({ backend }: CheckContext): Promise<void> {
-  const alike = ["a", "ab", "A", "a/b", "a%2Fb", "a\n"];
-  const refs = alike.flatMap((kind) =>
-    alike.map((namespace) => ({ kind, name: "same", namespace })),
-  );
-  await applyAtOnce(
-    backend,
-    refs.map((ref) => nativeManifest(ref)),
-  );
-  for (const kind of alike) {
-    for (const namespace of alike) {
-      const { items } = await backend.list(kind, namespace, "native");
-      assertEqual(
-        items.map(({ ref }) => ref),
-        [{ kind, name: "same", namespace }],
-        `list of ${JSON.stringify([kind, namespace])}`,
-      );
-    }
-    assertEqual(
-      (await backend.list(kind, undefined, "native")).items.length,
-      alike.length,
-      `items of all namespaces of ${JSON.stringify(kind)}`,
-    );
-  }
-}
 
 /** By UTF-16 units U+1F600 comes before U+FF5E, by UTF-8 bytes after it; "-" and "." come before "/". */
 const oddTexts = [

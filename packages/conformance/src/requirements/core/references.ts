@@ -10,151 +10,86 @@ import {
   fail,
 } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
-import { applyAtOnce } from "../../harness/apply-manifests.ts";
-import { fixturesOf, nativeManifest } from "../../harness/fixtures.ts";
+import { fixturesOf } from "../../harness/fixtures.ts";
+import { alike, prune, scripted } from "../../harness/lives/index.ts";
 import type { Requirement } from "../requirement.ts";
+import { coreMust } from "./must.ts";
 import { referenceCalls } from "./verb-calls.ts";
-import { invalidFields, weirdNames } from "./weird-names.ts";
+import { invalidFields } from "../../harness/weird-names.ts";
 import { bringsOwn, takesAnything } from "../takes-anything.ts";
 
 export const referenceRequirements: readonly Requirement[] = [
-  {
+  coreMust({
     id: "CORE-030",
-    level: "MUST",
-    profile: "core",
     title:
       "Every well-formed name of at most 253 code points is a name of its own: slashes, percent signs, letter case, combining marks, reserved words and control characters included.",
     why: "Names come from other systems and from users; one that is lost, or read back as another, is a resource that is lost.",
     fix: "Encode names reversibly before they become paths, keys or parts of a query, encode the escape character too, and give long ones a hash.",
     appliesTo: (...setup) => takesAnything(setup, "native"),
-    check: (context) =>
-      weirdReferences(context, (weird) => ({
-        kind: "ConfigMap",
-        name: weird,
-        namespace: "default",
-      })),
-  },
-  {
+    check: scripted([alike("name"), 100], prune),
+  }),
+  coreMust({
     id: "CORE-031",
-    level: "MUST",
-    profile: "core",
     title:
       "So is every such namespace; `_cluster` is a namespace like any other and not the place of cluster-scoped resources.",
     why: "A namespace that is read as another one, or as none, moves a resource into somebody else's reach.",
     fix: "Give resources without a namespace a place that no encoded namespace can have.",
     appliesTo: (...setup) => takesAnything(setup, "native"),
-    check: weirdNamespaces,
-  },
-  {
+    check: scripted([alike("namespace"), 100], prune),
+  }),
+  coreMust({
     id: "CORE-032",
-    level: "MUST",
-    profile: "core",
     title:
       "So is every such kind; a kind that looks like a file of the store's own (`_meta.json`, `_cluster`) is a kind like any other.",
     why: "A kind that is named like a file or table of the store's own would overwrite it.",
     fix: "Keep what is the store's own where no encoded kind can be.",
     appliesTo: (...setup) => takesAnything(setup, "native"),
-    check: (context) =>
-      weirdReferences(context, (weird) => ({ kind: weird, name: "same", namespace: "default" })),
-  },
-  {
+    check: scripted([alike("kind"), 100], prune),
+  }),
+  coreMust({
     id: "CORE-033",
-    level: "MUST",
-    profile: "core",
     title: "Two different references never share a stored object, however they are made.",
     why: "Two resources in one stored object overwrite each other, and nobody is told.",
     fix: "Join the fields of a key with a separator that the encoding never makes, and mind systems that fold case or normalise Unicode.",
     appliesTo: (...setup) => takesAnything(setup, "native"),
     check: arbitraryReferences,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-034",
-    level: "MUST",
-    profile: "core",
     title:
       '`apply` refuses a manifest whose kind, name or namespace has a `..` segment with `invalid_reference`, says "traversal", and leaves nothing behind.',
     why: "A manifest from outside with `..` in its name would be written outside the store.",
     fix: "Check the reference after the body is decoded and before a path is made from it; `checkReference` of the SDK does.",
     appliesTo: (...setup) => takesAnything(setup, "json") || bringsOwn(setup, "json"),
     check: traversalIsRefusedInApply,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-035",
-    level: "MUST",
-    profile: "core",
     title:
       "Every verb that takes a reference refuses one with an empty, overlong, ill-formed or traversing field, or NUL in it, with `invalid_reference`, naming the field.",
     why: "A check in `apply` alone leaves `get` and `delete` as ways to read and remove what lies outside the store.",
     fix: "Call `checkReference` first in every verb that takes a reference or a part of one.",
     check: invalidReferencesAreRefused,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-036",
-    level: "MUST",
-    profile: "core",
     title:
       "An empty or null namespace in a manifest is no namespace: the resource is cluster-scoped.",
     why: 'Templates write `namespace: ""` for cluster-scoped resources; taken as a name it makes a second copy that nobody finds.',
     fix: "Read a namespace that is empty or null as a missing one.",
     appliesTo: (...setup) => takesAnything(setup, "json"),
     check: emptyNamespaceIsNone,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-037",
-    level: "MUST",
-    profile: "core",
     title:
       "A manifest of an API group that is not Kubernetes' own has `Kind.group` as its kind, so that resources of the same kind in two groups never overwrite each other.",
     why: "The Ingress of one API group and that of another are different things, and one would replace the other.",
     fix: "Take the kind from the SDK's `manifestReference` rather than from the manifest's `kind` alone.",
     appliesTo: (...setup) => takesAnything(setup, "json"),
     check: groupsAreKeptApart,
-  },
+  }),
 ];
-
-async function weirdReferences(
-  { backend }: CheckContext,
-  refOf: (weird: string) => ResourceRef,
-): Promise<void> {
-  const manifests = weirdNames.map((weird) =>
-    nativeManifest(refOf(weird), new TextEncoder().encode(`payload of ${weird}`)),
-  );
-  await applyAtOnce(backend, manifests);
-  assertEqual(
-    backend.resourceCount(),
-    manifests.length,
-    "resources after one apply of each reference",
-  );
-  for (const { ref, body } of manifests) {
-    const read = await backend.get(ref, "native");
-    assertReference(read.ref, ref, `get ${JSON.stringify(ref)}`);
-    assertBytes(read.body, body, `get ${JSON.stringify(ref)}`);
-  }
-}
-
-async function weirdNamespaces(context: CheckContext): Promise<void> {
-  await weirdReferences(context, (weird) => ({
-    kind: "ConfigMap",
-    name: "same",
-    namespace: weird,
-  }));
-  const { backend } = context;
-  const clusterScoped = nativeManifest({ kind: "ConfigMap", name: "same" });
-  await assertRejects(
-    backend.get(clusterScoped.ref, "native"),
-    "not_found",
-    "get of a cluster-scoped resource that was never applied",
-  );
-  await backend.apply("native", clusterScoped.body);
-  for (const weird of weirdNames) {
-    const { items } = await backend.list("ConfigMap", weird, "native");
-    assertEqual(
-      items.map(({ ref }) => ref.namespace),
-      [weird],
-      `namespaces listed for ${JSON.stringify(weird)}`,
-    );
-  }
-}
 
 const field = fc
   .oneof(

@@ -1,61 +1,47 @@
 /** CORE 016–018, 020 and 021: what a store keeps, and who else may open it. */
 
 import { BackendError, type StoreBackend } from "@engenho/sdk";
-import {
-  assertBytes,
-  assertEqual,
-  assertRejects,
-  fail,
-  rejection,
-  show,
-} from "../../harness/assertions.ts";
+import { assertBytes, assertEqual, fail, rejection, show } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { applyAll } from "../../harness/apply-manifests.ts";
 import { fixturesOf } from "../../harness/fixtures.ts";
 import { keepsBytes } from "../../harness/kind-claims.ts";
-import { shows } from "../../harness/shows.ts";
 import { recordWatch } from "../../harness/watch-recorder.ts";
+import { chorus, join, restart, scriptedWith } from "../../harness/lives/index.ts";
 import type { Requirement } from "../requirement.ts";
+import { coreMust } from "./must.ts";
 import { assertVerbsWork } from "./verbs-work.ts";
 
 export const sharingRequirements: readonly Requirement[] = [
-  {
+  coreMust({
     id: "CORE-016",
-    level: "MUST",
-    profile: "core",
     title:
       "A store whose `durability` is `none` may be empty when it is opened anew, or not; it takes every verb, and whatever it shows is as it was applied.",
     why: "Its user expects to lose everything, and not to find half a manifest, or a store that cannot be opened any more.",
     fix: "Drop in `load` what cannot be read whole; or let `open` begin with nothing.",
     appliesTo: ({ durability }) => durability === "none",
     check: whatIsKeptIsWhole,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-017",
-    level: "MUST",
-    profile: "core",
     title:
       "While an `exclusive` store is open, opening it again is `locked`; once it is closed, it opens.",
     why: "Two writers of a store that is made for one corrupt it.",
     fix: "Take a lock of the system's (a kernel lock, an exclusive transaction) in `open`, throw `locked` when it is held, and free it in `close` and when opening fails.",
     appliesTo: ({ sharing }) => sharing === "exclusive",
-    check: exclusiveStoresAreLocked,
-  },
-  {
+    check: scriptedWith("reopen", join(), join(), restart),
+  }),
+  coreMust({
     id: "CORE-018",
-    level: "MUST",
-    profile: "core",
     title:
       "A `shared` store can be opened twice, and each handle sees what the other one has written: at once if `reads` is `linearizable`.",
     why: "Replicas of a service share a store to see each other's writes; a stale mirror makes each of them undo the others' work.",
     fix: 'Read from the system rather than from memory, or claim `sharing: "exclusive"`, or `reads: "read-your-writes"`.',
     appliesTo: ({ sharing }) => sharing === "shared",
-    check: sharedStoresAreShared,
-  },
-  {
+    check: scriptedWith("reopen", join(), [chorus, 4]),
+  }),
+  coreMust({
     id: "CORE-020",
-    level: "MUST",
-    profile: "core",
     title:
       "With `externalWrites`, what another handle of the store writes is seen by this one's reads and watches, without anything being asked of it.",
     why: "A controller that misses what others change acts on a world that is gone.",
@@ -64,11 +50,9 @@ export const sharingRequirements: readonly Requirement[] = [
     appliesTo: ({ externalWrites, sharing }, { outside }) =>
       externalWrites && (sharing === "shared" || outside === undefined),
     check: externalWritesAreSeen,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-021",
-    level: "MUST",
-    profile: "core",
     title:
       "Opening a `private` store again while it is open is `locked`, or makes a store of its own: neither handle sees, changes or loses what the other one writes.",
     why: "Two programs on one directory that nobody locks overwrite each other's files, and nothing tells either of them.",
@@ -76,7 +60,7 @@ export const sharingRequirements: readonly Requirement[] = [
     appliesTo: ({ sharing, durability }, { reopen }) =>
       sharing === "private" && (reopen !== undefined || durability !== "none"),
     check: privateStoresAreApart,
-  },
+  }),
 ];
 
 async function whatIsKeptIsWhole(context: CheckContext): Promise<void> {
@@ -100,32 +84,6 @@ async function whatIsKeptIsWhole(context: CheckContext): Promise<void> {
     "new",
     "on a store without durability, opened anew",
   );
-}
-
-async function exclusiveStoresAreLocked(context: CheckContext): Promise<void> {
-  const { format, body, ref } = fixturesOf(context.backend).manifest({ name: "one" });
-  await assertRejects(context.openAgain(), "locked", "opening an exclusive store a second time");
-  await context.backend.apply(format, body);
-  const reopened = await context.reopen();
-  await reopened.list(ref.kind, undefined, format);
-}
-
-async function sharedStoresAreShared(context: CheckContext): Promise<void> {
-  const { backend } = context;
-  const other = await context.openAgain();
-  const fixtures = fixturesOf(backend);
-  for (const [writer, reader, name] of [
-    [backend, other, "from-first"],
-    [other, backend, "from-second"],
-  ] as const) {
-    const { ref, format, body } = fixtures.manifest({ name });
-    await writer.apply(format, body);
-    await shows(reader, async () => {
-      const failure = await rejection(reader.get(ref, format));
-      if (failure === undefined) return;
-      fail(`one handle does not see what the other has written: ${String(failure.value)}`);
-    });
-  }
 }
 
 async function externalWritesAreSeen(context: CheckContext): Promise<void> {

@@ -12,61 +12,73 @@ import type { CheckContext } from "../../harness/check-context.ts";
 import { fixturesOf, type Manifest } from "../../harness/fixtures.ts";
 import { keepsBytes } from "../../harness/kind-claims.ts";
 import { recordWatch } from "../../harness/watch-recorder.ts";
+import {
+  agree,
+  fill,
+  follow,
+  join,
+  leave,
+  restore,
+  scriptedWith,
+  shorten,
+  snapshot,
+} from "../../harness/lives/index.ts";
 import type { Requirement } from "../requirement.ts";
+import { coreMust } from "./must.ts";
 import { restores, snapshots } from "../../harness/snapshot-claims.ts";
 import { emptySnapshot, verbCalls } from "./verb-calls.ts";
 import { assertVerbsWork } from "./verbs-work.ts";
 
 export const stateRequirements: readonly Requirement[] = [
-  {
+  coreMust({
     id: "CORE-009",
-    level: "MUST",
-    profile: "core",
     title:
       "While `close` is under way every verb rejects with `closed`, outcome `none`, and has no effect.",
     why: "Between the call of `close` and its end a new write would be neither waited for nor refused.",
     fix: "Set the state to closing in `close` before its first `await`.",
     check: closingVerbsReject,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-110",
-    level: "MUST",
-    profile: "core",
     title: "Every verb works as the first one that is called on a new store.",
     why: "Lazy preparation in one verb makes all others fail until somebody happens to call that one.",
     fix: "Prepare (tables, directories, the mirror) in `open`.",
     check: everyVerbCanBeTheFirst,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-111",
-    level: "MUST",
-    profile: "core",
     title:
       "`resourceCount`, `subscriberCount` and `diagnostics` answer before, during and after `close`, agree with each other, and count no watch once it has resolved.",
     why: "A supervisor reads the counts during shutdown to know whether it may go on.",
     fix: "Keep the counts in memory, and take watches out when they end, not when they are collected.",
     check: countsAnswerInEveryState,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-112",
-    level: "MUST",
-    profile: "core",
     title: "A store that is opened anew takes every verb; the handle that was closed stays closed.",
     why: "A handle that comes back to life beside a new one writes into a store that it no longer owns.",
     fix: "Keep the state in the handle; no connection or registry that both share.",
     check: closedHandlesStayClosed,
-  },
-  {
+  }),
+  coreMust({
     id: "CORE-113",
-    level: "MUST",
-    profile: "core",
     title:
       "While another handle of the store is open, and after one was refused or closed, every verb works as before and watches go on.",
     why: "A second opener, even one that is refused, must not disturb who is at work.",
     fix: "Look at what a failed `open` cleans up (locks, temporary files), and at resources that handles share without counting.",
     appliesTo: ({ sharing }) => sharing !== "private",
-    check: otherHandlesDoNoHarm,
-  },
+    check: scriptedWith(
+      "reopen",
+      follow,
+      join(),
+      [restore, 2],
+      fill,
+      snapshot,
+      agree,
+      leave,
+      shorten,
+    ),
+  }),
 ];
 
 async function closingVerbsReject(context: CheckContext): Promise<void> {
@@ -194,29 +206,4 @@ async function closedHandlesStayClosed(context: CheckContext): Promise<void> {
     if (keepsBytes(capabilities, ref.kind)) assertBytes(read.body, body, "get after opening anew");
   }
   await assertVerbsWork(reopened, capabilities, "new", "on a store opened anew");
-}
-
-async function otherHandlesDoNoHarm(context: CheckContext): Promise<void> {
-  const { backend, capabilities } = context;
-  const fixtures = fixturesOf(backend);
-  const watch = capabilities.verbs.includes("watch")
-    ? await recordWatch(backend, fixtures.kind, undefined, fixtures.format)
-    : undefined;
-  await watch?.initialState("a watch opened before the other handle");
-  if (capabilities.sharing === "exclusive") {
-    await assertRejects(context.openAgain(), "locked", "opening an exclusive store a second time");
-    await assertVerbsWork(backend, capabilities, "refused", "after another handle was refused");
-  } else {
-    const other = await context.openAgain();
-    await assertVerbsWork(backend, capabilities, "first", "while another handle is open");
-    await assertVerbsWork(other, capabilities, "second", "of the second handle");
-    await other.close();
-    await assertVerbsWork(backend, capabilities, "left", "after another handle was closed");
-  }
-  const { format, body, ref } = fixtures.manifest({ name: "last" });
-  await backend.apply(format, body);
-  await watch?.until(
-    (event) => event.type === "added" && event.resource.ref.name === ref.name,
-    "a watch opened before the other handle",
-  );
 }

@@ -1,8 +1,8 @@
 /** DUR: stores in which a resource cannot be read. */
 
-import { survivesDamage } from "../../harness/lives/decks.ts";
 import { assertEqual, assertResolves } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
+import { apply, damage, fill, scriptedWith } from "../../harness/lives/index.ts";
 import type { Requirement } from "../requirement.ts";
 import { assertGetCorrupt, assertReadsCorrupt, openDamaged } from "./damaged-store.ts";
 import { durabilityMust, durabilityRequirement } from "./must.ts";
@@ -14,7 +14,7 @@ export const durabilityDamageRequirements: readonly Requirement[] = [
       "A store in which a resource cannot be read opens, and `get`, `apply` and `delete` of every other resource work.",
     why: "One bad sector must not take a thousand resources with it.",
     fix: "Collect what cannot be read while loading, as `damaged` of a Driver's `load`, and go on.",
-    check: survivesDamage,
+    check: scriptedWith("damage", fill, damage("apply")),
   }),
   durabilityMust({
     id: "DUR-013",
@@ -47,7 +47,7 @@ export const durabilityDamageRequirements: readonly Requirement[] = [
       "`diagnostics` counts a resource that cannot be read as damaged; `resourceCount` counts those that can.",
     why: "An operator learns of damage from the numbers before a client stumbles over it.",
     fix: "Count what `load` could not read apart from what it could.",
-    check: survivesDamage,
+    check: scriptedWith("damage", apply, damage("apply")),
   }),
 ];
 

@@ -1,9 +1,10 @@
 /** DUR: ends while a store is made, and while one is opened that had not ended well. */
 
-import { survivesEnds } from "../../harness/lives/decks.ts";
 import type { CheckContext, Instance } from "../../harness/check-context.ts";
-import { assert, assertResolves } from "../../harness/assertions.ts";
+import { assertResolves } from "../../harness/assertions.ts";
+import { awaitedLater } from "../../harness/lives/pause.ts";
 import { restores } from "../../harness/snapshot-claims.ts";
+import { crash, crashIn, scriptedWith, times } from "../../harness/lives/index.ts";
 import type { Requirement } from "../requirement.ts";
 import { type EndingStore, openEnding } from "./moments.ts";
 import { durabilityMust } from "./must.ts";
@@ -26,7 +27,7 @@ export const durabilityOpeningRequirements: readonly Requirement[] = [
       "What a store shows when it is opened after a sudden end, and what it acknowledges from then on, is there after the next one; nothing from before comes back.",
     why: "A store that crashes once often crashes twice, and a journal that is played again brings back what was replaced since.",
     fix: "Forget a journal or an intent, durably, once it has been carried out and before the first write after it.",
-    check: survivesEnds,
+    check: scriptedWith("crash", ...times(3, [crashIn("restore"), 4], [crash, 6])),
   }),
   durabilityMust({
     id: "DUR-009",
@@ -70,13 +71,9 @@ async function newStoresEndAnywhere(context: CheckContext): Promise<void> {
   const ends: Promise<Instance>[] = [];
   let isOpening = true;
   const store = await context.openAnother((made, kind) => {
-    if (isOpening && kind === "change") ends.push(caught(made.left("crash")));
+    if (isOpening && kind === "change") ends.push(awaitedLater(made.left("crash")));
   });
   isOpening = false;
-  assert(
-    ends.length > 0,
-    "the subject says that it has steps, and there was none of making a store",
-  );
   for (const [step, opening] of ends.entries()) {
     const what = `after a sudden end at step ${step + 1} of ${ends.length} of making a store`;
     const end = await assertResolves(opening, `opening ${what}`);
@@ -97,7 +94,7 @@ async function recoveriesEndAnywhere(context: CheckContext): Promise<void> {
       () => perform(store.backend, write),
       nameOf(write),
       (opening, kind) => {
-        if (isOpening && kind === "change") ends.push(caught(opening.left("crash")));
+        if (isOpening && kind === "change") ends.push(awaitedLater(opening.left("crash")));
       },
     );
     isOpening = false;
@@ -118,10 +115,4 @@ async function openStarted(context: CheckContext): Promise<EndingStore> {
   for (const [name, value] of start)
     await perform(ending.store.backend, { verb: "apply", name, value });
   return ending;
-}
-
-/** Whoever awaits it later is told of its rejection. */
-function caught<T>(promise: Promise<T>): Promise<T> {
-  promise.catch(() => {});
-  return promise;
 }

@@ -1,12 +1,13 @@
 /** DUR: what repairs a resource that cannot be read. */
 
-import { survivesDamage } from "../../harness/lives/decks.ts";
 import { assertRejects, assertResolves } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { fixturesOf } from "../../harness/fixtures.ts";
 import { assertManifestKept } from "../../harness/kept-fields.ts";
 import { restores } from "../../harness/snapshot-claims.ts";
+import { apply, damage, scriptedWith } from "../../harness/lives/index.ts";
 import type { Requirement } from "../requirement.ts";
+import { takesConditions } from "../takes-anything.ts";
 import { assertGetCorrupt, assertReadable, openDamaged } from "./damaged-store.ts";
 import { durabilityMust } from "./must.ts";
 
@@ -26,7 +27,7 @@ export const durabilityRepairRequirements: readonly Requirement[] = [
     why: "Create-only is how clients make sure that they overwrite nothing.",
     fix: "Let damage count as something that is there wherever a precondition is checked.",
     check: createIsConflict,
-    appliesTo: ({ preconditions }) => preconditions.includes("create"),
+    appliesTo: takesConditions("create"),
   }),
   durabilityMust({
     id: "DUR-019",
@@ -34,7 +35,7 @@ export const durabilityRepairRequirements: readonly Requirement[] = [
       "`delete` repairs a resource that cannot be read: it is gone from then on, and everything can be read.",
     why: "What cannot be read and cannot be deleted either makes lists `corrupt` for ever.",
     fix: "Remove by key or path without reading, and answer `not_found` only where there is nothing.",
-    check: survivesDamage,
+    check: scriptedWith("damage", apply, damage("delete")),
   }),
   durabilityMust({
     id: "DUR-020",
@@ -42,7 +43,7 @@ export const durabilityRepairRequirements: readonly Requirement[] = [
       "A restore repairs every resource that cannot be read, those that the snapshot lacks too: the store holds what the snapshot has, and everything can be read.",
     why: "A backup is restored when much is damaged, not only one resource.",
     fix: "Take damaged entries for managed ones: what the snapshot lacks is removed, what it has is written over.",
-    check: survivesDamage,
+    check: scriptedWith("damage", apply, damage("restore")),
     appliesTo: restores,
   }),
 ];

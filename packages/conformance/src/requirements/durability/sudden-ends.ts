@@ -1,15 +1,22 @@
 /** DUR: what a sudden end leaves of writers, large bodies, refused writes, revisions and cursors. */
 
-import { resumesAfterEnds, survivesEnds } from "../../harness/lives/decks.ts";
-import { encodeSnapshot } from "@engenho/sdk";
-import { assertEqual, assertRejects, fail } from "../../harness/assertions.ts";
+import { fail } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { fixturesOf } from "../../harness/fixtures.ts";
 import { maxBodyBytesOf } from "../../harness/kind-claims.ts";
 import { longestValue } from "../../harness/large-manifests.ts";
-import { assertManifestKept } from "../../harness/kept-fields.ts";
-import { snapshotEntry } from "../../harness/snapshot-entry.ts";
 import { restores } from "../../harness/snapshot-claims.ts";
+import {
+  climb,
+  fall,
+  kill,
+  load,
+  mark,
+  refuse,
+  resume,
+  scriptedWith,
+  spoil,
+} from "../../harness/lives/index.ts";
 import type { Requirement } from "../requirement.ts";
 import { openEnding } from "./moments.ts";
 import { durabilityMust } from "./must.ts";
@@ -28,7 +35,7 @@ export const durabilitySuddenEndRequirements: readonly Requirement[] = [
     title: "A write that was refused is not there after a sudden end.",
     why: "A caller that was told `conflict` has written something else; the refused body must not come back behind its back.",
     fix: "Check before anything reaches a log or a queue that is read again after a crash.",
-    check: refusedWritesStayAway,
+    check: scriptedWith("crash", refuse, [spoil, 3], kill),
     appliesTo: (capabilities) => capabilities.preconditions.length > 0 || restores(capabilities),
   }),
   durabilityMust({
@@ -37,7 +44,7 @@ export const durabilitySuddenEndRequirements: readonly Requirement[] = [
       "No revision from before a sudden end is given out again after it, and none is taken for a resource that has changed since.",
     why: "A counter that is saved at `close` begins again where it was, and a client's old revision fits a newer change.",
     fix: "Store the counter with each write, or begin each opening with a fresh random part.",
-    check: survivesEnds,
+    check: scriptedWith("crash", [climb, 3], kill, [climb, 3], fall, kill, [climb, 3]),
   }),
   durabilityMust({
     id: "DUR-007",
@@ -45,7 +52,7 @@ export const durabilitySuddenEndRequirements: readonly Requirement[] = [
       "A watch since a cursor from before a sudden end delivers what was missed, or a `reset` and the present state; it never leaves a gap.",
     why: "A controller resumes from the cursor that it has kept, and cannot know that the store had crashed in between.",
     fix: "Put something into cursors that is new at every opening, and answer one of another opening with a `reset`.",
-    check: resumesAfterEnds,
+    check: scriptedWith("crash", climb, mark, [load, 4], kill, [climb, 8], [resume, 2]),
     appliesTo: ({ verbs }) => verbs.includes("watch"),
   }),
 ];
@@ -78,43 +85,4 @@ async function largeBodiesAreOldOrNew(context: CheckContext): Promise<void> {
     }
     await store.discard();
   }
-}
-
-async function refusedWritesStayAway(context: CheckContext): Promise<void> {
-  const { backend, capabilities } = context;
-  const { preconditions } = capabilities;
-  const fixtures = fixturesOf(backend);
-  const kept = fixtures.manifest({ name: "kept", value: 1 });
-  const before = fixtures.manifest({ name: "kept" });
-  const { revision: old } = await backend.apply(before.format, before.body);
-  const { revision } = await backend.apply(kept.format, kept.body);
-  const refused = fixtures.manifest({ name: "kept", value: 2 });
-  const absent = fixtures.manifest({ name: "absent" });
-  if (preconditions.includes("create"))
-    await assertRejects(
-      backend.apply(refused.format, refused.body, { ifRevision: "absent" }),
-      "conflict",
-      "apply with absent over a resource",
-    );
-  if (preconditions.includes("replace"))
-    await assertRejects(
-      backend.apply(absent.format, absent.body, { ifRevision: revision }),
-      "conflict",
-      "apply over a revision that is not there",
-    );
-  if (preconditions.includes("delete"))
-    await assertRejects(
-      backend.delete(kept.ref, { ifRevision: old }),
-      "conflict",
-      "delete over an old revision",
-    );
-  if (restores(capabilities)) {
-    const snapshot = encodeSnapshot([absent, refused].map(snapshotEntry));
-    const what = "restore of a snapshot that was cut short";
-    await assertRejects(backend.restore(snapshot.slice(0, -1)), "corrupt", what);
-  }
-  const end = await context.crash();
-  assertEqual(end.resourceCount(), 1, "resources after a refused write and a sudden end");
-  const read = await end.get(kept.ref, kept.format);
-  assertManifestKept(end, kept, read, "a resource after a refused write over it and a sudden end");
 }

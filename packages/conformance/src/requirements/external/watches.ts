@@ -1,15 +1,27 @@
 /** EXT: what watches deliver of what others write. */
 
-import { followsOthers } from "../../harness/lives/decks.ts";
-import { type StoreBackend } from "@engenho/sdk";
+import type { StoreBackend } from "@engenho/sdk";
 import { assertEqual } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { fixturesOf } from "../../harness/fixtures.ts";
 import { assertKnowsList, assertQuiet } from "../../harness/sentinel.ts";
 import { type ChangeEvent, recordWatch } from "../../harness/watch-recorder.ts";
+import {
+  calm,
+  climb,
+  fill,
+  flood,
+  follow,
+  mark,
+  outside,
+  resume,
+  retrace,
+  scriptedWith,
+  times,
+} from "../../harness/lives/index.ts";
 import type { Requirement } from "../requirement.ts";
 import { externalMust, watches } from "./must.ts";
-import { applyOwn, othersOf, shownMissing, shownValue } from "./others.ts";
+import { applyOwn, othersOf } from "./others.ts";
 
 export const externalWatchRequirements: readonly Requirement[] = [
   externalMust({
@@ -18,7 +30,7 @@ export const externalWatchRequirements: readonly Requirement[] = [
       "What others create, replace and remove comes to a watch as `added`, `modified` and `deleted`, with its body; `deleted` carries the last body and revision.",
     why: "A controller that is not told of what others do never does anything about it.",
     fix: "Tell by what was there before whether a change is `added` or `modified`, and keep the last body for `deleted`: systems often tell no more than the name.",
-    check: followsOthers,
+    check: scriptedWith("outside", fill, follow, ...times(2, [outside, 12])),
     appliesTo: watches,
   }),
   externalMust({
@@ -36,7 +48,7 @@ export const externalWatchRequirements: readonly Requirement[] = [
       "Changes by others reach the watches of their kind and namespace only, in the format that the watch asks for.",
     why: "A watch of one tenant's namespace shows another's.",
     fix: "Send what others write through the same filter and the same translation as own writes.",
-    check: followsOthers,
+    check: scriptedWith("outside", [follow, 3], [flood, 8], [outside, 12]),
     appliesTo: watches,
   }),
   externalMust({
@@ -45,7 +57,17 @@ export const externalWatchRequirements: readonly Requirement[] = [
       "A watch since the cursor of a list, or of an event, delivers the changes that others made after it, and none from before.",
     why: "Who comes back after a pause misses what others did in it.",
     fix: "Give every change a place in one history, and cursors from that; what cannot be had any more is a `reset`.",
-    check: cursorsReachOverOthers,
+    check: scriptedWith(
+      "outside",
+      calm,
+      fill,
+      mark,
+      follow,
+      [outside, 8],
+      climb,
+      [resume, 2],
+      retrace,
+    ),
     appliesTo: (capabilities) => watches(capabilities) && capabilities.resume,
   }),
 ];
@@ -74,37 +96,6 @@ async function nothingIsLostOrDoubled(context: CheckContext): Promise<void> {
   assertEqual(told, expected.sort(), `${what}: its events`);
   await assertQuiet(backend, watch, what);
   await assertKnowsList(backend, watch, what);
-}
-
-async function cursorsReachOverOthers(context: CheckContext): Promise<void> {
-  const { backend } = context;
-  const describe = describerOf(backend);
-  const others = await othersOf(context);
-  const { kind, format } = fixturesOf(context.backend);
-  for (const name of ["before", "changed", "gone"]) await applyOwn(backend, { name });
-  const { cursor } = await backend.list(kind, undefined, format);
-  await shownValue(backend, await others.put({ name: "a", value: 1 }), 1, "what others created");
-  const changed = await others.put({ name: "changed", value: 1 });
-  await shownValue(backend, changed, 1, "what others replaced");
-  const gone = fixturesOf(context.backend).ref("gone");
-  await others.remove(gone);
-  await shownMissing(backend, gone, "what others removed");
-  await applyOwn(backend, { name: "d", value: 1 });
-  const watch = await recordWatch(backend, kind, undefined, format, { since: cursor });
-  const events = await watch.nextChanges(4, "a watch since a list");
-  const missed = new Set(["added a 1", "added d 1", "deleted gone 0", "modified changed 1"]);
-  assertEqual(events.map(describe).sort(), [...missed], "changes since a list");
-  for (const [index, event] of events.entries()) {
-    missed.delete(describe(event));
-    const what = `a watch since event ${index + 1}`;
-    const options = { since: event.cursor };
-    const resumed = await recordWatch(backend, kind, undefined, format, options);
-    const rest = await resumed.nextChanges(missed.size, what);
-    assertEqual(rest.map(describe).sort(), [...missed].sort(), `${what}: changes`);
-    await assertQuiet(backend, resumed, what, index);
-    await resumed.watch.close();
-    missed.add(`added zz-sentinel-${index} 0`);
-  }
 }
 
 /** Says what an event has told of a resource: "added theirs 1". */

@@ -1,13 +1,13 @@
 /** EXT: what the backend's own writes come to beside those of others. */
 
-import { followsOthers } from "../../harness/lives/decks.ts";
 import { assert, assertEqual, assertRejects } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
-import { fixturesOf } from "../../harness/fixtures.ts";
+import { Fixtures, fixturesOf } from "../../harness/fixtures.ts";
 import { keepsBytes } from "../../harness/kind-claims.ts";
 import { changesBeforeSentinel } from "../../harness/sentinel.ts";
 import { shows } from "../../harness/shows.ts";
 import { type ChangeEvent, recordWatch } from "../../harness/watch-recorder.ts";
+import { follow, outside, restore, scriptedWith } from "../../harness/lives/index.ts";
 import type { Requirement } from "../requirement.ts";
 import { externalMust, watches } from "./must.ts";
 import { applyOwn, assertValue, othersOf, shownMissing, shownValue } from "./others.ts";
@@ -20,7 +20,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
     why: "The check is there for two writers; one that asks only what this handle knows lets the slower one win.",
     fix: "Compare in the system, in the statement that also writes (a transaction's condition, `resourceVersion`, an index).",
     check: conditionsCountOthers,
-    appliesTo: ({ preconditions }) => preconditions.length > 0,
+    appliesTo: (...setup) => new Fixtures(...setup).preconditions.length > 0,
   }),
   externalMust({
     id: "EXT-009",
@@ -45,7 +45,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
       "A restore replaces what others have written too; what they write while it runs is there afterwards or not, and a watch gets a `reset` and ends up with the listed state.",
     why: "A restore that leaves what others have added gives a state that nobody ever saved.",
     fix: "Compare the snapshot with what the system has now, not with what this handle knew when it was opened.",
-    check: followsOthers,
+    check: scriptedWith("outside", follow, [outside, 6], [restore, 3], [outside, 3]),
     appliesTo: (capabilities) =>
       watches(capabilities) &&
       capabilities.verbs.includes("restore") &&
@@ -58,11 +58,11 @@ const acts = ["replaced", "removed", "changed and changed back"] as const;
 
 /** Nothing asks for the change before the write does. */
 async function conditionsCountOthers(context: CheckContext): Promise<void> {
-  const { backend, capabilities } = context;
+  const { backend } = context;
   const others = await othersOf(context);
   const fixtures = fixturesOf(backend);
-  const has = (one: (typeof capabilities.preconditions)[number]): boolean =>
-    capabilities.preconditions.includes(one);
+  const has = (one: (typeof fixtures.preconditions)[number]): boolean =>
+    fixtures.preconditions.includes(one);
   const refused = async (
     verb: "apply" | "delete",
     name: string,

@@ -3,17 +3,18 @@
 import {
   BackendError,
   encodeSnapshot,
-  decodeSnapshot,
   type ResourceRef,
   type Revision,
   type StoreBackend,
 } from "@engenho/sdk";
-import { assert, assertEqual, fail, show } from "../../harness/assertions.ts";
+import { assert, assertEqual, fail } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { applyAll } from "../../harness/apply-manifests.ts";
-import { type Fixtures, fixturesOf, type Manifest } from "../../harness/fixtures.ts";
+import { fixturesOf, type Manifest } from "../../harness/fixtures.ts";
 import { nextTurn } from "../../harness/next-turn.ts";
 import { snapshotEntry } from "../../harness/snapshot-entry.ts";
+import { contentOf } from "../../harness/store-content.ts";
+import { beside, fill, scripted, times } from "../../harness/lives/index.ts";
 import type { Requirement } from "../requirement.ts";
 import { bringsOwn } from "../takes-anything.ts";
 import { restores, snapshots } from "../../harness/snapshot-claims.ts";
@@ -36,12 +37,13 @@ export const snapshotConcurrencyRequirements: readonly Requirement[] = [
     why: "A backup that mixes two moments can hold a reference to what it lacks.",
     fix: 'Snapshot from an immutable view or within one read transaction, or claim `snapshot: "per-kind"`.',
     appliesTo: (...setup) => snapshots(setup[0]) && (setup[0].kinds === "any" || bringsOwn(setup)),
-    check: snapshotShowsOneInstant,
+    check: scripted(fill, ...times(2, [beside("snapshot"), 4])),
   }),
 ];
 
 /** One write of each sort on each sort of resource; what it resolves to says on which side it fell. */
-async function writesAreBeforeOrAfter({ backend }: CheckContext): Promise<void> {
+async function writesAreBeforeOrAfter(context: CheckContext): Promise<void> {
+  const { backend, capabilities, subject } = context;
   const fixtures = fixturesOf(backend);
   const manifest = (name: string, value: string): Manifest => fixtures.manifest({ name, value });
   const numbers = [1, 2, 3, 4, 5, 6, 7, 8];
@@ -78,6 +80,9 @@ async function writesAreBeforeOrAfter({ backend }: CheckContext): Promise<void> 
       firstAfter < 0 ? undefined : sequence.slice(firstAfter).find(({ side }) => side === "before");
     if (stray !== undefined)
       fail(`${stray.what}, so came before it, but another that had ended already came after it`);
+    if (capabilities.durability === "none" || subject?.crash === undefined) continue;
+    const what = "what is stored after writes beside a restore, compared with what reads show";
+    assertEqual(await contentOf(await context.crash()), await contentOf(backend), what);
   }
 }
 
@@ -161,60 +166,4 @@ async function assertTruthful(
       `${what}, so came before it, and yet its revision stands`,
     );
   }
-}
-
-/** A writer raises a counter in one resource and then in another: a snapshot shows them equal, or the first ahead by one. */
-async function snapshotShowsOneInstant({
-  backend,
-  capabilities,
-  full,
-}: CheckContext): Promise<void> {
-  const fixtures = fixturesOf(backend);
-  const kinds =
-    capabilities.snapshot === "consistent"
-      ? [fixtures.kind, fixtures.otherKind].sort()
-      : [fixtures.kind, fixtures.kind];
-  // The resource that is written first stands last in snapshot order: a reader that goes along meets it late.
-  const [second, first] = kinds.map((kind, index) => ({ kind, name: `counter-${index}` })) as [
-    ResourceRef,
-    ResourceRef,
-  ];
-  const write = (which: ResourceRef, value: number): Promise<unknown> => {
-    const { format, body } = fixtures.manifest({ ...which, value });
-    return backend.apply(format, body);
-  };
-  await write(first, 0);
-  await write(second, 0);
-  const last = full ? 120 : 30;
-  let isWriting = true;
-  const writer = async (): Promise<void> => {
-    for (let value = 1; value <= last; value++) {
-      await write(first, value);
-      await write(second, value);
-    }
-  };
-  const reader = async (): Promise<void> => {
-    while (isWriting) {
-      const counters = countersIn(fixtures, await backend.snapshot());
-      const [ahead, behind] = [counters.get(first.name), counters.get(second.name)];
-      const isOneInstant =
-        ahead !== undefined && behind !== undefined && (ahead === behind || ahead === behind + 1);
-      assert(
-        isOneInstant,
-        `a snapshot shows ${show(ahead)} in the resource that is written first and ${show(behind)} in the other`,
-      );
-      await nextTurn();
-    }
-  };
-  const writing = writer().finally(() => {
-    isWriting = false;
-  });
-  await Promise.all([writing, reader(), reader()]);
-}
-
-function countersIn(fixtures: Fixtures, snapshot: Uint8Array): ReadonlyMap<string, number> {
-  const entries = decodeSnapshot(snapshot).map(({ ref, envelope }) => {
-    return [ref.name, Number(fixtures.valueOf({ format: "native", body: envelope }))] as const;
-  });
-  return new Map(entries);
 }

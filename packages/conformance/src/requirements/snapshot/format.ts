@@ -1,19 +1,18 @@
 /** SNAP: what a snapshot is. */
 
-import {
-  decodeEnvelope,
-  decodeSnapshot,
-  encodeSnapshot,
-  referenceKey,
-  formatReference,
-  type ResourceRef,
-  type StoreBackend,
-} from "@engenho/sdk";
-import { assertBytes, assertEqual, fail } from "../../harness/assertions.ts";
+import { decodeSnapshot, referenceKey, type StoreBackend } from "@engenho/sdk";
+import { assertBytes, fail } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
-import { applyAll } from "../../harness/apply-manifests.ts";
-import { fixturesOf, type Manifest } from "../../harness/fixtures.ts";
-import { formatsOf, keepsBytes, takesClusterScope } from "../../harness/kind-claims.ts";
+import { fixturesOf } from "../../harness/fixtures.ts";
+import {
+  alike,
+  everyFormat,
+  fill,
+  move,
+  scripted,
+  snapshot,
+  write,
+} from "../../harness/lives/index.ts";
 import type { Requirement } from "../requirement.ts";
 import { unusualEnvelope } from "../unusual-envelope.ts";
 import { snapshots } from "../../harness/snapshot-claims.ts";
@@ -43,7 +42,7 @@ export const snapshotFormatRequirements: readonly Requirement[] = [
     why: "Replicas prove that they agree by equal snapshots, and revisions or times in one break that.",
     fix: "Leave revisions, timestamps and the order of insertion out of it.",
     appliesTo: snapshots,
-    check: historyLeavesNoTrace,
+    check: scripted([write, 20], snapshot, move, snapshot),
   }),
 ];
 
@@ -59,58 +58,9 @@ async function emptyStoreIsAnEmptyArray({ backend }: CheckContext): Promise<void
   );
 }
 
-/** References in snapshot order; the last two are ordered otherwise by UTF-16 units. */
-function orderedReferences(backend: StoreBackend): readonly ResourceRef[] {
-  const { capabilities } = backend;
-  const fixtures = fixturesOf(backend);
-  const scopes = takesClusterScope(capabilities, fixtures.kind) ? [null] : [];
-  const names =
-    capabilities.kinds === "any"
-      ? ["B", "a", "a-b", "a.b", "aa", "\uff5e", "\u{1f600}"]
-      : ["a", "b"];
-  const kinds = [...new Set([fixtures.kind, fixtures.otherKind])].sort();
-  return kinds.flatMap((kind) =>
-    (kind === fixtures.kind ? [...scopes, "another", "default"] : ["default"]).flatMap(
-      (namespace) => names.map((name) => fixtures.ref(name, namespace, kind)),
-    ),
-  );
-}
-
-async function entriesAreOrdered({ backend, capabilities }: CheckContext): Promise<void> {
-  const fixtures = fixturesOf(backend);
-  const refs = orderedReferences(backend);
-  const manifests = refs.map((ref) =>
-    fixtures.manifest({ ...ref, namespace: ref.namespace ?? null }),
-  );
-  // Every third one of a round: an order that is neither the snapshot's nor its reverse.
-  for (const start of [1, 0, 2])
-    await applyAll(
-      backend,
-      manifests.filter((_, index) => index % 3 === start),
-    );
-
-  const snapshot = await backend.snapshot();
-  const entries = decodeSnapshot(snapshot);
-  assertEqual(
-    entries.map(({ ref }) => formatReference(ref)),
-    refs.map(formatReference),
-    "order of a snapshot's entries",
-  );
-  assertBytes(
-    encodeSnapshot(entries),
-    snapshot,
-    "deterministic encoding of the snapshot's entries, compared with it",
-  );
-  for (const [index, { ref, envelope }] of entries.entries()) {
-    if (!keepsBytes(capabilities, ref.kind)) continue;
-    const what = `snapshot's envelope of ${formatReference(ref)}`;
-    const { format, body } = manifests[index] as Manifest;
-    if (format !== "native")
-      assertBytes(decodeEnvelope(envelope).payload, body, `payload in the ${what}`);
-    if (!formatsOf(capabilities, ref.kind).includes("native")) continue;
-    assertBytes(envelope, (await backend.get(ref, "native")).body, what);
-  }
-  await envelopesAreNotRespelled(backend);
+async function entriesAreOrdered(context: CheckContext): Promise<void> {
+  await scripted(fill, everyFormat("reads"), [alike("name"), 100], snapshot)(context);
+  await envelopesAreNotRespelled(context.backend);
 }
 
 async function envelopesAreNotRespelled(backend: StoreBackend): Promise<void> {
@@ -128,25 +78,5 @@ async function envelopesAreNotRespelled(backend: StoreBackend): Promise<void> {
     written?.envelope ?? fail("an envelope in an unusual spelling is missing in the snapshot"),
     (await backend.get(ref, "native")).body,
     "snapshot's envelope that was applied in an unusual spelling",
-  );
-}
-
-async function historyLeavesNoTrace({ backend, openAnother }: CheckContext): Promise<void> {
-  const fixtures = fixturesOf(backend);
-  const other = (await openAnother()).backend;
-  const final = ["one", "two"].map((name) => fixtures.manifest({ name, value: "final" }));
-  const passing = [
-    fixtures.manifest({ name: "two", value: "passing" }),
-    fixtures.manifest({ name: "zero" }),
-  ];
-  await applyAll(backend, final);
-  await applyAll(other, [...passing, ...final.toReversed()]);
-  await other.delete(fixtures.ref("zero"));
-  await other.delete(fixtures.ref("one"));
-  await applyAll(other, final);
-  assertBytes(
-    await other.snapshot(),
-    await backend.snapshot(),
-    "snapshot of the same resources after another history",
   );
 }

@@ -1,19 +1,9 @@
 /** SNAP: what a restore does. */
 
-import { keepsWhatIsRestored, staysRightInRestores } from "../../harness/lives/decks.ts";
+import { referenceKey, type ResourceRef, type StoreBackend } from "@engenho/sdk";
 import {
-  decodeSnapshot,
-  encodeSnapshot,
-  referenceKey,
-  type ResourceRef,
-  type Revision,
-  type StoreBackend,
-} from "@engenho/sdk";
-import {
-  assert,
   assertBytes,
   assertEqual,
-  assertRejects,
   assertResolves,
   assertResource,
   fail,
@@ -28,7 +18,19 @@ import { keepsBytes } from "../../harness/kind-claims.ts";
 import { snapshotEntry } from "../../harness/snapshot-entry.ts";
 import { contentOf } from "../../harness/store-content.ts";
 import type { Sample } from "../../harness/subject.ts";
-import { fillStore } from "../fill-store.ts";
+import {
+  climb,
+  fall,
+  fill,
+  move,
+  respell,
+  restart,
+  restore,
+  rollBack,
+  scripted,
+  scriptedWith,
+  snapshot,
+} from "../../harness/lives/index.ts";
 import type { Requirement } from "../requirement.ts";
 import { doesBoth, restores } from "../../harness/snapshot-claims.ts";
 import { snapshotMust } from "./must.ts";
@@ -41,7 +43,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     why: "It is what snapshots are for: moving a store.",
     fix: "Restore the envelopes as they are, formats included.",
     appliesTo: doesBoth,
-    check: anotherStoreBecomesTheSame,
+    check: scripted(fill, move, snapshot),
   }),
   snapshotMust({
     id: "SNAP-005",
@@ -50,7 +52,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     why: "After a rollback, resources that were made since must not go on running.",
     fix: "Remove what the snapshot lacks; a loop of `apply` merges.",
     appliesTo: restores,
-    check: staysRightInRestores,
+    check: scripted(fill, [restore, 6]),
   }),
   snapshotMust({
     id: "SNAP-006",
@@ -67,7 +69,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     why: "A client that read before the restore would overwrite what the restore brought back.",
     fix: "Mint revisions in the restore; take none from the snapshot and set no counter back.",
     appliesTo: restores,
-    check: restoredRevisionsAreNew,
+    check: scripted(climb, snapshot, [climb, 2], rollBack, fall, rollBack, climb),
   }),
   snapshotMust({
     id: "SNAP-012",
@@ -85,7 +87,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     why: "A restore that lives in memory only is undone by the next restart.",
     fix: "Send what is restored, and what is removed, through the same writes as `apply` and `delete`.",
     appliesTo: (capabilities) => restores(capabilities) && capabilities.durability !== "none",
-    check: keepsWhatIsRestored,
+    check: scriptedWith("reopen", fill, restart, [restore, 6], restart),
   }),
   snapshotMust({
     id: "SNAP-016",
@@ -102,7 +104,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     why: 'An empty snapshot is a legal one, and "nothing to do" is the wrong answer to it.',
     fix: "Do not return early on zero entries.",
     appliesTo: restores,
-    check: emptySnapshotEmptiesTheStore,
+    check: scripted(fill, rollBack),
   }),
   snapshotMust({
     id: "SNAP-020",
@@ -111,7 +113,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     why: "JSON is YAML as well; guessing anew after a restore turns one into the other.",
     fix: "Keep the envelope's `format` key.",
     appliesTo: (...setup) => doesBoth(setup[0]) && new Fixtures(...setup).takes("yaml"),
-    check: staysRightInRestores,
+    check: scripted(fill, respell, move),
   }),
 ];
 
@@ -123,42 +125,6 @@ function someManifests(backend: StoreBackend, value: string): readonly Manifest[
     fixtures.manifest({ name: "two", namespace: "another", value }),
     fixtures.manifest({ name: "three", kind: fixtures.otherKind, value }),
   ];
-}
-
-async function anotherStoreBecomesTheSame({ backend, openAnother }: CheckContext): Promise<void> {
-  const other = (await openAnother()).backend;
-  await applyAll(backend, someManifests(backend, "travels"));
-  const snapshot = await backend.snapshot();
-  await other.restore(snapshot);
-  assertEqual(
-    await contentOf(other),
-    await contentOf(backend),
-    "content of the store that was restored",
-  );
-  assertEqual(
-    other.resourceCount(),
-    backend.resourceCount(),
-    "resourceCount of the store that was restored",
-  );
-  assertBytes(await other.snapshot(), snapshot, "snapshot of the store that was restored");
-  await manyTravel(other);
-}
-
-/** Nothing is cut at a page or a batch, neither when it is restored nor when it is written again. */
-async function manyTravel(backend: StoreBackend): Promise<void> {
-  const { kind, format } = fixturesOf(backend);
-  const names = (await fillStore(backend)).map(({ ref }) => ref.name);
-  const { items } = await backend.list(kind, undefined, format);
-  assertEqual(
-    items.map(({ ref }) => ref.name),
-    names,
-    "names in a list after the restore of many resources",
-  );
-  assertEqual(
-    decodeSnapshot(await backend.snapshot()).map(({ ref }) => ref.name),
-    names,
-    "names in a snapshot of many resources",
-  );
 }
 
 async function anyOrderIsAccepted({ backend }: CheckContext): Promise<void> {
@@ -183,38 +149,6 @@ async function anyOrderIsAccepted({ backend }: CheckContext): Promise<void> {
   assertEqual(expected?.length, manifests.length, "resources after a restore");
   for (const content of others)
     assertEqual(content, expected, "content after a restore in another order");
-}
-
-/** The content goes back to what it was, once by replacement and once by re-creation. */
-async function restoredRevisionsAreNew({ backend, capabilities }: CheckContext): Promise<void> {
-  const fixtures = fixturesOf(backend);
-  const [old, changed] = [1, 2].map((value) => fixtures.manifest({ name: "versioned", value })) as [
-    Manifest,
-    Manifest,
-  ];
-  const snapshot = encodeSnapshot([snapshotEntry(old)]);
-  const { ref, format } = old;
-  const seen: Revision[] = [];
-  seen.push((await backend.apply(format, old.body)).revision);
-  seen.push((await backend.apply(format, changed.body)).revision);
-  for (const step of ["replaced", "created again"]) {
-    if (step === "created again") await backend.delete(ref);
-    await backend.restore(snapshot);
-    const { revision } = await backend.get(ref, format);
-    assert(
-      !seen.includes(revision),
-      `a resource ${step} by a restore has the revision ${revision} of before`,
-    );
-    seen.push(revision);
-  }
-  if (!capabilities.preconditions.includes("replace")) return;
-  const stale = seen.slice(0, -1);
-  for (const ifRevision of stale) {
-    const write = backend.apply(format, changed.body, { ifRevision });
-    await assertRejects(write, "conflict", "apply with a revision from before a restore", {
-      outcome: "none",
-    });
-  }
 }
 
 async function snapshotBytesAreTheCallers({ backend }: CheckContext): Promise<void> {
@@ -263,11 +197,4 @@ async function samplesTravel({
     if (keepsBytes(capabilities, ref.kind))
       assertResource(there, ref, sample.body, `the sample ${sample.name} in the other store`);
   }
-}
-
-async function emptySnapshotEmptiesTheStore({ backend }: CheckContext): Promise<void> {
-  await applyAll(backend, someManifests(backend, "gone"));
-  await backend.restore(Uint8Array.of(0x80));
-  assertEqual(await contentOf(backend), [], "content after the restore of an empty snapshot");
-  assertEqual(backend.resourceCount(), 0, "resourceCount after the restore of an empty snapshot");
 }

@@ -1,6 +1,6 @@
 /** The WATCH chapter: every requirement of the watch profile, by number. */
 
-import { readersKnowTheState } from "../lives.ts";
+import { readersKnowTheState, silentWatches } from "../lives.ts";
 import type { Requirement } from "../requirement.ts";
 import { watchEndingRequirements } from "./ending.ts";
 import { watchLiveRequirements } from "./live.ts";
@@ -19,4 +19,5 @@ export const watchRequirements: readonly Requirement[] = [
   ...watchEndingRequirements,
   ...watchVisibilityRequirements,
   readersKnowTheState,
+  silentWatches,
 ].sort((a, b) => a.id.localeCompare(b.id, "en"));

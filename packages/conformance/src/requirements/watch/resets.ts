@@ -10,7 +10,6 @@ import { snapshotEntry } from "../../harness/snapshot-entry.ts";
 import { withPatience } from "../../harness/patience.ts";
 import { recordWatch } from "../../harness/watch-recorder.ts";
 import { assertChanges, WriteLog } from "../../harness/write-log.ts";
-import { manyManifests } from "../fill-store.ts";
 import type { Requirement } from "../requirement.ts";
 import { watchMust } from "./must.ts";
 
@@ -114,7 +113,9 @@ async function defaultBufferIsDelivered(backend: StoreBackend): Promise<void> {
   const { kind, format } = fixturesOf(backend);
   const slow = await recordWatch(backend, kind, undefined, format);
   await slow.initialState("a slow reader");
-  const manifests = manyManifests(backend, defaultBufferLimit);
+  const manifests = Array.from({ length: defaultBufferLimit }, (_, i) =>
+    fixturesOf(backend).manifest({ name: `many-${1_000 + i}` }),
+  );
   await applyAtOnce(backend, manifests);
   const what = `a reader with ${defaultBufferLimit} waiting events and no bufferLimit of its own`;
   const changes = await slow.nextChanges(defaultBufferLimit, what);

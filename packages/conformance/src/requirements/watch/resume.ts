@@ -1,23 +1,30 @@
 /** WATCH: continuing from a cursor. */
 
-import { resumesAfterEnds } from "../../harness/lives/decks.ts";
 import type { Cursor, ResourceFormat, StoreBackend } from "@engenho/sdk";
 import { assertEqual, fail, show } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { fixturesOf } from "../../harness/fixtures.ts";
-import { assertKnowsList } from "../../harness/sentinel.ts";
 import { type ChangeEvent, recordWatch, type WatchRecorder } from "../../harness/watch-recorder.ts";
+import { assertChanges, type ExpectedChange, WriteLog } from "../../harness/write-log.ts";
 import {
-  assertChanges,
-  describeEvent,
-  describeExpected,
-  type ExpectedChange,
-  WriteLog,
-} from "../../harness/write-log.ts";
+  calm,
+  climb,
+  fall,
+  fill,
+  follow,
+  load,
+  mark,
+  namesakes,
+  restart,
+  resume,
+  retrace,
+  scripted,
+  scriptedWith,
+} from "../../harness/lives/index.ts";
 import type { Requirement } from "../requirement.ts";
 import { watchMust } from "./must.ts";
 
-const resumes = ({ resume }: { readonly resume: boolean }): boolean => resume;
+const resumes = (claims: { readonly resume: boolean }): boolean => claims.resume;
 
 export const watchResumeRequirements: readonly Requirement[] = [
   watchMust({
@@ -26,7 +33,7 @@ export const watchResumeRequirements: readonly Requirement[] = [
       "A watch since a list's cursor delivers exactly the changes after that list, then a bookmark, then live events.",
     why: "List and then watch is how every informer starts, and must be without a seam.",
     fix: "Let a list's cursor name the point at which its items were read, and replay from the change log after it.",
-    check: resumeFromAList,
+    check: scripted(calm, fill, climb, mark, fall, namesakes, [resume, 2], [resume, 2]),
     appliesTo: resumes,
   }),
   watchMust({
@@ -35,7 +42,7 @@ export const watchResumeRequirements: readonly Requirement[] = [
       "A watch since an event's cursor delivers the changes after that event, and not the event again.",
     why: "After a broken connection a reader goes on from its last event, and handles that one twice if it comes again.",
     fix: "Deliver the changes whose position is greater than the cursor's, not greater or equal.",
-    check: resumeFromAnEvent,
+    check: scripted(calm, follow, [load, 3], [climb, 2], fall, retrace),
     appliesTo: resumes,
   }),
   watchMust({
@@ -44,7 +51,7 @@ export const watchResumeRequirements: readonly Requirement[] = [
       "A watch since a bookmark's cursor delivers the changes after that bookmark, and no more.",
     why: "Bookmarks let a quiet watch resume cheaply.",
     fix: "Give a bookmark the cursor of the last change before it, and no later one.",
-    check: resumeFromABookmark,
+    check: scripted(calm, [load, 2], follow, retrace, climb, retrace),
     appliesTo: resumes,
   }),
   watchMust({
@@ -62,7 +69,7 @@ export const watchResumeRequirements: readonly Requirement[] = [
     why: "A backend that cannot resume must say so in the stream rather than skip what happened.",
     fix: "Answer every `since` with a reset, the state and a bookmark.",
     check: everyCursorResets,
-    appliesTo: ({ resume }) => !resume,
+    appliesTo: (claims) => !claims.resume,
   }),
   watchMust({
     id: "WATCH-031",
@@ -70,7 +77,7 @@ export const watchResumeRequirements: readonly Requirement[] = [
       "A watch since a cursor from before the store was opened anew delivers what was missed, or a `reset` and the present state; it never leaves a gap.",
     why: "Readers outlive restarts of the store, and a silent gap is worse than a reset.",
     fix: "Put something of this opening into every cursor, and answer a cursor of another one with a reset unless the log survives.",
-    check: resumesAfterEnds,
+    check: scriptedWith("reopen", climb, mark, [load, 4], restart, [climb, 8], [resume, 2]),
     appliesTo: ({ durability }) => durability !== "none",
   }),
   watchMust({
@@ -88,7 +95,7 @@ export const watchResumeRequirements: readonly Requirement[] = [
       "A watch since the cursor of an `added` event in the initial state leaves out nothing that came behind that event.",
     why: "A reader may stop in the middle of the replay, and everything behind that point is unknown to it.",
     fix: "Give replayed events a cursor that answers with a reset.",
-    check: resumeInsideTheInitialState,
+    check: scripted([load, 3], follow, retrace),
   }),
 ];
 
@@ -154,107 +161,6 @@ async function assertFreshStart(
   );
 }
 
-async function resumeFromAList({ backend }: CheckContext): Promise<void> {
-  const fixtures = fixturesOf(backend);
-  const before = new WriteLog(backend);
-  for (const name of ["changed", "deleted", "untouched"])
-    await before.apply(fixtures.manifest({ name }));
-  const { cursor } = await backend.list(fixtures.kind, undefined, fixtures.format);
-  const seen = before.changes.length;
-  for (const value of [1, 2]) await before.apply(fixtures.manifest({ name: "changed", value }));
-  await before.delete(fixtures.ref("deleted"));
-  await before.apply(fixtures.manifest({ name: "created" }));
-  const recorder = await openSince(backend, cursor);
-  await assertMissed(backend, recorder, before.changes.slice(seen));
-
-  const live = new WriteLog(backend);
-  await live.apply(fixtures.manifest({ name: "live" }));
-  assertChanges(
-    backend,
-    await recorder.nextChanges(1, what),
-    live.changes,
-    "live events of a resumed watch",
-  );
-  await resumeNarrowed(backend);
-}
-
-/** The same with a namespace, while another one changes, and in a second format if there is one. */
-async function resumeNarrowed(backend: StoreBackend): Promise<void> {
-  const fixtures = fixturesOf(backend);
-  const { kind } = fixtures;
-  const format = secondFormat(backend);
-  const log = new WriteLog(backend);
-  const write = async (name: string, value: number): Promise<void> => {
-    await backend.apply(
-      fixtures.format,
-      fixtures.manifest({ name, value, namespace: "elsewhere" }).body,
-    );
-    await log.apply(fixtures.manifest({ name, value, namespace: "narrow" }));
-  };
-  await write("changed", 0);
-  await write("deleted", 0);
-  const { cursor } = await backend.list(kind, "narrow", fixtures.format);
-  const seen = log.changes.length;
-  await write("changed", 1);
-  for (const namespace of ["elsewhere", "narrow"]) {
-    const ref = fixtures.ref("deleted", namespace);
-    await (namespace === "narrow" ? log.delete(ref) : backend.delete(ref));
-  }
-  await write("created", 0);
-  const recorder = await openSince(backend, cursor, { namespace: "narrow", format });
-  const missed = await assertMissed(backend, recorder, log.changes.slice(seen));
-  const before = log.changes.length;
-  await write("live", 0);
-  const live = await recorder.nextChanges(1, what);
-  assertChanges(backend, live, log.changes.slice(before), "live events of a resumed watch");
-  for (const { type, resource } of [...missed, ...live])
-    assertEqual(
-      resource.format,
-      format,
-      `format of the ${type} event of a watch resumed in ${format}`,
-    );
-}
-
-/** A format beside that of the fixtures which every resource of theirs can be read in, or else theirs. */
-function secondFormat(backend: StoreBackend): ResourceFormat {
-  const fixtures = fixturesOf(backend);
-  const { kind, format } = fixtures;
-  const others = format === "hcl" ? ["native"] : ["json", "native"];
-  const isOther = (one: ResourceFormat): boolean => one !== format && fixtures.takes(one, kind);
-  return others.find(isOther) ?? format;
-}
-
-async function resumeFromAnEvent({ backend }: CheckContext): Promise<void> {
-  const fixtures = fixturesOf(backend);
-  const recorder = await recordWatch(backend, fixtures.kind, undefined, fixtures.format);
-  await recorder.initialState("a watch");
-  const log = new WriteLog(backend);
-  for (const name of ["one", "two"]) await log.apply(fixtures.manifest({ name }));
-  await log.apply(fixtures.manifest({ name: "one", value: 1 }));
-  await log.delete(fixtures.ref("two"));
-  const told = new Set<string>();
-  for (const event of await recorder.nextChanges(4, "a watch")) {
-    told.add(describeEvent(event));
-    const missed = log.changes.filter((change) => !told.has(describeExpected(change)));
-    await assertMissed(backend, await openSince(backend, event.cursor), missed);
-  }
-}
-
-async function resumeFromABookmark({ backend }: CheckContext): Promise<void> {
-  const fixtures = fixturesOf(backend);
-  const log = new WriteLog(backend);
-  for (const name of ["one", "two"]) await log.apply(fixtures.manifest({ name }));
-  const first = await recordWatch(backend, fixtures.kind, undefined, fixtures.format);
-  const { cursor } = await first.initialState("a watch");
-  const again = await openSince(backend, cursor);
-  await assertMissed(backend, again, []);
-  const second = again.events.findLast(({ type }) => type === "bookmark");
-  await log.apply(fixtures.manifest({ name: "three" }));
-  await assertMissed(backend, await openSince(backend, cursor), log.changes.slice(2));
-  if (second?.type !== "bookmark") return fail(`${what} delivered no bookmark`);
-  await assertMissed(backend, await openSince(backend, second.cursor), log.changes.slice(2));
-}
-
 async function unknownCursorsReset({ backend }: CheckContext): Promise<void> {
   const { format, body } = fixturesOf(backend).manifest({ name: "present" });
   await backend.apply(format, body);
@@ -311,20 +217,4 @@ async function lateBookmarkMissesNothing({ backend }: CheckContext): Promise<voi
     "live events of a watch that is read late",
   );
   await assertMissed(backend, await openSince(backend, cursor), before.changes.slice(seen));
-}
-
-/** A reader that was cut off after the first of three resources holds that one only. */
-async function resumeInsideTheInitialState({ backend }: CheckContext): Promise<void> {
-  const fixtures = fixturesOf(backend);
-  for (const name of ["one", "three", "two"]) {
-    const { format, body } = fixtures.manifest({ name });
-    await backend.apply(format, body);
-  }
-  const cutOff = await recordWatch(backend, fixtures.kind, undefined, fixtures.format);
-  const { cursor } = await cutOff.nextChange("a watch");
-  await cutOff.watch.close();
-  const recorder = await openSince(backend, cursor);
-  for (const [key, resource] of cutOff.state) recorder.state.set(key, resource);
-  await recorder.untilBookmark("a watch since the first event of an initial state");
-  await assertKnowsList(backend, recorder, "a watch since the first event of an initial state");
 }

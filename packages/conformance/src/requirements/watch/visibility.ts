@@ -1,19 +1,12 @@
 /** WATCH: what an event promises about the store. */
 
-import { BackendError, type Revision, type StoreBackend } from "@engenho/sdk";
-import {
-  assert,
-  assertBytes,
-  assertEqual,
-  fail,
-  rejection,
-  show,
-} from "../../harness/assertions.ts";
+import { BackendError, type StoreBackend } from "@engenho/sdk";
+import { assert, assertBytes, fail, rejection, show } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
-import { fixturesOf, type Manifest } from "../../harness/fixtures.ts";
+import { fixturesOf } from "../../harness/fixtures.ts";
 import { keepsBytes } from "../../harness/kind-claims.ts";
-import { type ChangeEvent, recordWatch } from "../../harness/watch-recorder.ts";
-import { WriteLog } from "../../harness/write-log.ts";
+import { recordWatch } from "../../harness/watch-recorder.ts";
+import { calm, climb, fall, follow, scripted } from "../../harness/lives/index.ts";
 import type { Requirement } from "../requirement.ts";
 import { watchMust } from "./must.ts";
 
@@ -31,7 +24,7 @@ export const watchVisibilityRequirements: readonly Requirement[] = [
     title: "As soon as an event is read, `get` shows what it shows, or something newer.",
     why: "A controller reads what it was told about, and would undo the change if it saw the old state.",
     fix: "Update what reads use before the watches are told.",
-    check: eventsAreVisible,
+    check: scripted(calm, follow, [climb, 10], fall),
     appliesTo: ({ verbs }) => verbs.includes("get"),
   }),
   watchMust({
@@ -69,52 +62,6 @@ async function bodiesAreTheReaders({ backend }: CheckContext): Promise<void> {
       original,
       `stored body after a reader has overwritten its ${step} one`,
     );
-  }
-}
-
-async function eventsAreVisible({ backend }: CheckContext): Promise<void> {
-  const fixtures = fixturesOf(backend);
-  const ref = fixtures.ref("visible");
-  const recorder = await recordWatch(backend, fixtures.kind, undefined, fixtures.format);
-  await recorder.initialState("a watch");
-  const log = new WriteLog(backend);
-  const observed: (readonly [ChangeEvent, Revision | undefined])[] = [];
-  const write = async (): Promise<void> => {
-    for (let value = 0; value < 10; value++)
-      await log.apply(fixtures.manifest({ name: ref.name, value }));
-    await log.delete(ref);
-  };
-  const read = async (): Promise<void> => {
-    while (observed.at(-1)?.[0].type !== "deleted") {
-      const event = await recorder.nextChange("a watch beside a writer");
-      observed.push([event, await revisionOf(backend, fixtures.manifest({ name: ref.name }))]);
-    }
-  };
-  await Promise.all([write(), read()]);
-
-  const order: readonly Revision[] = log.changes.slice(0, -1).map(({ revision }) => revision);
-  for (const [{ type, resource }, shown] of observed) {
-    if (type === "deleted")
-      assertEqual(shown, undefined, "revision that get shows after a deleted event");
-    else if (shown !== undefined) {
-      const isOlder = order.indexOf(shown) < order.indexOf(resource.revision);
-      assert(
-        !isOlder,
-        `get shows the revision ${shown} after the event of ${resource.revision}, which is newer`,
-      );
-    } else assert(observed.at(-1)?.[0].type === "deleted", "get finds nothing after an event");
-  }
-}
-
-async function revisionOf(
-  backend: StoreBackend,
-  { ref, format }: Manifest,
-): Promise<Revision | undefined> {
-  try {
-    return (await backend.get(ref, format)).revision;
-  } catch (error) {
-    if (BackendError.is(error, "not_found")) return undefined;
-    throw error;
   }
 }
 

@@ -5,15 +5,16 @@ import { assert, assertEqual, rejection } from "../../assertions.ts";
 import type { Instance } from "../../check-context.ts";
 import { nextTurn } from "../../next-turn.ts";
 import { restores, snapshots } from "../../snapshot-claims.ts";
-import type { Entry } from "../drafts.ts";
 import { tellReference } from "../references.ts";
 import type { Life } from "../life.ts";
-import { sameBytes } from "../model.ts";
+import { snapshotOf } from "../model.ts";
+import { awaitedLater } from "../pause.ts";
 import type { Random } from "../random.ts";
+import { assertLeft } from "../states.ts";
 import type { Act } from "./act.ts";
-import { learnOutcome, type Possible } from "./outcome.ts";
-import { madeSnapshot, manyRefs } from "./snapshots.ts";
-import { apply, remove, renewAll } from "./writes.ts";
+import { issueAll, learnOutcome, type Possible } from "./outcome.ts";
+import { load, madeSnapshot, rollBack } from "./snapshots.ts";
+import { apply, remove, write } from "./writes.ts";
 import { watch } from "./watches.ts";
 
 export const reopen: Act = async (life, random) => {
@@ -25,215 +26,181 @@ export const reopen: Act = async (life, random) => {
 
 /** Any verb may be the first one of a store that was opened anew. */
 async function beginAnew(life: Life, random: Random): Promise<void> {
-  const first = random.pick([apply, remove, watch, renewAll, undefined, undefined]);
-  await first?.(life, random, 1);
+  const first = random.pick([apply, remove, watch, write, undefined, undefined]);
+  if (life.isBroad) await first?.(life, random, 1);
   await life.compare(random);
 }
 
-/** A sudden end while writes are under way. */
-export const crash: Act = async (life, random, size) => {
-  const { subject } = life.context;
-  if (!life.isDurable || subject.crash === undefined || life.others.length > 0) return;
-  const canCut =
-    life.claims.durability === "power-loss" && subject.cutPower !== undefined && life.isOriginal;
-  const by = canCut && random.chance(0.4) ? "cutPower" : "crash";
-  const how = by === "crash" ? "the process ends" : "power is lost";
-  const end = new Ending(life, by);
-  const isRestore = restores(life.claims) && random.chance(0.2);
-  const possible = isRestore
-    ? await endRestore(life, random, size, end, how)
-    : await endWrites(life, random, size, end, how);
-  const survivor = await life.longAnswer("opening what a sudden end has left", end.now());
-  await life.leaveFor(survivor);
-  life.model.renew();
-  await learnOutcome(life, possible, isRestore && life.claims.restore === "atomic");
-  await beginAnew(life, random);
-};
+/** A sudden end while writes are under way: at an answer, at a turn of the event loop or at a step. The life goes on with what is left. */
+export const crashIn =
+  (verb: "writes" | "restore", given?: number): Act =>
+  async (life, random, size) => {
+    const by = life.nextEnd();
+    if (by === undefined) return;
+    const made =
+      verb === "restore" && restores(life.claims) ? madeSnapshot(life, random, size) : undefined;
+    const finest = life.context.hasSteps && life.isOriginal ? "step" : "turn";
+    const moment = given === undefined && random.chance(0.3) ? "answer" : finest;
+    const at = given ?? random.below(moment === "turn" ? 6 : moment === "step" ? 3 * size : size);
+    life.say(
+      `${made ? `restore ${made.text}` : `${size} applies and deletes at once`}; ${by === "crash" ? "the process ends" : "power is lost"} at ${moment} ${at + 1}; open what is left`,
+    );
+    let left: Promise<Instance> | undefined;
+    let count = 0;
+    const end = (): Promise<Instance> => (left ??= awaitedLater(life.instance.left(by)));
+    const reach = (one: string): void => void (one === moment && count++ === at && end());
+    life.steps.listener = () => reach("step");
+    const possible: Possible = new Map();
+    const calls = issueAll(life, random, made ?? random.some(life.population.refs, size)).map(
+      async ({ key, entry, call }) => {
+        possible.set(key, [life.model.present.get(key)?.entry, entry]);
+        await call;
+        if (left === undefined) possible.set(key, [entry]);
+        if (made === undefined) reach("answer");
+      },
+    );
+    const all = awaitedLater(Promise.all(calls));
+    for (let turn = 0; moment === "turn" && turn <= at; turn++)
+      await nextTurn().then(() => reach("turn"));
+    await life.longAnswer("writes before a sudden end", all);
+    life.steps.listener = undefined;
+    await life.leaveFor(await life.longAnswer("opening what a sudden end has left", end()));
+    life.model.renew();
+    await learnOutcome(
+      life,
+      possible,
+      "a sudden end (CORE-103)",
+      made !== undefined && life.claims.restore === "atomic",
+    );
+    if (given === undefined) await beginAnew(life, random);
+  };
 
-/** Takes what is left once, at the instant that is asked for. */
-class Ending {
-  readonly #life: Life;
-  readonly #by: "crash" | "cutPower";
-  #left: Promise<Instance> | undefined;
+export const crash: Act = crashIn("writes");
 
-  constructor(life: Life, by: "crash" | "cutPower") {
-    [this.#life, this.#by] = [life, by];
-  }
-
-  get isOver(): boolean {
-    return this.#left !== undefined;
-  }
-
-  now(): Promise<Instance> {
-    this.#left ??= this.#life.instance.left(this.#by);
-    this.#left.catch(() => {});
-    return this.#left;
-  }
-}
-
-async function endWrites(
-  life: Life,
-  random: Random,
-  size: number,
-  end: Ending,
-  how: string,
-): Promise<Possible> {
-  const { backend, model } = life;
-  const refs = size > 12 ? manyRefs(life, random, size) : random.some(life.population.refs, size);
-  const moment = random.pick([
-    "answer",
-    "answer",
-    "turn",
-    ...(life.context.hasSteps && life.isOriginal ? ["step"] : []),
-  ]);
-  const at = random.below(
-    moment === "answer" ? refs.length : moment === "turn" ? 6 : 4 * refs.length + 2,
-  );
-  life.say(`${refs.length} applies and deletes at once; ${how} at ${moment} ${at + 1}`);
-  let answers = 0;
-  let steps = 0;
-  if (moment === "step") life.steps.listener = () => void (steps++ === at && end.now());
-  const possible: Possible = new Map();
-  const calls = refs.map((ref) => {
-    const key = referenceKey(ref);
-    const old = model.present.get(key)?.entry;
-    const next =
-      old !== undefined && random.chance(0.3)
-        ? undefined
-        : life.drafts.draft(random, ref, random.chance(0.7) ? "small" : "any");
-    possible.set(key, [old, next]);
-    const call: Promise<unknown> =
-      next === undefined ? backend.delete(ref) : backend.apply(next.as, next.body);
-    return call.then(() => {
-      if (!end.isOver) possible.set(key, [next]);
-      if (answers++ === at && moment === "answer") void end.now();
-    });
-  });
-  for (let i = 0; i < at && moment === "turn"; i++) await nextTurn();
-  if (moment === "turn") void end.now();
-  await life.longAnswer("writes before a sudden end", Promise.all(calls));
-  life.steps.listener = undefined;
-  return possible;
-}
-
-async function endRestore(
-  life: Life,
-  random: Random,
-  size: number,
-  end: Ending,
-  how: string,
-): Promise<Possible> {
-  const { bytes, entries, text } = madeSnapshot(life, random, size);
-  const turns = random.below(12);
-  life.say(`restore ${text}; ${how} ${turns} turns later`);
-  const before = life.model.entries();
-  let isDone = false;
-  const restoring = life.backend.restore(bytes).then(() => (isDone = true));
-  restoring.catch(() => {});
-  for (let i = 0; i < turns; i++) await nextTurn();
-  const wasDone = isDone;
-  void end.now();
-  await life.longAnswer("restore before a sudden end", restoring);
-  const keys = new Set([...before.keys(), ...entries.keys()]);
-  const next = (key: string): Entry | undefined => entries.get(key);
-  return new Map(
-    [...keys].map((key) => [key, wasDone ? [next(key)] : [before.get(key), next(key)]]),
-  );
-}
+/** A new store ends at one moment of a write and goes on with other writes, which meet its torn tails and temporary files. */
+export const recover =
+  (verb: "writes" | "restore", at: number): Act =>
+  async (life, random) => {
+    if (!life.canEnd) return;
+    await life.beginAnew();
+    await load(life, random, 2);
+    await crashIn(verb, at)(life, random, 1);
+    for (const next of [write, rollBack]) {
+      await next(life, random, 1);
+      await assertLeft(life, "after that (DUR-005)");
+    }
+  };
 
 /** What is kept of one resource is cut short: only that one cannot be read, until something repairs it. */
-export const damage: Act = async (life, random) => {
-  const { subject } = life.context;
-  const names = Map.groupBy(life.model.present.values(), ({ entry }) => entry.ref.name);
-  // A subject may damage everything of a name.
-  const alone = [...names.values()].flatMap(([one, ...more]) =>
-    one !== undefined && more.length === 0 ? [one.entry.ref] : [],
-  );
-  if (
-    !life.isDurable ||
-    subject.damage === undefined ||
-    alone.length === 0 ||
-    life.others.length > 0
-  )
-    return;
-  const ref = random.pick(alone);
-  const way = random.pick(["apply", "delete", ...(restores(life.claims) ? ["restore"] : [])]);
-  life.say(
-    `close the store, cut short what it keeps of ${tellReference(ref)}, open it, and repair that by ${way}`,
-  );
-  await life.close();
-  await life.instance.damage("truncate", ref);
-  await life.openAnew();
-  life.isOriginal = false;
-  life.model.write(referenceKey(ref), undefined);
-  const { backend } = life;
-  const format = life.drafts.fullest(ref.kind);
-  await life.refused(
-    `get of the damaged ${tellReference(ref)} (DUR-013)`,
-    backend.get(ref, format),
-    ["corrupt"],
-  );
-  await life.refused(
-    `list with the damaged ${tellReference(ref)} (DUR-014)`,
-    backend.list(ref.kind, ref.namespace, format),
-    ["corrupt"],
-  );
-  if (snapshots(life.claims))
+export const damage =
+  (way: "apply" | "delete" | "restore"): Act =>
+  async (life, random, size) => {
+    const { subject } = life.context;
+    if (!life.isDurable || subject.damage === undefined || life.others.length > 0) return;
+    if (way === "restore" && !restores(life.claims)) return;
+    // A name of its own: a subject may damage everything of a name.
+    const ref = {
+      ...random.pick(life.population.places),
+      name: `damaged-${life.model.log.length}`,
+    };
+    const entry = life.drafts.fresh(random, ref);
+    await life.apply(entry);
+    const whole = life.model.entries();
+    life.say(`close the store, cut short what it keeps of ${tellReference(ref)}, and open it`);
+    await life.close();
+    await life.instance.damage("truncate", ref);
+    await life.openAnew();
+    life.isOriginal = false;
+    life.model.write(referenceKey(ref), undefined);
+    // What rewrites the store must not drop what it cannot read.
+    await write(life, random, size);
+    life.say(`open it anew, read the damaged resource, and repair it by ${way}`);
+    await life.reopen();
+    const { backend } = life;
+    const format = life.drafts.fullest(ref.kind);
     await life.refused(
-      `snapshot with the damaged ${tellReference(ref)} (DUR-014)`,
-      backend.snapshot(),
+      `get of the damaged ${tellReference(ref)} (DUR-013)`,
+      backend.get(ref, format),
       ["corrupt"],
     );
-  assertEqual(
-    [backend.resourceCount(), backend.diagnostics().counts.damaged],
-    [life.model.present.size, 1],
-    "resources and damaged entries (DUR-016)",
-  );
-  await repair(life, random, ref, way);
-  await life.compare(random);
-};
-
-async function repair(life: Life, random: Random, ref: ResourceRef, way: string): Promise<void> {
-  const { backend } = life;
-  if (way === "delete")
-    await life.answer(`delete of the damaged ${tellReference(ref)} (DUR-019)`, backend.delete(ref));
-  else if (way === "apply") {
-    const entry = life.drafts.draft(random, ref);
-    const { revision } = await life.answer(
-      `apply over the damaged ${tellReference(ref)} (DUR-017)`,
-      backend.apply(entry.as, entry.body),
+    await life.refused(
+      `list with the damaged ${tellReference(ref)} (DUR-014)`,
+      backend.list(ref.kind, ref.namespace, format),
+      ["corrupt"],
     );
-    life.model.write(referenceKey(ref), entry, { revision, by: backend });
-  } else {
-    const { bytes, entries } = madeSnapshot(life, random, 5);
-    await life.longAnswer("restore over a damaged entry (DUR-020)", backend.restore(bytes));
-    life.model.restore(entries);
-  }
-}
+    if (snapshots(life.claims))
+      await life.refused(
+        `snapshot with the damaged ${tellReference(ref)} (DUR-014)`,
+        backend.snapshot(),
+        ["corrupt"],
+      );
+    assertEqual(
+      [backend.resourceCount(), backend.diagnostics().counts.damaged],
+      [life.model.present.size, 1],
+      "resources and damaged entries (DUR-016)",
+    );
+    const what = `${way} of the damaged ${tellReference(ref)} (DUR-017 to 020)`;
+    if (way === "apply") {
+      const next = life.drafts.fresh(random, ref);
+      const { revision } = await life.answer(what, backend.apply(next.as, next.body));
+      life.model.write(referenceKey(ref), next, { revision, by: backend });
+    } else if (way === "delete") await life.answer(what, backend.delete(ref));
+    else {
+      whole.delete(referenceKey(ref));
+      await life.restore({
+        bytes: snapshotOf(whole.values()),
+        entries: whole,
+        text: "a snapshot without it",
+      });
+    }
+    await life.compare(random);
+    await reopen(life, random, 1);
+  };
 
 /** The system below fails for good: the store says so, and has what it had acknowledged when it is opened anew. */
-export const breakDown: Act = async (life, random) => {
-  const { subject } = life.context;
-  if (!life.isDurable || subject.fail === undefined || !life.isOriginal || life.others.length > 0)
-    return;
-  life.say("the system below the store fails; write, close it and open it anew");
-  const { backend, model } = life;
-  await life.instance.fail();
-  const ref = life.ref(random);
-  const key = referenceKey(ref);
-  let entry = life.drafts.draft(random, ref, "small");
-  while (sameBytes(model.present.get(key)?.entry, entry))
-    entry = life.drafts.draft(random, ref, "small");
-  const refusal = await rejection(
-    life.answer("apply on a store whose system has failed", backend.apply(entry.as, entry.body)),
-  );
-  assert(refusal !== undefined, "apply on a store whose system has failed (CORE-114): it resolved");
-  await assertFailed(life, backend, ref);
-  const old = model.present.get(key)?.entry;
-  await life.reopen(true);
-  await learnOutcome(life, new Map([[key, [old, entry]]]));
-  await beginAnew(life, random);
-};
+export const breakDown =
+  (verb: "apply" | "delete" | "restore"): Act =>
+  async (life, random) => {
+    const { subject } = life.context;
+    if (!life.isDurable || subject.fail === undefined || !life.isOriginal || life.others.length > 0)
+      return;
+    const { backend, model } = life;
+    const made =
+      verb === "restore" && restores(life.claims) ? madeSnapshot(life, random, 2) : undefined;
+    life.say(`the system below the store fails, and ${verb} meets that; close it and open it anew`);
+    await life.instance.fail();
+    const possible: Possible = new Map();
+    const isRefused = async (calls: ReturnType<typeof issueAll>): Promise<boolean> => {
+      const answers = await life.answer(
+        `${verb} on a system that has failed`,
+        Promise.all(calls.map(({ call }) => rejection(call))),
+      );
+      for (const [i, { key, entry }] of calls.entries())
+        possible.set(
+          key,
+          answers[i] === undefined ? [entry] : [model.present.get(key)?.entry, entry],
+        );
+      return answers.some((each) => each !== undefined);
+    };
+    const fresh = [1, 2, 3].map((i) => ({
+      ...life.population.places[0],
+      name: `late-${model.log.length}-${i}`,
+    }));
+    // A subject may fail its puts only.
+    const isMet =
+      verb !== "apply" &&
+      (await isRefused(issueAll(life, random, made ?? model.refs().slice(0, 1), 1)));
+    assert(
+      isMet || (await isRefused(issueAll(life, random, fresh))),
+      "applies on a system that has failed (CORE-114): they resolved",
+    );
+    // A restore that fails while it is staged leaves nothing in doubt.
+    if (isMet && made !== undefined) await isRefused(issueAll(life, random, fresh));
+    await assertFailed(life, backend, life.ref(random));
+    await life.reopen(true);
+    await learnOutcome(life, possible, "the store has failed (CORE-116)");
+    await beginAnew(life, random);
+  };
 
 async function assertFailed(life: Life, backend: StoreBackend, ref: ResourceRef): Promise<void> {
   const format = life.drafts.fullest(ref.kind);

@@ -1,9 +1,11 @@
 /** What became of writes whose callers had no answer. */
 
-import { BackendError } from "@engenho/sdk";
+import { BackendError, referenceKey, type ResourceRef } from "@engenho/sdk";
 import { fail } from "../../assertions.ts";
 import type { Entry } from "../drafts.ts";
-import type { Life } from "../life.ts";
+import type { Life, TakenSnapshot } from "../life.ts";
+import { awaitedLater } from "../pause.ts";
+import type { Random } from "../random.ts";
 import { sameBytes } from "../model.ts";
 import { tellReference } from "../references.ts";
 import { showsEntry } from "../shows-entry.ts";
@@ -11,10 +13,36 @@ import { showsEntry } from "../shows-entry.ts";
 /** What may be there of each resource, by key; undefined stands for nothing. */
 export type Possible = Map<string, readonly (Entry | undefined)[]>;
 
+/** What a call that is under way is to make of one resource. */
+interface Issued {
+  readonly key: string;
+  readonly entry: Entry | undefined;
+  readonly call: Promise<unknown>;
+}
+
+/** Begins a restore, or a write of each reference. */
+export function issueAll(
+  life: Life,
+  random: Random,
+  what: TakenSnapshot | readonly ResourceRef[],
+  deletes?: number,
+): readonly Issued[] {
+  if (!("bytes" in what))
+    return life.plan(random, what, deletes).map((write) => ({
+      key: referenceKey(write.ref),
+      entry: write.entry,
+      call: life.issue(write),
+    }));
+  const call = awaitedLater(life.backend.restore(what.bytes));
+  const keys = new Set([...life.model.present.keys(), ...what.entries.keys()]);
+  return [...keys].map((key) => ({ key, entry: what.entries.get(key), call }));
+}
+
 /** Finds out which of the possible states is there, and has the model know it. */
 export async function learnOutcome(
   life: Life,
   possible: Possible,
+  after: string,
   isAtomic = false,
 ): Promise<void> {
   const { backend, model } = life;
@@ -24,7 +52,7 @@ export async function learnOutcome(
       ?.ref;
     if (ref === undefined) continue;
     const format = life.drafts.fullest(ref.kind);
-    const what = `get ${tellReference(ref)} after a sudden end (CORE-103)`;
+    const what = `get ${tellReference(ref)} after ${after}`;
     const read = await life.answer(
       what,
       backend.get(ref, format).catch((error: unknown) => missing(error)),
@@ -36,7 +64,7 @@ export async function learnOutcome(
     );
     if (index < 0)
       fail(
-        `${what}: it is ${read === undefined ? "gone" : "there"}, and should be ${entries.map((entry) => entry?.text ?? "gone").join(" or ")}`,
+        `${what}: it ${read === undefined ? "is gone" : `has ${life.origin(read)}`}, and should be ${entries.map((entry) => entry?.text ?? "gone").join(" or ")}`,
       );
     const there = model.present.get(key)?.entry;
     const entry = entries[index];
@@ -48,7 +76,7 @@ export async function learnOutcome(
   }
   if (isAtomic && found.size > 1)
     fail(
-      "after a sudden end in a restore (SNAP-013) some of what was before it is there, and some of what was to come",
+      `after ${after} some of what was before the restore is there, and some of what was to come (SNAP-013)`,
     );
 }
 

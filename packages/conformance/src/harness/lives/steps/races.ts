@@ -4,266 +4,199 @@ import {
   type ApplyResult,
   BackendError,
   referenceKey,
-  type Resource,
-  type ResourceFormat,
-  type Revision,
+  type ResourceRef,
   type StoreBackend,
 } from "@engenho/sdk";
 import { assert, assertEqual, fail, rejection } from "../../assertions.ts";
-import { nextTurn } from "../../next-turn.ts";
-import { withPatience } from "../../patience.ts";
-import { type Entry, tell } from "../drafts.ts";
-import { sameBytes } from "../model.ts";
-import { pause } from "../pause.ts";
-import { formatShown, showsEntry } from "../shows-entry.ts";
+import { tell } from "../drafts.ts";
+import type { Life } from "../life.ts";
+import type { Random } from "../random.ts";
+import { awaitedLater, pause } from "../pause.ts";
 import { tellReference } from "../references.ts";
+import { assertLeft } from "../states.ts";
 import type { Act } from "./act.ts";
 
 /** Writes of a few resources that are issued without waiting: they take effect in the order of the calls. */
 export const parallel: Act = async (life, random, size) => {
   const refs = random.some(life.population.refs, 1 + random.below(5));
-  life.say(`${size} applies and deletes of ${refs.map(tellReference).join(", ")} at once`);
-  const first = new Map(
-    refs.map((ref) => [referenceKey(ref), life.model.present.get(referenceKey(ref))]),
+  // A queue may forget its tail when its head is done.
+  const isStaggered = random.chance(0.5);
+  life.say(
+    `${size} applies and deletes of ${refs.map(tellReference).join(", ")} ${isStaggered ? "a moment apart" : "at once"}`,
   );
-  const { backend, claims } = life;
-  const calls = Array.from({ length: size }, () => {
+  const calls = [];
+  for (let i = 0; i < size; i++) {
     const ref = random.pick(refs);
     const entry = random.chance(0.3)
       ? undefined
-      : life.drafts.draft(random, ref, random.chance(0.8) ? "small" : "any");
-    const revision = first.get(referenceKey(ref))?.revision;
-    const isOver =
-      revision !== undefined &&
-      random.chance(0.25) &&
-      claims.preconditions.includes(entry === undefined ? "delete" : "replace");
-    const options = isOver ? [{ ifRevision: revision }] : [];
-    const call: Promise<unknown> =
-      entry === undefined
-        ? backend.delete(ref, ...options)
-        : backend.apply(entry.as, entry.body, ...options);
-    call.catch(() => {});
-    return { ref, entry, revision: isOver ? revision : undefined, call };
-  });
-  const reads = refs.map((ref) => backend.list(ref.kind, undefined, life.format(random, ref.kind)));
-  for (const { ref, entry, revision, call } of calls) {
-    const present = life.model.present.get(referenceKey(ref));
-    const what = `${entry === undefined ? `delete ${tellReference(ref)}` : `apply ${tell(entry)}`} among ${size} writes${revision === undefined ? "" : " over the revision before them"}`;
-    if (entry === undefined && present === undefined) await life.refused(what, call, ["not_found"]);
-    else if (revision !== undefined && present?.revision !== revision)
-      await life.refused(what, call, ["conflict"]);
-    else {
-      const result = await life.answer(what, call);
-      if (entry === undefined) life.model.write(referenceKey(ref), undefined, { by: backend });
-      else life.applied(entry, result as never, what);
-    }
+      : life.drafts.draft(random, ref, i % 9 === 0 ? "large" : "small");
+    const revision = life.model.present.get(referenceKey(ref))?.revision;
+    const verb = entry === undefined ? "delete" : random.pick(["create", "replace"] as const);
+    const ifRevision =
+      !life.takes(verb, ref) || random.chance(0.7)
+        ? undefined
+        : verb === "create"
+          ? "absent"
+          : revision;
+    calls.push({
+      ref,
+      entry,
+      ifRevision,
+      call: life.issue({ ref, entry }, ifRevision === undefined ? undefined : { ifRevision }),
+    });
+    if (isStaggered) await pause(random, random.pick(["callbacks", "turns"]));
   }
-  await life.answer("lists beside writes", Promise.all(reads));
+  for (const [i, { ifRevision, call, ...write }] of calls.entries()) {
+    const present = life.model.present.get(referenceKey(write.ref));
+    const holds =
+      ifRevision === undefined ||
+      ifRevision === (present === undefined ? "absent" : present.revision);
+    const text = `${ifRevision === undefined ? "" : ` with ifRevision ${ifRevision}`}, call ${i + 1} of ${size} (CORE-052)`;
+    await life.expect(write, call, { holds, text });
+  }
   await life.compare(random);
+};
+
+/** Every sequence of three of "apply A", "apply B" and "delete", without waiting: none is merged with another or left out. */
+export const triples: Act = async (life, random, size) => {
+  const ref = life.ref(random);
+  const entries = [life.drafts.fresh(random, ref), life.drafts.fresh(random, ref), undefined];
+  const names = ["apply A", "apply B", "delete"];
+  life.say(`write ${tellReference(ref)} three times without waiting, in ${size} ways`);
+  for (let way = 0; way < size; way++) {
+    const [first, ...rest] = [
+      way < 27 ? 0 : 2,
+      ...[9, 3, 1].map((unit) => Math.floor(way / unit) % 3),
+    ];
+    await life.write({ ref, entry: entries[first] });
+    const calls = rest.map((i) => ({
+      ref,
+      entry: entries[i],
+      call: life.issue({ ref, entry: entries[i] }),
+    }));
+    const told = `"${rest.map((i) => names[i]).join(", ")}" at once after "${names[first]}"`;
+    for (const [i, { call, ...write }] of calls.entries())
+      await life.expect(write, call, { holds: true, text: `, call ${i + 1} of ${told}` });
+    await life.get(ref, life.drafts.fullest(ref.kind));
+    await life.watches.settle();
+  }
 };
 
 /** Writes over one revision by every handle: exactly one takes effect. */
 export const race: Act = async (life, random, size) => {
   const ref = life.ref(random);
-  const { preconditions } = life.claims;
   const present = life.model.present.get(referenceKey(ref));
-  if (!preconditions.includes(present === undefined ? "create" : "replace")) return;
-  if (present !== undefined && present.revision === undefined)
-    await life.get(ref, life.drafts.fullest(ref.kind));
+  if (!life.takes(present === undefined ? "create" : "replace", ref)) return;
+  for (const handle of life.handles) await life.use(handle);
+  await life.get(ref, life.drafts.fullest(ref.kind));
   const ifRevision = present?.revision ?? "absent";
-  const deletes = present !== undefined && preconditions.includes("delete") ? 0.4 : 0;
-  const what = `${size} writes of ${tellReference(ref)} at once, each ${present === undefined ? 'with ifRevision "absent"' : "over its revision"}`;
+  const what = `${size} writes of ${tellReference(ref)} at once, each with ifRevision "${ifRevision}"`;
   life.say(what);
   const calls = Array.from({ length: size }, (_, i) => {
-    let entry: Entry | undefined = life.drafts.draft(random, ref, "small");
-    while (sameBytes(present?.entry, entry)) entry = life.drafts.draft(random, ref, "small");
-    if (random.chance(deletes)) entry = undefined;
+    const write = life.change(random, ref, life.takes("delete", ref) ? 0.4 : 0);
     const by = life.handles[i % life.handles.length] as StoreBackend;
-    const call: Promise<unknown> =
-      entry === undefined
-        ? by.delete(ref, { ifRevision: ifRevision as Revision })
-        : by.apply(entry.as, entry.body, { ifRevision });
-    return { entry, by, call, answer: rejection(call) };
+    return { write, by, call: life.issue(write, { ifRevision }, by) };
   });
   const done = [];
-  for (const { entry, by, call, answer } of calls) {
-    const refusal = await withPatience(answer, `${what}: one has not answered`);
-    if (refusal === undefined) done.push({ entry, by, result: await call });
-    else if (
-      !BackendError.is(refusal.value, "conflict") &&
-      !(entry === undefined && BackendError.is(refusal.value, "not_found"))
-    )
+  for (const each of calls) {
+    const refusal = await life.answer(what, rejection(each.call));
+    const isGone = each.write.entry === undefined && BackendError.is(refusal?.value, "not_found");
+    if (refusal === undefined) done.push(each);
+    else if (!isGone && !BackendError.is(refusal.value, "conflict"))
       fail(`${what} (CONC-004): one was refused by ${String(refusal.value)}, and no conflict`);
   }
-  assertEqual(done.length, 1, `${what} (CONC-004): how many took effect`);
-  for (const { entry, by, result } of done)
-    if (entry === undefined) life.model.write(referenceKey(ref), undefined, { by });
-    else life.applied(entry, result as ApplyResult, `${what}: the one that took effect`, by);
+  const verbs = done.map(({ write }) => (write.entry === undefined ? "delete" : "apply"));
+  assertEqual(done.length, 1, `${what} (CONC-004): how many took effect (${verbs.join(", ")})`);
+  for (const { write, call, by } of done) await life.expect(write, call, undefined, by);
   await life.catchUp();
   await life.get(ref, life.format(random, ref.kind));
 };
 
-/** Gets of one resource that overlap each other and a write; one of them is aborted. */
-export const overlap: Act = async (life, random) => {
-  const ref = life.ref(random);
-  const [before, next] = [life.drafts.draft(random, ref), life.drafts.draft(random, ref)] as const;
-  const [one, two] = [life.format(random, ref.kind), life.format(random, ref.kind)];
-  life.say(
-    `apply ${tell(before)}; get it as ${one}, as ${two} and with a signal that is aborted, apply ${next.text} meanwhile, and get it again`,
-  );
-  await life.apply(before);
-  const { backend } = life;
-  const abort = new AbortController();
-  const read = (format: ResourceFormat, signal?: AbortSignal): Promise<Resource | string> =>
-    withPatience(
-      backend.get(ref, format, ...(signal === undefined ? [] : [{ signal }])),
-      `get ${tellReference(ref)} as ${format} has not answered`,
-    ).catch((error: unknown) => {
-      if (!BackendError.is(error)) throw error;
-      return error.code;
-    });
-  const isFirst = random.chance(0.5);
-  const aborted = isFirst ? read(one, abort.signal) : undefined;
-  const early = [read(one), read(two)];
-  const others = [
-    aborted ?? read(one, abort.signal),
-    backend.list(ref.kind, undefined, one).catch(() => {}),
-  ];
-  if (random.chance(0.3)) abort.abort();
-  const write = backend.apply(next.as, next.body);
-  if (random.chance(0.5)) await nextTurn();
-  abort.abort();
-  early.push(read(one));
-  const result = await life.answer(`apply ${tell(next)} while it is read`, write);
-  const late = [read(one), read(two)];
-  life.applied(next, result, `apply ${tell(next)} while it is read`);
-  const assertOne = async (
-    format: ResourceFormat,
-    reading: Promise<Resource | string>,
-    possible: readonly Entry[],
-    when: string,
-  ): Promise<void> => {
-    const seen = await reading;
-    const isRight = possible.some((entry) =>
-      typeof seen === "string"
-        ? seen === "unsupported_format" && formatShown(entry, format) !== format
-        : showsEntry(backend, entry, format, seen, ""),
-    );
-    if (!isRight)
-      fail(
-        `get ${tellReference(ref)} as ${format} ${when}: ${typeof seen === "string" ? `it was refused as ${seen}` : "it shows another body"}`,
-      );
-  };
-  for (const [i, reading] of early.entries())
-    await assertOne(
-      i === 1 ? two : one,
-      reading,
-      [before, next],
-      "beside other reads and a write (CONC-001)",
-    );
-  for (const [i, reading] of late.entries())
-    await assertOne(
-      i === 1 ? two : one,
-      reading,
-      [next],
-      "after the write was acknowledged (CORE-051)",
-    );
-  await Promise.all(others);
-  // What an early read has left behind shows in a later one.
-  for (const format of [one, two]) await life.get(ref, format);
-};
-
 /** One of two resources is made while the other, the last one in its place, is deleted. */
 export const swap: Act = async (life, random, size) => {
-  const { kind, namespace } = life.ref(random);
-  const place = namespace === undefined ? { kind } : { kind, namespace: "swapped" };
-  life.say(`${size} times: delete the one resource in a place and apply another there at once`);
-  const entry = (i: number): Entry =>
-    life.drafts.draft(random, { ...place, name: `one-${i % 2}` }, "small");
-  await life.apply(entry(0));
-  for (let i = 1; i <= size; i++) {
-    const [next, { ref }] = [entry(i), entry(i - 1)];
-    const deleting = life.backend.delete(ref);
-    deleting.catch(() => {}); // awaited below
-    for (let turns = random.below(4); turns > 0; turns--) await nextTurn();
-    const applying = life.backend.apply(next.as, next.body);
-    const [result] = await life.answer(
-      `apply ${tell(next)} while ${tellReference(ref)} is deleted`,
-      Promise.all([applying, deleting]),
-    );
-    life.model.write(referenceKey(ref), undefined, { by: life.backend });
-    life.applied(next, result, `apply ${tell(next)}`);
+  const place = { kind: life.ref(random).kind, namespace: "swapped" };
+  life.say(`${size} times: delete the one resource in a namespace and apply another there at once`);
+  for (let i = 0; i <= size; i++) {
+    const deleting = awaitedLater(life.delete({ ...place, name: `one-${(i + 1) % 2}` }));
+    await pause(random);
+    const entry = life.drafts.fresh(random, { ...place, name: `one-${i % 2}` });
+    await Promise.all([deleting, life.apply(entry)]);
+    await life.list(place.kind, place.namespace, entry.as);
   }
 };
 
-/** A write that is aborted on its way says what became of it, and no other one is touched by that. */
+/** A write that is aborted, on its way or while it waits, says what became of it. No other one is touched by that. */
 export const abort: Act = async (life, random) => {
-  const { backend, model } = life;
-  const ref = life.ref(random);
+  const { backend, model, drafts } = life;
+  const [ref = life.ref(random), ...company] = random.some(life.population.refs, 4);
   const key = referenceKey(ref);
-  const present = model.present.get(key);
-  const entry =
-    random.chance(0.3) && present !== undefined ? undefined : life.drafts.draft(random, ref);
-  const verb = entry === undefined ? `delete ${tellReference(ref)}` : `apply ${tell(entry)}`;
-  const controller = new AbortController();
-  const { signal } = controller;
-  const company = random
-    .some(life.population.refs, 4)
-    .filter((each) => referenceKey(each) !== key)
-    .map((each) => life.drafts.draft(random, each, "small"));
-  const others: (readonly [Entry, Promise<ApplyResult>])[] = [];
-  const issue = (count: number): void => {
-    for (const other of company.splice(0, count)) {
-      const applying = backend.apply(other.as, other.body);
-      applying.catch(() => {}); // awaited below
-      others.push([other, applying]);
-    }
-  };
-  issue(random.below(3));
-  const call: Promise<unknown> =
-    entry === undefined
-      ? backend.delete(ref, { signal })
-      : backend.apply(entry.as, entry.body, { signal });
-  const answered = rejection(call);
-  // Or when it is over: a signal may live longer than its call.
-  if (random.chance(0.2)) await answered;
-  issue(4);
-  await pause(random);
-  controller.abort();
-  for (const [other, applying] of others) {
-    const what = `apply ${tell(other)} beside a write of ${tellReference(ref)} that is aborted`;
-    life.applied(other, await life.answer(what, applying), what);
-  }
-  const refusal = await withPatience(answered, `${verb}, aborted on its way, has not answered`);
-  const { value } = refusal ?? {};
-  assert(
-    refusal === undefined || BackendError.is(value, "aborted"),
-    `${verb}, aborted on its way (CORE-056): it was ${String(value)}`,
+  const write = life.change(random, ref);
+  const verb =
+    write.entry === undefined ? `delete ${tellReference(ref)}` : `apply ${tell(write.entry)}`;
+  const [isQueued, isFollowed] = [random.chance(0.5), random.chance(0.5)];
+  life.say(
+    `${verb}${isQueued ? " behind another apply of it" : ""}, beside writes of others; abort it${isFollowed ? ", and apply it again at once" : ""}`,
   );
-  const outcome = BackendError.is(value) ? value.outcome : "done";
-  life.say(`${verb}, aborted on its way: its outcome is ${outcome}`);
-  if (outcome === "done") {
-    if (entry === undefined) model.write(key, undefined, { by: backend });
-    else life.applied(entry, (await call) as never, verb);
-  } else if (outcome === "unknown") {
-    if (!(entry !== undefined && sameBytes(present?.entry, entry)))
-      model.write(key, entry, { how: "unsure", by: backend });
-    // The next write of the resource decides, and tells what it has met.
-    const last = life.drafts.draft(random, ref, "small");
-    const { operation, revision } = await life.answer(
-      `apply ${tell(last)} after an aborted write`,
-      backend.apply(last.as, last.body),
+  const controller = new AbortController();
+  const others: Promise<unknown>[] = [
+    awaitedLater(life.writeAll(life.plan(random, company.splice(0, random.below(3))))),
+  ];
+  if (isQueued)
+    others.push(
+      awaitedLater(life.apply(drafts.draft(random, ref, random.pick(["small", "large"])))),
     );
-    const possible = [present?.entry, entry].map((there) =>
-      there === undefined ? "created" : sameBytes(there, last) ? "unchanged" : "replaced",
-    );
+  const call = life.issue(write, { signal: controller.signal });
+  // Or when it is over: a signal may live longer than its call.
+  if (random.chance(0.2)) await life.answer(verb, rejection(call));
+  others.push(awaitedLater(life.writeAll(life.plan(random, company))));
+  if (random.chance(0.7)) await pause(random);
+  // What is read just after the abort may be remembered.
+  others.push(rejection(call).then(() => rejection(backend.get(ref, drafts.fullest(ref.kind)))));
+  controller.abort();
+  const last = life.change(random, ref, 0);
+  const following = isFollowed ? life.issue(last) : undefined;
+  await Promise.all(others);
+  const refusal = await life.answer(`${verb}, aborted,`, rejection(call));
+  if (refusal === undefined) await life.expect(write, call);
+  else
     assert(
-      possible.includes(operation),
-      `apply ${tell(last)} after an aborted write: it was ${operation}, not ${possible.join(" or ")}`,
+      BackendError.is(refusal.value, "aborted"),
+      `${verb}, aborted (CORE-056): it was ${String(refusal.value)}`,
     );
-    if (operation !== "unchanged") model.write(key, last, { revision, by: backend });
-    else if (sameBytes(present?.entry, last)) model.write(key, last, { revision, how: "renewed" });
-    else model.write(key, last, { revision });
-  }
+  const outcome = BackendError.is(refusal?.value) ? refusal.value.outcome : "done";
+  life.say(`the outcome of the aborted write is "${outcome}"`);
+  if (outcome === "unknown") {
+    model.write(key, write.entry, { how: "unsure", by: backend });
+    if (following === undefined) await assertOneAnswer(life, random, ref);
+    // The next write of the resource decides.
+    const result = await life.answer("apply after an aborted write", following ?? life.issue(last));
+    model.write(key, last.entry, { revision: (result as ApplyResult).revision, by: backend });
+  } else if (following !== undefined) await life.expect(last, following);
   await life.get(ref, life.format(random, ref.kind));
+  if (outcome !== "done") await assertLeft(life, "after that");
 };
+
+/** Whatever became of a write, a `get` between two lists that agree shows the same. */
+async function assertOneAnswer(life: Life, random: Random, ref: ResourceRef): Promise<void> {
+  const { backend } = life;
+  const format = life.drafts.fullest(ref.kind);
+  const listed = async (): Promise<string | undefined> => {
+    const { items } = await life.answer("list", backend.list(ref.kind, ref.namespace, format));
+    return items.find((item) => referenceKey(item.ref) === referenceKey(ref))?.revision;
+  };
+  for (let looks = 0; looks < 3; looks++) {
+    await pause(random, "milliseconds");
+    const before = await listed();
+    const read = await life.answer(
+      "get",
+      backend.get(ref, format).catch(() => undefined),
+    );
+    // Without `native`, a get may be refused for its format.
+    if (before === (await listed()) && (read !== undefined || format === "native"))
+      assertEqual(
+        read?.revision,
+        before,
+        `get ${tellReference(ref)} after an aborted write, compared with a list (CORE-073): revision`,
+      );
+  }
+}

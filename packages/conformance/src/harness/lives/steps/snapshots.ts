@@ -2,49 +2,35 @@
 
 import { BackendError, encodeSnapshot, referenceKey, type ResourceRef } from "@engenho/sdk";
 import { fail, rejection } from "../../assertions.ts";
+import { settleWithin } from "../../deadline.ts";
 import { nextTurn } from "../../next-turn.ts";
 import { doesBoth, restores, snapshots } from "../../snapshot-claims.ts";
-import { tellReference, unique } from "../references.ts";
+import { tellReference } from "../references.ts";
 import type { Entry } from "../drafts.ts";
 import type { Life, TakenSnapshot } from "../life.ts";
-import { listed } from "../model.ts";
-import { pause } from "../pause.ts";
+import { snapshotOf } from "../model.ts";
+import { awaitedLater, pause } from "../pause.ts";
 import type { Random } from "../random.ts";
-import { showsEntry } from "../shows-entry.ts";
+import { assertAmong, assertLeft } from "../states.ts";
+import { readMany } from "./reads.ts";
 import type { Act } from "./act.ts";
 import { learnOutcome } from "./outcome.ts";
 
-/** Writes that are under way at once. */
-const atOnce = 40;
-
+/** All in one namespace, and more at once than a pool or a batch holds. */
 export const load: Act = async (life, random, size) => {
-  const refs = manyRefs(life, random, size);
-  life.say(`apply ${refs.length} more resources, ${atOnce} at once`);
-  for (let i = 0; i < refs.length; i += atOnce) {
-    const entries = refs.slice(i, i + atOnce).map((ref) => life.drafts.draft(random, ref, "small"));
-    const calls = entries.map(({ as, body }) => life.backend.apply(as, body));
-    const results = await life.longAnswer("one of many applies", Promise.all(calls));
-    for (const [index, result] of results.entries()) {
-      const entry = entries[index] as Entry;
-      life.applied(entry, result, `apply ${tellReference(entry.ref)} among others`);
-    }
-  }
+  const [place] = life.population.places;
+  const refs = Array.from({ length: size }, (_, i) => ({ ...place, name: `r-${i}` }));
+  life.say(`apply ${size} resources in one namespace, ${Math.min(size, atOnce)} at once`);
+  await life.writeAll(life.plan(random, refs, 0), atOnce);
+  await life.list(place.kind, place.namespace, life.drafts.fullest(place.kind));
 };
 
-export const unload: Act = async (life, random) => {
-  const share = random.pick([0.5, 0.9, 1]);
-  const refs = [...life.model.present.values()]
-    .map(({ entry }) => entry.ref)
-    .filter(() => random.chance(share));
-  life.say(`delete ${refs.length} of ${life.model.present.size} resources, ${atOnce} at once`);
-  for (let i = 0; i < refs.length; i += atOnce) {
-    const some = refs.slice(i, i + atOnce);
-    await life.longAnswer(
-      "one of many deletes",
-      Promise.all(some.map((ref) => life.backend.delete(ref))),
-    );
-    for (const ref of some) life.model.write(referenceKey(ref), undefined, { by: life.backend });
-  }
+const atOnce = 140;
+
+export const unload: Act = async (life, random, size) => {
+  const refs = random.some(life.model.refs(), size);
+  life.say(`delete ${refs.length} of ${life.model.present.size} resources, several at once`);
+  await life.writeAll(life.plan(random, refs, 1));
 };
 
 export const snapshot: Act = async (life) => {
@@ -58,48 +44,127 @@ export const snapshot: Act = async (life) => {
   });
 };
 
-/** It is read meanwhile, where it has to show one state or the other, and may be aborted. */
+/** Looks at each of the first turns of a call, then ever more seldom, until it has answered. */
+async function during(
+  call: Promise<unknown>,
+  look: (moment: number) => Promise<unknown>,
+): Promise<void> {
+  let isOver = false;
+  const over = rejection(call).finally(() => (isOver = true));
+  const looks = [];
+  for (let moment = 0; !isOver && moment < 16; moment++) {
+    looks.push(awaitedLater(look(moment)));
+    await (moment < 5 ? nextTurn() : settleWithin(over, 3 ** (moment - 5)));
+  }
+  await Promise.all([call, ...looks]);
+}
+
+/** It is read and watched meanwhile; where it is atomic, reads show one state or the other. */
 export const restore: Act = async (life, random, size) => {
   if (!restores(life.claims)) return;
-  const { backend, claims, model } = life;
-  const kept = random.chance(0.5) ? life.snapshots[random.below(life.snapshots.length)] : undefined;
-  const { bytes, entries, text } = kept ?? madeSnapshot(life, random, size);
+  const { claims, model } = life;
+  const made = madeSnapshot(life, random, size);
+  life.say(`restore ${made.text} over ${model.present.size}, and read meanwhile`);
   const isAlone =
     claims.reads === "linearizable" || (life.others.length === 0 && !claims.externalWrites);
-  const isRead = claims.restore === "atomic" && isAlone;
-  // Elsewhere reads may show later what it has done.
-  const isAborted = claims.reads === "linearizable" && random.chance(0.3);
-  const what = `restore ${text}${isAborted ? ", aborted on its way" : ""}`;
-  life.say(what);
-  const before = model.entries();
-  const controller = new AbortController();
-  let isOver = false;
-  const answer = rejection(
-    backend.restore(bytes, ...(isAborted ? [{ signal: controller.signal }] : [])),
-  ).finally(() => (isOver = true));
-  if (isAborted) void pause(random).then(() => controller.abort());
-  for (let i = 0; isRead && i < 20 && !isOver; i++) {
-    await assertOldOrNew(life, random.pick(life.population.kinds), before, entries);
-    await nextTurn();
-  }
-  const refusal = await life.longAnswer(what, answer);
-  if (refusal === undefined) model.restore(entries);
-  else {
-    const { value } = refusal;
-    if (!isAborted || !BackendError.is(value, "aborted")) fail(`${what}: it was ${String(value)}`);
-    if (value.outcome === "unknown") await learnRestored(life, random, before, entries);
-  }
+  const states = [model.entries(), made.entries];
+  const { kind } = life.population.places[0];
+  await during(life.restore(made), async (moment) => {
+    if (claims.restore !== "atomic" || !isAlone) return;
+    if (moment === 1 && life.canWatch)
+      await life.watches.open({ kind, namespace: undefined, format: life.drafts.fullest(kind) });
+    const verbs =
+      snapshots(claims) && moment < 4 ? (["list", "snapshot"] as const) : (["list"] as const);
+    for (const reading of await Promise.all(
+      verbs.map((verb) => readMany(life, verb, kind, "during a restore (SNAP-018)")),
+    ))
+      assertAmong(life, { ...reading, isInstant: true }, states);
+  });
   await life.compare(random);
 };
+
+/** Back to the last snapshot that was taken, or to nothing. */
+export const rollBack: Act = async (life, random) => {
+  if (!restores(life.claims)) return;
+  const kept = life.snapshots.at(-1) ?? {
+    bytes: snapshotOf([]),
+    entries: new Map(),
+    text: "an empty snapshot",
+  };
+  life.say(`restore ${kept.text}`);
+  await life.restore(kept);
+  await life.compare(random);
+};
+
+/** An atomic restore is one transaction, however large it is. */
+export const endRestoring: Act = async (life, random, size) => {
+  if (!restores(life.claims) || life.claims.restore !== "atomic" || !life.canEnd) return;
+  const made = madeSnapshot(life, random, size);
+  life.say(`restore ${made.text} over ${life.model.present.size}`);
+  const states = [life.model.entries(), made.entries];
+  const looks: Promise<void>[] = [];
+  const look = (): Promise<void> =>
+    awaitedLater(assertLeft(life, "in a restore (SNAP-013)", states, true));
+  let steps = 0;
+  const hasSteps = life.context.hasSteps && life.isOriginal;
+  if (hasSteps)
+    life.steps.listener = () =>
+      void ((++steps < 8 || [16, 140, 600, 1_050].includes(steps)) && looks.push(look()));
+  await during(life.restore(made), async () => hasSteps || look());
+  life.steps.listener = undefined;
+  await Promise.all(looks);
+};
+
+/** Two restores at once, or one that is aborted: one state is left, as the answers say. */
+export const disturb =
+  (by: "abort" | "restore"): Act =>
+  async (life, random, size) => {
+    const { backend, claims, model } = life;
+    // Elsewhere reads may show later what it has done.
+    if (
+      !restores(claims) ||
+      claims.reads !== "linearizable" ||
+      (by === "restore" && claims.restore !== "atomic")
+    )
+      return;
+    const [one, two] = [madeSnapshot(life, random, size), madeSnapshot(life, random, 2)];
+    const what = `restore ${one.text}, and ${by === "abort" ? "abort it" : `restore ${two.text}`} on its way`;
+    life.say(what);
+    const controller = new AbortController();
+    const answer = rejection(backend.restore(one.bytes, { signal: controller.signal }));
+    await pause(random);
+    if (by === "abort") controller.abort();
+    else await life.longAnswer(what, rejection(backend.restore(two.bytes)), size);
+    const refusal = await life.longAnswer(what, answer, size);
+    if (by === "restore") {
+      const { kind } = life.population.places[0];
+      const states = [one.entries, two.entries];
+      const index = assertAmong(
+        life,
+        await readMany(life, "list", kind, "after two restores at once"),
+        states,
+      );
+      for (const state of index === 0 ? states.toReversed() : states) model.restore(state);
+    } else if (refusal === undefined) model.restore(one.entries);
+    else if (!BackendError.is(refusal.value, "aborted"))
+      fail(`${what}: it was ${String(refusal.value)}`);
+    else if (refusal.value.outcome === "unknown")
+      await learnRestored(life, random, model.entries(), one.entries);
+    await life.compare(random);
+  };
 
 /** A snapshot of many resources, one of which is in it twice: it changes nothing. */
 export const spoil: Act = async (life, random, size) => {
   if (!restores(life.claims)) return;
   const { entries, text } = madeSnapshot(life, random, size);
   const all = [...entries.values()];
-  const what = `restore ${text}, one of them twice`;
+  const what = `restore ${text}, the first of them once more at the end`;
   life.say(what);
-  const refusal = rejection(life.backend.restore(encodeSnapshot([...all, random.pick(all)])));
+  // The first entry comes again behind the last, in an array of no given length: a check of each batch misses that.
+  const parts = [...all, ...all.slice(0, 1)].map((entry) => encodeSnapshot([entry]).subarray(1));
+  const refusal = rejection(
+    life.backend.restore(Buffer.concat([Uint8Array.of(0x9f), ...parts, Uint8Array.of(0xff)])),
+  );
   const { value } = (await life.longAnswer(what, refusal)) ?? {};
   if (!BackendError.is(value, "corrupt") || value.outcome !== "none")
     fail(`${what} (SNAP-009): expected corrupt, outcome none; it was ${String(value)}`);
@@ -113,34 +178,19 @@ async function learnRestored(
   ...states: readonly ReadonlyMap<string, Entry>[]
 ): Promise<void> {
   const { backend, claims, model } = life;
-  const entry = life.drafts.draft(random, life.ref(random), "small");
+  const entry = life.drafts.fresh(random, {
+    ...life.ref(random),
+    name: `after-${model.log.length}`,
+  });
   const what = `apply ${tellReference(entry.ref)} after an aborted restore`;
   const { revision } = await life.answer(what, backend.apply(entry.as, entry.body));
   const key = referenceKey(entry.ref);
   const keys = new Set(states.flatMap((state) => [...state.keys()]));
-  keys.delete(key);
   const possible = [...keys].map((each) => [each, states.map((state) => state.get(each))] as const);
-  await learnOutcome(life, new Map(possible), claims.restore === "atomic");
+  await learnOutcome(life, new Map(possible), "an aborted restore", claims.restore === "atomic");
   model.renew();
-  model.write(key, entry, { revision, how: "renewed" });
+  model.write(key, entry, { revision });
 }
-
-/** Ever new states, one after another, each of which is there when the store is opened anew. */
-export const again: Act = async (life, random, size) => {
-  if (!restores(life.claims)) return;
-  const isReopened = life.isDurable && random.chance(0.7);
-  const then = isReopened ? ", and open the store anew after each" : "";
-  life.say(`restore ${size} small snapshots one after another${then}`);
-  for (let i = 0; i < size; i++) {
-    const { bytes, entries } = madeSnapshot(life, random, 2);
-    await life.longAnswer(`restore ${i + 1} of ${size}`, life.backend.restore(bytes));
-    life.model.restore(entries);
-    if (!isReopened) continue;
-    await life.reopen();
-    await life.compare(random);
-  }
-  await life.compare(random);
-};
 
 /** Moves everything to a new store, and goes on there. */
 export const move: Act = async (life, random) => {
@@ -149,51 +199,47 @@ export const move: Act = async (life, random) => {
   const bytes = await life.snapshot();
   const entries = life.model.entries();
   await life.beginAnew();
-  await life.longAnswer("restore into a new store", life.backend.restore(bytes));
-  life.model.restore(entries);
+  await life.restore({ bytes, entries, text: "it into a new store" });
   await life.compare(random);
 };
 
-/** A snapshot of many resources, with what is there or without. */
+/** A snapshot of so many new resources. Of the first that are there, some stay, some change their body or format, some go. */
 export function madeSnapshot(life: Life, random: Random, size: number): TakenSnapshot {
-  const entries = random.chance(0.4) ? life.model.entries() : new Map<string, Entry>();
-  for (const ref of manyRefs(life, random, size))
-    entries.set(referenceKey(ref), life.drafts.draft(random, ref, "small"));
-  const text = `a snapshot of ${entries.size} resources`;
-  return { bytes: encodeSnapshot([...entries.values()]), entries, text };
-}
-
-/** So many references in up to four of the places that the life has. */
-export function manyRefs(life: Life, random: Random, size: number): readonly ResourceRef[] {
-  const places = random.some(life.population.refs, 4);
-  const first = random.below(3) * 100;
-  const refs = Array.from({ length: size }, (_, i) => {
-    const place = places[i % places.length] as ResourceRef;
-    return { ...place, name: `r-${first + Math.floor(i / places.length)}` };
-  });
-  return unique(refs);
-}
-
-async function assertOldOrNew(
-  life: Life,
-  kind: string,
-  ...states: readonly ReadonlyMap<string, Entry>[]
-): Promise<void> {
-  const format = life.drafts.fullest(kind);
-  const what = `list ${kind} during a restore`;
-  const { items } = await life.longAnswer(what, life.backend.list(kind, undefined, format));
-  const fits = (state: ReadonlyMap<string, Entry>): boolean => {
-    const due = listed(state.values(), kind);
-    return (
-      due.length === items.length &&
-      due.every(
-        (entry, i) =>
-          items[i] !== undefined && showsEntry(life.backend, entry, format, items[i], what),
-      )
-    );
+  const { drafts } = life;
+  const old = [...life.model.entries().values()].slice(0, 12);
+  const all = [
+    ...old.flatMap(
+      (entry, i) =>
+        [[], [entry], [drafts.fresh(random, entry.ref, entry.as)], [drafts.relabelled(entry)]][
+          i % 4
+        ] ?? [],
+    ),
+    ...manyRefs(life, size).map((ref, i) =>
+      i % 10 === 1 ? drafts.draft(random, ref, "small") : drafts.fresh(random, ref),
+    ),
+  ];
+  const entries = new Map(all.map((entry) => [referenceKey(entry.ref), entry]));
+  return {
+    bytes: snapshotOf(entries.values()),
+    entries,
+    text: `a snapshot of ${entries.size} resources`,
   };
-  if (!states.some(fits))
-    fail(
-      `${what} (SNAP-018): its ${items.length} resources are neither those before (${listed(states[0]?.values() ?? [], kind).length}) nor those after`,
-    );
+}
+
+/**
+ * So many references, nearly all of one kind. Each name is in every namespace, and names sort differently by bytes, by UTF-16 and
+ * by a collation, so that a page that goes on behind the last name loses some.
+ */
+export function manyRefs({ population }: Life, size: number): readonly ResourceRef[] {
+  const { places, isOdd } = population;
+  const main = places.filter(({ kind }) => kind === places[0].kind);
+  const starts = isOdd ? ["r-", "R+&/", "r-", "\uff5e", "\u{1f600}"] : ["r-"];
+  return Array.from({ length: size }, (_, i) => {
+    const number = Math.floor(i / main.length);
+    if (i % 50 === 4) return { ...(places.at(-1) ?? places[0]), name: `other-${i}` };
+    return {
+      ...(main[i % main.length] ?? places[0]),
+      name: `${starts[number % starts.length]}${number}`,
+    };
+  });
 }

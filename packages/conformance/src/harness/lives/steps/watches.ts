@@ -1,6 +1,10 @@
 /** Steps of watches: opened and resumed, read slowly, left alone, ended in every way. */
 
 import type { Cursor } from "@engenho/sdk";
+import { rejection } from "../../assertions.ts";
+import { errorLine } from "../../error-line.ts";
+import { nextTurn } from "../../next-turn.ts";
+import { afterTimeJump } from "../../time-jump.ts";
 import type { Mark } from "../reader.ts";
 import { tellReference } from "../references.ts";
 import { anyRequest } from "../watches.ts";
@@ -8,38 +12,97 @@ import type { Act } from "./act.ts";
 
 const mostWatches = 6;
 
+const endings = [
+  ["close", "abort"],
+  ["abort", "close"],
+  ["close", "close"],
+  ["close"],
+  ["abort"],
+] as const;
+
 const nowhere: Mark = {
   cursor: "no-such-cursor" as Cursor,
+  at: Infinity,
   known: () => new Map(),
   request: undefined,
   text: "that no call has returned",
 };
 
 export const watch: Act = async (life, random) => {
-  if (!life.claims.verbs.includes("watch")) return;
+  if (!life.canWatch) return;
   if (life.watches.readers.length >= mostWatches) return await unwatch(life, random, 1);
   const since = random.chance(0.6) ? life.watches.anyMark(random) : undefined;
   const isUnknown = since === undefined && random.chance(0.1);
   const request = anyRequest(life, random, since);
   const limit = random.pick([undefined, undefined, 200, 10]);
   const reader = await life.watches.open(request, isUnknown ? nowhere : since, limit);
-  const from =
-    since === undefined && !isUnknown ? "" : ` since the cursor ${(since ?? nowhere).text}`;
-  life.say(`${reader.name}${from}${limit === undefined ? "" : ` with bufferLimit ${limit}`}`);
+  life.say(`${reader.name}${limit === undefined ? "" : ` with bufferLimit ${limit}`}`);
   if (random.chance(0.7)) await reader.settle();
+};
+
+/** Watches each kind, in up to so many formats, and one namespace. */
+export const follow: Act = async (life, random, size) => {
+  if (!life.canWatch) return;
+  const {
+    kinds,
+    places: [place],
+  } = life.population;
+  life.say("watch each kind, and one namespace");
+  for (const { kind, namespace } of [
+    ...kinds.map((each) => ({ kind: each, namespace: undefined })),
+    place,
+  ])
+    for (const format of random.some(life.drafts.formats(kind), size))
+      await (await life.watches.open({ kind, namespace, format })).settle();
+};
+
+/** From here on a reset is a failure: for lives with few writes and no restore. */
+export const calm: Act = async (life) => {
+  life.watches.isCalm = true;
+};
+
+/** Lists, for a later `resume`. */
+export const mark: Act = async (life, random) => {
+  const [{ kind, namespace }] = life.population.places;
+  life.say("list, and keep the cursor");
+  for (const place of [undefined, namespace])
+    await life.list(kind, place, life.format(random, kind));
+};
+
+/** Watches since the oldest cursors that the life has kept. */
+export const resume: Act = async (life, random, size) => {
+  if (!life.canWatch) return;
+  life.say("watch since earlier cursors, and write one resource more");
+  const readers = [];
+  for (const since of life.watches.marks.slice(0, size))
+    readers.push(await life.watches.open(anyRequest(life, random, since), since));
+  // Live events follow what was missed.
+  await life.write(life.change(random, { ...life.population.places[0], name: "live" }));
+  for (const reader of readers) await life.watches.finish(reader);
+};
+
+/** A reader may lose its watch after any event: one of a replay, of a batch of writes, of a watch that was resumed itself. */
+export const retrace: Act = async (life, random) => {
+  const [reader] = life.watches.readers;
+  if (reader === undefined) return;
+  life.say(`watch since the cursor of each event of ${reader.name}`);
+  await reader.settle();
+  const marks = [...reader.marks];
+  for (const [i, since] of marks.entries()) {
+    const resumed = await life.watches.resume(
+      reader.request,
+      since,
+      life.isBroad ? random.pick([undefined, 2]) : undefined,
+    );
+    if (i < reader.marks.length && i % 4 === 0) marks.push(...random.some(resumed.marks, 2));
+  }
 };
 
 export const unwatch: Act = async (life, random) => {
   const { readers } = life.watches;
   if (readers.length === 0) return;
   const reader = random.pick(readers);
-  const ways = random.pick([
-    ["close"],
-    ["abort"],
-    ["close", "abort"],
-    ["abort", "close"],
-    ["close", "close"],
-  ] as const);
+  const ways = random.pick(endings);
   life.say(`${ways.join(" and ")} ${reader.name}`);
   await life.watches.shut(reader, ways);
   await life.assertCounts();
@@ -54,81 +117,118 @@ export const hold: Act = async (life, random) => {
   reader.hold(!reader.isHeld);
 };
 
-/** A reader that falls behind, catches up and falls behind again. */
-export const lapse: Act = async (life, random, size) => {
-  if (!life.claims.verbs.includes("watch")) return;
-  const { kind, namespace } = life.ref(random);
-  const place = random.chance(0.5) ? undefined : namespace;
-  const refs = life.population.refs.filter(
-    (ref) => ref.kind === kind && (place === undefined || ref.namespace === place),
-  );
-  const limit = random.pick([1, 3, 10]);
-  const request = { kind, namespace: place, format: life.format(random, kind) };
-  const reader = await life.watches.open(request, undefined, limit);
-  life.say(`${reader.name} with bufferLimit ${limit}, which falls behind ${size} times`);
-  for (let i = 0; i < size; i++) {
-    await reader.settle();
-    reader.hold(true);
-    for (let more = random.below(3 * limit + 3); more > 0; more--)
-      await life.apply(life.drafts.draft(random, random.pick(refs), "small"));
-    reader.hold(false);
-  }
-  await reader.settle();
-};
-
-/** Readers that come back after ever more changes, up to where the store remembers no more. */
-export const lag: Act = async (life, random, size) => {
-  if (!life.claims.verbs.includes("watch") || !life.claims.resume) return;
-  const { backend } = life;
-  const ref = life.ref(random);
-  const request = {
-    kind: ref.kind,
-    namespace: ref.namespace,
-    format: life.format(random, ref.kind),
+/** A reader that falls behind again and again, also while it reads the initial state or the state behind a reset. */
+export const lapse =
+  (limit: number): Act =>
+  async (life, random, size) => {
+    if (!life.canWatch) return;
+    const { places } = life.population;
+    const { kind, namespace } = places[0];
+    const refs = ["a", "b", "c", "d", "e"].map((name) => ({ ...places[0], name }));
+    await life.writeAll(
+      life.plan(random, [...refs, ...places.map((place) => ({ ...place, name: "z" }))], 0),
+    );
+    const request = {
+      kind,
+      namespace: limit === 1 ? undefined : namespace,
+      format: life.format(random, kind),
+    };
+    const reader = await life.watches.open(request, undefined, limit);
+    life.say(
+      `${reader.name} with bufferLimit ${limit}, which falls behind ${size} times, and reads slowly in between`,
+    );
+    const write = (): Promise<void> => life.write(life.change(random, random.pick(refs)));
+    for (let i = 0; i < size; i++) {
+      reader.hold(true);
+      // Just within the limit, just beyond it, and beyond it twice.
+      for (
+        let more = [0, limit + 2, 2 * limit + 5, limit + 3, limit + 1][i % 5] ?? 0;
+        more > 0;
+        more--
+      )
+        await write();
+      for (let sips = i % 2 === 0 ? 4 + limit : 0; sips > 0; sips--) {
+        await write();
+        reader.sip();
+        await nextTurn();
+      }
+      reader.hold(false);
+      await reader.settle();
+    }
+    life.say("two more writes, each of which is read at once");
+    for (let i = 0; i < 2; i++) await write().then(() => reader.settle());
   };
-  life.say(
-    `${size} writes of ${tellReference(ref)}, and watches since the cursors of lists between them`,
-  );
+
+/** Readers that come back after ever more changes, up to the very one where the store remembers no more. */
+export const lag: Act = async (life, random, size) => {
+  if (!life.canWatch || !life.claims.resume) return;
+  const { backend, watches } = life;
+  const place = { kind: life.population.places[0].kind, namespace: "lagging" };
+  const request = { ...place, format: life.drafts.fullest(place.kind) };
+  life.say(`up to ${size} writes, and watches since the cursors of lists between them`);
   const marks: Mark[] = [];
-  for (let i = 0; i < size; i++) {
+  const isReset = async (index: number, limit?: number): Promise<boolean> => {
+    const since = { ...(marks[index] as Mark), text: `of ${marks.length - index} changes ago` };
+    return (await watches.resume(request, since, limit)).wasReset;
+  };
+  await life.write(life.change(random, { ...place, name: "early" }, 0));
+  while (marks.length < size) {
     const listing = backend.list(request.kind, request.namespace, request.format);
-    const { cursor } = await life.answer("list between writes", listing);
-    marks.push(life.watches.markOf(cursor, `before write ${i + 1} of ${size}`));
-    await life.apply(life.drafts.draft(random, ref, "small"));
+    marks.push(
+      watches.markOf((await life.answer("list between writes", listing)).cursor, request, ""),
+    );
+    const name = marks.length === 1 ? "early" : `r-${marks.length % 3}`;
+    await life.write(life.change(random, { ...place, name }, name === "early" ? 1 : 0.2));
+    if ([300, 1_100].includes(marks.length) && (await isReset(0, 2 * size))) break;
   }
+  await isReset(0);
   // The first one that is resumed without a reset lies between these.
-  let [low, high] = [0, size - 1];
+  let [low, high] = [0, (await isReset(0, 2 * size)) ? marks.length - 1 : 0];
   while (low < high) {
     const middle = (low + high) >> 1;
-    const reader = await life.watches.open(request, marks[middle]);
-    await reader.settle();
-    [low, high] = reader.wasReset ? [middle + 1, high] : [low, middle];
-    await life.watches.shut(reader, ["close"]);
+    [low, high] = (await isReset(middle, 2 * size)) ? [middle + 1, high] : [low, middle];
   }
 };
 
-/** Many watches of the same. */
+/** Many watches of the same, which end in every way while the others go on. */
 export const crowd: Act = async (life, random, size) => {
-  if (!life.claims.verbs.includes("watch")) return;
-  const entry = life.drafts.draft(random, life.ref(random), "small");
-  const { kind } = entry.ref;
-  life.say(`${size} watches of ${kind}, one apply, and close them`);
-  const request = { kind, namespace: undefined, format: life.format(random, kind) };
-  const readers = [];
-  for (let i = 0; i < size; i++) readers.push(await life.watches.open(request));
-  await life.apply(entry);
-  await life.watches.settle();
-  for (const reader of readers) await life.watches.shut(reader, ["close"]);
-  await life.assertCounts();
+  if (!life.canWatch) return;
+  const ref = { ...life.ref(random), namespace: "crowded" };
+  life.say(`${size} watches of ${tellReference(ref)}, which is written while they end one by one`);
+  const request = { ...ref, format: life.format(random, ref.kind) };
+  const readers = await Promise.all(Array.from({ length: size }, () => life.watches.open(request)));
+  for (const [i, reader] of readers.entries()) {
+    const ways = endings[i];
+    if (ways !== undefined) life.say(`${ways.join(" and ")} ${reader.name}`);
+    await life.watches.shut(reader, ways ?? random.pick(endings));
+    if (ways === undefined) continue;
+    // It may be given the number of the one that is gone, or of one that is not.
+    if (i === 1) readers.push(await life.watches.open(request));
+    await life.write(life.change(random, ref));
+    await life.watches.settle();
+    await life.assertCounts();
+  }
 };
 
-/** What a connection does that is idle for a while. */
-export const pause: Act = async (life, random) => {
-  const entry = life.drafts.draft(random, life.ref(random), "small");
-  const milliseconds = random.pick([30, 130, 250]);
-  life.say(`wait ${milliseconds} ms, then apply ${entry.ref.kind} ${entry.ref.name}`);
+/** Nothing happens for a second, and then the clocks say that it was an hour. */
+export const silence: Act = async (life, random) => {
   await life.watches.settle();
-  await new Promise((resolve) => setTimeout(resolve, milliseconds));
-  await life.apply(entry);
-  await life.watches.settle();
+  life.say("nothing happens for an hour (the clocks jump, and timers fire); then write again");
+  await afterTimeJump(1_200, 3_700_000, async () => {
+    const goOn = async (): Promise<void> => {
+      await life.compare(random);
+      await life.writeAll(life.plan(random, life.population.refs), 1);
+      await life.watches.settle();
+      await resume(life, random, 2);
+    };
+    const failure = await rejection(goOn());
+    // A process that was suspended may have lost its lease or its connection, if it says so.
+    if (failure !== undefined && !/\[(?:unavailable|timeout)\]/.test(errorLine(failure.value)))
+      throw failure.value;
+    for (const reader of life.watches.readers)
+      await rejection(life.watches.shut(reader, ["close"]));
+    await life.close();
+  });
+  // Its clock would go backwards.
+  await life.beginAnew();
 };

@@ -1,0 +1,13 @@
+/** What requirements write the lives of a store with. */
+
+export * from "./run-lives.ts";
+export * from "./steps/contents.ts";
+export * from "./steps/ends.ts";
+export * from "./steps/openings.ts";
+export * from "./steps/others.ts";
+export * from "./steps/races.ts";
+export * from "./steps/reads.ts";
+export * from "./steps/snapshots.ts";
+export * from "./steps/watches.ts";
+export * from "./steps/writes.ts";
+export * from "./steps/extras.ts";

@@ -1,0 +1,49 @@
+/** Lets minutes pass at once for the stores of one requirement, as they do for a process that was suspended. */
+
+import { setTimeout as sleep } from "node:timers/promises";
+import { pendingTimers } from "./handle-tracker.ts";
+import { currentScope, type RequirementScope } from "./requirement-scope.ts";
+
+/** How far ahead the clocks are for each scope. */
+const jumps = new Map<RequirementScope | undefined, number>();
+let restoreClocks = (): void => {};
+
+function shiftClocks(): () => void {
+  const clocks = [Date, performance].map((clock: { now: () => number }) => {
+    const { now } = clock;
+    clock.now = () => now.call(clock) + (jumps.get(currentScope()) ?? 0);
+    return { clock, now };
+  });
+  return () => clocks.forEach(({ clock, now }) => (clock.now = now));
+}
+
+/**
+ * Waits for `realMs`, then runs `act` with the clocks `jumpMs` ahead. Timers that were pending all the while and are due by then
+ * fire first. Other requirements keep their timers and see the true time.
+ */
+export async function afterTimeJump(
+  realMs: number,
+  jumpMs: number,
+  act: () => Promise<void>,
+): Promise<void> {
+  const scope = currentScope();
+  const timers = scope === undefined ? [] : pendingTimers(scope);
+  await sleep(realMs);
+  if (jumps.set(scope, jumpMs).size === 1) restoreClocks = shiftClocks();
+  try {
+    for (const timer of timers) {
+      // Node has no public way to read or shorten a delay. It is -1 once the timer is cleared.
+      const delay: unknown = Reflect.get(timer, "_idleTimeout");
+      const isDue = typeof delay === "number" && delay > realMs && delay <= jumpMs;
+      if (!isDue || Reflect.get(timer, "_destroyed") === true) continue;
+      Reflect.set(timer, "_idleTimeout", 1);
+      timer.refresh();
+      Reflect.set(timer, "_idleTimeout", delay);
+    }
+    await sleep(20);
+    await act();
+  } finally {
+    jumps.delete(scope);
+    if (jumps.size === 0) restoreClocks();
+  }
+}
