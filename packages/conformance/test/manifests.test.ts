@@ -12,7 +12,7 @@ afterAll(() => server[Symbol.asyncDispose]());
 const subject = schemaSubject(server);
 
 test("a store with a schema conforms in every profile, and nothing is skipped", async () => {
-  const report = await judge(requirements, subject);
+  const report = await judge(requirements, subject, { thoroughSeconds: 1, timeoutMs: 120_000 });
   expect(report.requirements.filter(({ status }) => status !== "passed")).toEqual([]);
   const results = Object.values(report.profiles).map(({ result }) => result);
   expect(results).toEqual(Array(6).fill("conformant"));

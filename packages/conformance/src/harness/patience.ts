@@ -14,14 +14,14 @@ export function patienceMs(): number {
   return Math.max(leastPatienceMs, (currentScope()?.timeoutMs ?? 0) / 6);
 }
 
-/** The promise's result; fails once patience is over. With a `scope`, patience begins anew at each progress in it. */
-export async function withPatience<T>(
-  promise: Promise<T>,
-  what: string,
-  scope: { readonly progress: number } = { progress: 0 },
-): Promise<T> {
-  const patience = patienceMs();
-  const result = await settleUnlessIdle(promise, patience, scope);
+/**
+ * The promise's result; fails once patience is over. With a `share` it lasts at least that part of the check's timeout, and begins
+ * anew at each progress of the check: a call may queue behind many others, also those of another requirement on the same server.
+ */
+export async function withPatience<T>(promise: Promise<T>, what: string, share = 0): Promise<T> {
+  const scope = share > 0 ? currentScope() : undefined;
+  const patience = Math.max(patienceMs(), share * (scope?.timeoutMs ?? 0));
+  const result = await settleUnlessIdle(promise, patience, scope ?? { progress: 0 });
   if (result !== timedOut) return result;
   return hitLimit(`${what} within ${formatDuration(patience)}`);
 }

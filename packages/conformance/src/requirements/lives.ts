@@ -44,6 +44,7 @@ import {
   move,
   namesakes,
   near,
+  outlive,
   outside,
   overlap,
   parallel,
@@ -64,6 +65,7 @@ import {
   sizes,
   snapshot,
   spoil,
+  stall,
   swap,
   times,
   together,
@@ -116,7 +118,15 @@ export const overlappingCalls: Requirement = concurrencyMust({
   isBroad: true,
   check: living(
     [
-      [follow, [triples, 54], ...times(6, [parallel, 30]), [parallel, 150], [swap, 20]],
+      [
+        follow,
+        [triples, 54],
+        ...times(6, [parallel, 30]),
+        [parallel, 150],
+        [swap, 20],
+        fill,
+        ...times(20, [race, 2]),
+      ],
       [fill, ...times(6, together, ...overlaps), restart, together],
       [fill, follow, ...times(30, abort)],
       [fill, ...times(2, [beside("list"), 12], [beside("snapshot"), 12], [beside("watch"), 3])],
@@ -138,7 +148,7 @@ export const largeStores: Requirement = concurrencyMust({
         fill,
         mark,
         follow,
-        hold,
+        stall,
         [load, 1_100],
         [resume, 2],
         compare,
@@ -173,7 +183,7 @@ export const readersKnowTheState: Requirement = watchMust({
   isBroad: true,
   check: living(
     [
-      [[lag, 2_200]],
+      [[lag, 2_200], kill, [lag, 12]],
       [
         [lapse(3), 10],
         retrace,
@@ -185,7 +195,7 @@ export const readersKnowTheState: Requirement = watchMust({
         fill,
       ],
       [fill, follow, [load, 8], [write, 20], retrace, [restore, 6], [write, 6], retrace],
-      [[crowd, 70], [follow, 4], respell, back, fill, hold, hold, [restore, 3], [restore, 3], fill],
+      [[crowd, 70], [follow, 4], respell, back, fill, stall, [restore, 3], [restore, 3], fill],
       ...[restart, kill, rollBack].map((end): Script => [
         [climb, 3],
         mark,
@@ -338,7 +348,7 @@ export const livesWithOthers: Requirement = externalMust({
         follow,
         [join(), 4],
         follow,
-        ...times(3, [chorus, 30], [race, 4], [race, 4]),
+        ...times(3, [chorus, 30], [race, 4], ...times(12, [race, 2])),
         [restore, 6],
         agree,
         [write, 30],
@@ -349,6 +359,7 @@ export const livesWithOthers: Requirement = externalMust({
         agree,
       ],
       [fill, ...firstCallsAfterOthers, follow, undo],
+      [join(), follow, join(), follow, outlive],
       [
         [flood, 20],
         mark,

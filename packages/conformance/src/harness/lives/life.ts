@@ -26,7 +26,7 @@ import { settleWithin, timedOut } from "../deadline.ts";
 import { fixturesOf } from "../fixtures.ts";
 import { preconditionsOf } from "../kind-claims.ts";
 import { withPatience } from "../patience.ts";
-import { currentScope, noteProgress } from "../requirement-scope.ts";
+import { noteProgress } from "../requirement-scope.ts";
 import type { OutsideWriter } from "../subject.ts";
 import { awaitedLater, pause } from "./pause.ts";
 import { shows } from "../shows.ts";
@@ -101,7 +101,7 @@ export class Life {
     this.steps = steps;
     this.claims = this.backend.capabilities;
     this.drafts = new Drafts(this.backend);
-    this.population = populate(random, this.claims, fixturesOf(this.backend));
+    this.population = populate(random, this.claims, fixturesOf(this.backend), this.isBroad);
     this.watches = new Watches(this);
   }
 
@@ -155,7 +155,7 @@ export class Life {
     );
   }
 
-  /** The last writes of the resource that a failure names: a step of many writes does not tell them. */
+  /** The last events and writes of the watch and the resource that a failure names: a step of many writes does not tell them. */
   background(message: string): readonly string[] {
     const told = [...new Set(this.model.log)].map((key) => ({
       key,
@@ -164,7 +164,12 @@ export class Life {
     const [named] = told
       .filter(({ text }) => message.includes(text))
       .sort((a, b) => b.text.length - a.text.length);
-    if (named === undefined) return [];
+    const reader = this.watches.readers.find((each) => message.startsWith(each.name));
+    const trail =
+      reader === undefined
+        ? []
+        : [`(last events of that watch: ${reader.trail.join(", ") || "none"})`];
+    if (named === undefined) return trail;
     const writes = this.model.history(named.key).filter(({ how }) => how !== "renewed");
     const last = writes
       .slice(-4)
@@ -172,7 +177,7 @@ export class Life {
         ({ entry, revision = "unseen", step }) =>
           `in step ${step} ${entry === undefined ? "deleted" : `revision ${revision} (${entry.text})`}`,
       );
-    return [`the failure. Last of ${writes.length} writes of ${named.text}: ${last.join("; ")}`];
+    return [...trail, `(last of ${writes.length} writes of ${named.text}: ${last.join("; ")})`];
   }
 
   /** Where a body comes from that should not be there. */
@@ -239,11 +244,7 @@ export class Life {
 
   /** The call's answer; it has to come, and to be no refusal. */
   async answer<T>(what: string, call: Promise<T>): Promise<T> {
-    return await withPatience(
-      assertResolves(call, what),
-      `${what} has not answered`,
-      currentScope(),
-    );
+    return await withPatience(assertResolves(call, what), `${what} has not answered`, 0.7);
   }
 
   /** Fails unless the call is refused with one of these codes, and without an effect. */
@@ -254,11 +255,10 @@ export class Life {
     ref?: ResourceRef,
   ): Promise<void> {
     const expected = { outcome: "none", ...(ref !== undefined && { ref }) } as const;
-    await withPatience(
-      assertRejects(call, codes, what, expected),
-      `${what} has not answered`,
-      currentScope(),
-    );
+    const refusal = assertRejects(call, codes, what, expected);
+    const error = await withPatience(refusal, `${what} has not answered`, 0.7);
+    if (this.isBroad && /value\W{1,6}1\d{6}\b/.test(`${error.message} ${String(error.cause)}`))
+      fail(`${what}: the error repeats a value of a manifest (CORE-092): ${error.message}`);
   }
 
   apply(entry: Entry, condition?: Condition): Promise<void> {

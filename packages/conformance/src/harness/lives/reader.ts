@@ -80,6 +80,8 @@ export class Reader {
   #isReplay: boolean;
   /** Whether it had to begin anew. */
   wasReset = false;
+  /** Its last events, as a story has them. */
+  readonly trail: string[] = [];
   /** The cursors of its first events. */
   readonly marks: Mark[] = [];
   /** From this change of the store on, it is owed those of resources that it knows nothing of. */
@@ -140,6 +142,7 @@ export class Reader {
       await withPatience(
         promise,
         `${this.name} does not deliver ${missing} (WATCH-034; ${this.#progress()})`,
+        1 / 3,
       );
     }
   }
@@ -185,6 +188,11 @@ export class Reader {
   }
 
   #take(event: WatchEvent, shown: Revision | null | undefined): void {
+    const about =
+      "resource" in event
+        ? ` ${event.resource.ref.name.slice(0, 20)}@${event.resource.revision.slice(-8)}`
+        : "";
+    if (this.trail.push(event.type + about) > 14) this.trail.shift();
     if (event.type === "reset") {
       if (this.#life.watches.isCalm)
         fail(`${this.name}: a reset came (${event.reason}) although nothing was lost (WATCH-020)`);
@@ -257,7 +265,7 @@ export class Reader {
     this.#life.scribble(resource);
     this.#mark(
       event.cursor,
-      `an event "${type}"${this.#hasBookmark ? "" : " before the first bookmark"}`,
+      `an event "${type}"${this.#hasBookmark ? "" : ` before the first bookmark, ${this.#isReplay ? "in an initial state" : "among those that a resumed watch had missed"},`}`,
     );
   }
 

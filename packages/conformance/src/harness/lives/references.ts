@@ -53,11 +53,17 @@ export interface Population {
 type Place = Omit<ResourceRef, "name">;
 
 /** Some references that the backend takes. */
-export function populate(random: Random, claims: Capabilities, fixtures: Fixtures): Population {
+export function populate(
+  random: Random,
+  claims: Capabilities,
+  fixtures: Fixtures,
+  isBroad: boolean,
+): Population {
   // A long reference needs its room in the body too.
   if (!fixtures.takesAnything() || claims.maxBodyBytes < 8_192)
     return plainPopulation(random, claims, fixtures);
-  const some = random.pick(kinds);
+  // Long kinds make a failure hard to read, and a bug with them would fail every narrow requirement.
+  const some = random.pick(kinds.filter(([kind]) => isBroad || kind.length < 100));
   const namespaces = [...random.some(spaces, 2), undefined];
   const names = new Set([
     ...random.some(random.pick(families), 3),

@@ -224,6 +224,15 @@ async function bodySizeIsLimited({ backend, capabilities }: CheckContext): Promi
     "a body of one byte more than maxBodyBytes",
     { outcome: "none", retryable: false },
   );
+  const fixtures = fixturesOf(backend);
+  for (const as of ["json", "yaml"].filter((text) => fixtures.takesAnything(text))) {
+    const wide = fixtures.manifestOf(ref, { format: as, value: "\u20ac".repeat(limit / 3) });
+    await assertRejects(
+      backend.apply(as, wide.body),
+      "too_large",
+      `${as} of more bytes than maxBodyBytes, and fewer letters`,
+    );
+  }
   assertEqual(backend.resourceCount(), 1, "resources after the refusal");
 }
 

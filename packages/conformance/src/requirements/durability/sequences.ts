@@ -83,6 +83,12 @@ async function endSequence(
     assertState(await stateOf(end.backend, when), allowed, `what is there ${when}`);
     // What stands in the way of a write is there after short sequences too.
     if (writes.length < 3) await assertRepeatable(end, last, after, when);
+    // A record behind a torn one is lost only at the next opening.
+    if (writes.length === 1 && context.subject?.reopen !== undefined) {
+      const anew = `after the same write once more and another opening, ${when}`;
+      const reopened = await assertResolves(end.reopen(), `opening ${anew}`);
+      assertState(await stateOf(reopened, anew), [after], `what is there ${anew}`);
+    }
     await end.discard();
   }
   await store.discard();

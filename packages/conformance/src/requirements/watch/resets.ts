@@ -10,6 +10,7 @@ import { snapshotEntry } from "../../harness/snapshot-entry.ts";
 import { withPatience } from "../../harness/patience.ts";
 import { recordWatch } from "../../harness/watch-recorder.ts";
 import { assertChanges, WriteLog } from "../../harness/write-log.ts";
+import { bystander, calm, scripted } from "../../harness/lives/index.ts";
 import type { Requirement } from "../requirement.ts";
 import { watchMust } from "./must.ts";
 
@@ -29,6 +30,7 @@ export const watchResetRequirements: readonly Requirement[] = [
     fix: "Compare with `>` rather than `>=`, and do not count bookmarks or the replay.",
     check: async (context) => {
       await fullBufferIsDelivered(context);
+      await scripted(calm, bystander)(context);
       await defaultBufferIsDelivered((await context.openAnother()).backend);
     },
   }),

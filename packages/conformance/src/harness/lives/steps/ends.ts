@@ -85,7 +85,7 @@ export const recover =
     await life.beginAnew();
     await load(life, random, 2);
     await crashIn(verb, at)(life, random, 1);
-    for (const next of [write, rollBack]) {
+    for (const next of [write, rollBack, load]) {
       await next(life, random, 1);
       await assertLeft(life, "after that (DUR-005)");
     }

@@ -109,14 +109,46 @@ export const churn =
     const round = 30;
     const refs = manyRefs(life, round + size / round);
     life.say(`${size} applies and deletes of a few dozen resources, ${clients} at a time`);
+    const write = endingAtRareSteps(life, round);
     for (let done = 0; done < size; done += round) {
       const first = Math.floor(done / round / 3);
       const some = random.some(refs.slice(first, first + round), size - done);
-      await life.writeAll(life.plan(random, some), clients, clients > 1 ? random : undefined);
+      if (clients > 1) await life.writeAll(life.plan(random, some), clients, random);
+      else for (const each of life.plan(random, some)) await write(each);
       await life.watches.settle();
       await assertLeft(life, `after ${done + some.length} of those writes`);
     }
   };
+
+/** A write with more steps than any of the first ones compacts or rotates something: the store is ended at those steps. */
+function endingAtRareSteps(life: Life, first: number): (write: Write) => Promise<void> {
+  let [count, usual, left] = [0, 0, 16];
+  return async (write) => {
+    const looks: Promise<void>[] = [];
+    let steps = 0;
+    life.steps.listener = () => {
+      if (++steps <= usual || count < first || left-- <= 0) return;
+      const states = [life.model.entries(), written(life.model.entries(), write)];
+      looks.push(
+        awaitedLater(
+          assertLeft(
+            life,
+            `at step ${steps} of write ${count + 1}, where others had ${usual}`,
+            states,
+          ),
+        ),
+      );
+    };
+    await life.write(write).finally(() => (life.steps.listener = undefined));
+    if (count++ < first) usual = Math.max(usual, steps);
+    await Promise.all(looks);
+  };
+}
+
+function written(state: Map<string, Entry>, { ref, entry }: Write): Map<string, Entry> {
+  if (entry === undefined) state.delete(referenceKey(ref));
+  return entry === undefined ? state : state.set(referenceKey(ref), entry);
+}
 
 /** A sudden end at the acknowledgements of writes that come at once, or each while those before it are on their way. */
 export const acknowledge =
@@ -129,9 +161,7 @@ export const acknowledge =
     );
     const writes = life.plan(random, manyRefs(life, size));
     const [acknowledged, all] = [life.model.entries(), life.model.entries()];
-    const note = (state: Map<string, Entry>, { ref, entry }: Write): unknown =>
-      entry === undefined ? state.delete(referenceKey(ref)) : state.set(referenceKey(ref), entry);
-    for (const write of writes) note(all, write);
+    for (const write of writes) written(all, write);
     let count = 0;
     const calls = [];
     for (const [i, write] of writes.entries()) {
@@ -140,7 +170,7 @@ export const acknowledge =
       // `unchanged` is an acknowledgement too.
       const twin = entry !== undefined && i % 4 === 3 ? backend.apply(entry.as, entry.body) : call;
       const ended = Promise.race([call, twin]).then(async () => {
-        note(acknowledged, write);
+        written(acknowledged, write);
         // Of many, the ends of likely batches and the last.
         if (++count < size && size > 12 && ![1, 11, 17, 33, 65, 101].includes(count)) return;
         const when = `as the write of ${tellReference(ref)} is acknowledged (${count} of ${size})`;

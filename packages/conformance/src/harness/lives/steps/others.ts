@@ -66,6 +66,21 @@ export const leave: Act = async (life) => {
   life.say("close the second handle");
 };
 
+/** The handle that came first may own what the others share: a connection, a poller. The life goes on with a new store. */
+export const outlive: Act = async (life, random) => {
+  const { backend: first } = life.instance;
+  if (life.others.length === 0) return;
+  await life.answer("close of the first handle", first.close());
+  await life.watches.ended(first);
+  for (const handle of life.others) {
+    await life.use(handle);
+    life.say("the first handle is closed; write, and read everything");
+    await life.writeAll(life.plan(random, life.population.refs));
+    await life.compare(random);
+  }
+  await life.beginAnew();
+};
+
 /** Every handle has come to know everything; its watches without a read that would make it look. */
 export const agree: Act = async (life, random) => {
   await life.watches.settle();

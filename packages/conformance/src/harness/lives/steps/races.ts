@@ -92,11 +92,14 @@ export const race: Act = async (life, random, size) => {
   const ifRevision = present?.revision ?? "absent";
   const what = `${size} writes of ${tellReference(ref)} at once, each with ifRevision "${ifRevision}"`;
   life.say(what);
-  const calls = Array.from({ length: size }, (_, i) => {
-    const write = life.change(random, ref, life.takes("delete", ref) ? 0.4 : 0);
+  const calls = [];
+  for (let i = 0; i < size; i++) {
+    const write = life.change(random, ref, life.takes("delete", ref) ? 0.5 : 0);
     const by = life.handles[i % life.handles.length] as StoreBackend;
-    return { write, by, call: life.issue(write, { ifRevision }, by) };
-  });
+    calls.push({ write, by, call: life.issue(write, { ifRevision }, by) });
+    // The second of two may fall between the first one's check and its write.
+    if (size === 2) await pause(random, random.pick(["callbacks", "turns"]));
+  }
   const done = [];
   for (const each of calls) {
     const refusal = await life.answer(what, rejection(each.call));
@@ -122,6 +125,7 @@ export const swap: Act = async (life, random, size) => {
     const entry = life.drafts.fresh(random, { ...place, name: `one-${i % 2}` });
     await Promise.all([deleting, life.apply(entry)]);
     await life.list(place.kind, place.namespace, entry.as);
+    if (i % 4 === 1) await assertLeft(life, "after the namespace was emptied and filled");
   }
 };
 

@@ -25,7 +25,7 @@ export const load: Act = async (life, random, size) => {
   await life.list(place.kind, place.namespace, life.drafts.fullest(place.kind));
 };
 
-const atOnce = 140;
+const atOnce = 70;
 
 export const unload: Act = async (life, random, size) => {
   const refs = random.some(life.model.refs(), size);
@@ -210,9 +210,7 @@ export function madeSnapshot(life: Life, random: Random, size: number): TakenSna
   const all = [
     ...old.flatMap(
       (entry, i) =>
-        [[], [entry], [drafts.fresh(random, entry.ref, entry.as)], [drafts.relabelled(entry)]][
-          i % 4
-        ] ?? [],
+        [[], [drafts.relabelled(entry)], [drafts.fresh(random, entry.ref, entry.as)]][i % 3] ?? [],
     ),
     ...manyRefs(life, size).map((ref, i) =>
       i % 10 === 1 ? drafts.draft(random, ref, "small") : drafts.fresh(random, ref),

@@ -117,6 +117,31 @@ export const hold: Act = async (life, random) => {
   reader.hold(!reader.isHeld);
 };
 
+export const stall: Act = async (life) => {
+  life.say("stop reading from every watch");
+  for (const reader of life.watches.readers) reader.hold(true);
+};
+
+/** Only what waits for a reader counts against its limit: not what it has read, and not the changes of other places. */
+export const bystander: Act = async (life, random) => {
+  const [place, ...others] = life.population.places;
+  const reader = await life.watches.open(
+    { namespace: undefined, ...place, format: life.format(random, place.kind) },
+    undefined,
+    4,
+  );
+  life.say(
+    `${reader.name} with bufferLimit 4; four times: let two events wait beside writes of other places`,
+  );
+  const refs = [place, ...others].flatMap((each) => ["a", "b"].map((name) => ({ ...each, name })));
+  for (let round = 0; round < 4; round++) {
+    await reader.settle();
+    reader.hold(true);
+    await life.writeAll(life.plan(random, refs));
+    reader.hold(false);
+  }
+};
+
 /** A reader that falls behind again and again, also while it reads the initial state or the state behind a reset. */
 export const lapse =
   (limit: number): Act =>
@@ -155,8 +180,6 @@ export const lapse =
       reader.hold(false);
       await reader.settle();
     }
-    life.say("two more writes, each of which is read at once");
-    for (let i = 0; i < 2; i++) await write().then(() => reader.settle());
   };
 
 /** Readers that come back after ever more changes, up to the very one where the store remembers no more. */

@@ -119,7 +119,8 @@ export const refuse: Act = async (life, random, size) => {
 };
 
 export const compare: Act = async (life, random) => {
-  life.say("compare everything with what was written");
+  life.say("read everything, and every watch to its end");
+  life.watches.release();
   await life.compare(random);
 };
 
