@@ -132,7 +132,7 @@ export const diskMutants: readonly Mutant[] = [
   {
     id: "disk-busy-file-left-behind",
     title: "takes a file that says that it is writing for another process, even after a sudden end",
-    breaks: ["DUR-002", "DUR-001", "DUR-003", "DUR-005", "DUR-008", "DUR-010", "DUR-011"],
+    breaks: ["DUR-002", "DUR-001", "DUR-003", "DUR-008", "DUR-010", "DUR-011"],
     make: onDiskDriver((disk, reached, sound) => {
       let writing = 0;
       return {

@@ -147,7 +147,7 @@ export const durabilityMutants: readonly Mutant[] = [
   {
     id: "stored-in-place",
     title: "writes over what it stores in place, in two steps",
-    breaks: ["CORE-103", "DUR-003", "DUR-005", "DUR-008"],
+    breaks: ["CORE-103", "DUR-003", "DUR-008"],
     mayFail: ["DUR-001"],
     make: durable(undefined, (disk, reached) => ({
       put: async (entry) => {

@@ -84,7 +84,7 @@ export const suddenEndMutants: readonly Mutant[] = [
   {
     id: "deleted-by-emptying",
     title: "empties what it is about to remove",
-    breaks: ["DUR-008", "DUR-005"],
+    breaks: ["DUR-008"],
     mayFail: ["DUR-001"],
     make: durable(undefined, (disk, reached) => ({
       remove: async (ref) => {

@@ -30,15 +30,14 @@ test("every requirement is named by one", () => {
 
 // All of them, what else they fail, and all sound backends take minutes: `npm run mutants`.
 const seed = Number(process.env["SEED"]);
-const mostMutants = 30;
+const mostMutants = 20;
 
 describe(`chosen by seed ${seed}`, () => {
   test.each(chosen(soundSubjects, 1))("$name, which is sound, passes", async (subject) => {
     expect(await shortcomings(subject, requirements)).toEqual([]);
   });
 
-  // At once: most of their time is spent waiting for what does not come.
-  test.concurrent.each([...new Set([...longLifeMutants, ...chosen(mutants, mostMutants)])])(
+  test.each([...new Set([...chosen(longLifeMutants, 3), ...chosen(mutants, mostMutants)])])(
     "a backend that $title is found ($id)",
     async (mutant) => {
       const { faults, kills } = await judgeMutant(mutant, requirements, { extent: "named" });

@@ -45,7 +45,7 @@ export function settleWithinTicks<T>(
 export async function settleUnlessIdle<T>(
   promise: Promise<T>,
   milliseconds: number,
-  scope: { readonly progress: number },
+  scope: { readonly progress: number; readonly excused?: number },
 ): Promise<T | typeof timedOut> {
   let timer: NodeJS.Timeout | undefined;
   const limit = new Promise<typeof timedOut>((resolve) => {
@@ -54,7 +54,7 @@ export async function settleUnlessIdle<T>(
     const tick = (): void => {
       idle = scope.progress === seen ? idle + 1 : 0;
       seen = scope.progress;
-      if (seen > mostProgress) resolve(timedOut);
+      if (seen > mostProgress + (scope.excused ?? 0)) resolve(timedOut);
       else if (idle === ticksOfALimit) void giveUp(seen);
     };
     const giveUp = async (progress: number): Promise<void> => {

@@ -13,6 +13,8 @@ export interface RequirementScope {
   readonly measureSlowness: MeasureSlowness;
   /** How often its stores have made progress: a call ended, an event came, a store opened or took a step. */
   progress: number;
+  /** So much of it is no sign of a store that never comes to an end. */
+  excused?: number;
   /** What nobody caught: unhandled rejections and uncaught exceptions. */
   readonly strayErrors: unknown[];
   /** What was made in this scope and is still alive, by asynchronous id. */

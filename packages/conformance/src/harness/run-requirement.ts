@@ -59,7 +59,8 @@ export async function runRequirement(
   // What a check says whose time is up is about the stores that are closed under it.
   const findings = outcome === timedOut ? new Findings() : checked;
   const { timeoutMs, measureSlowness } = settings;
-  if (outcome === timedOut && scope.progress > mostProgress) findings.note("timeout", [endless]);
+  if (outcome === timedOut && scope.progress > mostProgress + (scope.excused ?? 0))
+    findings.note("timeout", [endless]);
   else if (outcome === timedOut)
     findings.noteLate("timeout", [timeoutLine(timeoutMs, calls)], measureSlowness);
   const hangs = outcome === timedOut && calls.pending(timeoutMs / 2) !== undefined;

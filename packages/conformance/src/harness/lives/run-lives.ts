@@ -131,7 +131,7 @@ async function live(
     for (const { act, size, seed: own } of steps) {
       begun++;
       // What is counted against stores that never come to an end is counted for each step, and large ones get more.
-      if (scope !== undefined) scope.progress = -100 * size;
+      if (scope !== undefined) scope.excused = scope.progress + 100 * size;
       await life.changeHandle(new Random(own));
       await act(life, new Random(own), size);
       // A store in memory would keep the other requirements waiting.

@@ -4,7 +4,7 @@ import type { CheckContext, Instance } from "../../harness/check-context.ts";
 import { assertResolves } from "../../harness/assertions.ts";
 import { awaitedLater } from "../../harness/lives/pause.ts";
 import { restores } from "../../harness/snapshot-claims.ts";
-import { crash, crashIn, scriptedWith, times } from "../../harness/lives/index.ts";
+import { recover, scriptedWith } from "../../harness/lives/index.ts";
 import type { Requirement } from "../requirement.ts";
 import { type EndingStore, openEnding } from "./moments.ts";
 import { durabilityMust } from "./must.ts";
@@ -27,7 +27,12 @@ export const durabilityOpeningRequirements: readonly Requirement[] = [
       "What a store shows when it is opened after a sudden end, and what it acknowledges from then on, is there after the next one; nothing from before comes back.",
     why: "A store that crashes once often crashes twice, and a journal that is played again brings back what was replaced since.",
     fix: "Forget a journal or an intent, durably, once it has been carried out and before the first write after it.",
-    check: scriptedWith("crash", ...times(3, [crashIn("restore"), 4], [crash, 6])),
+    check: scriptedWith(
+      "crash",
+      recover("writes", 1),
+      recover("restore", 1),
+      recover("restore", 6),
+    ),
   }),
   durabilityMust({
     id: "DUR-009",

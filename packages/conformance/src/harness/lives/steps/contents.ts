@@ -24,6 +24,7 @@ export const alike =
     const watch = (): Promise<unknown> =>
       Promise.all(watched.map((place) => watches.open({ ...place, format })));
     await watch();
+    await watches.settle();
     await life.writeAll(refs.map((ref) => ({ ref, entry: drafts.fresh(random, ref, "native") })));
     for (const { kind, namespace } of places) await life.list(kind, namespace, format);
     for (const ref of refs) await life.get(ref, format);
@@ -217,6 +218,7 @@ export const translate: Act = async (life, random) => {
   const ref = { kind: "ConfigMap", namespace: "no", name: "1e3" };
   if (life.watches.readers.length > 0)
     for (const format of ["json", "yaml"]) await life.watches.open({ ...ref, format });
+  await life.watches.settle();
   for (const [as = "", data = ""] of documents) {
     await life.apply(drafts.document(ref, as, data.replaceAll("\u2028", "\\u2028")));
     await life.get(ref, as === "json" ? "yaml" : "json");

@@ -220,6 +220,7 @@ export const crowd: Act = async (life, random, size) => {
   life.say(`${size} watches of ${tellReference(ref)}, which is written while they end one by one`);
   const request = { ...ref, format: life.format(random, ref.kind) };
   const readers = await Promise.all(Array.from({ length: size }, () => life.watches.open(request)));
+  await life.watches.settle();
   for (const [i, reader] of readers.entries()) {
     const ways = endings[i];
     if (ways !== undefined) life.say(`${ways.join(" and ")} ${reader.name}`);
