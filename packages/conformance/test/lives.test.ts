@@ -38,7 +38,7 @@ test("a life that goes wrong is told in a few steps, and its name repeats it", a
   expect(story.length).toBeLessThan(6);
   const again = await judge(suite, subject, { life });
   expect(again.requirements).toMatchObject([
-    { status: "failed", message, story: story.with(-1, expect.any(String)) },
+    { status: "failed", message, story: [...story.slice(0, -1), expect.any(String)] },
   ]);
 });
 
