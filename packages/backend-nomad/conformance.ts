@@ -1,6 +1,4 @@
-/**
- * The Nomad backend under judgement: on the server that `NOMAD_ADDR` and `NOMAD_TOKEN` name, or else on an emulation of its API.
- */
+/** The Nomad backend under judgement: on an emulation of the API, or by `npm run conformance` on the server at `NOMAD_ADDR`. */
 
 import { createHash } from "node:crypto";
 import { defineSubject, samplesFrom, type StoreContext, type Subject } from "@engenho/conformance";
@@ -76,7 +74,8 @@ function nameOf({ directory }: StoreContext): string {
   return `s${createHash("sha256").update(directory).digest("hex").slice(0, 12)}`;
 }
 
-const { NOMAD_ADDR: address, NOMAD_TOKEN: token } = process.env;
+// Not NOMAD_ADDR itself: where a shell has that set, `npm test` would write to its cluster.
+const { ENGENHO_NOMAD_SERVER: address, NOMAD_TOKEN: token } = process.env;
 const subject = address === undefined ? await emulated("nomad, emulated") : real(address, token);
 
 export default { ...subject, module: import.meta.url } satisfies Subject;

@@ -6,6 +6,10 @@ const suite = ["../conformance/src/cli/bin.ts", "./conformance.ts", "--report", 
 const { status } = spawnSync(process.execPath, [...suite, ...process.argv.slice(2)], {
   stdio: "inherit",
   cwd: import.meta.dirname,
-  env: { ...process.env, NODE_OPTIONS: "--conditions=@engenho/source" },
+  env: {
+    ...process.env,
+    ENGENHO_NOMAD_SERVER: process.env.NOMAD_ADDR,
+    NODE_OPTIONS: "--conditions=@engenho/source",
+  },
 });
 process.exitCode = status ?? 1;

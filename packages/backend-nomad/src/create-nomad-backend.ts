@@ -14,9 +14,9 @@ const maxBodyBytes = 1_000_000;
 
 /**
  * No blanks, and neither what only Nomad makes (children of periodic and parameterized jobs) nor a slash in front, with which a
- * job cannot be managed.
+ * job cannot be managed. A URL cannot have `.` or `..` as a segment.
  */
-const names = String.raw`(?!/)(?!.*/(?:periodic|dispatch)-)[^\s\0]+`;
+const names = String.raw`(?!/|\.\.?$)(?!.*/(?:periodic|dispatch)-)[^\s\0]+`;
 
 /**
  * Opens the store with this name. Its resources are ordinary jobs, which Nomad runs.

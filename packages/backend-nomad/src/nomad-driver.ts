@@ -1,5 +1,6 @@
 /** The driver over Nomad's HTTP API. */
 
+import { randomUUID } from "node:crypto";
 import {
   BackendError,
   type Driver,
@@ -9,13 +10,14 @@ import {
   type LoadedStore,
   type Position,
   type ResourceRef,
+  type Revision,
   type StoreChange,
   type StoredEntry,
   type Written,
 } from "@engenho/sdk";
 import type { ApiClient } from "./api/api-client.ts";
-import { apiError } from "./api/api-error.ts";
-import { JobSources } from "./jobs/job-sources.ts";
+import { apiError, notNomad, parseAnswer } from "./api/api-error.ts";
+import { JobSources, type Shown } from "./jobs/job-sources.ts";
 import { type Job, isOwn, namespaceOf, referenceOf, type StorePlace } from "./jobs/job.ts";
 import { JobWriter } from "./jobs/job-writer.ts";
 import { KnownJobs } from "./jobs/known-jobs.ts";
@@ -31,7 +33,6 @@ export interface NomadDriverParts extends StorePlace {
 
 /** A line of the event stream; a heartbeat has no events. */
 interface Events {
-  readonly Index?: number;
   readonly Events?: readonly {
     readonly Type: string;
     readonly Index: number;
@@ -80,24 +81,19 @@ export class NomadDriver implements Driver {
 
   async load(signal?: AbortSignal): Promise<LoadedStore> {
     const { found: jobs, index } = await this.#list(signal);
-    this.#known.reset();
-    const [entries, damaged]: [StoredEntry[], NonNullable<LoadedStore["damaged"]>[number][]] = [
-      [],
-      [],
-    ];
+    const found: (readonly [Job, Shown | undefined])[] = [];
     const waiting = jobs.values();
     const read = async (): Promise<void> => {
-      for (const listed of waiting) {
-        const job = isOwn(listed, this.#parts) ? await this.#writer.get(listed, signal) : undefined;
-        const shown = job && isOwn(job, this.#parts) ? await this.#shown(job, signal) : undefined;
-        // Changed meanwhile: the stream tells of it.
-        if (shown === "gone") continue;
-        if (shown !== undefined && "entry" in shown) entries.push(shown.entry);
-        if (shown !== undefined && "damaged" in shown) damaged.push(shown.damaged);
-        this.#know(job ?? listed, shown);
-      }
+      for (const listed of waiting) found.push(await this.#read(listed, signal));
     };
     await Promise.all(Array.from({ length: mostReads }, read));
+    // In one step with the position: a write that finds its job known answers with that position.
+    this.#known.reset(index);
+    for (const [job, shown] of found) this.#know(job, shown);
+    const entries = found.flatMap(([, shown]) => (shown && "entry" in shown ? shown.entry : []));
+    const damaged = found.flatMap(([, shown]) =>
+      shown && "damaged" in shown ? shown.damaged : [],
+    );
     this.#index = index;
     this.#isFresh = true;
     const position = ++this.#position;
@@ -112,8 +108,13 @@ export class NomadDriver implements Driver {
   }
 
   async put(entry: StoredEntry, expected: Expected): Promise<Written> {
-    const { job, index, replaced } = await this.#writer.put(entry, expected);
-    await this.#untilShown(() => (this.#known.get(job)?.index ?? 0) >= index);
+    const change = randomUUID();
+    return await this.#put(entry, expected, change).finally(() => this.#sources.forget(change));
+  }
+
+  async #put(entry: StoredEntry, expected: Expected, change: string): Promise<Written> {
+    const { job, index, replaced } = await this.#writer.put(entry, expected, change);
+    await this.#untilShown(() => this.#known.hasPassed(job, index));
     const revision = this.#known.writtenAt(job, index);
     if (revision !== undefined) {
       this.#sources.checkKept(revision);
@@ -127,7 +128,7 @@ export class NomadDriver implements Driver {
     const stopped = await this.#writer.stop(ref, expected);
     if (stopped === undefined) return { position: this.#position, replaced: false };
     const { job, index } = stopped;
-    await this.#untilShown(() => (this.#known.get(job)?.index ?? index) >= index);
+    await this.#untilShown(() => this.#known.hasPassed(job, index));
     return { position: this.#position, replaced: true };
   }
 
@@ -182,20 +183,19 @@ export class NomadDriver implements Driver {
     const query = { ...this.#space, topic: "Job", index: String(from) };
     let isProven = false;
     for await (const line of this.#parts.client.lines({ path: "event/stream", query }, both)) {
-      const { Index = 0, Events = [] } = JSON.parse(line) as Events;
-      const changes: StoreChange[] = [];
+      const { Events = [] } = parseAnswer(line, "none") as Events;
       for (const event of Events) {
-        const change = event.Index > from ? await this.#changesOf(event, signal) : [];
-        if (change === "missed") gap ??= missed;
-        else changes.push(...change);
-      }
-      if (gap !== undefined) break;
-      if (Events.length > 0) {
-        this.#index = Math.max(this.#index, Index);
+        const changes = event.Index > from ? await this.#changesOf(event, signal) : [];
+        if (changes === "missed") {
+          yield missed;
+          return;
+        }
+        this.#index = Math.max(this.#index, event.Index);
         const position = ++this.#position;
         this.#known.wake();
         yield { type: "changes", position, changes };
       }
+      if (gap !== undefined) break;
       // From the first line on the stream stands: what it has not told by then it had forgotten. Later ones find what is never told.
       if (!isProven || Events.length === 0) this.sync(both).catch(() => {});
       isProven = true;
@@ -212,7 +212,7 @@ export class NomadDriver implements Driver {
     const ref = referenceOf(job, this.#parts);
     const removal: readonly StoreChange[] =
       known?.revision === undefined ? [] : [{ type: "remove", ref }];
-    if (Type === "JobDeregistered") {
+    if (Type === "JobDeregistered" || Type === "JobBatchDeregistered") {
       const none = { version: undefined, createIndex: undefined, revision: undefined };
       this.#known.set(job, { index: Index, ...none });
       return removal;
@@ -232,8 +232,17 @@ export class NomadDriver implements Driver {
       : [...before, { type: "damage", damaged: shown.damaged }];
   }
 
+  /** A job that changes while it is read is read again: left out, it would look deleted. */
+  async #read(listed: Job, signal?: AbortSignal): Promise<readonly [Job, Shown | undefined]> {
+    for (;;) {
+      const job = isOwn(listed, this.#parts) ? await this.#writer.get(listed, signal) : undefined;
+      const shown = job && isOwn(job, this.#parts) ? await this.#shown(job, signal) : undefined;
+      if (shown !== "gone") return [job ?? listed, shown];
+    }
+  }
+
   /** What readers see of this version; `gone` if it is no longer the newest, and Nomad has forgotten its source or never had one. */
-  async #shown(job: Job, signal?: AbortSignal): Promise<ReturnType<JobSources["show"]> | "gone"> {
+  async #shown(job: Job, signal?: AbortSignal): Promise<Shown | "gone"> {
     const source = await this.#sources.find(job, signal);
     if (source === undefined) {
       const present = await this.#writer.get(job, signal);
@@ -242,15 +251,10 @@ export class NomadDriver implements Driver {
     return this.#sources.show(job, source);
   }
 
-  #know(job: Job, shown: ReturnType<JobSources["show"]> | undefined): void {
-    const revision =
-      shown === undefined
-        ? undefined
-        : "entry" in shown
-          ? shown.entry.revision
-          : ("damaged" as const);
+  #know(job: Job, shown: Shown | undefined): void {
+    const revision = shown && ("entry" in shown ? shown.entry.revision : ("damaged" as Revision));
     const { Version: version, CreateIndex: createIndex, JobModifyIndex: index } = job;
-    this.#known.set(job, { index, version, createIndex, revision: revision as never });
+    this.#known.set(job, { index, version, createIndex, revision });
   }
 
   async #list(
@@ -258,8 +262,9 @@ export class NomadDriver implements Driver {
   ): Promise<{ readonly found: readonly Job[]; readonly index: number }> {
     const query = { ...this.#space, meta: "true" };
     const { status, text, index } = await this.#parts.client.ask({ path: "jobs", query, signal });
+    if (status === 404) throw notNomad("none");
     if (status !== 200) throw apiError(status, text, "none");
-    const found = JSON.parse(text) as readonly Job[] | null;
+    const found = parseAnswer(text, "none") as readonly Job[] | null;
     return { found: (found ?? []).filter((job) => this.#isSeen(job)), index };
   }
 

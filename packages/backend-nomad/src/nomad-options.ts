@@ -40,14 +40,23 @@ const rules: { readonly [Name in keyof NomadBackendOptions]-?: Rule } = {
     (value) => /^https?:\/\//.test(String(value)) && URL.canParse(String(value)),
     "a URL that begins with http:// or https://",
   ],
-  token: text,
+  token: [
+    (value) => typeof value === "string" && /^[!-~]+$/.test(value),
+    "a secret ID, without blanks or a line break",
+  ],
   region: text,
-  namespace: text,
+  namespace: [
+    (value) => text[0](value) && value !== "*",
+    "the name of one namespace: leave it out for all",
+  ],
   tls: [(value) => typeof value === "object" && value !== null, "{ ca, cert, key }, each in PEM"],
   store: text,
   adopt: truth,
   createNamespaces: truth,
-  timeoutMs: [(value) => typeof value === "number" && value > 0, "a positive number"],
+  timeoutMs: [
+    (value) => typeof value === "number" && value > 0 && value < 2 ** 31,
+    "a positive number below 2 ** 31",
+  ],
 };
 
 /** @throws TypeError that names the option and what it takes; never its value, which may be a token. */

@@ -1,12 +1,13 @@
 /** Jobs as resources: their sources, other people's jobs, and what Nomad refuses, runs and removes. */
 
 import { createInMemoryBackend, encodeEnvelope, type WatchEvent } from "@engenho/sdk";
-import { everyReading, startNomad } from "@engenho/testbed";
+import { startNomad } from "@engenho/testbed";
 import { afterAll, describe, expect, test } from "vitest";
 import { ApiClient } from "../src/api/api-client.ts";
 import { apiError } from "../src/api/api-error.ts";
 import type { Job } from "../src/jobs/job.ts";
 import { JobSources } from "../src/jobs/job-sources.ts";
+import { liveState } from "../src/jobs/live-state.ts";
 import { failureOf, jobFile, open, refOf, textOf } from "./support.ts";
 
 const nomad = await startNomad({ heartbeatMs: 200 });
@@ -20,8 +21,8 @@ function cluster(): { readonly name: string; readonly address: string } {
 
 const TaskGroups = [{ Name: "all", Count: 1, Tasks: [] }];
 
-test.each(everyReading.filter((_, index) => index === 0 || index === 1))(
-  "a comment that is all that has changed comes back (keepsUi: $keepsUi)",
+test.each([{ ui: "versioned" }, { ui: "unversioned" }, { ui: "dropped" }] as const)(
+  "a comment that is all that has changed comes back (ui: $ui)",
   async (readings) => {
     const own = await startNomad({ readings });
     try {
@@ -36,7 +37,7 @@ test.each(everyReading.filter((_, index) => index === 0 || index === 1))(
       // Whatever is in `meta` is in the tasks' environment, and restarts them.
       const { Meta } = own.cluster().job("default", "web");
       expect(Object.keys(Meta ?? {})).toEqual(
-        readings.keepsUi ? ["engenho_store"] : ["engenho_store", "engenho_change"],
+        readings.ui === "versioned" ? ["engenho_store"] : ["engenho_store", "engenho_change"],
       );
     } finally {
       await own.close();
@@ -53,6 +54,10 @@ test("Nomad's own JSON is a format, and a manifest of Kubernetes is none", async
   const kubernetes = `{"apiVersion":"batch/v1","kind":"Job","metadata":{"name":"a"}}`;
   const refused = store.apply("json", new TextEncoder().encode(kubernetes));
   expect(await failureOf(refused)).toMatchObject({ code: "invalid_manifest" });
+  const other = await createInMemoryBackend();
+  await other.apply("json", Buffer.from(kubernetes.replace('"a"', '"a","namespace":"default"')));
+  await expect(store.restore(await other.snapshot())).rejects.toThrow("a Job of Kubernetes");
+  await other.close();
 });
 
 test("jobs travel to another backend and back, in whatever spelling", async () => {
@@ -127,10 +132,10 @@ describe("beside others", () => {
     expect(JSON.stringify(shown)).not.toContain("engenho");
   });
 
-  test.each(everyReading.filter((_, index) => index === 0 || index === 4))(
-    "a job that Nomad collects is a deleted resource (tellsPurges: $tellsPurges)",
-    async (readings) => {
-      const own = await startNomad({ readings, heartbeatMs: 200 });
+  test.each(["JobDeregistered", "JobBatchDeregistered", "none"] as const)(
+    "a job that Nomad collects is a deleted resource (event: %s)",
+    async (purgeEvent) => {
+      const own = await startNomad({ readings: { purgeEvent }, heartbeatMs: 200 });
       try {
         const store = await open({ address: own.address });
         const { ref } = await store.apply("hcl", jobFile("done", '\n  type = "batch"'));
@@ -144,7 +149,7 @@ describe("beside others", () => {
         expect(await store.live?.(ref)).toMatchObject({ ready: true });
         own.cluster().collect();
         await expect.poll(() => store.resourceCount(), { timeout: 60_000 }).toBe(0);
-        await expect.poll(() => events[2]).toBe(readings.tellsPurges ? "deleted" : "reset");
+        await expect.poll(() => events[2]).toBe(purgeEvent === "none" ? "reset" : "deleted");
         await watch.close();
         await reading;
       } finally {
@@ -215,8 +220,36 @@ describe("refusals", () => {
     }
   });
 
-  test("options that can't be are named", async () => {
-    const wrong = { address: "nomad.example" };
-    await expect(open(wrong)).rejects.toThrow("address must be a URL that begins with http://");
+  test.each([
+    ["address", "nomad.example"],
+    ["token", "from-a-file\n"],
+    ["namespace", "*"],
+    ["timeoutMs", Infinity],
+  ])("the option %s cannot be %j", async (name, value) => {
+    await expect(open({ ...cluster(), [name]: value })).rejects.toThrow(`${name} must be `);
   });
+
+  test.each([
+    [{ Stop: true }, "Job.Stop"],
+    [{ ParentID: "report" }, "Job.ParentID"],
+    [{ ID: ".." }, "name"],
+  ])("a job with %j is not registered", async (fields, field) => {
+    const store = await open(cluster());
+    const body = Buffer.from(JSON.stringify({ Job: { ID: "api", TaskGroups, ...fields } }));
+    expect(await failureOf(store.apply("json", body))).toMatchObject({ field, outcome: "none" });
+  });
+
+  test("JSON in UTF-16 is named as that, and a byte order mark and CRLF are none", async () => {
+    const store = await open(cluster());
+    const text = `\uFEFF${JSON.stringify({ Job: { ID: "api", TaskGroups } })}\r\n`;
+    await expect(store.apply("json", Buffer.from(text, "utf16le"))).rejects.toThrow("UTF-16");
+    const { ref } = await store.apply("json", Buffer.from(text));
+    expect(Buffer.from((await store.get(ref, "json")).body).toString()).toBe(text);
+  });
+});
+
+test("a lost allocation that was replaced does not keep a job from being ready", () => {
+  const job = { Status: "running" } as Job;
+  expect(liveState(job, { Summary: { all: { Lost: 1, Running: 1 } } }).ready).toBe(true);
+  expect(liveState(job, { Summary: { all: { Lost: 1, Running: 0 } } }).ready).toBe(false);
 });

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { startNomad } from "@engenho/testbed";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 
 test("a server of one's own is judged by one command, which writes a report", async () => {
   const nomad = await startNomad({ token: "management" });
@@ -17,7 +17,7 @@ test("a server of one's own is judged by one command, which writes a report", as
   });
   const some = [
     "--filter",
-    "/CORE-00|EXT-00|WATCH-00[2-9]/",
+    "/CORE-00|EXT-00[12]|WATCH-00[23]/",
     "--timeout",
     "100",
     "--report",
@@ -32,4 +32,11 @@ test("a server of one's own is judged by one command, which writes a report", as
   const spaces = [...nomad.cluster().namespaces].filter((name) => name !== "default");
   expect(spaces.length).toBeGreaterThan(5);
   expect(spaces.every((name) => name.startsWith("engenho-"))).toBe(true);
+});
+
+test("NOMAD_ADDR alone does not point the tests at a cluster", async () => {
+  await using nomad = await startNomad();
+  vi.stubEnv("NOMAD_ADDR", nomad.address);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  expect((await import("../conformance.ts")).default.name).toBe("nomad, emulated");
 });

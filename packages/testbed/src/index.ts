@@ -7,7 +7,7 @@ export {
   type ControlPlaneOptions,
   startControlPlane,
 } from "./kubernetes/control-plane.ts";
-export { everyReading, type NomadReadings } from "./nomad/readings.ts";
+export { everyReading, type NomadReadings, pairwiseReadings } from "./nomad/readings.ts";
 export { type Nomad, type NomadOptions, startNomad } from "./nomad/start-nomad.ts";
 export { freePorts } from "./run/free-ports.ts";
 export { type Network, networkProblem } from "./run/network.ts";

@@ -2,7 +2,7 @@
 
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
-import { everyReading, startNomad } from "../src/index.ts";
+import { everyReading, pairwiseReadings, startNomad } from "../src/index.ts";
 import { withGo } from "../src/servers/go-build.ts";
 import { runProgram } from "../src/servers/run-program.ts";
 
@@ -83,7 +83,17 @@ test("collection removes what is dead, and requests without the token are refuse
   expect(cluster.jobs("*")).toEqual([]);
 });
 
-test("there are sixteen ways to read the documentation, and the first is the likely one", () => {
-  expect(new Set(everyReading.map((each) => JSON.stringify(each))).size).toBe(16);
-  expect(Object.values(everyReading[0] ?? {})).toEqual([true, true, true, true]);
+test("an event stream answers before its first event", async () => {
+  await using silent = await startNomad({ heartbeatMs: 1e9 });
+  const response = await fetch(`${silent.address}/v1/event/stream`);
+  expect(response.status).toBe(200);
+  await response.body?.cancel();
+});
+
+test("a sample of the readings begins with the likely one and has every pair of settings", () => {
+  const sample = pairwiseReadings();
+  expect(new Set(everyReading.map((each) => JSON.stringify(each))).size).toBe(144);
+  expect(sample[0]).toBe(everyReading[0]);
+  expect(new Set(sample.map(({ ui, purgeEvent }) => `${ui} ${purgeEvent}`)).size).toBe(9);
+  expect(sample.length).toBeLessThan(14);
 });

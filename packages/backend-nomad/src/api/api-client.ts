@@ -1,12 +1,12 @@
 /** Asks Nomad's HTTP API. */
 
-import { once } from "node:events";
+import { once, setMaxListeners } from "node:events";
 import { Agent, type ClientRequest, type IncomingMessage, request as askHttp } from "node:http";
 import { Agent as TlsAgent, request as askHttps } from "node:https";
 import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError } from "@engenho/sdk";
 import type { NomadBackendOptions } from "../nomad-options.ts";
-import { apiError } from "./api-error.ts";
+import { apiError, parseAnswer } from "./api-error.ts";
 
 /** What is asked. */
 export interface ApiRequest {
@@ -52,11 +52,12 @@ export class ApiClient {
     this.#server = new URL(address);
     this.#region = region;
     this.#headers = token === undefined ? {} : { "x-nomad-token": token };
-    const texts = Object.entries(tls ?? {}).map(([name, pem]) => [name, Buffer.from(pem)]);
+    const texts = Object.entries(tls ?? {}).map(([name, pem]) => [name, pem && Buffer.from(pem)]);
     this.#tls = Object.fromEntries(texts) as TlsTexts;
     const settings = { keepAlive: true, maxSockets: mostConnections };
     this.#agent = this.#isTls ? new TlsAgent({ ...settings, ...this.#tls }) : new Agent(settings);
     this.#timeoutMs = timeoutMs;
+    setMaxListeners(0, this.#ending.signal);
   }
 
   /** Where the server is, for people. */
@@ -88,7 +89,7 @@ export class ApiClient {
     const { status, text } = await this.ask(request);
     if (status === 404) return undefined;
     if (status !== 200) throw apiError(status, text, "none");
-    return JSON.parse(text) as T;
+    return parseAnswer(text, "none") as T;
   }
 
   /** The lines of an answer that goes on until the server or the signal ends it. */
@@ -144,6 +145,7 @@ export class ApiClient {
     timeoutMs: number,
     isFirst: boolean,
   ): Promise<ApiAnswer | "hung up"> {
+    this.#ending.signal.throwIfAborted();
     const isRead = request.method !== "POST" || request.path === "jobs/parse";
     const outcome = isRead ? "none" : "unknown";
     const late = `the Nomad at ${this.host} did not answer within ${this.#timeoutMs} ms`;
@@ -152,8 +154,10 @@ export class ApiClient {
       () => timer.abort(new BackendError("timeout", late, { outcome })),
       Math.max(timeoutMs, 0),
     );
-    const signals = [timer.signal, this.#ending.signal, request.signal];
-    const signal = AbortSignal.any(signals.filter((each) => each !== undefined));
+    // The signal of `close` is kept out of `AbortSignal.any`, whose sources remember each signal that was made of them.
+    const close = (): void => timer.abort(this.#ending.signal.reason);
+    this.#ending.signal.addEventListener("abort", close);
+    const signal = request.signal ? AbortSignal.any([timer.signal, request.signal]) : timer.signal;
     const asking = this.#begin(request);
     const abort = (): void => void asking.destroy();
     signal.addEventListener("abort", abort);
@@ -170,6 +174,7 @@ export class ApiClient {
       throw this.#lost(signal.aborted ? signal.reason : error, outcome);
     } finally {
       clearTimeout(timing);
+      this.#ending.signal.removeEventListener("abort", close);
       signal.removeEventListener("abort", abort);
       asking.on("error", () => {}); // Whatever an abort leaves to say.
     }

@@ -6,7 +6,7 @@ import { BackendError, type ErrorCode } from "@engenho/sdk";
 const byText: readonly (readonly [RegExp, ErrorCode])[] = [
   [/permission denied|ACL token not found/i, "permission_denied"],
   [/request body too large/i, "too_large"],
-  [/no cluster leader|not ready|rate limit/i, "unavailable"],
+  [/no cluster leader|not ready|rate limit|HTTP request to an HTTPS server/i, "unavailable"],
   [/errors? occurred:|validation|invalid/i, "invalid_manifest"],
 ];
 
@@ -23,6 +23,21 @@ const byStatus: Readonly<Record<number, ErrorCode>> = {
   503: "unavailable",
   504: "timeout",
 };
+
+/** @throws BackendError `unavailable` for what is not JSON, such as the login page of a proxy. */
+export function parseAnswer(text: string, outcome: "none" | "unknown"): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    throw notNomad(outcome);
+  }
+}
+
+/** The error for an answer that Nomad does not give. */
+export function notNomad(outcome: "none" | "unknown"): BackendError {
+  const reason = "the answer is not from Nomad's API: check the address, which has no /v1 or /ui";
+  return new BackendError("unavailable", reason, { outcome });
+}
 
 /** Whether a registration was refused since the job is at another index than it was to be. The status of that is not documented. */
 export function isMismatch(text: string): boolean {

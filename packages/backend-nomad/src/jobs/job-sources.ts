@@ -15,7 +15,7 @@ import {
   type StoredEntry,
 } from "@engenho/sdk";
 import type { ApiClient } from "../api/api-client.ts";
-import { apiError } from "../api/api-error.ts";
+import { apiError, parseAnswer } from "../api/api-error.ts";
 import {
   changeOf,
   envelopeKey,
@@ -53,9 +53,6 @@ const sourceFormats: Readonly<Record<string, string>> = { hcl: "hcl2", json: "js
 /** No envelope of a body that an apply takes is larger. */
 const maxOutputLength = 8 * 1024 * 1024;
 
-/** Writes whose event never comes are few. */
-const mostWritten = 1_000;
-
 /** Reads and writes sources of one store. */
 export class JobSources {
   readonly #client: ApiClient;
@@ -82,12 +79,16 @@ export class JobSources {
     const name = Object.hasOwn(sourceFormats, format) ? sourceFormats[format] : undefined;
     if (name === undefined)
       throw invalid(`a job is written in HCL or in Nomad's JSON, and this one in ${format}`);
+    // In a restore no adapter has seen it yet, and it may be a Job of Kubernetes.
+    if (format === "json") nomadJson.reference(payload);
     const text = textOf(payload);
     const job =
       format === "hcl" ? await this.#parse(text, ref) : (readJob(payload) as Partial<Job>);
     const namespace = job.Namespace || this.#place.defaultNamespace;
     if (job.ID !== ref.name || namespace !== ref.namespace)
       throw invalid("Nomad reads another ID or namespace in it than its reference says", "job.id");
+    if (job.Stop) throw invalid("a stored job runs: delete it to stop it", "Job.Stop");
+    if (job.ParentID) throw invalid("only Nomad makes the children of a job", "Job.ParentID");
     const isUsual = Buffer.compare(encodeEnvelope({ ref, format, payload }), envelope) === 0;
     const draft = {
       job: { ...job, Namespace: this.#place.prefix + namespace },
@@ -101,8 +102,11 @@ export class JobSources {
   /** To be called before a registration: its event may come before its answer. */
   remember(change: string, source: Source): void {
     this.#written.set(change, source);
-    const [oldest] = this.#written.keys();
-    if (this.#written.size > mostWritten && oldest !== undefined) this.#written.delete(oldest);
+  }
+
+  /** To be called when the write is over: a refused registration has no event, and a source can have a megabyte. */
+  forget(change: string): void {
+    this.#written.delete(change);
   }
 
   /** The source of this version; undefined if there is none. */
@@ -110,14 +114,14 @@ export class JobSources {
     const change = changeOf(job) ?? "";
     const written = this.#written.get(change);
     this.#written.delete(change);
-    if (written !== undefined && written.Source.length <= this.#longestKept) return written;
+    if (written !== undefined && bytesOf(written) <= this.#longestKept) return written;
     // Nomad drops sources without a word: those that are longer than it was told to keep.
     const query = { namespace: namespaceOf(job), version: String(job.Version) };
     const path = `job/${encodeURIComponent(job.ID)}/submission`;
     const found = await this.#client.find<Source>({ path, query, signal });
     // Versions begin anew after a purge: a later job may have had this one too.
     const kept = (found?.JobIndex ?? 0) > job.JobModifyIndex ? undefined : found;
-    if (kept !== undefined) this.#longestKept = Math.max(this.#longestKept, kept.Source.length);
+    if (kept !== undefined) this.#longestKept = Math.max(this.#longestKept, bytesOf(kept));
     else if (written !== undefined && found === undefined) this.#dropped.add(revisionOf(job));
     return kept;
   }
@@ -173,8 +177,12 @@ export class JobSources {
       body: { JobHCL, Canonicalize: false },
     });
     if (status !== 200) throw apiError(status, text, "none");
-    return JSON.parse(text) as Partial<Job>;
+    return parseAnswer(text, "none") as Partial<Job>;
   }
+}
+
+function bytesOf(source: Source): number {
+  return Buffer.byteLength(source.Source);
 }
 
 /** What an envelope without a format has inside: HCL, unless it is a job in JSON. */

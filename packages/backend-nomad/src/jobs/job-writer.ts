@@ -1,6 +1,5 @@
 /** Registers and stops jobs: each request says at which index the job is to be, so that no other client's write is lost. */
 
-import { randomUUID } from "node:crypto";
 import {
   BackendError,
   type Expected,
@@ -9,7 +8,7 @@ import {
   type StoredEntry,
 } from "@engenho/sdk";
 import type { ApiClient } from "../api/api-client.ts";
-import { apiError, isMismatch, isWithoutNamespace } from "../api/api-error.ts";
+import { apiError, isMismatch, isWithoutNamespace, parseAnswer } from "../api/api-error.ts";
 import type { JobSources } from "./job-sources.ts";
 import type { KnownJobs } from "./known-jobs.ts";
 import { isOwn, type Job, markedJob, namespaceOf, revisionOf, type StorePlace } from "./job.ts";
@@ -62,17 +61,19 @@ export class JobWriter {
     return this.#parts.client.find({ path, query: { namespace: namespaceOf(place) }, signal });
   }
 
-  async put(entry: StoredEntry, expected: Expected): Promise<WrittenJob> {
+  /** @param change A text that no other write has. */
+  async put(entry: StoredEntry, expected: Expected, change: string): Promise<WrittenJob> {
     const { job, source, envelope } = await this.#sources.draft(entry);
     const place = this.placeOf(entry.ref);
+    this.#sources.remember(change, source);
     let isInMeta = false;
     for (let attempt = 1; ; attempt++) {
       const present = await this.#toReplace(place, expected, attempt);
-      const marks = { store: this.#parts.store, change: randomUUID(), isInMeta };
-      this.#sources.remember(marks.change, source);
+      const marks = { store: this.#parts.store, change, isInMeta };
       const answer = await this.#register(markedJob(job, marks, envelope), present.index, source);
       if (typeof answer === "number" && answer !== present.index)
         return { job: place, index: answer, replaced: present.isOwn };
+      if (answer === present.index && isInMeta) throw ignored("a change of the job's meta");
       // To this server the job is what it was, and the source is another.
       if (typeof answer === "number") isInMeta = true;
       else if (attempt >= mostAttempts || !(await this.#isWorthAnother(answer.text, place)))
@@ -87,6 +88,7 @@ export class JobWriter {
       const present = await this.#find(place, expected);
       if (present === undefined || !isOwn(present, this.#parts)) return undefined;
       const answer = await this.#register({ ...present, Stop: true }, present.JobModifyIndex);
+      if (answer === present.JobModifyIndex) throw ignored("a registration that stops the job");
       if (typeof answer === "number") return { job: place, index: answer, replaced: true };
       if (attempt >= mostAttempts || !isMismatch(answer.text))
         throw apiError(answer.status, answer.text, "unknown");
@@ -140,7 +142,7 @@ export class JobWriter {
       body: { Job: job, Submission: source, EnforceIndex: true, JobModifyIndex },
     });
     if (status !== 200) return { status, text };
-    return (JSON.parse(text) as { readonly JobModifyIndex: number }).JobModifyIndex;
+    return (parseAnswer(text, "unknown") as Pick<Job, "JobModifyIndex">).JobModifyIndex;
   }
 
   /** Whether a refused apply can do better now: it had met something else, or its namespace is made. */
@@ -152,4 +154,10 @@ export class JobWriter {
     if (answer.status !== 200) throw apiError(answer.status, answer.text, "none");
     return true;
   }
+}
+
+/** For a server on which an assumption of this backend does not hold. */
+function ignored(what: string): BackendError {
+  const reason = `this Nomad ignores ${what}: please report that, with its version`;
+  return new BackendError("unsupported", reason, { outcome: "none" });
 }

@@ -14,7 +14,7 @@ export interface Job {
   readonly Meta?: Readonly<Record<string, string>> | null;
   readonly UI?: {
     readonly Description?: string;
-    readonly Links?: readonly { readonly Label: string; readonly URL: string }[] | null;
+    readonly Links?: readonly { readonly Label: string; readonly URL?: string }[] | null;
   } | null;
   readonly Version: number;
   readonly SubmitTime: number;
@@ -65,7 +65,10 @@ export function markedJob(
 
 /** Names the registration that a job is of; undefined for those of others, and where Nomad drops the link. */
 export function changeOf({ UI }: Job): string | undefined {
-  return UI?.Links?.findLast(({ Label }) => Label === linkLabel)?.URL.slice(1);
+  const link = UI?.Links?.findLast(({ Label }) => Label === linkLabel) ?? {};
+  // Go reads field names in any case, so the client's `URL` does not say how a server spells it.
+  const [, url] = Object.entries(link).find(([name]) => name.toUpperCase() === "URL") ?? [];
+  return typeof url === "string" ? url.slice(1) : undefined;
 }
 
 /** Whether the job is there as a resource of this store. */

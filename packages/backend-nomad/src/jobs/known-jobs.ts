@@ -22,6 +22,8 @@ export class KnownJobs {
   readonly #jobs = new Map<string, KnownJob>();
   /** By job and index. */
   readonly #writes = new Map<string, Revision>();
+  /** Readers were shown the state at this index: a job that is not known was not there then. */
+  #floor = 0;
   #moved = Promise.withResolvers<void>();
   #isClosed = false;
 
@@ -42,19 +44,30 @@ export class KnownJobs {
     return this.#writes.get(`${index} ${keyOf(job)}`);
   }
 
-  reset(): void {
+  /** @param listIndex Of the list whose jobs are set next. */
+  reset(listIndex: number): void {
     this.#jobs.clear();
+    this.#floor = listIndex;
   }
 
-  /** Whether everything that a list has shown was shown to readers, and nothing else is. Forgets what is gone for good. */
+  /** Whether readers were shown this write, or a later state of its job: the job may be collected by now. */
+  hasPassed(job: Pick<Job, "ID" | "Namespace">, index: number): boolean {
+    return (this.get(job)?.index ?? this.#floor) >= index;
+  }
+
+  /** Whether readers were shown everything in a list, and nothing else. If so, forgets the jobs that are gone. */
   hasShown(jobs: readonly Job[], listIndex: number): boolean {
+    if (!jobs.every((job) => this.hasPassed(job, job.JobModifyIndex))) return false;
     const listed = new Set(jobs.map(keyOf));
-    for (const [key, { index, revision }] of this.#jobs) {
-      if (listed.has(key) || index > listIndex) continue;
-      if (revision !== undefined) return false;
+    const gone = [...this.#jobs].filter(
+      ([key, { index }]) => !listed.has(key) && index <= listIndex,
+    );
+    if (gone.some(([, { revision }]) => revision !== undefined)) return false;
+    for (const [key, { index }] of gone) {
       this.#jobs.delete(key);
+      this.#floor = Math.max(this.#floor, index);
     }
-    return jobs.every((job) => (this.get(job)?.index ?? 0) >= job.JobModifyIndex);
+    return true;
   }
 
   /** Has the callers that wait look again. */

@@ -8,14 +8,16 @@ export interface Summary {
   readonly Summary: Readonly<Record<string, Readonly<Record<string, number>>>> | null;
 }
 
-/** What has gone wrong, or not begun. */
-const troubles = ["Failed", "Lost", "Queued", "Starting", "Unknown"];
+/** Allocations that have not begun, or cannot be reached. */
+const waiting = ["Queued", "Starting", "Unknown"];
+/** These stay in the summary after others have replaced them. */
+const ended = ["Failed", "Lost"];
 
 /** Ready is what runs, or has ended well, in each of its groups. */
 export function liveState(job: Job, summary: Summary | undefined): Omit<LiveState, "ref"> {
   const groups = Object.entries(summary?.Summary ?? {}).flatMap(([group, counts]) =>
-    troubles
-      .filter((state) => (counts[state] ?? 0) > 0 && (state !== "Failed" || !counts["Running"]))
+    [...(counts["Running"] ? [] : ended), ...waiting]
+      .filter((state) => (counts[state] ?? 0) > 0)
       .map((state) => `${counts[state]} of group ${group} ${state.toLowerCase()}`),
   );
   const isWell = job.Status !== "pending" && groups.length === 0;

@@ -1,5 +1,6 @@
 /** Nomad's own JSON: what `nomad job inspect` prints and the API takes. */
 
+import { isUtf8 } from "node:buffer";
 import { BackendError, type FormatAdapter, k8sJson, type ResourceRef } from "@engenho/sdk";
 
 /** Reads `{"Job": {"ID": …}}`, or the job alone. It is never translated: no other format says the same. */
@@ -19,9 +20,10 @@ export const nomadJson: FormatAdapter = Object.freeze({
 
 /** The job in such a body. @throws BackendError `invalid_manifest`, without a word of the body. */
 export function readJob(body: Uint8Array): Readonly<Record<string, unknown>> {
+  if (!isUtf8(body) || body.includes(0)) throw invalid("the body is not UTF-8: it may be UTF-16");
   let value: unknown;
   try {
-    value = JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(body));
+    value = JSON.parse(new TextDecoder().decode(body));
   } catch (error) {
     const place = /position \d+/.exec((error as Error).message)?.[0];
     throw invalid(`the body is not JSON${place === undefined ? "" : `: see ${place}`}`);

@@ -64,7 +64,7 @@ async function handle(call: Call): Promise<unknown> {
   const isWrite = method === "PUT" || method === "POST";
   if (first === "jobs" && second === "parse" && isWrite) {
     const { JobHCL } = body as { readonly JobHCL: string };
-    return parseJobspec(JobHCL, cluster.readings.keepsUi);
+    return parseJobspec(JobHCL, cluster.readings.ui !== "dropped");
   }
   if (first === "jobs" && isWrite) return cluster.register(body as Registration, namespace);
   if (first === "jobs") return list(call);
@@ -131,6 +131,8 @@ async function stream(
     );
     if (wanted.length > 0) response.write(`${JSON.stringify({ Index, Events: wanted })}\n`);
   };
+  response.setHeader("Content-Type", "application/json");
+  if (cluster.readings.answersAtOnce) response.write("{}\n");
   for (const events of cluster.backlog(Number(query.get("index") ?? 0))) write(events);
   cluster.news.on("events", write);
   const beating = setInterval(() => response.write("{}\n"), heartbeatMs);

@@ -109,14 +109,16 @@ export class NomadCluster {
     const namespace = asked.Job.Namespace ?? queryNamespace;
     const { UI, ...withoutUi } = asked.Job;
     const job = {
-      ...(this.readings.keepsUi && UI !== undefined ? asked.Job : withoutUi),
+      ...(this.readings.ui !== "dropped" && UI !== undefined ? asked.Job : withoutUi),
       Namespace: namespace,
     } as Job;
     this.#validate(job, namespace);
     const key = keyOf(namespace, job.ID);
     const present = this.#jobs.get(key);
     if (asked.EnforceIndex === true) this.#enforce(asked.JobModifyIndex ?? 0, present?.job);
-    if (present !== undefined && specOf(present.job) === specOf(job)) {
+    const compared = (each: Job): string =>
+      specOf(this.readings.ui === "versioned" ? each : { ...each, UI: undefined });
+    if (present !== undefined && compared(present.job) === compared(job)) {
       // Equal specifications make no new version (28519); that the source stays the old one is guessed.
       return this.#answer(present.job.JobModifyIndex);
     }
@@ -142,6 +144,7 @@ export class NomadCluster {
     this.#jobs.set(key, { job: kept, sources });
     this.jobsIndex = index;
     this.#tell(index, event, { Job: kept });
+    if (this.readings.emitsStatus) this.setStatus(namespace, job.ID, kept.Status);
     return this.#answer(index);
   }
 
@@ -156,19 +159,20 @@ export class NomadCluster {
     return this.#answer(this.jobsIndex);
   }
 
-  /** `PUT /v1/system/gc`: removes jobs that are dead, finished batch jobs too (documented). That it is told as a purge is guessed. */
+  /** `PUT /v1/system/gc`: removes jobs that are dead, finished batch jobs too (documented). */
   collect(): void {
     for (const [key, { job }] of this.#jobs) if (job.Status === "dead") this.#purge(key, job);
   }
 
-  /** A job's status changes without a new version (17810), and without an event of the job (guessed). */
+  /** A job's status changes without a new version (17810). */
   setStatus(namespace: string, id: string, Status: string): void {
     const { job, sources } = this.#jobs.get(keyOf(namespace, id)) ?? {};
     if (job === undefined || sources === undefined) throw new ApiError(404, "job not found");
     this.jobsIndex = ++this.#index;
     const changed = { ...job, Status, ModifyIndex: this.#index };
     this.#jobs.set(keyOf(namespace, id), { job: changed, sources });
-    this.news.emit("changed");
+    if (this.readings.emitsStatus) this.#tell(this.#index, "EvaluationUpdated", { Job: changed });
+    else this.news.emit("changed");
   }
 
   /** What the server still has; where that begins later than asked for, nothing says so (documented). */
@@ -199,8 +203,8 @@ export class NomadCluster {
   #purge(key: string, job: Job): void {
     this.#jobs.delete(key);
     this.jobsIndex = ++this.#index;
-    if (this.readings.tellsPurges)
-      this.#tell(this.#index, "JobDeregistered", { Job: job, Deleted: true }); // 27614.
+    if (this.readings.purgeEvent !== "none")
+      this.#tell(this.#index, this.readings.purgeEvent, { Job: job, Deleted: true }); // 27614.
     else this.news.emit("changed");
   }
 

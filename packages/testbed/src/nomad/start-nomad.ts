@@ -10,7 +10,7 @@ import { everyReading, type NomadReadings } from "./readings.ts";
 /** What it emulates. */
 export interface NomadOptions {
   /** Default: the likely ones. */
-  readonly readings?: NomadReadings | undefined;
+  readonly readings?: Partial<NomadReadings> | undefined;
   /** Who asks without it is refused. Default: every client may do everything. */
   readonly token?: string;
   /** Default 10,000. */
@@ -37,7 +37,8 @@ export interface Nomad extends AsyncDisposable {
 const mostRequests = 100;
 
 export async function startNomad(options: NomadOptions = {}): Promise<Nomad> {
-  const { readings = everyReading[0], token, heartbeatMs = 10_000 } = options;
+  const { token, heartbeatMs = 10_000 } = options;
+  const readings = { ...everyReading[0], ...options.readings };
   const clusters = new Map<string, NomadCluster>();
   const underWay = new Map<string, number>();
   const clusterOf = (name = ""): NomadCluster => {
