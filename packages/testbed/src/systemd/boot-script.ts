@@ -69,6 +69,8 @@ printf '[Unit]\\nRequires=basic.target dbus.socket dbus.service\\nAfter=basic.ta
 ln -sf /lib/systemd/system/dbus.service $units/dbus.service
 for unit in ${masked}; do ln -sf /dev/null $units/$unit; done
 : >etc/fstab
+# They look for hardware and init scripts, at each reload.
+mount -t tmpfs generators usr/lib/systemd/system-generators
 
 mkdir -p run/old
 pivot_root . run/old

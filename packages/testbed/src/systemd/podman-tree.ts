@@ -1,4 +1,4 @@
-/** Debian's podman, unpacked and not installed: a tree that a machine has over its own. */
+/** Debian's podman and docker, unpacked and not installed: a tree that a machine has over its own. */
 
 import { existsSync } from "node:fs";
 import { cp, mkdir, mkdtemp, readdir, rename, rm, symlink, writeFile } from "node:fs/promises";
@@ -6,12 +6,14 @@ import { join } from "node:path";
 import { alone, cacheDirectory } from "../servers/cache-directory.ts";
 import { mustRun, runProgram } from "../servers/run-program.ts";
 
-/** podman and what it needs beyond a minimal Debian, and busybox, of which an image is made. */
+/** podman, docker and what they need beyond a minimal Debian, and busybox, of which an image is made. */
 const packages = [
   "podman",
+  "docker.io",
   "busybox-static",
   "catatonit",
   "conmon",
+  "containerd",
   "containernetworking-plugins",
   "golang-github-containers-common",
   "golang-github-containers-image",
@@ -24,6 +26,7 @@ const packages = [
   "libsubid4",
   "libyajl2",
   "runc",
+  "tini",
 ];
 
 /**
@@ -36,7 +39,14 @@ pids_limit=0
 runtime="runc"
 `;
 
-/** Makes the image \`localhost/busybox:1\`, without a registry. */
+const dockerUnit = `[Service]
+Type=notify
+ExecStart=/usr/sbin/dockerd --data-root=/var/lib/containers/docker --group=root
+Delegate=yes
+KillMode=mixed
+`;
+
+/** Makes the image \`localhost/busybox:1\`, which sleeps, without a registry. Its argument is the runtime. */
 const imageScript = `#!/bin/sh
 set -e
 place=$(mktemp -d)
@@ -46,13 +56,13 @@ mkdir bin tmp etc proc sys dev
 cp /bin/busybox bin/
 for name in $(bin/busybox --list); do [ "$name" = busybox ] || ln -s busybox "bin/$name"; done
 echo root:x:0:0::/:/bin/sh >etc/passwd
-tar -c . | podman import --quiet - localhost/busybox:1
+tar -c . | "$1" import --change 'CMD ["/bin/sleep", "1000d"]' - localhost/busybox:1
 `;
 
 /** The path of the tree, which is made once and kept where servers are. Throws an Error where apt cannot have the packages. */
 export async function podmanTree(environment: NodeJS.ProcessEnv = process.env): Promise<string> {
   const place = join(cacheDirectory(environment), "podman-debian");
-  const tree = join(place, "tree-1");
+  const tree = join(place, "tree-2");
   await alone(place, async () => {
     if (existsSync(tree)) return;
     const fresh = await mkdtemp(join(place, "unfinished-"));
@@ -87,6 +97,10 @@ async function unpack(place: string): Promise<void> {
     await rm(join(tree, "usr/sbin", name), { force: true });
     await symlink("xtables-nft-multi", join(tree, "usr/sbin", name));
   }
+  // Debian's units want a group that its installation makes, load kernel modules and raise limits.
+  for (const name of ["docker.socket", "containerd.service"])
+    await rm(join(tree, "usr/lib/systemd/system", name));
+  await writeFile(join(tree, "usr/lib/systemd/system/docker.service"), dockerUnit);
   await mkdir(join(tree, "etc/containers"), { recursive: true });
   await writeFile(join(tree, "etc/containers/containers.conf"), configuration);
   await writeFile(join(tree, "usr/bin/make-busybox-image"), imageScript, { mode: 0o755 });

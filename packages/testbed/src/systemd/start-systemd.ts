@@ -33,6 +33,8 @@ export interface SystemdOptions {
    * nothing is installed. Default false.
    */
   readonly podman?: boolean;
+  /** The same with a running docker. Default false. */
+  readonly docker?: boolean;
 }
 
 /** Why no such machine can be booted here, in one line; undefined if one can. Makes what is missing of podman. */
@@ -43,7 +45,7 @@ export async function systemdProblem(options: SystemdOptions = {}): Promise<stri
   if (process.getuid?.() !== 0) return "a systemd in namespaces needs root";
   if ((await controlGroupRoot()) === undefined)
     return "a systemd in namespaces needs cgroup2 mounted";
-  if (options.podman !== true) return undefined;
+  if (!options.podman && !options.docker) return undefined;
   return await podmanTree().then(
     () => undefined,
     (error: unknown) => `podman cannot be had: ${String(error)}`,
@@ -61,11 +63,10 @@ export async function systemdProblem(options: SystemdOptions = {}): Promise<stri
  * @throws Error With the end of what it has said.
  */
 export async function startSystemd(options: SystemdOptions = {}): Promise<SystemdMachine> {
-  const over = options.podman === true ? await podmanTree() : "";
   const workspace = await openWorkspace();
   try {
     await mkdir(join(workspace.directory, "units"));
-    let booted = await boot(workspace, over);
+    let booted = await boot(workspace, options);
     return {
       get root() {
         return treeOf(booted.pid);
@@ -77,7 +78,7 @@ export async function startSystemd(options: SystemdOptions = {}): Promise<System
       async reboot() {
         await removeControlGroup(workspace.directory);
         await booted.process.ended;
-        booted = await boot(workspace, over);
+        booted = await boot(workspace, options);
       },
       close: () => workspace.close(),
       [Symbol.asyncDispose]: () => workspace.close(),
@@ -93,7 +94,9 @@ interface Booted {
   readonly pid: number;
 }
 
-async function boot(workspace: Workspace, over: string): Promise<Booted> {
+async function boot(workspace: Workspace, options: SystemdOptions): Promise<Booted> {
+  const runtimes = (["podman", "docker"] as const).filter((name) => options[name]);
+  const over = runtimes.length > 0 ? await podmanTree() : "";
   const { directory } = workspace;
   const group = await makeControlGroup(directory);
   // The group first: its namespace then has the group as its root.
@@ -118,9 +121,10 @@ async function boot(workspace: Workspace, over: string): Promise<Booted> {
   );
   const { output } = await runInside(pid, "systemctl", ["is-system-running", "--wait"]);
   if (!/^(running|degraded)$/m.test(output)) throw new Error(`systemd is ${output.trim()}`);
-  if (over !== "") {
-    const made = await runInside(pid, "make-busybox-image", []);
-    if (made.code !== 0) throw new Error(`podman does not work: ${made.complaint}`);
+  if (options.docker) await runInside(pid, "systemctl", ["start", "docker"]);
+  for (const runtime of runtimes) {
+    const made = await runInside(pid, "make-busybox-image", [runtime]);
+    if (made.code !== 0) throw new Error(`${runtime} does not work: ${made.complaint}`);
   }
   return { process, pid };
 }
