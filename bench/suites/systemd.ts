@@ -4,14 +4,14 @@ import { randomUUID } from "node:crypto";
 import { rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { createSystemdBackend } from "@engenho/backend-systemd";
+import { createSupervisedBackend, createSystemdBackend } from "@engenho/backend-systemd";
 import { replaceFile } from "@engenho/sdk/files";
 import { startSystemd, type SystemdMachine, systemdProblem } from "@engenho/testbed";
 import dbus from "dbus-native";
 import type { BenchCase, Contestant } from "../src/bench-case.ts";
 import { callAll } from "../src/call-all.ts";
 
-const problem = await systemdProblem();
+const problem = await systemdProblem({ podman: true });
 if (problem !== undefined) console.warn(`SKIPPED systemd: ${problem}`);
 
 /** Started when the first case needs it; it ends with this process. */
@@ -97,6 +97,53 @@ const systemctl: Contestant = {
   },
 };
 
+/** Both containers of the pod are web servers, so that a client sees when each is back. */
+const reviving: Contestant = {
+  name: "supervised backend",
+  note: "From kill -9 of a container, the two in turns, until its port answers again. 0.5 s of it is RestartSec.",
+  open: async () => {
+    const host = await startSystemd({ podman: true });
+    const store = await createSupervisedBackend({ root: host.root });
+    const apply = (kind: string, fields: object): Promise<unknown> => {
+      const manifest = { apiVersion: "v1", kind, metadata: { name: "web" }, ...fields };
+      return store.apply("json", Buffer.from(JSON.stringify(manifest)));
+    };
+    const image = "localhost/busybox:1";
+    const containers = [8080, 8081].map((port) => ({
+      name: `port${port}`,
+      image,
+      command: ["httpd", "-f", "-p", `${port}`, "-h", "/www"],
+      ports: [{ containerPort: port, hostPort: port }],
+      env: [{ name: "TOKEN", valueFrom: { secretKeyRef: { name: "web", key: "token" } } }],
+      volumeMounts: [{ name: "www", mountPath: "/www" }],
+      livenessProbe: { exec: { command: ["true"] } },
+    }));
+    const initContainers = [{ name: "first", image, command: ["true"] }];
+    const volumes = [{ name: "www", configMap: { name: "web" } }];
+    await apply("ConfigMap", { data: { "index.html": "hello" } });
+    await apply("Secret", { stringData: { token: "secret" } });
+    await apply("Pod", { spec: { initContainers, containers, volumes } });
+
+    const shell = async (script: string): Promise<string> => {
+      const { code, output, complaint } = await host.run("sh", "-ec", script);
+      if (code !== 0) throw new Error(complaint);
+      return output.trim();
+    };
+    let [port, pid] = [8080, ""];
+    const answered = () => `until busybox wget -qO/dev/null 127.0.0.1:${port}; do sleep 0.02; done`;
+    return {
+      async before() {
+        port = port === 8080 ? 8081 : 8080;
+        pid = await shell(
+          `${answered()}; podman inspect -f {{.State.Pid}} default_web_port${port}`,
+        );
+      },
+      run: () => shell(`kill -9 ${pid}; sleep 0.1; ${answered()}`),
+      close: () => store.close().then(() => host.close()),
+    };
+  },
+};
+
 function unitFile(root: string, name: string): string {
   return join(root, "etc/systemd/system", `${name}.service`);
 }
@@ -132,5 +179,12 @@ export const cases: readonly BenchCase[] =
           subject: applying(100),
           floor: systemctl,
           bar: { atMost: 1.3 },
+        },
+        {
+          name: "a killed container of a pod is back",
+          measures: "seconds",
+          operations: { full: 1, small: 1, tiny: 1 },
+          rounds,
+          subject: reviving,
         },
       ];

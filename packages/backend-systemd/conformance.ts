@@ -1,5 +1,7 @@
 /** The systemd backend under judgement, on a real systemd in namespaces. */
 
+// First: the SDK keeps the functions of node:fs that it finds when it is loaded.
+import { follow, losePower } from "./test/volatile-disk.ts";
 import { createHash } from "node:crypto";
 import { cpSync, existsSync, mkdirSync, readdirSync, rmSync } from "node:fs";
 import { stat, truncate as truncateFile } from "node:fs/promises";
@@ -24,7 +26,7 @@ const variable = "ENGENHO_SYSTEMD_ROOT";
 // Before any requirement runs: the machine is no leak of one, and ends with this process.
 const root = (process.env[variable] ??= (await startSystemd()).root);
 
-/** In the machine's memory: nothing here loses power, and no disk has to be waited for. */
+/** In the machine's memory: no disk has to be waited for. A real one loses power in test/power-loss.test.ts. */
 const stores = join(root, "run/stores");
 mkdirSync(stores, { recursive: true });
 
@@ -86,10 +88,15 @@ function subjectOf(
     open,
     reopen: open,
     async crash(context, survivor) {
-      const from = directoryOf(context);
-      if (existsSync(from)) copyStore(from, directoryOf(survivor));
+      copyStore(directoryOf(context), directoryOf(survivor));
       return await open(survivor);
     },
+    async cutPower(context, survivor) {
+      copyStore(directoryOf(context), directoryOf(survivor));
+      losePower(directoryOf(context), directoryOf(survivor));
+      return await open(survivor);
+    },
+    steps: true,
     damage: { truncate },
     manifest: {
       write: (request) => JSON.stringify(write(request)),
@@ -98,15 +105,8 @@ function subjectOf(
   });
 }
 
-/** A record that gets its name meanwhile is missed under the old one: then the copy is made anew. */
 function copyStore(from: string, to: string): void {
-  for (let attempts = 10; ; attempts--)
-    try {
-      return cpSync(from, to, { recursive: true });
-    } catch (error) {
-      if (attempts === 1 || (error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
-      rmSync(to, { recursive: true, force: true });
-    }
+  if (existsSync(from)) cpSync(from, to, { recursive: true });
 }
 
 async function truncate(
@@ -125,6 +125,7 @@ const places = new Map<string, string>();
 async function openWith(create: Create, context: StoreContext): Promise<StoreBackend> {
   forgetStores();
   const unitPrefix = prefixOf(context);
+  follow(directoryOf(context), context.step);
   places.set(unitPrefix, context.directory);
   return await create({ root, directory: directoryOf(context), unitPrefix });
 }

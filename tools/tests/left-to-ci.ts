@@ -2,12 +2,21 @@
 
 const longest: Readonly<Record<string, readonly string[]>> = {
   bench: ["test/bench.test.ts"],
-  "packages/backend-nomad": ["test/faults.test.ts", "test/own-server.test.ts"],
+  "packages/backend-nomad": [
+    "test/conformance.test.ts",
+    "test/faults.test.ts",
+    "test/own-server.test.ts",
+  ],
   "packages/backend-raft": [
     "test/faults/faults.test.ts",
     "test/member.test.ts",
     "test/member-conformance.test.ts",
     "test/trouble.test.ts",
+  ],
+  "packages/backend-systemd": [
+    "test/conformance.test.ts",
+    "test/pods.test.ts",
+    "test/steps.test.ts",
   ],
   "packages/conformance": ["test/killed.test.ts", "test/sound-backends.test.ts"],
   "packages/faces": ["test/conformance.test.ts"],

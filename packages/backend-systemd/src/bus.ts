@@ -4,58 +4,41 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError } from "@engenho/sdk";
 import dbus from "dbus-native";
 
-/** One call of a method. */
-export interface BusCall {
-  readonly path: string;
-  readonly interface: string;
-  readonly member: string;
-  /** Types of the body, as D-Bus writes them: `ss`. */
-  readonly signature: string;
-  readonly body: unknown[];
-}
+/** One call of a method. `signature` has the types of the body, as D-Bus writes them: `ss`. */
+type BusCall = Record<"path" | "interface" | "member" | "signature", string> & { body: unknown[] };
 
-/** An answer of the other side that says no. Its name is D-Bus's: `org.freedesktop.systemd1.NoSuchUnit`. */
-export class BusRefusal extends Error {
-  constructor(name: string, message: string) {
-    super(message);
-    this.name = name;
-  }
-}
+/** What a call meets while the bus or systemd itself starts anew, or too many calls are under way. It may be repeated then. */
+const passing = /^ECONNCLOSED$|\.(NoReply|ServiceUnknown|LimitsExceeded)$/;
 
-/** What a call meets while the bus or systemd itself starts anew. It may be repeated then. */
-const passing = /^ECONNCLOSED$|\.(NoReply|ServiceUnknown)$/;
+/** How long a call may take, connecting anew included. */
+const timeoutMs = 30_000;
 
-/** Speaks to one destination on one bus. */
+/** Speaks to systemd on one bus. */
 export class Bus {
   readonly #socket: string;
-  readonly #destination: string;
-  readonly #timeoutMs: number;
   #client: dbus.MessageBus | undefined;
   /** One that never has is not there, and is not waited for. */
   #hasAnswered = false;
   #isClosed = false;
 
-  /** @param timeoutMs How long a call may take, connecting anew included. */
-  constructor(socket: string, destination: string, timeoutMs: number) {
+  constructor(socket: string) {
     this.#socket = socket;
-    this.#destination = destination;
-    this.#timeoutMs = timeoutMs;
   }
 
   /**
    * The first value of the answer. A call may be sent twice where the connection was lost meanwhile.
    *
-   * @throws BusRefusal for an error that the destination gives; BackendError `permission_denied`, `timeout`, and
+   * @throws Error with the name that systemd gives (`….NoSuchUnit`); BackendError `permission_denied`, `timeout`, and
    * `unavailable` where there is no bus.
    */
   async call<Answer>(call: BusCall): Promise<Answer> {
-    const deadline = performance.now() + this.#timeoutMs;
+    const deadline = performance.now() + timeoutMs;
     for (;;) {
       if (this.#isClosed) throw new BackendError("closed", "the store is closed");
       const client = (this.#client ??= this.#connect());
       const timeout = Math.max(1, deadline - performance.now());
       try {
-        const message = { destination: this.#destination, ...call };
+        const message = { destination: "org.freedesktop.systemd1", ...call };
         const answer = await client.invoke<Answer>(message, { timeout });
         this.#hasAnswered = true;
         return answer;
@@ -89,7 +72,7 @@ export class Bus {
       return new BackendError("permission_denied", `systemd refuses: ${reason}`);
     if (code === "ETIMEDOUT")
       return new BackendError("timeout", `systemd has not answered: ${reason}`);
-    if (!passing.test(code)) return new BusRefusal(code, reason);
+    if (!passing.test(code)) return Object.assign(new Error(reason), { name: code });
     const message = `systemd cannot be reached by ${this.#socket}: ${reason}`;
     return new BackendError("unavailable", message);
   }

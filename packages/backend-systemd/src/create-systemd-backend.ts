@@ -1,7 +1,7 @@
 /** Opens a store whose resources are units of systemd. */
 
 import type { ResourceRef, StoreBackend } from "@engenho/sdk";
-import { liveUnit } from "./live-unit.ts";
+import { checkNamespace, manifestOf } from "./manifest.ts";
 import { openUnits, type UnitStoreOptions } from "./open-units.ts";
 import { renderUnit, unitGroup, unitName, unitNames, unitType, unitTypes } from "./render-unit.ts";
 import { readSettings } from "./settings.ts";
@@ -26,17 +26,22 @@ export async function createSystemdBackend(
 ): Promise<StoreBackend> {
   const { unitPrefix: prefix = "" } = options;
   return await openUnits(options, {
-    name: "systemd",
+    name: "systemd-dbus",
+    folder: "systemd",
     kinds: unitTypes.map((type) => ({ kind: `${type}.${unitGroup}`, names: unitNames })),
-    async makeRenderer({ manager, journal }) {
+    async makeRenderer(look) {
       const settings = await readSettings();
       const nameOf = (ref: ResourceRef): string => unitName(ref, prefix);
       return {
-        render: (entry) => ({ units: [renderUnit(entry, prefix, settings)] }),
+        render: (entry) => {
+          checkNamespace(entry.ref, new RegExp(`^${unitNames}$`));
+          const [name, type] = [nameOf(entry.ref), unitType(entry.ref)];
+          return { units: [renderUnit(name, type, manifestOf(entry), settings)] };
+        },
         nameOf,
         mainOf: (unit) => unit,
         orderOf: ({ kind }) => Number(/^(Timer|Socket|Path)\b/.test(kind)),
-        look: (ref) => liveUnit(nameOf(ref), unitType(ref), manager, journal),
+        look: (ref) => look(nameOf(ref), unitType(ref)),
       };
     },
   });

@@ -4,40 +4,28 @@ import { chmod, mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { replaceFile } from "@engenho/sdk/files";
 
-/** Where programs find them. */
+/** Where programs find them: in a directory for each resource. */
 export const dataDirectory = "/var/lib/engenho/pods";
 
-/** A directory for each resource. */
-export class DataFiles {
-  readonly #directory: string;
-
-  /** @param root The tree of the machine. */
-  constructor(root: string) {
-    this.#directory = join(root, dataDirectory);
+/**
+ * Makes these all that is there, each old or new at every instant. A path that ends in a slash is a directory. Programs of
+ * any user can read them, whatever the umask is.
+ */
+export async function writeData(
+  place: string,
+  files: ReadonlyMap<string, Uint8Array>,
+): Promise<void> {
+  await mkdir(place, { recursive: true, mode: 0o700 });
+  for (const [path, bytes] of files) {
+    const target = join(place, path);
+    if (path.endsWith("/")) {
+      await mkdir(target, { recursive: true });
+      await chmod(target, 0o755);
+    } else if ((await readFile(target).catch(() => undefined))?.equals(bytes) !== true)
+      await replaceFile(target, bytes, { mode: 0o644 });
   }
-
-  /**
-   * Makes these all that is there, each old or new at every instant. A path that ends in a slash is a directory. Programs of
-   * any user can read them, whatever the umask is.
-   */
-  async write(name: string, files: ReadonlyMap<string, Uint8Array>): Promise<void> {
-    const place = join(this.#directory, name);
-    await mkdir(place, { recursive: true, mode: 0o700 });
-    for (const [path, bytes] of files) {
-      const target = join(place, path);
-      if (path.endsWith("/")) {
-        await mkdir(target, { recursive: true });
-        await chmod(target, 0o755);
-      } else if ((await readFile(target).catch(() => undefined))?.equals(bytes) !== true)
-        await replaceFile(target, bytes, { mode: 0o644 });
-    }
-    for (const found of await readdir(place, { recursive: true, withFileTypes: true })) {
-      const path = join(found.parentPath, found.name);
-      if (found.isFile() && !files.has(relative(place, path))) await rm(path);
-    }
-  }
-
-  async remove(name: string): Promise<void> {
-    await rm(join(this.#directory, name), { recursive: true, force: true });
+  for (const found of await readdir(place, { recursive: true, withFileTypes: true })) {
+    const path = join(found.parentPath, found.name);
+    if (found.isFile() && !files.has(relative(place, path))) await rm(path);
   }
 }

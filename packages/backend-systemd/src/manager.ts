@@ -1,8 +1,8 @@
 /** What is asked of systemd's manager. */
 
 import { setTimeout as sleep } from "node:timers/promises";
-import { BackendError } from "@engenho/sdk";
-import { type Bus, BusRefusal } from "./bus.ts";
+import { batched } from "./batched.ts";
+import type { Bus } from "./bus.ts";
 
 const managerPath = "/org/freedesktop/systemd1";
 const systemd = "org.freedesktop.systemd1";
@@ -19,8 +19,6 @@ export interface Properties {
 /** A running systemd, of the machine or of a user. */
 export class Manager {
   readonly #bus: Bus;
-  #reload: Promise<unknown> = Promise.resolve();
-  #nextReload: Promise<void> | undefined;
 
   constructor(bus: Bus) {
     this.#bus = bus;
@@ -31,17 +29,16 @@ export class Manager {
     return this.#get(managerPath, `${systemd}.Manager`, "UnitPath");
   }
 
-  /** Has units loaded from their files, and says why one cannot be: by its name, where there is something. */
-  async loadErrors(names: readonly string[]): Promise<ReadonlyMap<string, string>> {
-    const errors = new Map<string, string>();
+  /** Has units loaded from their files, and says of each why it cannot be: nothing if it can. */
+  async loadErrors(names: readonly string[], isFirst = true): Promise<readonly string[]> {
     const units = await this.#ask<readonly string[][]>("ListUnitsByNames", "as", [names]);
-    for (const [name = "", , state = "", , , , path = ""] of units) {
-      if (state === "loaded") continue;
-      const [, reason] = await this.#get<readonly string[]>(path, `${systemd}.Unit`, "LoadError");
-      // Without a reason, it has been found by now.
-      if (reason) errors.set(name, reason);
-    }
-    return errors;
+    // See `start`.
+    if (isFirst && units.some(([, , state]) => state === "not-found"))
+      return await this.reload().then(() => this.loadErrors(names, false));
+    const errors = units.map(async ([, , state, , , , path = ""]) =>
+      state === "loaded" ? [] : this.#get<string[]>(path, `${systemd}.Unit`, "LoadError"),
+    );
+    return (await Promise.all(errors)).map(([, reason = ""]) => reason);
   }
 
   /** The properties of a unit that is loaded: all that it has in common with others, and those of its type. */
@@ -52,19 +49,8 @@ export class Manager {
     return { ...own, ...(await this.#get<Properties>(path, `${systemd}.Unit`)) };
   }
 
-  /**
-   * Has it read all units anew. What was written before the call is seen. One reload runs at a time, and all that are asked
-   * for meanwhile share the next one.
-   */
-  reload(): Promise<void> {
-    if (this.#nextReload !== undefined) return this.#nextReload;
-    const next = this.#reload.then(async () => {
-      this.#nextReload = undefined;
-      await this.#ask("Reload");
-    });
-    this.#reload = next.catch(() => undefined);
-    return (this.#nextReload = next);
-  }
+  /** Has it read all units anew. What was written before the call is seen. */
+  readonly reload: () => Promise<void> = batched<void, void>(() => this.#ask("Reload"));
 
   /** One property that all units have, of one that is loaded. */
   async property<Value>(name: string, property: string): Promise<Value | undefined> {
@@ -73,8 +59,11 @@ export class Manager {
   }
 
   /** Resolves when it has taken the job, whose end is the state of the unit, or to the reason why it refuses to. */
-  readonly start = (name: string, verb: "Start" | "Restart"): Promise<string | undefined> =>
-    refusalOf(this.#ask(`${verb}Unit`, "ss", [name, "replace"]));
+  async start(name: string, verb: "Start" | "Restart"): Promise<string | undefined> {
+    const ask = () => refusalOf(this.#ask(`${verb}Unit`, "ss", [name, "replace"]));
+    // systemd looks for new files when their directory has another time, which a coarse clock may not have given it.
+    return (await ask()) === undefined ? undefined : await this.reload().then(ask);
+  }
 
   /** Resolves when the unit has stopped, whatever time that takes, or will not be stopped by hand. */
   async stop(name: string, signal: AbortSignal): Promise<void> {
@@ -90,36 +79,19 @@ export class Manager {
   readonly resetFailed = (name: string): Promise<unknown> =>
     refusalOf(this.#ask("ResetFailedUnit", "s", [name]));
 
-  /** `enabled`, `disabled`, `static` and so on. */
-  readonly fileState = (name: string): Promise<string> =>
-    this.#askOfFile("GetUnitFileState", "s", [name]);
-
-  /** Makes the links that its `[Install]` asks for. With `force`, those of other units may go for it. */
-  readonly enable = (name: string, force: boolean): Promise<unknown> =>
-    this.#askOfFile("EnableUnitFiles", "asbb", [[name], false, force]);
-
   /** Removes every link to it. */
   readonly disable = (name: string): Promise<unknown> =>
-    this.#askOfFile("DisableUnitFiles", "asb", [[name], false]);
+    this.#ask("DisableUnitFiles", "asb", [[name], false]);
 
   /** Removes what administrators have added to it. */
   readonly revert = (name: string): Promise<unknown> =>
-    this.#askOfFile("RevertUnitFiles", "as", [[name]]);
+    this.#ask("RevertUnitFiles", "as", [[name]]);
 
   /** The path of a unit whose file it has read: it goes by that until it is told to reload. */
   async find(name: string): Promise<string | undefined> {
     return await this.#ask<string>("GetUnit", "s", [name]).catch((error: Error) => {
       if (error.name === `${systemd}.NoSuchUnit`) return undefined;
       throw error;
-    });
-  }
-
-  /** What is refused here lies with the unit's `[Install]`, which systemd reads no sooner. */
-  async #askOfFile<Answer>(...call: [member: string, types: string, body: unknown[]]) {
-    return await this.#ask<Answer>(...call).catch((error: unknown) => {
-      if (!(error instanceof BusRefusal)) throw error;
-      const reason = `systemd does not take its [Install]: ${error.message}`;
-      throw new BackendError("invalid_manifest", reason, { field: "spec.Install" });
     });
   }
 
@@ -142,7 +114,7 @@ async function refusalOf(asked: Promise<unknown>): Promise<string | undefined> {
     await asked;
     return undefined;
   } catch (error) {
-    if (error instanceof BusRefusal && error.name.startsWith(systemd)) return error.message;
+    if (error instanceof Error && error.name.startsWith(systemd)) return error.message;
     throw error;
   }
 }

@@ -34,3 +34,10 @@ export function asMapping(value: ManifestValue | undefined, field: string): Mapp
 export function refuse(field: string, problem: string): never {
   throw new BackendError("invalid_manifest", `${field} ${problem}`, { field });
 }
+
+/** @throws BackendError `invalid_reference`: a namespace becomes part of the names of files. */
+export function checkNamespace({ namespace }: StoredEntry["ref"], pattern: RegExp): void {
+  if (namespace === undefined || pattern.test(namespace)) return;
+  const reason = `a namespace must match ${pattern.source}`;
+  throw new BackendError("invalid_reference", reason, { field: "namespace" });
+}

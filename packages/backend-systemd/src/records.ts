@@ -1,10 +1,9 @@
 /** The store itself: a file for each resource, with its revision and its envelope. Units are made from these. */
 
 import { createHash, randomUUID } from "node:crypto";
-import { close, constants, open } from "node:fs";
-import { mkdir, readdir, readFile, rm } from "node:fs/promises";
-import { join } from "node:path";
-import { promisify } from "node:util";
+import { closeSync, constants, openSync } from "node:fs";
+import { mkdir, open, readdir, readFile, rm } from "node:fs/promises";
+import { dirname, join } from "node:path";
 import {
   BackendError,
   type DamagedEntry,
@@ -36,17 +35,20 @@ export class Records {
   }
 
   /** @throws BackendError `locked` if another handle has it, `unsupported` for a version that this one does not know. */
-  static async open(directory: string): Promise<Records> {
-    await mkdir(directory, { recursive: true, mode: 0o700 });
+  static async open(directory: string, kinds: readonly string[]): Promise<Records> {
+    const places = kinds.map((kind) => join(directory, kind));
+    for (const place of places) await mkdir(place, { recursive: true, mode: 0o700 });
     // A bare descriptor: garbage collection closes a FileHandle, and the lock with it.
     const flags = constants.O_RDWR | constants.O_CREAT | constants.O_NOFOLLOW;
-    const lock = await promisify(open)(join(directory, "_lock"), flags, 0o600);
+    const lock = openSync(join(directory, "_lock"), flags, 0o600);
     try {
-      if (tryLock(lock)) return new Records(directory, lock, await identify(directory));
       const reason = `the store ${directory} is open in another process or handle`;
-      throw new BackendError("locked", reason);
+      if (!tryLock(lock)) throw new BackendError("locked", reason);
+      // These directories, and what a killed process has renamed in them, may not be on the disk yet.
+      await Promise.all([...new Set(places.flatMap(withParents))].map(syncDirectory));
+      return new Records(directory, lock, await identify(directory));
     } catch (error) {
-      await promisify(close)(lock);
+      closeSync(lock);
       throw error;
     }
   }
@@ -96,13 +98,30 @@ export class Records {
   }
 
   /** Lets others open the store. */
-  async close(): Promise<void> {
-    await promisify(close)(this.#lock);
+  close(): void {
+    closeSync(this.#lock);
   }
 
   /** Names and namespaces have no colon. */
   #path({ kind, namespace, name }: ResourceRef): string {
     return join(this.#directory, kind, namespace === undefined ? name : `${namespace}:${name}`);
+  }
+}
+
+function withParents(path: string): readonly string[] {
+  return path === "/" ? [path] : [path, ...withParents(dirname(path))];
+}
+
+async function syncDirectory(path: string): Promise<void> {
+  let directory;
+  try {
+    directory = await open(path);
+    await directory.sync();
+  } catch (error) {
+    // Above the store: another user's directory, or a filesystem such as /proc.
+    if (!/^(EACCES|EINVAL|EROFS)$/.test((error as NodeJS.ErrnoException).code ?? "")) throw error;
+  } finally {
+    await directory?.close();
   }
 }
 

@@ -1,13 +1,8 @@
 /** Makes a unit file of a manifest: sections are mappings, and texts are systemd's own syntax. */
 
-import {
-  BackendError,
-  DecimalNumber,
-  type ManifestValue,
-  type ResourceRef,
-  type StoredEntry,
-} from "@engenho/sdk";
-import { asMapping, manifestOf, refuse } from "./manifest.ts";
+import { extname } from "node:path";
+import { DecimalNumber, type ManifestValue, type ResourceRef } from "@engenho/sdk";
+import { asMapping, type Mapping, refuse } from "./manifest.ts";
 import type { Settings } from "./settings.ts";
 import type { Unit } from "./unit.ts";
 
@@ -20,12 +15,12 @@ export const unitTypes = ["Service", "Timer", "Socket", "Path", "Target"] as con
 /** What names and namespaces of units are. A colon stands between the two, and both fit into the name of a file. */
 export const unitNames = "[A-Za-z0-9_][A-Za-z0-9_.-]{0,99}";
 
-/** A unit in a list, which may have blanks around it. */
-const unitInList =
-  /^$|\.(service|socket|device|mount|automount|swap|target|path|timer|slice|scope)["']?$/;
+/** A unit that `[Install]` names. It becomes part of a path. */
+const linkedUnit =
+  /^[\w:@\\-][\w:@.\\-]{0,230}\.(service|socket|device|(auto)?mount|swap|target|path|timer|slice|scope)$/;
 
-/** systemd reads no longer lines. */
-const longestLine = 1024 * 1024 - 1;
+/** The directories in which these settings of `[Install]` ask for a link (systemd.unit(5)). */
+const linkPlaces = { WantedBy: "wants", RequiredBy: "requires", UpheldBy: "upholds" };
 
 /** The type of a unit of this kind: `Service`. */
 export function unitType({ kind }: ResourceRef): string {
@@ -34,21 +29,13 @@ export function unitType({ kind }: ResourceRef): string {
 
 /** @param prefix Stands before the names of all units of a store. */
 export function unitName(ref: ResourceRef, prefix: string): string {
-  const { namespace, name } = ref;
-  const place = namespace === undefined ? name : `${namespace}:${name}`;
+  const place = ref.namespace === undefined ? ref.name : `${ref.namespace}:${ref.name}`;
   return `${prefix}${place}.${unitType(ref).toLowerCase()}`;
 }
 
-/** @throws BackendError `invalid_manifest` or `invalid_reference`, with the field at fault. */
-export function renderUnit(entry: StoredEntry, prefix: string, settings: Settings): Unit {
-  const { ref } = entry;
-  const name = unitName(ref, prefix);
-  if (ref.namespace !== undefined && !new RegExp(`^${unitNames}$`).test(ref.namespace))
-    throw new BackendError("invalid_reference", `a unit's namespace is ${unitNames}`, {
-      field: "namespace",
-    });
-  const spec = asMapping(manifestOf(entry).get("spec"), "spec");
-  const type = unitType(ref);
+/** @throws BackendError `invalid_manifest`, with the field at fault. */
+export function renderUnit(name: string, type: string, from: Mapping, settings: Settings): Unit {
+  const spec = asMapping(from.get("spec"), "spec");
   const lines: string[] = [];
   for (const [section, content] of spec) {
     const known = settings.get(section);
@@ -56,7 +43,22 @@ export function renderUnit(entry: StoredEntry, prefix: string, settings: Setting
       refuse(`spec.${section}`, `is no section of a ${type}, which has Unit, ${type} and Install`);
     lines.push(`[${section}]`, ...renderSection(section, content, known));
   }
-  return { name, text: `${lines.join("\n")}\n`, isWanted: spec.has("Install") };
+  const links = lines.flatMap((line) => linksOf(name, line));
+  return { name, text: `${lines.join("\n")}\n`, links };
+}
+
+/** What `systemctl enable` makes of a line. */
+function linksOf(name: string, line: string): readonly string[] {
+  const [, key, value = ""] = /^(Also|Alias|WantedBy|RequiredBy|UpheldBy)=(.*)/s.exec(line) ?? [];
+  if (key === undefined) return [];
+  const [field, units] = [`spec.Install.${key}`, value.trim().split(/\s+/)];
+  if (key === "Also") refuse(field, "would enable units that are not this one");
+  if (!units.every((unit) => linkedUnit.test(unit)))
+    refuse(field, "must name units in full, without specifiers, such as multi-user.target");
+  if (key !== "Alias")
+    return units.map((unit) => `${unit}.${linkPlaces[key as keyof typeof linkPlaces]}/${name}`);
+  const isAlias = (unit: string): boolean => unit !== name && extname(unit) === extname(name);
+  return units.every(isAlias) ? units : refuse(field, "must be another name of the same type");
 }
 
 function renderSection(section: string, content: ManifestValue, known: ReadonlySet<string>) {
@@ -66,11 +68,8 @@ function renderSection(section: string, content: ManifestValue, known: ReadonlyS
     // systemd would only log what it does not know, and go on without it.
     if (!known.has(key) && !/^X-[A-Za-z0-9-]+$/.test(key))
       refuse(field, "is no setting that this systemd knows");
-    for (const each of Array.isArray(value) ? (value as readonly ManifestValue[]) : [value]) {
-      const line = `${key}=${settingText(key, each, field)}`;
-      if (Buffer.byteLength(line) > longestLine) refuse(field, "is longer than systemd reads");
-      lines.push(line);
-    }
+    for (const each of Array.isArray(value) ? (value as readonly ManifestValue[]) : [value])
+      lines.push(`${key}=${settingText(key, each, field)}`);
   }
   return lines;
 }
@@ -88,10 +87,5 @@ function settingText(key: string, value: ManifestValue | undefined, field: strin
     refuse(field, "has a line break or NUL: give a list for several lines");
   if (/(?<!\\)(\\\\)*\\$/.test(value))
     refuse(field, "ends in a backslash, which would join the next line");
-  // Settings of [Install], which systemd looks at only once the unit is stored.
-  if (key === "Also") refuse(field, "would enable units that are not this one");
-  const isLink = /^(Alias|WantedBy|RequiredBy|UpheldBy)$/.test(key);
-  if (isLink && !value.split(/\s+/).every((name) => unitInList.test(name)))
-    refuse(field, "must name units with their ends, such as multi-user.target");
   return value;
 }

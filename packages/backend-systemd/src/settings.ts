@@ -10,10 +10,6 @@ export type Settings = ReadonlyMap<string, ReadonlySet<string>>;
 export async function readSettings(): Promise<Settings> {
   const ask = promisify(execFile)("/lib/systemd/systemd", ["--dump-configuration-items"]);
   const sections = (await ask).stdout.split(/^\[/m).map((section) => section.split("\n"));
-  return new Map(
-    sections.map(([title = "", ...items]) => [
-      title.replace("]", ""),
-      new Set(items.map((item) => item.replace(/=.*/, ""))),
-    ]),
-  );
+  const names = (items: string[]) => new Set(items.map((item) => item.replace(/=.*/, "")));
+  return new Map(sections.map(([title = "", ...items]) => [title.replace("]", ""), names(items)]));
 }

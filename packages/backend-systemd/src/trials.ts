@@ -1,66 +1,50 @@
 /** Has systemd read units before they are stored, under names that are not in use. */
 
-import { randomUUID } from "node:crypto";
-import { rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { BackendError } from "@engenho/sdk";
+import { globSync, rmSync, writeFileSync } from "node:fs";
+import { extname, join } from "node:path";
 import { fileError } from "@engenho/sdk/files";
+import { batched } from "./batched.ts";
 import type { Manager } from "./manager.ts";
+import { refuse } from "./manifest.ts";
 import type { Unit } from "./unit.ts";
 
-/** Units that are tried together: what is to stand in each, and why systemd would not load one, by their names. */
-interface Batch {
-  readonly texts: Map<string, string>;
-  readonly errors: Promise<ReadonlyMap<string, string>>;
+export interface Trials {
+  /** @throws BackendError `invalid_manifest` with systemd's own words for a unit that it would not load. */
+  try(unit: Unit): Promise<void>;
+  /** Removes the files, also those that a killed process has left. */
+  close(): void;
 }
 
 /**
- * systemd looks through all its directories anew once one of them has changed: those that wait while others are tried are
- * tried together.
+ * A new file makes systemd scan all its directories, which takes ten times as long as a trial. So units are tried in batches, and
+ * the first file of a batch stays, empty, for the next. systemd forgets an idle unit at once, and reads that file anew.
+ *
+ * @param directory One of systemd's that is in memory.
+ * @param stem Begins the names of this store's files there.
  */
-export class Trials {
-  readonly #directory: string;
-  readonly #manager: Manager;
-  #running: Promise<unknown> = Promise.resolve();
-  #next: Batch | undefined;
-
-  /** @param directory One of systemd's for unit files that is gone with the next boot. */
-  constructor(directory: string, manager: Manager) {
-    this.#directory = directory;
-    this.#manager = manager;
-  }
-
-  /** @throws BackendError `invalid_manifest` with systemd's own words for a unit that it would not load. */
-  async try({ name, text }: Unit): Promise<void> {
-    const { texts, errors } = (this.#next ??= this.#plan());
-    const trial = `engenho-${randomUUID()}${name.slice(name.lastIndexOf("."))}`;
-    texts.set(trial, text);
-    const problem = (await errors).get(trial);
-    if (problem === undefined) return;
-    const reason = `systemd does not take it: ${problem.replaceAll(trial, name)}`;
-    throw new BackendError("invalid_manifest", reason, { field: "spec" });
-  }
-
-  #plan(): Batch {
-    const texts = new Map<string, string>();
-    const errors = this.#running.then(() => {
-      this.#next = undefined;
-      return this.#tryAll(texts);
-    });
-    this.#running = errors.catch(() => undefined);
-    return { texts, errors };
-  }
-
-  async #tryAll(texts: ReadonlyMap<string, string>): Promise<ReadonlyMap<string, string>> {
+export function openTrials(directory: string, stem: string, manager: Manager): Trials {
+  const tryAll = batched(async (units: readonly Unit[]) => {
+    const files = units.map(({ name, text }, at) => ({ name: stem + at + extname(name), text }));
     try {
-      // In memory: that takes less time than to hand it to a thread.
-      for (const [trial, text] of texts)
-        writeFileSync(join(this.#directory, trial), text, { mode: 0o600 });
-      return await this.#manager.loadErrors([...texts.keys()]);
-    } catch (error) {
-      throw fileError(error, `try units in ${this.#directory}`);
+      for (const { name, text } of files) writeFileSync(join(directory, name), text);
+      const errors = await manager.loadErrors(files.map(({ name }) => name));
+      return new Map(units.map((unit, at) => [unit, errors[at]]));
     } finally {
-      for (const trial of texts.keys()) rmSync(join(this.#directory, trial), { force: true });
+      for (const [at, { name }] of files.entries())
+        if (at === 0) writeFileSync(join(directory, name), "");
+        else rmSync(join(directory, name), { force: true });
     }
-  }
+  });
+  return {
+    async try(unit) {
+      const errors = await tryAll(unit).catch((error: unknown) => {
+        throw fileError(error, `try units in ${directory}`);
+      });
+      const error = errors.get(unit)?.replace(new RegExp(`${stem}\\d+\\.\\w+`), unit.name);
+      if (error) refuse("spec", `is refused by systemd, whose journal has details: ${error}`);
+    },
+    close() {
+      for (const name of globSync(`${stem}*`, { cwd: directory })) rmSync(join(directory, name));
+    },
+  };
 }

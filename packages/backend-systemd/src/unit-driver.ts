@@ -3,7 +3,6 @@
 import {
   BackendError,
   type Driver,
-  type Expected,
   type LiveState,
   type LoadedStore,
   referenceKey,
@@ -11,12 +10,14 @@ import {
   type StoredEntry,
 } from "@engenho/sdk";
 import { fileError } from "@engenho/sdk/files";
+import type { Bus } from "./bus.ts";
 import type { Records } from "./records.ts";
 import type { Trials } from "./trials.ts";
 import type { Renderer } from "./unit.ts";
 import type { UnitRunner } from "./unit-runner.ts";
 
 export interface UnitDriverParts {
+  readonly bus: Bus;
   readonly records: Records;
   readonly renderer: Renderer;
   readonly runner: UnitRunner;
@@ -27,7 +28,6 @@ export interface UnitDriverParts {
 
 /** Writes the record first, which decides. What the runner has missed then is made up for when the store is opened. */
 export class UnitDriver implements Driver {
-  readonly maxConcurrentWrites = 64;
   readonly #parts: UnitDriverParts;
   /** What is removed already, while its unit still stops. */
   readonly #stopping = new Map<string, StoredEntry>();
@@ -43,14 +43,13 @@ export class UnitDriver implements Driver {
   }
 
   async load(): Promise<LoadedStore> {
-    const { entries, damaged } = await this.#parts.records.load();
+    const { records, renderer, runner } = this.#parts;
+    const { entries, damaged } = await records.load();
     for (const entry of entries) this.#note(entry.ref, entry);
     // The unit of a damaged record goes on: the record may be repaired.
-    const kept = new Set(
-      [...entries, ...damaged].map(({ ref }) => this.#parts.renderer.nameOf(ref)),
-    );
-    const left = this.#parts.runner.list().filter((name) => !kept.has(name));
-    await this.#inTime(inTurns(left, (name) => this.#parts.runner.take(name)));
+    const kept = new Set([...entries, ...damaged].map(({ ref }) => renderer.nameOf(ref)));
+    const left = runner.list().filter((name) => !kept.has(name));
+    await this.#inTime(inTurns(left, (name) => runner.take(name)));
     for (const order of [0, 1]) {
       const next = entries.filter(({ ref }) => this.restoreOrder(ref) === order);
       await inTurns(next, (entry) => this.#resume(entry));
@@ -72,7 +71,7 @@ export class UnitDriver implements Driver {
     await Promise.all(units.map((unit) => this.#parts.trials.try(unit)));
   }
 
-  async put(entry: StoredEntry, _expected: Expected): Promise<void> {
+  async put(entry: StoredEntry): Promise<void> {
     await this.#parts.records.put(entry);
     const others = this.#note(entry.ref, entry);
     await behindCommit(this.#run(entry));
@@ -105,7 +104,9 @@ export class UnitDriver implements Driver {
 
   async close(): Promise<void> {
     this.#parts.runner.close();
-    await this.#parts.records.close();
+    this.#parts.bus.close();
+    this.#parts.records.close();
+    this.#parts.trials.close();
   }
 
   /** Whether units are gone in time. Those that are not go later, or when the store is opened anew. */
@@ -148,12 +149,10 @@ export class UnitDriver implements Driver {
 
 /** The store has changed by then, and a caller that asks again finds it so. */
 async function behindCommit(work: Promise<void>): Promise<void> {
-  try {
-    await work;
-  } catch (error) {
+  await work.catch((error: unknown) => {
     const { code, reason, field } = fileError(error, "have systemd run it");
     throw new BackendError(code, reason, { field, outcome: "unknown", cause: error });
-  }
+  });
 }
 
 /** Some at a time: each is a few calls to systemd. */

@@ -1,8 +1,8 @@
 /** A store's unit files among those of others: its own carry a mark in their first line. */
 
 import fs from "node:fs";
-import { chmod, rename, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { writeFile } from "node:fs/promises";
+import { basename, dirname, join, relative } from "node:path";
 import type { Unit } from "./unit.ts";
 
 /** One of ours as it is on the disk. */
@@ -32,7 +32,7 @@ export class UnitFiles {
   read(name: string): WrittenUnit | undefined {
     const path = join(this.#directory, name);
     // A link, such as that of a masked unit, is none.
-    const found = fs.lstatSync(path, { throwIfNoEntry: false });
+    const found = look(path);
     if (found?.isFile() !== true) return undefined;
     const content = fs.readFileSync(path, "utf8");
     if (!content.startsWith(this.#mark)) return undefined;
@@ -42,7 +42,7 @@ export class UnitFiles {
   }
 
   /**
-   * Old or new at every instant. The directory is not fsynced, as the links are not by which systemd enables a unit: what a
+   * Old or new at every instant. Directories are not fsynced, as `systemctl enable` does not either: what a
    * loss of power takes is written again when the store is opened.
    */
   async write({ name, text }: Unit, revision: string): Promise<void> {
@@ -50,8 +50,24 @@ export class UnitFiles {
     const advice = "(changes here are lost: use systemctl edit)";
     await writeFile(temporary, `${this.#mark}${revision} ${advice}\n${text}`, { flush: true });
     // Whatever the umask is.
-    await chmod(temporary, 0o644);
-    await rename(temporary, join(this.#directory, name));
+    fs.chmodSync(temporary, 0o644);
+    fs.renameSync(temporary, join(this.#directory, name));
+  }
+
+  /** Makes its links. Asking systemd to takes longer, and has it call for a reload. */
+  enable(unit: Unit): void {
+    for (const path of this.missingLinks(unit)) {
+      fs.mkdirSync(dirname(path), { recursive: true });
+      fs.rmSync(path, { force: true });
+      fs.symlinkSync(relative(dirname(path), join(this.#directory, unit.name)), path);
+    }
+  }
+
+  missingLinks({ name, links }: Unit): readonly string[] {
+    const paths = links.map((link) => join(this.#directory, link));
+    return paths.filter(
+      (at) => !look(at)?.isSymbolicLink() || basename(fs.readlinkSync(at)) !== name,
+    );
   }
 
   remove(name: string): void {
@@ -64,12 +80,10 @@ export class UnitFiles {
     return names.filter((name) => name[0] !== "." && this.read(name) !== undefined);
   }
 
-  /** The path of a unit of this name that is not ours, a masked one included. */
-  findForeign(name: string): string | undefined {
-    if (this.read(name) !== undefined) return undefined;
-    const paths = this.#path.map((directory) => join(directory, name));
-    // A link that leads nowhere is there too.
-    return paths.find((path) => fs.lstatSync(path, { throwIfNoEntry: false }) !== undefined);
+  /** The path of what is not ours and has this unit's name or alias, a masked unit included. */
+  findForeign(unit: Unit): string | undefined {
+    const places = this.read(unit.name) === undefined ? this.#path : [];
+    return [...places.map((each) => join(each, unit.name)), ...this.missingLinks(unit)].find(look);
   }
 
   /** Whether an administrator has added to it. */
@@ -77,3 +91,6 @@ export class UnitFiles {
     return this.#path.some((directory) => fs.existsSync(join(directory, `${name}.d`)));
   }
 }
+
+/** A link that leads nowhere is there too. */
+const look = (path: string) => fs.lstatSync(path, { throwIfNoEntry: false });

@@ -1,25 +1,26 @@
 /** Has systemd run what is rendered of a resource, and nothing else under its name. */
 
+import { rm } from "node:fs/promises";
+import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { ForeignObjectError } from "@engenho/sdk";
-import type { DataFiles } from "./data-files.ts";
+import { writeData } from "./data-files.ts";
 import type { Manager } from "./manager.ts";
 import type { Rendered, Renderer, Unit } from "./unit.ts";
 import type { UnitFiles } from "./unit-files.ts";
 
 export interface UnitRunnerParts {
   readonly files: UnitFiles;
-  /** A user's units have none. */
-  readonly data: DataFiles | undefined;
+  /** The directory of what programs read. A user's units have none. */
+  readonly data: string | undefined;
   readonly manager: Manager;
   /** Stands before the names of all units of the store. */
   readonly prefix: string;
-  readonly mainOf: Renderer["mainOf"];
+  readonly renderer: Pick<Renderer, "mainOf">;
   /** Whether unit files of others are written over. */
   readonly adopt: boolean;
   /** Whether systemd is told to reload, start and stop; otherwise only files change. */
   readonly autoReload: boolean;
-  readonly close: () => void;
 }
 
 /** Does one thing at a time for each resource. */
@@ -36,15 +37,15 @@ export class UnitRunner {
 
   /** The first units of all resources that have left any here. */
   list(): readonly string[] {
-    const { files, prefix, mainOf } = this.#parts;
+    const { files, prefix, renderer } = this.#parts;
     const names = files.list((name) => name.startsWith(prefix));
-    return [...new Set(names.map(mainOf))];
+    return [...new Set(names.map((name) => renderer.mainOf(name)))];
   }
 
   /** @throws ForeignObjectError where a unit of others has the name of one of these. */
   admit(units: readonly Unit[]): void {
     const { files, adopt } = this.#parts;
-    const [foreign] = units.flatMap(({ name }) => files.findForeign(name) ?? []);
+    const [foreign] = units.flatMap((unit) => files.findForeign(unit) ?? []);
     if (foreign !== undefined && !adopt)
       throw new ForeignObjectError(`${foreign} is not this store's; adopt: true writes over it`);
   }
@@ -55,10 +56,7 @@ export class UnitRunner {
    * @param render Called when everything before has been done for this name.
    */
   run(name: string, revision: string, render: () => Rendered | undefined): Promise<void> {
-    return this.#inTurn(name, async () => {
-      const rendered = render();
-      if (rendered !== undefined) await this.#run(name, rendered, revision);
-    });
+    return this.#inTurn(name, () => this.#run(name, render(), revision));
   }
 
   /** Stops a unit with those that belong to it, and removes all that there is of them. Tries until it has, or is closed. */
@@ -78,7 +76,6 @@ export class UnitRunner {
   /** Waits for nothing any more. */
   close(): void {
     this.#closing.abort();
-    this.#parts.close();
   }
 
   #inTurn(name: string, act: () => Promise<void>): Promise<void> {
@@ -94,8 +91,9 @@ export class UnitRunner {
    * A unit is enabled last: one that is not has been left halfway. One that was written for the same revision, by an older
    * version of this package say, goes on as it is.
    */
-  async #run(name: string, rendered: Rendered, revision: string): Promise<void> {
-    const { files, data, manager, adopt, autoReload } = this.#parts;
+  async #run(name: string, rendered: Rendered | undefined, revision: string): Promise<void> {
+    if (rendered === undefined) return;
+    const { files, data, manager, autoReload } = this.#parts;
     const found = files.read(name);
     const isOld = found !== undefined && found.revision !== revision;
     const [main, ...others] = rendered.units;
@@ -107,17 +105,18 @@ export class UnitRunner {
     if (isOld && !isSame)
       // Units that belong together are stopped together, while each still says how.
       await (others.length > 0 ? this.#take(name) : manager.disable(name));
-    if (rendered.data !== undefined) await data?.write(name, rendered.data);
+    if (data && rendered.data) await writeData(join(data, name), rendered.data);
     if (!isSame) for (const unit of [...others, main]) await files.write(unit, revision);
     const isAsked = isNew || this.refused.has(name);
     if (autoReload) await this.#reload(name, isSame);
-    if (!main.isWanted || !(isAsked || (await manager.fileState(name)) === "disabled")) return;
+    if ((isAsked ? main.links : files.missingLinks(main)).length === 0) return;
     // What was started since its file was written does what that says.
     const begun = isNew ? 0n : await manager.property<bigint>(name, "InactiveExitTimestamp");
     const verb = Number(begun ?? 0n) / 1_000 > (found?.time ?? 0) ? "Start" : "Restart";
-    // They are done in this order.
-    const started = autoReload ? manager.start(name, verb) : undefined;
-    const [refusal] = await Promise.all([started, manager.enable(name, adopt)]);
+    const refusal = autoReload ? await manager.start(name, verb) : undefined;
+    // Another unit may have taken its alias meanwhile.
+    this.admit([main]);
+    files.enable(main);
     if (refusal === undefined) this.refused.delete(name);
     else this.refused.set(name, `systemd does not start it: ${refusal}`);
   }
@@ -130,23 +129,21 @@ export class UnitRunner {
   }
 
   async #take(main: string): Promise<void> {
-    const { files, data, manager, mainOf, autoReload } = this.#parts;
-    const names = files.list((name) => mainOf(name) === main);
+    const { files, data, manager, renderer, autoReload } = this.#parts;
+    const names = files.list((name) => renderer.mainOf(name) === main);
     this.refused.delete(main);
-    if (names.length === 0) return await data?.remove(main);
     if (files.read(main)?.text.includes("[Install]") === true) await manager.disable(main);
     // While the files are there, so that they are stopped as they say.
-    const isLoaded = autoReload && (await manager.find(main)) !== undefined;
+    const isLoaded = autoReload && names.length > 0 && (await manager.find(main)) !== undefined;
     if (isLoaded) await manager.stop(main, this.#closing.signal);
     if (this.#closing.signal.aborted) return;
-    // By the units, what is left of them after a kill is found again.
-    await data?.remove(main);
-    for (const name of names) {
+    if (isLoaded) await Promise.all(names.map((name) => manager.resetFailed(name)));
+    // The first unit goes last: by it, what a kill has left of the rest is found again.
+    if (data) await rm(join(data, main), { recursive: true, force: true });
+    for (const name of names.toSorted((a, b) => Number(a === main) - Number(b === main))) {
       if (files.hasDropIns(name)) await manager.revert(name);
       files.remove(name);
     }
-    if (!isLoaded) return;
-    await Promise.all(names.map((name) => manager.resetFailed(name)));
-    await manager.reload();
+    if (isLoaded) await manager.reload();
   }
 }

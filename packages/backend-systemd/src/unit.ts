@@ -7,8 +7,8 @@ export interface Unit {
   /** The name that systemd knows it by: `shop:web.service`. */
   readonly name: string;
   readonly text: string;
-  /** Whether it is enabled and started when it is applied; otherwise other units start it. */
-  readonly isWanted: boolean;
+  /** The links that enable it: `multi-user.target.wants/web.service`. With any, an apply starts it; otherwise other units do. */
+  readonly links: readonly string[];
 }
 
 /** What systemd is to run for one resource. */

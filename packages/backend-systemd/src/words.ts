@@ -1,6 +1,6 @@
 /** Texts as words of a command line in a unit file, which reach the program as they are. */
 
-import { BackendError } from "@engenho/sdk";
+import { refuse } from "./manifest.ts";
 
 /**
  * The words with a blank between them. The program is to stand before them as a constant: there, signs count even in quotes.
@@ -10,7 +10,7 @@ import { BackendError } from "@engenho/sdk";
 export function commandWords(words: readonly string[]): string {
   const text = words.map((word) => (/^[\w./:=,@+-]+$/.test(word) ? word : quoted(word))).join(" ");
   if (!text.includes("\0") && text.isWellFormed()) return text;
-  throw new BackendError("invalid_manifest", "a command cannot have NUL or half a character");
+  return refuse("spec", "has NUL or half a character in a command");
 }
 
 function quoted(word: string): string {

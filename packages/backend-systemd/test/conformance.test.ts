@@ -1,8 +1,11 @@
-/** The suite, over a real systemd. */
+/** The suite, for units and for pods, over a real systemd. */
 
 import { conformance } from "@engenho/conformance/vitest";
 import { expect, test } from "vitest";
-import { problem } from "./support.ts";
+
+// Before the backend: the SDK keeps the functions of node:fs that it finds when it is loaded.
+await import("./volatile-disk.ts");
+const { problem } = await import("./support.ts");
 
 test("there is a systemd to judge it on", ({ skip }) => {
   skip(problem !== undefined, problem);
@@ -10,9 +13,10 @@ test("there is a systemd to judge it on", ({ skip }) => {
 });
 
 // All stores share one systemd, which looks through all their files for each unit.
-if (problem === undefined)
-  conformance((await import("../conformance.ts")).default, {
-    seed: Number(process.env["SEED"]),
-    thoroughSeconds: 1,
-    timeoutMs: 120_000,
-  });
+if (problem === undefined) {
+  const { default: units, supervisedSubject: pods } = await import("../conformance.ts");
+  const full = process.env["SOAK"] === "true";
+  const settings = { seed: Number(process.env["SEED"]), timeoutMs: 120_000, full };
+  for (const subject of [units, pods])
+    conformance(subject, { ...settings, thoroughSeconds: full ? 10 : 0.5 });
+}

@@ -6,12 +6,12 @@ import { join } from "node:path";
 import { type Revision, StoreFailedError } from "@engenho/sdk";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { Bus } from "../src/bus.ts";
-import { DataFiles, dataDirectory } from "../src/data-files.ts";
+import { writeData } from "../src/data-files.ts";
 import { Records } from "../src/records.ts";
 import { makeDirectory, service } from "./support.ts";
 
 test("a record that the disk has not kept is a failure of the store, which a retry would hide", async () => {
-  const records = await Records.open(makeDirectory());
+  const records = await Records.open(makeDirectory(), [service("a").kind]);
   onTestFinished(() => records.close());
   const entry = { ref: service("a"), revision: "1" as Revision, envelope: new Uint8Array(3) };
   await records.put(entry);
@@ -34,14 +34,13 @@ test("programs of any user can read their files whatever the umask is", async ()
     ["pages/", new Uint8Array()],
     ["pages/index.html", new Uint8Array(3)],
   ]);
-  await new DataFiles(root).write("web.service", files);
-  const mode = (path: string): number =>
-    statSync(join(root, dataDirectory, "web.service", path)).mode & 0o777;
+  await writeData(join(root, "web.service"), files);
+  const mode = (path: string): number => statSync(join(root, "web.service", path)).mode & 0o777;
   expect([mode(""), mode("pages"), mode("pages/index.html")]).toEqual([0o700, 0o755, 0o644]);
 });
 
 test("a bus that is closed connects no more", async () => {
-  const bus = new Bus(join(makeDirectory(), "socket"), "org.example", 1_000);
+  const bus = new Bus(join(makeDirectory(), "socket"));
   bus.close();
   const call = { path: "/", interface: "org.example", member: "Ask", signature: "", body: [] };
   await expect(bus.call(call)).rejects.toMatchObject({ code: "closed" });

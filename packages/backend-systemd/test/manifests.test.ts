@@ -1,6 +1,6 @@
 /** What is refused before anything is stored, and how values are written into a unit. */
 
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { BackendError, type StoreBackend } from "@engenho/sdk";
 import { startSystemd, type SystemdMachine } from "@engenho/testbed";
@@ -47,6 +47,16 @@ describe.skipIf(problem !== undefined)("a manifest", () => {
       { Service: runs, Install: { Also: "ssh.service" } },
       "spec.Install.Also",
     ],
+    [
+      "a path for a target",
+      { Service: runs, Install: { WantedBy: "../a.target" } },
+      "spec.Install.WantedBy",
+    ],
+    [
+      "an alias of another type",
+      { Service: runs, Install: { Alias: "a.timer" } },
+      "spec.Install.Alias",
+    ],
     ["nothing to run", { Service: { Type: "oneshot" } }, "spec"],
     ["a program without its path", { Service: { ExecStart: "./true" } }, "spec"],
   ] as const)("with %s is refused", async ([, spec, field]) => {
@@ -57,6 +67,26 @@ describe.skipIf(problem !== undefined)("a manifest", () => {
       field,
     });
     expect(store.resourceCount()).toBe(0);
+  });
+
+  test("is judged by its own text, alone or in a batch, and no file of that stays", async () => {
+    store = await openStore({ root: machine.root });
+    const apply = (name: string): Promise<string> => {
+      const Service = name.startsWith("good") ? runs : { Type: "oneshot" };
+      const spec = { Unit: { Before: "basic.target", PartOf: "dbus.service" }, Service };
+      return store.apply("json", unit("Service", name, spec)).then(
+        () => "taken",
+        (error: Error) => /Unit \S+(?= has a bad)/.exec(error.message)?.[0] ?? error.message,
+      );
+    };
+    const verdict = (name: string): unknown =>
+      name.startsWith("good") ? "taken" : `Unit ${name}.service`;
+    for (const name of ["good1", "bad1", "good2", "bad2"])
+      expect(await apply(name)).toEqual(verdict(name));
+    const names = ["good3", "bad3", "bad4", "good4"];
+    expect(await Promise.all(names.map(apply))).toEqual(names.map(verdict));
+    await store.close();
+    expect(readdirSync(join(machine.root, "run/systemd/system"))).toEqual([]);
   });
 
   test("never has a text become another setting", async () => {
@@ -142,6 +172,7 @@ test.each([
   { directory: 5 },
   { unitPrefix: "a/b" },
   { stopTimeoutMs: 0 },
+  { stopTimeoutMs: Infinity },
 ])("options that can't be are a TypeError: %o", async (options) => {
   const all = { root: makeDirectory(), ...options } as { readonly root: string };
   await expect(createSystemdBackend(all)).rejects.toThrow(TypeError);

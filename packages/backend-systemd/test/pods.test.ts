@@ -68,19 +68,18 @@ const login = `{"apiVersion":"v1","kind":"Secret","metadata":{"name":"login","na
 describe.skipIf(problem !== undefined)("a pod", () => {
   test("waits for its ConfigMap and Secret, answers, comes back after kills, and is gone without a trace", async () => {
     const store = await openStore();
-    // Another user's, with the names of the pod and its volume.
-    await inside("podman volume create shop_web_www");
     await store.apply("yaml", encode(web));
     expect(store.diagnostics()["notRun"]).toEqual({
       "shop_web.service": "it waits for ConfigMap pages",
+    });
+    expect(await store.live?.(pod("web"))).toMatchObject({
+      reason: "it waits for ConfigMap pages",
     });
     await store.apply("json", encode(pages));
     await store.apply("json", encode(login));
     await expect.poll(() => store.live?.(pod("web"))).toMatchObject({ ready: true, reason: null });
     await expect
-      .poll(() =>
-        inside("wget -qO- http://127.0.0.1:8080/ 2>&1 || busybox wget -qO- http://127.0.0.1:8080/"),
-      )
+      .poll(() => inside("busybox wget -qO- http://127.0.0.1:8080/"))
       .toBe('welcome\n100% "sure" $HOME\n');
     await expect
       .poll(async () => (await store.live?.(pod("web")))?.object["shop_web_worker"])
@@ -105,9 +104,7 @@ describe.skipIf(problem !== undefined)("a pod", () => {
     );
 
     await store.delete(pod("web"));
-    expect(await inside("podman ps -aq; podman pod ps -q; podman volume ls -q")).toBe(
-      "shop_web_www\n",
-    );
+    expect(await inside("podman ps -aq; podman pod ps -q; podman volume ls -q")).toBe("");
     expect(
       await inside("systemctl list-units --all 'shop_web*' -q; ls /var/lib/engenho/pods"),
     ).toBe("");
@@ -241,6 +238,22 @@ spec:
       },
       "spec.containers[0].env[1].value",
     ],
+    [
+      { containers: [{ ...container, ports: [{ containerPort: 80, hostPort: 80_800 }] }] },
+      "spec.containers[0].ports[0].hostPort",
+    ],
+    [
+      {
+        containers: [
+          {
+            ...container,
+            args: ["$(A)"],
+            env: [{ name: "A", valueFrom: { secretKeyRef: { name: "later", key: "a" } } }],
+          },
+        ],
+      },
+      "spec.containers[0].args",
+    ],
     [{ containers: [] }, "spec.containers"],
   ] as const)("with what would not be run is refused: %j", async ([spec, field]) => {
     const store = await openStore();
@@ -261,5 +274,61 @@ spec:
     expect(await machine.run("systemctl", "start", "words.service")).toMatchObject({ code: 0 });
     const said = readFileSync(join(machine.root, "run/words"), "utf8").split("\0");
     expect(said.slice(0, -1)).toEqual(words);
+  });
+});
+
+describe.skipIf(problem !== undefined)("with docker, a pod", () => {
+  const docker = { runtime: "docker", pauseImage: "localhost/busybox:1" } as const;
+
+  test("answers, comes back after kills and a restart of docker, and is gone without a trace", async () => {
+    // Its own machine: docker and podman both rewrite the firewall.
+    await using own = await startSystemd({ docker: true });
+    const run = async (command: string) => (await own.run("sh", "-c", command)).output;
+    await using store = await createSupervisedBackend({
+      ...docker,
+      root: own.root,
+      stopTimeoutMs: 60_000,
+    });
+    const unlimited = web.replace(/ +resources:.*\n/, "");
+    await expect(store.apply("yaml", encode(unlimited))).rejects.toThrow(
+      "livenessProbe needs podman",
+    );
+    const unprobed = (text: string): Uint8Array => encode(text.replace(/ +livenessProbe:.*\n/, ""));
+    await expect(store.apply("yaml", unprobed(web))).rejects.toThrow("limits needs podman");
+    for (const manifest of [pages, login]) await store.apply("json", encode(manifest));
+    await store.apply("yaml", unprobed(unlimited));
+
+    const server = () => run("docker ps --quiet --filter name=shop_web_server");
+    const answers = async (): Promise<void> => {
+      await expect
+        .poll(() => run("busybox wget -qO- http://127.0.0.1:8080/"))
+        .toBe('welcome\n100% "sure" $HOME\n');
+      await expect.poll(() => run("docker ps --quiet | wc -l")).toBe("3\n");
+    };
+    await answers();
+    await expect.poll(() => run("journalctl -u shop_web_worker")).toContain("has 14 letters");
+    expect(await run("systemctl show 'shop_web*'; cat /proc/[0-9]*/cmdline")).not.toContain(
+      "hunter2",
+    );
+    for (const blow of [
+      "docker kill shop_web_server",
+      "docker kill shop_web",
+      "systemctl restart docker",
+    ]) {
+      const before = await server();
+      await run(blow);
+      await expect.poll(async () => (await server()) || before, { message: blow }).not.toBe(before);
+      await answers();
+    }
+    expect(await store.live?.(pod("web"))).toMatchObject({ ready: true });
+    await store.delete(pod("web"));
+    expect(await run("docker ps -aq; docker volume ls -q; ls /var/lib/engenho/pods")).toBe("");
+  });
+
+  test("needs an image that sleeps, and there is no third runtime", async () => {
+    const open = (runtime: string) =>
+      createSupervisedBackend({ root: machine.root, runtime: runtime as never });
+    await expect(open("docker")).rejects.toThrow("docker needs pauseImage");
+    await expect(open("lxc")).rejects.toThrow("runtime must be");
   });
 });

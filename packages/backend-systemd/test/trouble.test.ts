@@ -22,7 +22,7 @@ async function activeUnits(): Promise<number> {
 describe.skipIf(problem !== undefined)("units", () => {
   test("run, all of them, though the bus and systemd start anew while they are applied", async () => {
     const store = await openStore({ root: machine.root });
-    const applied = names(60).map(async (name, index) => {
+    const applied = names(100).map(async (name, index) => {
       // A few at a time, so that some meet each of the restarts.
       if (index % 20 === 0) await store.apply("json", daemon(name));
       return await store.apply("json", daemon(name, "1000"));
@@ -31,8 +31,8 @@ describe.skipIf(problem !== undefined)("units", () => {
     await machine.run("systemctl", "daemon-reexec");
     await machine.run("systemctl", "kill", "--signal=KILL", "dbus.service");
     await Promise.all(applied);
-    await expect.poll(activeUnits).toBe(60);
-    await Promise.all(names(60).map((name) => store.delete(service(name))));
+    await expect.poll(activeUnits).toBe(100);
+    await Promise.all(names(100).map((name) => store.delete(service(name))));
     expect(await activeUnits()).toBe(0);
   });
 

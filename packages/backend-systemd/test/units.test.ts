@@ -2,6 +2,7 @@
 
 import {
   existsSync,
+  globSync,
   readdirSync,
   readFileSync,
   readlinkSync,
@@ -14,7 +15,6 @@ import { join } from "node:path";
 import { startSystemd, type SystemdMachine } from "@engenho/testbed";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { Bus } from "../src/bus.ts";
-import { DataFiles } from "../src/data-files.ts";
 import { Manager } from "../src/manager.ts";
 import { daemon, makeDirectory, openStore, problem, service, unit } from "./support.ts";
 
@@ -111,38 +111,69 @@ describe.skipIf(problem !== undefined)("a unit", () => {
     expect(await show("disabled.service", "MainPID")).toBe(before);
   });
 
-  test("is removed after its data, and though stopping it has failed once", async () => {
+  test("is removed though stopping it has failed once", async () => {
     const store = await openStore({ root });
     await store.apply("json", daemon("stubborn"));
     await expect.poll(() => show("stubborn.service", "ActiveState")).toBe("active");
     onTestFinished(() => void vi.restoreAllMocks());
     vi.spyOn(Manager.prototype, "stop").mockRejectedValueOnce(new Error("no answer"));
-    // A delete that is killed between the two is resumed for the unit.
-    const isThere: boolean[] = [];
-    vi.spyOn(DataFiles.prototype, "remove").mockImplementation(async (name) => {
-      isThere.push(existsSync(join(units, name)));
-    });
     await store.delete(service("stubborn"));
-    expect(isThere).toEqual([true]);
     expect(await show("stubborn.service", "LoadState")).toBe("not-found");
   });
 
-  test("is taken though systemd finds its file only when it is asked again", async () => {
+  test("is tried and started where a coarse clock leaves the times of directories as they were", async () => {
     const store = await openStore({ root });
-    const scratch = join(root, "run/systemd/system");
-    const time = new Date();
-    utimesSync(scratch, time, time);
-    // It looks at directories anew when the time of one has changed, and does so now.
+    const stopClock = (): void => {
+      for (const path of [units, join(root, "run/systemd/system")]) utimesSync(path, 1e9, 1e9);
+    };
+    stopClock();
+    // It scans its directories when the time of one has changed, and does so now.
     await machine.run("systemctl", "show", "none.service");
     const { call } = Bus.prototype;
     onTestFinished(() => void vi.restoreAllMocks());
     vi.spyOn(Bus.prototype, "call").mockImplementation(function ask(this: Bus, asked) {
-      if (asked.member === "ListUnitsByNames") utimesSync(scratch, time, time);
-      if (asked.member === "Get") utimesSync(scratch, time, new Date());
+      stopClock();
       return call.call(this, asked);
     });
     await store.apply("json", daemon("late"));
-    expect(store.resourceCount()).toBe(1);
+    expect(store.diagnostics()["notRun"]).toEqual({});
+    await expect.poll(() => show("late.service", "ActiveState")).toBe("active");
+  });
+
+  test("has the links that systemctl enable makes", async () => {
+    const store = await openStore({ root });
+    const Install = {
+      WantedBy: ["a.target  b.target", "getty@tty1.service"],
+      RequiredBy: "shop:c.service",
+      Alias: "linked-too.service",
+    };
+    const links = (): readonly string[] => globSync("**/linked*", { cwd: units }).toSorted();
+    await store.apply(
+      "json",
+      unit("Service", "linked", { Service: { ExecStart: "/bin/true" }, Install }),
+    );
+    const ours = links();
+    expect(await show("linked-too.service", "Id")).toBe("linked.service");
+    for (const [verb, left] of [
+      ["enable", ours],
+      ["disable", ["linked.service"]],
+      ["enable", ours],
+    ] as const) {
+      expect(await machine.run("systemctl", verb, "--no-reload", "linked")).toMatchObject({
+        code: 0,
+      });
+      expect(links()).toEqual(left);
+    }
+  });
+
+  test("whose alias another unit has is a conflict, and is not stored", async () => {
+    const theirs = "/lib/systemd/system/emergency.service";
+    symlinkSync(theirs, join(units, "alias.service"));
+    const store = await openStore({ root });
+    const content = { Service: { ExecStart: "/bin/true" }, Install: { Alias: "alias.service" } };
+    const applied = store.apply("json", unit("Service", "named", content));
+    await expect(applied).rejects.toMatchObject({ code: "conflict", outcome: "none" });
+    expect(readlinkSync(join(units, "alias.service"))).toBe(theirs);
   });
 
   test("shows whether it runs, why not, and what it has said", async () => {
@@ -171,11 +202,16 @@ describe.skipIf(problem !== undefined)("a unit", () => {
     const store = await openStore({ root });
     await store.apply("json", daemon("edited"));
     await machine.run("systemctl", "set-property", "edited.service", "CPUWeight=50");
+    writeFileSync(join(root, "run/edit"), "[Service]\nNice=5\n");
+    // `script` gives it the terminal that it insists on.
+    await machine.run("script", "-qc", "EDITOR='cp /run/edit' systemctl edit edited", "/dev/null");
     await store.apply("json", daemon("edited", "1000"));
+    expect(await show("edited.service", "Nice")).toBe("5");
     expect(await show("edited.service", "CPUWeight")).toBe("50");
     await store.delete(service("edited"));
     await store.apply("json", daemon("edited"));
     expect(await show("edited.service", "CPUWeight")).toBe("[not set]");
+    expect(await show("edited.service", "Nice")).toBe("0");
   });
 
   test("of another owner is a conflict, and so is a masked one, unless it is adopted", async () => {
@@ -261,24 +297,6 @@ describe.skipIf(problem !== undefined)("opening", () => {
     await openStore({ root, directory });
     expect(await show("halfway.service", "ExecStart")).toContain("sleep 1000");
     await expect.poll(() => show("halfway.service", "MainPID")).not.toBe(before);
-  });
-
-  test("leaves a unit that cannot be enabled, and the link of another one, as they are", async () => {
-    const directory = makeDirectory();
-    const theirs = "/lib/systemd/system/emergency.service";
-    symlinkSync(theirs, join(units, "alias.service"));
-    const first = await openStore({ root, directory });
-    const content = { Service: { ExecStart: "/bin/true" }, Install: { Alias: "alias.service" } };
-    await expect(first.apply("json", unit("Service", "named", content))).rejects.toMatchObject({
-      code: "invalid_manifest",
-      outcome: "unknown",
-      field: "spec.Install",
-    });
-    await first.close();
-    const second = await openStore({ root, directory });
-    const { notRun } = second.diagnostics();
-    expect(notRun).toEqual({ "named.service": expect.stringContaining("already exists") });
-    expect(readlinkSync(join(units, "alias.service"))).toBe(theirs);
   });
 
   test("does not wait for units of deleted resources that take long to stop", async () => {

@@ -30,13 +30,11 @@ export function readConfiguration(entry: StoredEntry): Configuration {
   return content;
 }
 
-/** The name that the store has for a ConfigMap or Secret, and what is there. */
-type Find = (kind: string, name: string) => readonly [string, Configuration | undefined];
+/** Finds a ConfigMap or Secret in the pod's namespace. */
+type Find = (kind: string, name: string) => Configuration | undefined;
 
 /** What is looked up for one Pod. */
 export class Lookups {
-  /** The names of all ConfigMaps and Secrets that it asks for. */
-  readonly asked: Set<string> = new Set();
   /** What it cannot run without, and is not there: for people. */
   readonly missing: string[] = [];
   readonly #find: Find;
@@ -47,8 +45,7 @@ export class Lookups {
 
   /** All of one. Empty if it is missing. */
   all(kind: string, name: string, isOptional: boolean): Configuration {
-    const [place, found] = this.#find(kind, name);
-    this.asked.add(place);
+    const found = this.#find(kind, name);
     if (found === undefined && !isOptional) this.missing.push(`${kind} ${name}`);
     return found ?? new Map();
   }
@@ -56,6 +53,7 @@ export class Lookups {
   value(kind: string, name: string, key: string, isOptional: boolean): string | undefined {
     const value = this.all(kind, name, isOptional).get(key);
     if (value === undefined && !isOptional) this.missing.push(`${key} in ${kind} ${name}`);
-    return value === undefined ? undefined : Buffer.from(value).toString();
+    // While the pod waits it counts as empty: how it is used is judged now.
+    return value === undefined && isOptional ? undefined : Buffer.from(value ?? []).toString();
   }
 }

@@ -1,13 +1,16 @@
-/** A container as the arguments of `podman run`, and what its unit says beside them. */
+/** A container as the arguments of `podman run` or `docker run`, and what its unit says beside them. */
 
 import { refuse } from "../manifest.ts";
 import type { Lookups } from "./configuration.ts";
 import { type Environment, environmentFile, expandAll, readEnvironment } from "./environment.ts";
 import type { Fields } from "./fields.ts";
+import { image, type Runtime } from "./runtime.ts";
 
 /** Volumes of a pod, by name: what podman mounts. */
 export type Volumes = ReadonlyMap<string, Volume>;
-type Volume = { readonly source: string; readonly isReadOnly: boolean };
+export type Volume = Readonly<{ source: string; isReadOnly?: boolean; isEmpty?: boolean }>;
+
+type InPod = Readonly<{ volumes: Volumes; lookups: Lookups; runtime: Runtime }>;
 
 export interface Container {
   readonly name: string;
@@ -27,19 +30,24 @@ export const label: RegExp = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
 export const volumePath: RegExp = /^\/[^:\0]*$/;
 
 /** @throws BackendError `invalid_manifest` for whatever podman would not do. */
-export function readContainer(fields: Fields, volumes: Volumes, lookups: Lookups): Container {
+export function readContainer(fields: Fields, { volumes, lookups, runtime }: InPod): Container {
   const environment = readEnvironment(fields, lookups);
   const pull = fields.text("imagePullPolicy", /^(Always|IfNotPresent|Never)$/) ?? "IfNotPresent";
+  const probe = probeOptions(fields.fields("livenessProbe"));
+  const settings = limits(fields.fields("resources"));
+  // docker leaves an unhealthy container running, and outside the control group of its unit.
+  if (runtime.name === "docker" && probe.length + settings.length > 0)
+    refuse(fields.path(probe.length > 0 ? "livenessProbe" : "resources.limits"), "needs podman");
   return {
     name: fields.required("name", label),
     words: [
       `--pull=${pull === "IfNotPresent" ? "missing" : pull.toLowerCase()}`,
       ...fields.list("volumeMounts").map((mount) => volumeOption(mount, volumes)),
       ...securityOptions(fields.fields("securityContext")),
-      ...probeOptions(fields.fields("livenessProbe")),
+      ...probe,
       ...commandWords(fields, environment),
     ],
-    settings: limits(fields.fields("resources")),
+    settings,
     environmentFile: environmentFile(environment),
     ports: fields.list("ports").flatMap(readPort),
   };
@@ -52,14 +60,14 @@ function option(name: string, value: string | number | boolean | undefined): rea
 }
 
 function commandWords(fields: Fields, environment: Environment): readonly string[] {
-  const [command, args] = ["command", "args"].map((name) =>
+  const [command = [], args = []] = ["command", "args"].map((name) =>
     expandAll(fields.texts(name) ?? [], environment, fields.path(name)),
   );
   return [
     ...option("workdir", fields.text("workingDir", volumePath)),
-    ...option("entrypoint", command?.length === 0 ? undefined : JSON.stringify(command)),
-    fields.required("image", /^[A-Za-z0-9]\S*$/),
-    ...(args ?? []),
+    ...option("entrypoint", command[0]),
+    fields.required("image", image),
+    ...command.slice(1).concat(args),
   ];
 }
 
@@ -111,10 +119,9 @@ function limits(resources: Fields | undefined): readonly string[] {
 
 /** A port without one of the host is reached from inside the pod only. */
 function readPort(port: Fields): readonly string[] {
-  const [inside, outside] = [port.count("containerPort"), port.count("hostPort")];
+  const [inside, outside] = ["containerPort", "hostPort"].map((name) => port.count(name, 65_535));
   const protocol = port.text("protocol", /^(TCP|UDP)$/) ?? "TCP";
-  if (inside === undefined) refuse(port.path("containerPort"), "is missing");
+  if (!inside) refuse(port.path("containerPort"), "is missing");
   port.ignore("name");
-  const published = `${outside}:${inside}/${protocol.toLowerCase()}`;
-  return option("publish", outside === undefined ? undefined : published);
+  return outside ? [`--publish=${outside}:${inside}/${protocol.toLowerCase()}`] : [];
 }

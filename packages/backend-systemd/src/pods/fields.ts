@@ -34,9 +34,10 @@ export class Fields {
   }
 
   /** A whole number from 0 on. */
-  count(name: string): number | undefined {
+  count(name: string, most: number = Infinity): number | undefined {
     return this.#take(name, (value) => {
       const isCount = value instanceof DecimalNumber && /^\d{1,10}$/.test(value.text);
+      if (isCount && Number(value.text) > most) refuse(this.path(name), `must be at most ${most}`);
       return isCount ? Number(value.text) : undefined;
     });
   }

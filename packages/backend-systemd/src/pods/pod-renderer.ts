@@ -1,35 +1,32 @@
 /** Makes units of Pods, and has them read ConfigMaps and Secrets of the same store. */
 
-import { BackendError, type LiveState, type ResourceRef, type StoredEntry } from "@engenho/sdk";
+import type { LiveState, ResourceRef, StoredEntry } from "@engenho/sdk";
 import { dataDirectory } from "../data-files.ts";
-import { liveUnit } from "../live-unit.ts";
-import type { UnitSystem } from "../open-units.ts";
+import type { LookAtUnit } from "../live-unit.ts";
+import { checkNamespace } from "../manifest.ts";
 import type { Rendered, Renderer } from "../unit.ts";
 import { type Configuration, Lookups, readConfiguration } from "./configuration.ts";
 import { label } from "./container.ts";
-import { renderPod } from "./render-pod.ts";
+import { type PodPlace, renderPod } from "./render-pod.ts";
+
+/** `prefix` stands before the names of all units of the store. */
+type Host = Pick<PodPlace, "hostname" | "runtime"> & Readonly<{ look: LookAtUnit; prefix: string }>;
 
 /** Knows what is stored, by the names that {@link nameOf} gives. */
 export class PodRenderer implements Renderer {
-  readonly #system: UnitSystem;
-  readonly #prefix: string;
-  readonly #hostname: string;
+  readonly #host: Host;
   readonly #configurations = new Map<string, Configuration>();
-  readonly #pods = new Map<string, { readonly entry: StoredEntry; readonly asked: Set<string> }>();
+  readonly #pods = new Map<string, StoredEntry>();
+  /** The ConfigMaps and Secrets that a pod asked for when it was last rendered. */
+  readonly #asked = new WeakMap<StoredEntry, ReadonlySet<string>>();
 
-  /** @param prefix Stands before the names of all units of the store. */
-  constructor(system: UnitSystem, prefix: string, hostname: string) {
-    this.#system = system;
-    this.#prefix = prefix;
-    this.#hostname = hostname;
+  constructor(host: Host) {
+    this.#host = host;
   }
 
   render(entry: StoredEntry): Rendered {
-    if (!label.test(entry.ref.namespace ?? "")) {
-      const reason = "a namespace has small letters, digits and -, 63 at most";
-      throw new BackendError("invalid_reference", reason, { field: "namespace" });
-    }
-    if (entry.ref.kind === "Pod") return this.#renderPod(entry, this.#lookups(entry.ref));
+    checkNamespace(entry.ref, label);
+    if (entry.ref.kind === "Pod") return this.#renderPod(entry);
     readConfiguration(entry);
     return { units: [] };
   }
@@ -39,13 +36,13 @@ export class PodRenderer implements Renderer {
   /** Kubernetes' names have no underscore. */
   nameOf({ kind, namespace, name }: ResourceRef): string {
     const end = kind === "Pod" ? "service" : kind.toLowerCase();
-    return `${this.#prefix}${namespace}_${name}.${end}`;
+    return `${this.#host.prefix}${namespace}_${name}.${end}`;
   }
 
   mainOf(unit: string): string {
-    const [namespace, pod, container] = unit.slice(this.#prefix.length).split("_");
-    if (container === undefined || !unit.startsWith(this.#prefix)) return unit;
-    return `${this.#prefix}${namespace}_${pod}.service`;
+    const [namespace, pod, container] = unit.slice(this.#host.prefix.length).split("_");
+    if (container === undefined || !unit.startsWith(this.#host.prefix)) return unit;
+    return `${this.#host.prefix}${namespace}_${pod}.service`;
   }
 
   note(ref: ResourceRef, entry: StoredEntry | undefined): readonly StoredEntry[] {
@@ -54,44 +51,36 @@ export class PodRenderer implements Renderer {
     this.#configurations.delete(name);
     // Pods that run go on without what is removed, as in Kubernetes.
     if (entry === undefined) return [];
-    if (ref.kind !== "Pod") {
-      this.#configurations.set(name, readConfiguration(entry));
-      return [...this.#pods.values()].flatMap((pod) => (pod.asked.has(name) ? [pod.entry] : []));
-    }
-    const lookups = this.#lookups(ref);
-    try {
-      this.#renderPod(entry, lookups);
-    } catch {
-      // The call that runs it reports this.
-    }
-    this.#pods.set(name, { entry, asked: lookups.asked });
-    return [];
+    if (ref.kind === "Pod") this.#pods.set(name, entry);
+    else this.#configurations.set(name, readConfiguration(entry));
+    return [...this.#pods.values()].filter((pod) => this.#asked.get(pod)?.has(name));
   }
 
   async look(ref: ResourceRef): Promise<Omit<LiveState, "ref">> {
     const pod = this.#pods.get(this.nameOf(ref));
     if (pod === undefined) return { ready: null, reason: null, object: {} };
-    const { manager, journal } = this.#system;
     const object: Record<string, unknown> = {};
+    const { units, waitsFor } = this.render(pod);
     let reason: string | null = null;
-    for (const { name } of this.render(pod.entry).units) {
-      const state = await liveUnit(name, "Service", manager, journal);
+    for (const { name } of units) {
+      const state = await this.#host.look(name, "Service");
       object[name.replace(/\.service$/, "")] = state.object;
-      if (state.ready !== true) reason ??= `${name}: ${state.reason}`;
+      if (state.ready !== true)
+        reason ??= waitsFor ? `it waits for ${waitsFor}` : `${name}: ${state.reason}`;
     }
     return { ready: reason === null, reason, object };
   }
 
-  #renderPod(entry: StoredEntry, lookups: Lookups): Rendered {
+  #renderPod(entry: StoredEntry): Rendered {
+    const asked = new Set<string>();
+    this.#asked.set(entry, asked);
+    const lookups = new Lookups((kind, name) => {
+      const place = this.nameOf({ ...entry.ref, kind, name });
+      asked.add(place);
+      return this.#configurations.get(place);
+    });
     const unit = this.nameOf(entry.ref);
     const place = { name: unit.replace(/\.service$/, ""), data: `${dataDirectory}/${unit}` };
-    return renderPod(entry, { ...place, hostname: this.#hostname }, lookups);
-  }
-
-  #lookups({ namespace }: ResourceRef): Lookups {
-    return new Lookups((kind, name) => {
-      const place = this.nameOf({ kind, name, ...(namespace === undefined ? {} : { namespace }) });
-      return [place, this.#configurations.get(place)];
-    });
+    return renderPod(entry, { ...place, ...this.#host }, lookups);
   }
 }

@@ -1,4 +1,4 @@
-/** A Pod as units: one for its sandbox, which holds its network, and one for each container, in the sandbox's company. */
+/** A Pod as units: one for its sandbox, which holds its network, and one for each container. */
 
 import { createHash } from "node:crypto";
 import { type StoredEntry, writeJson } from "@engenho/sdk";
@@ -8,6 +8,7 @@ import { commandWords } from "../words.ts";
 import type { Lookups } from "./configuration.ts";
 import { type Container, label, readContainer } from "./container.ts";
 import { Fields } from "./fields.ts";
+import { around, type Runtime } from "./runtime.ts";
 import { readVolumes } from "./volumes.ts";
 
 /** When systemd starts a container again. */
@@ -21,6 +22,7 @@ export interface PodPlace {
   readonly data: string;
   /** Pods that ask for another node are refused. */
   readonly hostname: string;
+  readonly runtime: Runtime;
 }
 
 /** What is the same for all units of a pod. */
@@ -42,7 +44,7 @@ export function renderPod(entry: StoredEntry, place: PodPlace, lookups: Lookups)
   const data = new Map<string, Uint8Array>();
   const volumes = readVolumes(spec, place, lookups, data);
   const [inits = [], containers = []] = ["initContainers", "containers"].map((field) =>
-    spec.list(field).map((fields) => readContainer(fields, volumes, lookups)),
+    spec.list(field).map((fields) => readContainer(fields, { ...place, volumes, lookups })),
   );
   if (containers.length === 0) refuse("spec.containers", "is missing");
   // They run in the unit of the sandbox, before anything else does.
@@ -57,77 +59,57 @@ export function renderPod(entry: StoredEntry, place: PodPlace, lookups: Lookups)
   // Variables stand in no unit, and a pod with others is another pod.
   const hash = createHash("sha256").update(writeJson(manifestOf(entry).get("spec") ?? null));
   const description = `Pod ${entry.ref.namespace}/${entry.ref.name} ${hash.digest("hex").slice(0, 16)}`;
-  const own = [...volumes.values()].map(({ source }) => source).filter((each) => each[0] !== "/");
-  const sandbox = sandboxUnit(pod, description, [
-    `Wants=${containers.map(({ name }) => `${pod.name}_${name}.service`).join(" ")}`,
-    "[Service]",
-    podman("ExecStartPre", [
-      ...["pod", "create", "--replace", `--name=${pod.name}`, "--exit-policy=continue"],
-      ...[`--infra-conmon-pidfile=/run/${pod.name}.pid`, `--hostname=${hostname}`],
-      ...containers.flatMap(({ ports }) => ports),
-    ]),
-    ...inits.map((init) => podman("ExecStartPost", runWords(pod, init))),
-    ...own.map((volume) => podman("ExecStopPost", ["volume", "rm", "--force", volume], "-")),
-  ]);
-  const units = [sandbox, ...containers.map((each) => containerUnit(pod, each))];
-  return { units, data, waitsFor: lookups.missing[0] };
-}
-
-function sandboxUnit(pod: Pod, description: string, lines: readonly string[]): Unit {
-  const { name, graceSeconds, restart } = pod;
+  const options = [`--hostname=${hostname}`, ...containers.flatMap(({ ports }) => ports)];
+  const empty = [...volumes.values()].flatMap(({ source, isEmpty }) => (isEmpty ? source : []));
+  const { name, runtime } = pod;
+  const needs = `network-online.target${runtime.name === "docker" ? " docker.service" : ""}`;
   const text = `[Unit]
 Description=${description}
-Wants=network-online.target
-After=network-online.target
-StartLimitIntervalSec=0
-${lines.join("\n")}
-Type=forking
-PIDFile=/run/${name}.pid
-Restart=${restart === "no" ? "no" : "on-failure"}
-RestartSec=500ms
-TimeoutStartSec=infinity
-TimeoutStopSec=${graceSeconds + 30}
-${podman("ExecStart", ["pod", "start", name])}
-${podman("ExecStop", ["pod", "stop", "--ignore", `--time=${graceSeconds}`, name])}
-${podman("ExecStopPost", ["pod", "rm", "--ignore", "--force", "--time=0", name], "-")}
+Wants=${needs} ${containers.map((each) => `${name}_${each.name}.service`).join(" ")}
+After=${needs}
+${supervision(pod, restart === "no" ? "no" : "always")}
+${runtime.sandbox(name, commandWords(options))}
+${inits.map((init) => initLines(pod, init)).join("\n")}
+${empty.map((path) => `${around(`rm -rf ${path}`)}\nExecStartPre=mkdir -m 777 ${path}`).join("\n")}
 [Install]
 WantedBy=multi-user.target
 `;
-  return { name: `${name}.service`, text, isWanted: true };
+  const links = [`multi-user.target.wants/${name}.service`];
+  const others = containers.map((each) => containerUnit(pod, each));
+  const units = [{ name: `${name}.service`, text, links }, ...others];
+  return { units, data, waitsFor: lookups.missing[0] };
 }
 
-/** The container is in the control group of its unit, so that limits and journal are its own. */
+function initLines(pod: Pod, init: Container): string {
+  return `${around(`${pod.runtime.name} rm --force ${pod.name}_${init.name}`)}
+ExecStartPost=${pod.runtime.name} run ${runWords(pod, init)}`;
+}
+
 function containerUnit(pod: Pod, container: Container): Unit {
   const name = `${pod.name}_${container.name}`;
-  const ways = ["--cgroups=split", "--sdnotify=conmon", "--detach", "--log-driver=passthrough"];
   const text = `[Unit]
 Description=Container ${container.name} of ${pod.name}
 BindsTo=${pod.name}.service
 After=${pod.name}.service
-StartLimitIntervalSec=0
+${[supervision(pod, pod.restart), ...container.settings].join("\n")}
+${pod.runtime.container(name, runWords(pod, container))}
+ExecStop=-${pod.runtime.name} stop ${name}
+`;
+  return { name: `${name}.service`, text, links: [] };
+}
+
+/** Ends `[Unit]` and begins `[Service]`. A start has no time limit, since it may pull an image. */
+function supervision({ graceSeconds }: Pod, restart: string): string {
+  return `StartLimitIntervalSec=0
 [Service]
-Type=notify
-NotifyAccess=all
-Delegate=yes
-KillMode=mixed
-Restart=${pod.restart}
+Restart=${restart}
 RestartSec=500ms
 TimeoutStartSec=infinity
-TimeoutStopSec=${pod.graceSeconds + 10}
-${container.settings.map((each) => `${each}\n`).join("")}${podman("ExecStart", runWords(pod, container, ways))}
-${podman("ExecStop", ["stop", "--ignore", `--time=${pod.graceSeconds}`, name])}
-${podman("ExecStopPost", ["rm", "--ignore", "--force", "--time=0", name], "-")}
-`;
-  return { name: `${name}.service`, text, isWanted: false };
+TimeoutStopSec=${graceSeconds + 30}`;
 }
 
-function runWords(pod: Pod, { name, words }: Container, ways: readonly string[] = []) {
-  const variables = `--env-file=${pod.data}/${name}.env`;
-  const place = [`--name=${pod.name}_${name}`, `--pod=${pod.name}`, variables];
-  return ["run", "--rm", "--replace", ...ways, ...place, ...words];
-}
-
-/** @param sign `-`: a failure does not matter. */
-function podman(key: string, words: readonly string[], sign = ""): string {
-  return `${key}=${sign}/usr/bin/podman ${commandWords(words)}`;
+function runWords(pod: Pod, { name, words }: Container): string {
+  const place = `--name=${pod.name}_${name} ${pod.runtime.join(pod.name)}`;
+  const grace = `--stop-timeout=${pod.graceSeconds}`;
+  return `--rm ${place} ${grace} --env-file=${pod.data}/${name}.env ${commandWords(words)}`;
 }

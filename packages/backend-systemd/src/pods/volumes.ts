@@ -1,18 +1,18 @@
-/** The volumes of a pod: directories of the host, of podman, and of what ConfigMaps and Secrets hold. */
+/** The volumes of a pod: directories of the host, empty ones, and what ConfigMaps and Secrets hold. */
 
 import type { Lookups } from "./configuration.ts";
-import { label, volumePath, type Volumes } from "./container.ts";
+import { label, volumePath, type Volume, type Volumes } from "./container.ts";
 import type { Fields } from "./fields.ts";
 import type { PodPlace } from "./render-pod.ts";
 
 /** @param data Gets the files of ConfigMaps and Secrets, by path. */
 export function readVolumes(
   spec: Fields,
-  { name: pod, data: directory }: PodPlace,
+  { data: directory }: PodPlace,
   lookups: Lookups,
   data: Map<string, Uint8Array>,
 ): Volumes {
-  const volumes = new Map<string, { source: string; isReadOnly: boolean }>();
+  const volumes = new Map<string, Volume>();
   for (const volume of spec.list("volumes")) {
     const name = volume.required("name", label);
     const [host, map, secret] = ["hostPath", "configMap", "secret", "emptyDir"].map((type) =>
@@ -27,8 +27,9 @@ export function readVolumes(
       for (const [key, bytes] of found) data.set(`${name}/${key}`, bytes);
       volumes.set(name, { source: `${directory}/${name}`, isReadOnly: true });
     } else {
-      const source = host?.required("path", volumePath) ?? `engenho_${pod}_${name}`;
-      volumes.set(name, { source, isReadOnly: false });
+      // Beside the pod's data, which is kept equal to what is rendered.
+      const source = host?.required("path", volumePath) ?? `${directory}_${name}.empty`;
+      volumes.set(name, { source, isEmpty: host === undefined });
     }
   }
   return volumes;

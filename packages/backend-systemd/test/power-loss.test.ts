@@ -1,0 +1,53 @@
+/** The machine and the real filesystem of the records lose power under writers: what was acknowledged is there, and is rendered. */
+
+import { existsSync, globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { startSystemd } from "@engenho/testbed";
+import { expect, test } from "vitest";
+import { mountDisk } from "./real-disk.ts";
+import { openStore, problem, service, unit } from "./support.ts";
+
+const rounds = process.env["SOAK"] === "true" ? 20 : 2;
+const valueIn = (bytes: Uint8Array) => /echo (\d+)/.exec(Buffer.from(bytes).toString())?.[1];
+
+test.skipIf(problem !== undefined).for(["ext4", "xfs"] as const)("%s", async (type, { skip }) => {
+  skip(process.env["CI"] !== "true" && !existsSync("/usr/sbin/xfs_io"), "xfsprogs is missing");
+  const disk = await mountDisk(type);
+  await using machine = await startSystemd();
+  const open = () => openStore({ root: machine.root, directory: join(disk.path, "new/store") });
+  /** By name: what was acknowledged last, then what may have happened since. */
+  const allowed = new Map([..."abcdefgh"].map((name) => [name, [undefined as string | undefined]]));
+  let [store, count] = [await open(), 0];
+
+  for (let round = 0; round < rounds; round++) {
+    const last = count + 12 + 17 * round;
+    let cut: Promise<unknown> | undefined;
+    const writers = [...allowed].map(async ([name, values]) => {
+      for (;;) {
+        const value = ++count % 4 === 0 && values.at(-1) !== undefined ? undefined : `${count}`;
+        if (count === last) cut = disk.cutPower();
+        values.push(value);
+        const body = unit("Service", name, { Service: { ExecStart: `/bin/echo ${value}` } });
+        await (value === undefined ? store.delete(service(name)) : store.apply("json", body));
+        // A later answer says nothing: an fsync may succeed while the kernel drops its log.
+        if (cut === undefined) values.shift();
+      }
+    });
+    await Promise.allSettled(writers);
+    expect(count).toBeGreaterThanOrEqual(last);
+    await cut;
+    await store.close();
+    await machine.reboot();
+    await disk.restorePower();
+
+    store = await open();
+    const { items } = await store.list(service("a").kind, undefined, "json");
+    for (const [name, values] of allowed) {
+      const stored = items.filter(({ ref }) => ref.name === name).map(({ body }) => valueIn(body));
+      expect(values, `${name} in round ${round}`).toContain(stored[0]);
+      const files = globSync(`${machine.root}/etc/systemd/system/${name}.service`);
+      expect(files.map((path) => valueIn(readFileSync(path)))).toEqual(stored);
+      allowed.set(name, [stored[0]]);
+    }
+  }
+});

@@ -1,0 +1,156 @@
+/** A store that ends at any step of an apply, a delete or a restore has each resource old or new, whole, once it is opened again. */
+
+import { globSync, lstatSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { createInMemoryBackend, type StoreBackend } from "@engenho/sdk";
+import { startSystemd, type SystemdMachine } from "@engenho/testbed";
+import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { createSupervisedBackend, createSystemdBackend } from "../src/index.ts";
+import { Bus } from "../src/bus.ts";
+import { Records } from "../src/records.ts";
+import { UnitFiles } from "../src/unit-files.ts";
+import { UnitRunner } from "../src/unit-runner.ts";
+import { daemon, makeDirectory, problem, service } from "./support.ts";
+
+let machine: SystemdMachine;
+beforeAll(async () => {
+  if (problem === undefined) machine = await startSystemd();
+});
+afterAll(() => machine?.close());
+
+/** The version of each resource, by name. */
+type State = Readonly<Record<string, string>>;
+
+/** Runs a write that does nothing more from its nth step on, as if its process were killed. Resolves to whether it came so far. */
+async function endAt(last: number, write: () => Promise<unknown>): Promise<boolean> {
+  let steps = 0;
+  const take = vi.spyOn(UnitRunner.prototype, "take");
+  const count = (
+    owner: object,
+    name: string,
+    isStep?: (call: { member: string }) => boolean,
+  ): void => {
+    const methods = owner as Record<string, (first: never) => unknown>;
+    const real = methods[name] as (...all: unknown[]) => unknown;
+    vi.spyOn(methods, name).mockImplementation(function step(this: unknown, ...all) {
+      if (isStep?.(all[0]) === false || ++steps < last) return real.apply(this, all);
+      // It would try again.
+      for (const runner of take.mock.contexts) (runner as UnitRunner).close();
+      throw new Error("killed");
+    });
+  };
+  for (const name of ["put", "remove"]) count(Records.prototype, name);
+  for (const name of ["write", "enable", "remove"]) count(UnitFiles.prototype, name);
+  count(Bus.prototype, "call", ({ member }) => !/^(Get|List)/.test(member));
+  try {
+    await write();
+  } catch (error) {
+    if (steps < last) throw error;
+  } finally {
+    vi.restoreAllMocks();
+  }
+  return steps >= last;
+}
+
+const units = {
+  open: createSystemdBackend,
+  ref: service,
+  manifest: daemon,
+  traces: (name: string, version: string) => [
+    `${name}.service ${version}`,
+    `testbed.target.wants/${name}.service`,
+    `runs ${name} ${version}`,
+  ],
+};
+
+/** Not started: their many files are what differs from units. */
+const pods = {
+  open: (options: object) => createSupervisedBackend({ ...options, autoReload: false }),
+  ref: (name: string) => ({ kind: "Pod", namespace: "n", name }),
+  manifest(name: string, version: string) {
+    const spec = { containers: [{ name: version, image: "a" }] };
+    const metadata = { name, namespace: "n" };
+    return Buffer.from(JSON.stringify({ apiVersion: "v1", kind: "Pod", metadata, spec }));
+  },
+  traces: (name: string, version: string) => [
+    `n_${name}.service ${version}`,
+    `n_${name}_${version}.service ${version}`,
+    `multi-user.target.wants/n_${name}.service`,
+    `n_${name}.service/${version}.env`,
+  ],
+};
+
+const versionIn = (bytes: Uint8Array): string =>
+  /\d000s/.exec(Buffer.from(bytes).toString())?.[0] ?? "";
+
+/** The files, links, data and processes on the machine. */
+function traces(prefix: string): readonly string[] {
+  const find = (place: string, pattern: string, tell: (path: string) => string): string[] =>
+    globSync(pattern, { cwd: join(machine.root, place) }).map((path) =>
+      `${path.replace(prefix, "")} ${tell(join(machine.root, place, path))}`.trim(),
+    );
+  const ofFile = (path: string) => (lstatSync(path).isFile() ? versionIn(readFileSync(path)) : "");
+  const ofGroup = (path: string): string =>
+    (readFileSync(join(path, "cgroup.procs"), "utf8").match(/\d+/g) ?? [])
+      .map((pid) => ofFile(`/proc/${pid}/cmdline`))
+      .join();
+  const running = find("sys/fs/cgroup/system.slice", `${prefix}*`, ofGroup);
+  return [
+    ...find("etc/systemd/system", `**/${prefix}*`, ofFile),
+    ...find("var/lib/engenho/pods", `${prefix}*/*`, ofFile),
+    ...running.map((line) => `runs ${line.replace(".service", "")}`),
+  ].toSorted();
+}
+
+let stores = 0;
+
+describe.skipIf(problem !== undefined).each([
+  ["units", units],
+  ["pods", pods],
+] as const)("%s", (_, subject) => {
+  async function fill(store: StoreBackend, state: State): Promise<void> {
+    for (const [name, version] of Object.entries(state))
+      await store.apply("json", subject.manifest(name, version));
+  }
+
+  async function write(store: StoreBackend, verb: string, state: State): Promise<unknown> {
+    if (verb === "apply") return await fill(store, state);
+    if (verb === "delete") return await store.delete(subject.ref("a"));
+    await using source = await createInMemoryBackend();
+    await fill(source, state);
+    return await store.restore(await source.snapshot());
+  }
+
+  test.for<[string, State, State]>([
+    ["apply", {}, { a: "1000s" }],
+    ["apply", { a: "1000s" }, { a: "2000s" }],
+    ["delete", { a: "1000s" }, {}],
+    ["restore", { a: "1000s", b: "1000s" }, { b: "2000s", c: "2000s" }],
+  ])("are whole after an end at each step of %s from %j to %j", async ([verb, before, after]) => {
+    let step = 0;
+    for (let wasEnded = true; wasEnded;) {
+      const options = {
+        root: machine.root,
+        directory: makeDirectory(),
+        unitPrefix: `s${stores++}-`,
+      };
+      await using first = await subject.open(options);
+      await fill(first, before);
+      wasEnded = await endAt(++step, async () => {
+        await using ending = first;
+        await write(ending, verb, after);
+      });
+
+      await using second = await subject.open(options);
+      const { items } = await second.list(subject.ref("a").kind, undefined, "json");
+      const found = new Map(items.map(({ ref, body }) => [ref.name, versionIn(body)]));
+      for (const name of ["a", "b", "c"])
+        expect([after[name], (wasEnded ? before : after)[name]]).toContain(found.get(name));
+      const whole = [...found].flatMap((each) => subject.traces(...each)).toSorted();
+      await expect
+        .poll(() => traces(options.unitPrefix), { message: `step ${step}` })
+        .toEqual(whole);
+    }
+    expect(step).toBeGreaterThan(4);
+  });
+});

@@ -1,0 +1,85 @@
+/** Follows what `node:fs/promises` does to stores, to tell each step and what a loss of power could leave. */
+
+import fs from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
+import { dirname, join, relative } from "node:path";
+import type { StoreContext } from "@engenho/conformance";
+
+/** By a store's directory. */
+const steps = new Map<string, StoreContext["step"]>();
+/** Names whose directory was not synced since they changed, each with the bytes that it had before. */
+let unsynced: { readonly path: string; readonly before: Buffer | undefined }[] = [];
+/** Files that were not synced since they were written. */
+const dirty = new Set<string>();
+let losses = 0;
+
+/** Has `step` called before each change and sync below this directory. */
+export function follow(directory: string, step: StoreContext["step"]): void {
+  steps.set(directory, step);
+}
+
+/** Takes from a copy of a store what was not synced. Every other call keeps the names, which may then be of torn files. */
+export function losePower(directory: string, copy: string): void {
+  const inCopy = (path: string): string => join(copy, relative(directory, path));
+  for (const path of dirty) if (path.startsWith(directory)) fs.writeFileSync(inCopy(path), "");
+  if (losses++ % 2 === 1) return;
+  for (const { path, before } of unsynced.toReversed()) {
+    if (!path.startsWith(directory)) continue;
+    if (before === undefined) fs.rmSync(inCopy(path), { recursive: true, force: true });
+    else fs.writeFileSync(inCopy(path), before);
+  }
+}
+
+function stepOf(path: fs.PathLike): StoreContext["step"] | undefined {
+  if (typeof path !== "string") return undefined;
+  return steps.get(path) ?? steps.get(dirname(path)) ?? steps.get(dirname(dirname(path)));
+}
+
+/** Synchronous, so that no copy is made in the middle of it. */
+function change(path: string, act: () => void): void {
+  stepOf(path)?.();
+  const before = fs.existsSync(path) ? fs.readFileSync(path) : undefined;
+  act();
+  unsynced.push({ path, before });
+}
+
+const { mkdir, open, rename, rm, unlink } = fs.promises;
+Object.assign(fs.promises, {
+  async mkdir(path: string, options?: fs.MakeDirectoryOptions) {
+    if (stepOf(path) === undefined) return await mkdir(path, options);
+    for (const each of [dirname(path), path])
+      if (!fs.existsSync(each)) change(each, () => fs.mkdirSync(each, options));
+    return undefined;
+  },
+  async rename(from: string, to: string) {
+    if (stepOf(to) === undefined) return await rename(from, to);
+    change(to, () => fs.renameSync(from, to));
+    if (dirty.delete(from)) dirty.add(to);
+  },
+  async unlink(path: string) {
+    if (stepOf(path) === undefined) return await unlink(path);
+    change(path, () => fs.unlinkSync(path));
+  },
+  async rm(path: string, options?: fs.RmOptions) {
+    if (stepOf(path) === undefined) return await rm(path, options);
+    change(path, () => fs.rmSync(path, options));
+  },
+  async open(path: string, flags?: number, mode?: number) {
+    const file = await open(path, flags, mode);
+    const step = stepOf(path);
+    file.sync = async () => {
+      step?.("sync");
+      fs.fsyncSync(file.fd);
+      dirty.delete(path);
+      unsynced = unsynced.filter((each) => dirname(each.path) !== path);
+    };
+    if (step !== undefined)
+      file.writeFile = async (bytes) => {
+        step();
+        fs.writeFileSync(file.fd, bytes as Uint8Array);
+        dirty.add(path);
+      };
+    return file;
+  },
+});
+syncBuiltinESMExports();
