@@ -284,6 +284,16 @@ importers:
         specifier: workspace:^
         version: link:../../packages/testbed
 
+  examples/systemd-host:
+    dependencies:
+      '@engenho/backend-systemd':
+        specifier: workspace:^
+        version: link:../../packages/backend-systemd
+    devDependencies:
+      '@engenho/testbed':
+        specifier: workspace:^
+        version: link:../../packages/testbed
+
   packages/backend-fs:
     dependencies:
       '@engenho/sdk':

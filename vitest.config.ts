@@ -45,6 +45,7 @@ const projects: readonly TestProjectInlineConfiguration[] = [
   project("examples/plain-backend"),
   project("examples/opentelemetry"),
   project("examples/raft-cluster"),
+  project("examples/systemd-host"),
   project("bench", { testTimeout: 120_000 }),
   project("tests/house"),
   project("tests/docs", { testTimeout: 120_000 }),
