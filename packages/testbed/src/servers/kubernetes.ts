@@ -1,4 +1,4 @@
-/** A kube-apiserver and its command, for backend-kube. */
+/** A kube-apiserver and its clients, for backend-kube and kube-face. */
 
 import type { ServerKind } from "./server-kind.ts";
 
@@ -37,4 +37,28 @@ export const kubectl: ServerKind = {
     linkerFlags,
     duration: "a minute behind kube-apiserver",
   },
+};
+
+/** Kubernetes' own controllers, which tests run on a face. */
+export const kubeControllerManager: ServerKind = {
+  ...kubeApiserver,
+  name: "kube-controller-manager",
+  variable: "ENGENHO_KUBE_CONTROLLER_MANAGER",
+  go: {
+    directory,
+    package: "k8s.io/kubernetes/cmd/kube-controller-manager",
+    linkerFlags,
+    duration: "a minute or two behind kube-apiserver",
+  },
+};
+
+/** Built from the same pins as the others, so that Go compiles the client libraries once. */
+export const helm: ServerKind = {
+  name: "helm",
+  variable: "ENGENHO_HELM",
+  minimumVersion: "3.14",
+  versionArguments: ["version", "--short"],
+  versionPattern: /^v([\d.]+)/m,
+  isSlowToBuild: true,
+  go: { directory, package: "helm.sh/helm/v3/cmd/helm", duration: "a minute behind kubectl" },
 };

@@ -1,11 +1,20 @@
 /** Every kind of server that some package's tests need. */
 
 import { etcd, newestEtcd, oldestEtcd, oldestEtcd36 } from "./etcd.ts";
-import { kubeApiserver, kubectl } from "./kubernetes.ts";
+import { helm, kubeApiserver, kubeControllerManager, kubectl } from "./kubernetes.ts";
 import type { ServerKind } from "./server-kind.ts";
 
 /** All but one etcd are for `CI=true` only: each build takes as long as the first `npm test`, or longer. */
 export const serverKinds: readonly ServerKind[] =
   process.env["CI"] === "true"
-    ? [etcd, oldestEtcd, oldestEtcd36, newestEtcd, kubeApiserver, kubectl]
+    ? [
+        etcd,
+        oldestEtcd,
+        oldestEtcd36,
+        newestEtcd,
+        kubeApiserver,
+        kubectl,
+        kubeControllerManager,
+        helm,
+      ]
     : [etcd];
