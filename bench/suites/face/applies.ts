@@ -50,7 +50,10 @@ async function open(
   const file = join(directory, "all.json");
   const env = { HOME: directory, KUBECONFIG: join(directory, "kubeconfig") };
   await writeFile(env.KUBECONFIG, served.kubeconfig, { mode: 0o600 });
-  const apply = (): Promise<unknown> => run(client?.path ?? "", ["apply", "-f", file], { env });
+  // By default kubectl parses the server's OpenAPI document twice for each object that exists. The real one is large and the
+  // face's is small, so that would measure kubectl's parser. With this flag kubectl does the same work for both servers.
+  const args = ["apply", "--openapi-patch=false", "-f", file];
+  const apply = (): Promise<unknown> => run(client?.path ?? "", args, { env });
   const write = (prefix: string): Promise<void> => {
     const items = Array.from({ length: operations }, (_, index) => ({
       apiVersion: "v1",
@@ -82,8 +85,7 @@ function applies(name: string, isNew: boolean, operations: BenchCase["operations
     name,
     measures: "seconds",
     operations,
-    // One apply of what exists takes two minutes on the real server.
-    rounds: { full: isNew ? 3 : 1, small: 2, tiny: 2 },
+    rounds: { full: 3, small: 2, tiny: 2 },
     isWarm: true,
     subject: contestant("face in memory", openFace),
     floor: contestant("kube-apiserver 1.35", openCluster),
@@ -96,7 +98,6 @@ const isPossible = client !== undefined && server !== undefined && store !== und
 export const applyCases: readonly BenchCase[] = isPossible
   ? [
       applies("kubectl apply, new ConfigMaps", true, { full: 1_000, small: 50, tiny: 2 }),
-      // With the schemas that it has of a real server, kubectl takes 0.1 s for each object that exists.
-      applies("kubectl apply, the same again", false, { full: 1_000, small: 20, tiny: 2 }),
+      applies("kubectl apply, the same again", false, { full: 1_000, small: 50, tiny: 2 }),
     ]
   : [];
