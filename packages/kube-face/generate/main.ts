@@ -37,6 +37,9 @@ function reach(name: string): void {
 }
 for (const kind of builtInKinds) reach(typeName(kind));
 reach("meta.DeleteOptions");
+// Bodies of subresources.
+reach("autoscaling.v1.Scale");
+reach("policy.v1.Eviction");
 
 const isCore = (name: string): boolean => /^(core|meta)\./.test(name);
 for (const [file, constant, what, belongs] of [

@@ -2,9 +2,10 @@
 
 /** As JSON, which is YAML too. It has the token, so keep it from others. */
 export function kubeconfigOf(url: string, cert?: string, token?: string): string {
+  // @kubernetes/client-node refuses plain HTTP without that flag.
   const authority =
     cert === undefined
-      ? {}
+      ? { "insecure-skip-tls-verify": true }
       : { "certificate-authority-data": Buffer.from(cert).toString("base64") };
   const name = "engenho";
   const config = {

@@ -291,3 +291,74 @@ test("a program asks the API of its store without a port", async () => {
   const response = await api.fetch(`${configMaps}/a`);
   expect(await response.json()).toMatchObject({ kind: "ConfigMap", metadata: { name: "a" } });
 });
+
+test("a label leaves quantities and empty values as they were applied", async () => {
+  const { ask, store } = await serve();
+  const containers = [
+    { name: "web", image: "nginx", args: [], resources: { limits: { cpu: 0.5 } } },
+  ];
+  const spec = {
+    ...deployment.spec,
+    template: { ...deployment.spec.template, spec: { containers } },
+  };
+  await ask("POST", deployments, { ...deployment, spec });
+  const change = { metadata: { labels: { a: "b" } } };
+  const { body: shown } = await ask(
+    "PATCH",
+    `${deployments}/web`,
+    change,
+    "application/merge-patch+json",
+  );
+  expect(at(shown, "metadata", "generation")).toBe(1);
+  const { body } = await store.get({ kind: "Deployment", name: "web" }, "json");
+  expect(JSON.parse(new TextDecoder().decode(body)).spec).toEqual(spec);
+});
+
+test("a scale from before a change is a conflict", async () => {
+  const { ask } = await serve();
+  await ask("POST", deployments, deployment);
+  const scale = `${deployments}/web/scale`;
+  const { body } = await ask("GET", scale);
+  expect((await ask("PUT", scale, { ...body, spec: { replicas: 2 } })).status).toBe(200);
+  expect((await ask("PUT", scale, { ...body, spec: { replicas: 3 } })).status).toBe(409);
+});
+
+test("a field that was taken by force is no longer its first manager's", async () => {
+  const { ask } = await serve();
+  const apply = (manager: string, n: string) =>
+    ask(
+      "PATCH",
+      `${configMaps}/a?fieldManager=${manager}`,
+      configMap("a", { n }),
+      "application/apply-patch+yaml",
+    );
+  await apply("one", "1");
+  await apply("two&force=true", "2");
+  expect((await apply("two", "3")).status).toBe(200);
+  expect((await apply("one", "1")).status).toBe(409);
+});
+
+test("preconditions are used where only the kind claims them", async () => {
+  await using store = await createInMemoryBackend();
+  const kinds = [{ kind: "*", preconditions: store.capabilities.preconditions }];
+  const claiming = withMethod(store, "capabilities", {
+    ...store.capabilities,
+    preconditions: [],
+    kinds,
+  });
+  const racing = withMethod(claiming, "apply", async (format, body, options) => {
+    await store.apply(format, body);
+    return store.apply(format, body, options);
+  });
+  const { ask } = await serve({}, racing);
+  expect((await ask("POST", configMaps, configMap("a"))).status).toBe(409);
+});
+
+test("a Service that is replaced without its address keeps it", async () => {
+  const { ask } = await serve();
+  const services = "/api/v1/namespaces/default/services";
+  const [metadata, ports] = [{ name: "a" }, [{ port: 80 }]];
+  await ask("POST", services, { metadata, spec: { ports, clusterIP: "10.96.0.9" } });
+  const { body } = await ask("PUT", `${services}/a`, { metadata, spec: { ports } });
+  expect(at(body, "spec", "clusterIP")).toBe("10.96.0.9");
+});

@@ -56,8 +56,8 @@ describe("a strategic merge patch", () => {
     expect(strategicMergePatch({ containers }, patch, spec)).toEqual({
       containers: [
         { name: "a", image: "one", args: ["y"] },
-        { name: "b", image: "two" },
         { name: "c", image: "three" },
+        { name: "b", image: "two" },
       ],
     });
   });

@@ -99,7 +99,7 @@ async function watchUnread(size: number) {
   });
   const rendering = { kind, form: "object", include: null } as const;
   const request = { query: new URLSearchParams(), rendering, selects: () => true };
-  watchObjects(store, cache, request, response);
+  watchObjects(cache, request, response);
   return { response, change: () => backend.delete({ kind: "ConfigMap", name: "a" }), cache };
 }
 
@@ -123,7 +123,7 @@ test("the history is shorter where changes are large", async () => {
   const store = new ObjectStore(backend, false);
   onTestFinished(() => store.close());
   const cache = await store.cacheOf(builtInKind("ConfigMap"));
-  const start = store.versions.latest;
+  const start = cache.latest;
   const text = "x".repeat(15 * 1024 * 1024);
   for (const n of ["1", "2", "3", "4", "5"]) {
     await backend.apply("json", manifest(configMap("a", { n, text })));
@@ -131,5 +131,5 @@ test("the history is shorter where changes are large", async () => {
   const newest = () => at(cache.get("default", "a")?.stored, "data", "n");
   await expect.poll(newest).toBe("5");
   expect(cache.changesSince(start)).toBeUndefined();
-  expect(cache.changesSince(store.versions.latest - 1)).toHaveLength(1);
+  expect(cache.changesSince(cache.latest - 1n)).toHaveLength(1);
 });

@@ -12,7 +12,8 @@ export interface CachedObject {
   /** As the API has it: `default` where a namespaced resource names none. */
   readonly namespace: string | undefined;
   readonly name: string;
-  readonly resourceVersion: number;
+  /** Undefined for one that is not written, as in a dry run. */
+  readonly resourceVersion: bigint | undefined;
 }
 
 export interface Change {
@@ -20,6 +21,10 @@ export interface Change {
   readonly object: CachedObject;
   /** What was there before. */
   readonly before: CachedObject | undefined;
+  /** Where it stands among the changes of its kind; not below the object's resourceVersion. */
+  readonly position: bigint;
+  /** The size of the manifest. */
+  readonly bytes: number;
 }
 
 /** The key of an object in its kind, in the order in which lists have them. */

@@ -10,12 +10,8 @@ import {
 import { isObject, type JsonObject, parseJson } from "../values/json.ts";
 import { textAt } from "../values/read.ts";
 import { type CachedObject, type Change, cacheKey } from "./cached-object.ts";
-import type { ResourceVersions } from "./resource-versions.ts";
+import { ChangeLog } from "./change-log.ts";
 
-/** How many changes a client can have missed and go on, as long as they are small. */
-const keptChanges = 8_192;
-/** How much of manifests they may have. */
-const keptBytes = 64 * 1024 * 1024;
 /** Before a store that was not reachable is asked again. */
 const retryMs = 1_000;
 /** How long a write waits for its event; without one the answer is right and the cache is late. */
@@ -34,27 +30,29 @@ export const notStored = "" as Revision;
 
 export class KindCache {
   readonly #objects = new Map<string, CachedObject>();
-  #changes: Change[] = [];
-  /** How many bytes each manifest has, and those in the changes together. */
+  /** Undefined until the kind is loaded. */
+  #log: ChangeLog | undefined;
+  /** How many bytes each manifest has. */
   readonly #sizes = new WeakMap<JsonObject, number>();
-  #changedBytes = 0;
   #listeners = new Set<(change: Change) => void>();
-  /** Of the newest change that is not kept any more. */
-  #forgotten = 0;
+  /**
+   * The store's position, where it claims one. Else a count that begins at the time in microseconds, so that one run never reaches
+   * what the next one begins with.
+   */
+  #latest = BigInt(Date.now()) * 1_000n;
   #failure: unknown;
   #isClosed = false;
-  #isLoaded = false;
   #watch: Watch | undefined;
   #retry: NodeJS.Timeout | undefined;
   /** Of the present attempt to load the kind. */
   #loaded = attempt();
   readonly #kind: CachedKind;
-  readonly #versions: ResourceVersions;
+  readonly #hasPositions: boolean;
 
   /** @param store Undefined for one that does not hold the kind. */
-  constructor(store: StoreBackend | undefined, kind: CachedKind, versions: ResourceVersions) {
+  constructor(store: StoreBackend | undefined, kind: CachedKind) {
     this.#kind = kind;
-    this.#versions = versions;
+    this.#hasPositions = store?.capabilities.position === true;
     if (store === undefined) this.#replaceAll(this.#given());
     else void this.#follow(store);
   }
@@ -63,6 +61,11 @@ export class KindCache {
   async ready(): Promise<void> {
     await this.#loaded.promise;
     if (this.#failure !== undefined) throw this.#failure;
+  }
+
+  /** The resourceVersion of a list. */
+  get latest(): bigint {
+    return this.#latest;
   }
 
   get(namespace: string | undefined, name: string): CachedObject | undefined {
@@ -74,12 +77,9 @@ export class KindCache {
     return this.#objects.values();
   }
 
-  /** The changes after this resourceVersion; undefined if some of them are forgotten, or if it is from another face. */
-  changesSince(resourceVersion: number): readonly Change[] | undefined {
-    if (resourceVersion < this.#forgotten || resourceVersion > this.#versions.latest) {
-      return undefined;
-    }
-    return this.#changes.filter(({ object }) => object.resourceVersion > resourceVersion);
+  /** The changes after this resourceVersion; undefined if some of them are forgotten, or if it lies ahead. */
+  changesSince(resourceVersion: bigint): readonly Change[] | undefined {
+    return resourceVersion > this.#latest ? undefined : this.#log?.since(resourceVersion);
   }
 
   /** Calls the listener with every change from now on, until the function that it returns is called. */
@@ -89,18 +89,21 @@ export class KindCache {
   }
 
   /** Waits until the cache has a write that the store acknowledged; the resourceVersion that it has here. */
-  async resourceVersionOf(type: "applied" | "deleted", revision: Revision): Promise<number> {
+  async resourceVersionOf(
+    type: "applied" | "deleted",
+    revision: Revision,
+  ): Promise<bigint | undefined> {
     const isIt = (change: Change): boolean =>
       type === "deleted"
         ? change.type === "DELETED" && change.before?.revision === revision
         : change.type !== "DELETED" && change.object.revision === revision;
-    const known = this.#changes.findLast(isIt);
+    const known = this.#log?.findLast(isIt);
     if (known !== undefined) return known.object.resourceVersion;
-    const { promise, resolve } = Promise.withResolvers<number>();
+    const { promise, resolve } = Promise.withResolvers<bigint | undefined>();
     const stop = this.listen((change) => {
       if (isIt(change)) resolve(change.object.resourceVersion);
     });
-    const timer = setTimeout(() => resolve(this.#versions.latest), eventMs);
+    const timer = setTimeout(() => resolve(this.#latest), eventMs);
     try {
       return await promise;
     } finally {
@@ -122,16 +125,22 @@ export class KindCache {
       if (this.#isClosed) await this.#watch.close();
       let replay: Map<string, CachedObject> | undefined = this.#given();
       for await (const event of this.#watch) {
-        if (event.type === "reset") replay = this.#given();
-        else if (event.type === "bookmark") {
+        if (event.type === "reset") {
+          replay = this.#given();
+          continue;
+        }
+        // Until a replay is complete, clients see the state before it.
+        if (replay === undefined || event.type === "bookmark")
+          this.#latest = this.#positionOf(event) ?? this.#latest;
+        if (event.type === "bookmark") {
           if (replay !== undefined) this.#replaceAll(replay);
           replay = undefined;
-        } else {
-          const object = this.#read(event.resource);
-          if (object === undefined) continue;
-          if (replay === undefined) this.#take(event.type === "deleted", object);
-          else replay.set(cacheKey(object.namespace, object.name), object);
+          continue;
         }
+        const object = this.#read(event.resource);
+        if (object === undefined) continue;
+        if (replay === undefined) this.#take(event.type === "deleted", object);
+        else replay.set(cacheKey(object.namespace, object.name), object);
       }
       if (!this.#isClosed) throw new BackendError("closed", "the store is closed");
     } catch (error) {
@@ -140,9 +149,13 @@ export class KindCache {
       this.#loaded.reject(error);
       // No other attempt follows, so there is none to wait for.
       if (BackendError.is(error, "closed")) return;
-      if (!this.#isLoaded) this.#loaded = attempt();
+      if (this.#log === undefined) this.#loaded = attempt();
       this.#retry = setTimeout(() => void this.#follow(store), retryMs).unref();
     }
+  }
+
+  #positionOf({ position }: Pick<Resource, "position">): bigint | undefined {
+    return this.#hasPositions && position !== undefined ? BigInt(position) : undefined;
   }
 
   #given(): Map<string, CachedObject> {
@@ -151,7 +164,14 @@ export class KindCache {
       const name = textAt(stored, "metadata", "name") ?? "";
       const namespace = textAt(stored, "metadata", "namespace");
       const ref = namespace === undefined ? { kind, name } : { kind, name, namespace };
-      const object = { ref, revision: notStored, stored, namespace, name, resourceVersion: 0 };
+      const object = {
+        ref,
+        revision: notStored,
+        stored,
+        namespace,
+        name,
+        resourceVersion: undefined,
+      };
       return [cacheKey(namespace, name), object];
     });
     return new Map(objects);
@@ -166,27 +186,34 @@ export class KindCache {
   }
 
   /** Undefined for what is no object in JSON, as a Nomad job. */
-  #read({ ref, revision, body, format }: Resource): CachedObject | undefined {
+  #read(resource: Resource): CachedObject | undefined {
+    const { ref, revision, body, format } = resource;
     if (format !== "json") return undefined;
     const stored = parseJson(new TextDecoder().decode(body));
     if (!isObject(stored)) return undefined;
     this.#sizes.set(stored, body.length);
     const namespace = this.#kind.isNamespaced ? (ref.namespace ?? "default") : undefined;
-    return { ref, revision, stored, namespace, name: ref.name, resourceVersion: 0 };
+    return {
+      ref,
+      revision,
+      stored,
+      namespace,
+      name: ref.name,
+      resourceVersion: this.#positionOf(resource),
+    };
   }
 
   /** Takes a state as the changes that lead to it. */
   #replaceAll(replay: ReadonlyMap<string, CachedObject>): void {
     for (const [key, object] of this.#objects) if (!replay.has(key)) this.#change(true, object);
     for (const [key, object] of replay) {
-      if (this.#objects.get(key)?.revision !== object.revision) this.#change(false, object);
+      const known = this.#objects.get(key);
+      const hasMoved =
+        object.resourceVersion !== undefined && object.resourceVersion !== known?.resourceVersion;
+      if (known?.revision !== object.revision || hasMoved) this.#change(false, object);
     }
     this.#failure = undefined;
-    if (this.#isLoaded) return;
-    this.#isLoaded = true;
-    this.#changes = [];
-    this.#changedBytes = 0;
-    this.#forgotten = this.#versions.latest;
+    this.#log ??= new ChangeLog(this.#latest);
     this.#loaded.resolve();
   }
 
@@ -196,31 +223,16 @@ export class KindCache {
     // Of two with one name, one has no namespace in the store: the other one stays.
     if (isDeleted && before?.ref.namespace !== changed.ref.namespace) return;
     if (isDeleted && before === undefined) return;
-    const object = { ...changed, resourceVersion: this.#versions.next() };
+    const position = this.#hasPositions ? this.#latest : ++this.#latest;
+    const resourceVersion = isDeleted ? position : (changed.resourceVersion ?? position);
+    const object = { ...changed, resourceVersion };
     if (isDeleted) this.#objects.delete(key);
     else this.#objects.set(key, object);
     const type = isDeleted ? "DELETED" : before === undefined ? "ADDED" : "MODIFIED";
-    const change: Change = { type, object, before };
-    this.#changes.push(change);
-    this.#changedBytes += this.#sizeOf(change);
-    this.#forget();
+    const bytes = this.#sizes.get(object.stored) ?? 0;
+    const change: Change = { type, object, before, position, bytes };
+    this.#log?.add(change);
     for (const listener of this.#listeners) listener(change);
-  }
-
-  /** Half of the changes at once, and never the last one: the write that has made it waits for it. */
-  #forget(): void {
-    while (
-      this.#changes.length > keptChanges ||
-      (this.#changedBytes > keptBytes && this.#changes.length > 1)
-    ) {
-      const dropped = this.#changes.splice(0, Math.floor(this.#changes.length / 2));
-      for (const change of dropped) this.#changedBytes -= this.#sizeOf(change);
-      this.#forgotten = dropped.at(-1)?.object.resourceVersion ?? this.#forgotten;
-    }
-  }
-
-  #sizeOf({ object }: Change): number {
-    return this.#sizes.get(object.stored) ?? 0;
   }
 }
 

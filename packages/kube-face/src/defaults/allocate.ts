@@ -2,7 +2,7 @@
 
 import { createHash } from "node:crypto";
 import { isObject, type JsonObject, plainText } from "../values/json.ts";
-import { at, listAt, objectAt } from "../values/read.ts";
+import { at, listAt, objectAt, textAt } from "../values/read.ts";
 
 /** The Service with a cluster address and node ports that follow from its name, so that they need not be kept. */
 export function allocate(service: JsonObject): JsonObject {
@@ -38,4 +38,17 @@ function clusterAddress(place: string): string {
 /** From 30000 to 32767. */
 function nodePort(place: string): number {
   return 30_000 + (hashOf(place) % 2_768);
+}
+
+/** A Service that is replaced by a manifest without an address keeps the one that it has. */
+export function keepAddress(service: JsonObject, before: JsonObject | undefined): JsonObject {
+  const spec = objectAt(service, "spec");
+  const clusterIP = at(before, "spec", "clusterIP");
+  if (
+    clusterIP === undefined ||
+    textAt(spec, "clusterIP") !== undefined ||
+    spec["type"] === "ExternalName"
+  )
+    return service;
+  return { ...service, spec: { ...spec, clusterIP } };
 }

@@ -36,7 +36,8 @@ const parts: Readonly<Record<string, JsonObject>> = {
   Deployment: empty,
   Job: empty,
   CronJob: empty,
-  ReplicationController: empty,
+  ReplicaSet: { status: { replicas: 0 } },
+  ReplicationController: { status: { replicas: 0 } },
   ResourceQuota: empty,
 };
 
@@ -64,6 +65,7 @@ function podDefaults(pod: JsonObject): JsonObject {
     spec["priorityClassName"] === undefined
       ? { priority: 0, preemptionPolicy: "PreemptLowerPriority" }
       : {};
+  const containers = listAt(spec, "containers").map(withRequests);
   const tolerations = listAt(spec, "tolerations");
   const missing = lostNodes.filter(
     ({ key }) => !tolerations.some((one) => (textAt(one, "key") ?? key) === key),
@@ -74,10 +76,16 @@ function podDefaults(pod: JsonObject): JsonObject {
       enableServiceLinks: true,
       ...priority,
       ...spec,
-      containers: listAt(spec, "containers").map(withRequests),
+      containers,
       tolerations: [...tolerations, ...missing],
     },
-    status: { qosClass: qualityOfService(pod), ...objectAt(pod, "status") },
+    status: {
+      qosClass: qualityOfService([
+        ...containers,
+        ...listAt(spec, "initContainers").map(withRequests),
+      ]),
+      ...objectAt(pod, "status"),
+    },
   };
 }
 
@@ -152,7 +160,11 @@ function jobDefaults(job: JsonObject): JsonObject {
   };
   const selector = { matchLabels: { "batch.kubernetes.io/controller-uid": uid } };
   const template = labelled(objectAt(spec, "template"));
-  return { ...labelled(job), spec: { selector, ...spec, template } };
+  const metadata = {
+    labels: objectAt(template, "metadata", "labels"),
+    ...objectAt(job, "metadata"),
+  };
+  return { ...job, metadata, spec: { selector, ...spec, template } };
 }
 
 /** Finalizers of a cluster's volumes, which keep nothing here. */
@@ -179,11 +191,7 @@ function definitionDefaults(definition: JsonObject): JsonObject {
 }
 
 /** The quality of service that a Pod's resources give it. */
-function qualityOfService(pod: JsonObject): string {
-  const containers = [
-    ...listAt(pod, "spec", "containers"),
-    ...listAt(pod, "spec", "initContainers"),
-  ];
+function qualityOfService(containers: readonly Json[]): string {
   const names = ["cpu", "memory"];
   const isSet = (part: string): boolean =>
     containers.some((one) => names.some((name) => at(one, "resources", part, name) !== undefined));

@@ -1,6 +1,6 @@
 /** What a server fills in where a manifest says nothing, for each type: fixed values, and those that follow from others. */
 
-import type { JsonObject } from "../values/json.ts";
+import { type JsonObject, omit } from "../values/json.ts";
 import { listAt, objectAt, textAt } from "../values/read.ts";
 
 /** Of an object, with the fixed values of its type already in it. */
@@ -36,6 +36,9 @@ const fixed: Readonly<Record<string, JsonObject>> = {
   "core.v1.ProjectedVolumeSource": { defaultMode: 420 },
   "core.v1.ServiceAccountTokenProjection": { expirationSeconds: 3600 },
   "core.v1.HostPathVolumeSource": { type: "" },
+  "core.v1.ResourceFieldSelector": { divisor: "0" },
+  "scheduling.v1.PriorityClass": { value: 0, preemptionPolicy: "PreemptLowerPriority" },
+  "networking.v1.NetworkPolicySpec": { podSelector: {} },
   "core.v1.ObjectFieldSelector": { apiVersion: "v1" },
   "core.v1.ServiceSpec": { type: "ClusterIP", sessionAffinity: "None" },
   "core.v1.ServicePort": { protocol: "TCP" },
@@ -124,6 +127,7 @@ const computed: Readonly<Record<string, Computed>> = {
   "core.v1.Container": ({ image }) => ({
     imagePullPolicy: typeof image === "string" && isMoving(image) ? "Always" : "IfNotPresent",
   }),
+  "core.v1.Volume": (volume) => (Object.keys(volume).length === 1 ? { emptyDir: {} } : {}),
   "core.v1.ServicePort": ({ port }) => ({ targetPort: port }),
   "core.v1.ServiceSpec": (spec) => {
     if (spec["type"] === "ExternalName") return {};
@@ -135,6 +139,9 @@ const computed: Readonly<Record<string, Computed>> = {
       internalTrafficPolicy: "Cluster",
       ipFamilies: ["IPv4"],
       ipFamilyPolicy: "SingleStack",
+      ...(spec["sessionAffinity"] === "ClientIP"
+        ? { sessionAffinityConfig: { clientIP: { timeoutSeconds: 10_800 } } }
+        : {}),
       ...(isOutside ? { externalTrafficPolicy: "Cluster" } : {}),
       ...(spec["type"] === "LoadBalancer" ? { allocateLoadBalancerNodePorts: true } : {}),
     };
@@ -164,6 +171,18 @@ const computed: Readonly<Record<string, Computed>> = {
   },
 };
 
+/** A container's default limit is the maximum, and its default request that limit or the minimum. */
+function withLimits(item: JsonObject): JsonObject {
+  if (item["type"] !== "Container") return item;
+  const limits = { ...objectAt(item, "max"), ...objectAt(item, "default") };
+  const defaultRequest = {
+    ...objectAt(item, "min"),
+    ...limits,
+    ...objectAt(item, "defaultRequest"),
+  };
+  return { ...item, default: limits, defaultRequest };
+}
+
 /** An image whose tag can mean another one tomorrow. */
 function isMoving(image: string): boolean {
   if (image.includes("@")) return false;
@@ -173,6 +192,11 @@ function isMoving(image: string): boolean {
 
 /** The object with the defaults of its type; the same object if there are none to add. */
 export function withTypeDefaults(object: JsonObject, type: string): JsonObject {
+  if (type === "core.v1.LimitRangeItem") return withLimits(object);
+  if (type === "core.v1.EphemeralContainer") return withTypeDefaults(object, "core.v1.Container");
+  // Typed clients send 0 for a port that was not set.
+  if (type === "core.v1.ServicePort" && object["targetPort"] === 0)
+    return withTypeDefaults(omit(object, "targetPort"), type);
   const constant = fixed[type];
   const compute = computed[type];
   if (constant === undefined && compute === undefined) return object;

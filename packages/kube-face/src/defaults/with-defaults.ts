@@ -1,13 +1,15 @@
 /** Shows an object with the defaults that a server gives it, so that controllers and `kubectl describe` find them. */
 
 import type { Kind } from "../kinds/kind.ts";
+import { schemaOf, withCustomDefaults } from "../schema/custom-schema.ts";
 import { type Field, jsonFieldsOf, typeName } from "../schema/schema.ts";
-import { isList, isObject, type Json, type JsonObject } from "../values/json.ts";
+import { isList, isObject, type Json, type JsonObject, mapValues } from "../values/json.ts";
+import { canonicalQuantity } from "../values/quantity.ts";
 import { emptyParts, kindDefaults } from "./kind-defaults.ts";
 import { withTypeDefaults } from "./type-defaults.ts";
 
 export function withDefaults(kind: Kind, object: JsonObject): JsonObject {
-  if (kind.custom !== undefined) return object;
+  if (kind.custom !== undefined) return withCustomDefaults(object, schemaOf(kind)) as JsonObject;
   const filled = fill({ ...emptyParts(kind), ...object }, typeName(kind));
   return kindDefaults[kind.kind]?.(filled) ?? filled;
 }
@@ -20,8 +22,8 @@ function fill(object: JsonObject, type: string): JsonObject {
   let changed: JsonObject | undefined;
   for (const [name, value] of Object.entries(filled)) {
     const field = fields.get(name);
-    if (field === undefined || value === undefined || name === "metadata") continue;
-    if (field.isOptional && isEmpty(value)) {
+    if (field === undefined || value === undefined) continue;
+    if (field.isOptional && isEmpty(value, field)) {
       changed ??= { ...filled };
       delete changed[name];
       continue;
@@ -33,6 +35,13 @@ function fill(object: JsonObject, type: string): JsonObject {
 }
 
 function fillField(value: Json, { type, holds }: Field): Json {
+  if (type === "quantity" && value !== null) {
+    return isObject(value)
+      ? mapValues(value, canonicalQuantity)
+      : isList(value)
+        ? value.map(canonicalQuantity)
+        : canonicalQuantity(value);
+  }
   if (jsonFieldsOf(type) === undefined) return value;
   if (holds === "one") return isObject(value) ? fill(value, type) : value;
   if (holds === "list" && isList(value)) {
@@ -43,6 +52,7 @@ function fillField(value: Json, { type, holds }: Field): Json {
 }
 
 /** An object with fields of its own is never empty, whatever they say. */
-function isEmpty(value: Json): boolean {
+function isEmpty(value: Json, { holds }: Field): boolean {
+  if (holds === "map" && isObject(value)) return Object.keys(value).length === 0;
   return value === "" || value === 0 || value === false || (isList(value) && value.length === 0);
 }

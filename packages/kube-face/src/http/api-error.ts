@@ -84,6 +84,7 @@ export interface InvalidField {
     | "FieldValueNotSupported"
     | "FieldValueForbidden"
     | "FieldValueDuplicate"
+    | "FieldValueTooLong"
     | "FieldValueNotFound";
   readonly message: string;
 }

@@ -48,8 +48,7 @@ function patching(type: string, kind: Kind, body: Json, query: URLSearchParams):
       return objectOf(strategicMergePatch(shown, body, typeName(kind)));
     } catch (error) {
       if (error instanceof ApiError) throw error;
-      const problem = (error as Error).message;
-      const message = `the server rejected our request due to an error in our request: ${problem}`;
+      const message = "the server rejected our request due to an error in our request";
       throw new ApiError(422, "Invalid", message);
     }
   };

@@ -42,6 +42,20 @@ export async function handleObjects(
     await bindPod(store, target.namespace, objectOf(await readBody(request)));
     return { code: 201, body: success };
   }
+  if (
+    request.method === "POST" &&
+    kind.kind === "Pod" &&
+    part === "eviction" &&
+    name !== undefined
+  ) {
+    await remove(
+      store,
+      { ...target, name },
+      query,
+      objectAt(await readBody(request), "deleteOptions"),
+    );
+    return { code: 201, body: success };
+  }
   if (part !== undefined && part !== "finalize") checkPart(kind, name ?? "", part);
   const form = formOf(request.headers.accept);
   const rendering = { kind, form, include: query.get("includeObject") };
@@ -74,6 +88,7 @@ function isOfAllNamespaces({ kind, namespace }: Target): boolean {
 
 /** @throws ApiError For a part that the kind does not have, or that only a cluster has. */
 function checkPart(kind: Kind, name: string, part: string): void {
+  if (kind.kind === "Pod" && (part === "ephemeralcontainers" || part === "resize")) return;
   if (part === "status" ? kind.hasStatus : part === "scale" && kind.hasScale) return;
   if (part === "status" || part === "scale") throw notFound(kind, name);
   const message = `${kind.plural}/${part} needs a cluster: this is a store of resources`;
@@ -81,7 +96,7 @@ function checkPart(kind: Kind, name: string, part: string): void {
 }
 
 function selection({ kind, namespace, name }: Target, query: URLSearchParams) {
-  const matches = selectorOf(query);
+  const matches = selectorOf(kind, query);
   return (object: CachedObject): boolean =>
     (namespace === undefined || object.namespace === namespace) &&
     (name === undefined || object.name === name) &&
@@ -98,7 +113,7 @@ async function read(
   const { kind, namespace, name, part } = target;
   const cache = await store.cacheOf(kind);
   if (/^(?:1|true)$/.test(query.get("watch") ?? "")) {
-    watchObjects(store, cache, { query, rendering, selects: selection(target, query) }, response);
+    watchObjects(cache, { query, rendering, selects: selection(target, query) }, response);
     return undefined;
   }
   if (name !== undefined) {
@@ -108,7 +123,7 @@ async function read(
     const shown = part === "scale" ? scaleOf(kind, object) : object;
     return { code: 200, body: renderObject(rendering, shown) };
   }
-  const resourceVersion = String(store.versions.latest);
+  const resourceVersion = String(cache.latest);
   const found = [...cache.values()].filter(selection(target, query)).toSorted(byKey);
   const items = found.map((object) => shownObject(kind, object));
   return { code: 200, body: renderList(rendering, items, resourceVersion) };
@@ -172,7 +187,8 @@ function newName(body: Json): string {
     { length: 5 },
     () => nameLetters[Math.floor(Math.random() * nameLetters.length)],
   );
-  return `${prefix}${letters.join("")}`;
+  // Short enough for a label.
+  return `${prefix.slice(0, 58)}${letters.join("")}`;
 }
 
 function named(object: JsonObject, name: string): JsonObject {

@@ -1,7 +1,8 @@
 /** Checks the fields of an object that a client sends, and takes out what only stands there for lack of a value. */
 
 import type { Kind } from "../kinds/kind.ts";
-import { checkFields, knownFields } from "../schema/check-fields.ts";
+import { checkFields, knownFields, unknownField } from "../schema/check-fields.ts";
+import { pruneCustom } from "../schema/custom-schema.ts";
 import { typeName } from "../schema/schema.ts";
 import { isList, isObject, type Json, type JsonObject, plainText } from "../values/json.ts";
 import { objectAt } from "../values/read.ts";
@@ -17,8 +18,13 @@ export function checkBody(
   body: JsonObject,
   validation: string | null,
 ): readonly string[] {
-  if (kind.custom !== undefined) return [];
-  const problems = [...checkFields(body, typeName(kind))];
+  const problems =
+    kind.custom === undefined
+      ? [...checkFields(body, typeName(kind))]
+      : [
+          ...checkFields(body["metadata"] ?? null, "meta.ObjectMeta", "metadata"),
+          ...pruneCustom(kind, body).unknown.map(unknownField),
+        ];
   const isStrict = validation === "Strict";
   const fatal = problems.find(({ isUnknown }) => !isUnknown);
   const unknown = problems.filter(({ isUnknown }) => isUnknown).map(({ message }) => message);
@@ -32,7 +38,8 @@ export function checkBody(
 
 /** Without unknown fields and those that are null, and with a Secret's texts as data. */
 export function normalized(kind: Kind, body: JsonObject): JsonObject {
-  const known = kind.custom === undefined ? knownFields(body, typeName(kind)) : body;
+  const known =
+    kind.custom === undefined ? knownFields(body, typeName(kind)) : pruneCustom(kind, body).known;
   const object = withoutNulls(known) as JsonObject;
   const { stringData, ...rest } = object;
   if (kind.kind !== "Secret" || !isObject(stringData)) return object;

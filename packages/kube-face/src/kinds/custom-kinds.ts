@@ -2,7 +2,10 @@
 
 import { isObject, type JsonObject } from "../values/json.ts";
 import { at, listAt, textAt } from "../values/read.ts";
-import { allVerbs, type Kind } from "./kind.ts";
+import type { Kind } from "./kind.ts";
+
+/** In the order that a server has for custom kinds. */
+const verbs = "delete deletecollection get list patch create update watch".split(" ");
 
 /** One for each version that is served; none where it is incomplete. */
 export function customKinds(definition: JsonObject): readonly Kind[] {
@@ -26,7 +29,7 @@ export function customKinds(definition: JsonObject): readonly Kind[] {
       categories: names("categories"),
       hasStatus: at(custom, "subresources", "status") !== undefined,
       hasScale: at(custom, "subresources", "scale") !== undefined,
-      verbs: allVerbs,
+      verbs,
       custom,
     }));
 }

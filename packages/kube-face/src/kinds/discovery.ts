@@ -5,6 +5,8 @@ import { apiVersionOf, type Kind } from "./kind.ts";
 
 const partVerbs = ["get", "patch", "update"];
 const scaleKind = { group: "autoscaling", version: "v1", kind: "Scale" };
+const evictionKind = { group: "policy", version: "v1", kind: "Eviction" };
+const isPod = ({ group, kind }: Kind): boolean => group === "" && kind === "Pod";
 
 /** The type of the answer that has everything at once; clients check it. */
 export const aggregatedType =
@@ -43,6 +45,9 @@ function describeKind(kind: Kind): Json {
     shortNames: kind.shortNames,
     categories: kind.categories,
     subresources: [
+      ...(isPod(kind)
+        ? [{ subresource: "eviction", responseKind: evictionKind, verbs: ["create"] }]
+        : []),
       ...(kind.hasStatus ? [{ subresource: "status", responseKind, verbs: partVerbs }] : []),
       ...(kind.hasScale
         ? [{ subresource: "scale", responseKind: scaleKind, verbs: partVerbs }]
@@ -102,6 +107,9 @@ function describeResource(kind: Kind): readonly Json[] {
       shortNames: kind.shortNames,
       categories: kind.categories,
     },
+    ...(isPod(kind)
+      ? [{ ...part, ...evictionKind, name: "pods/eviction", verbs: ["create"] }]
+      : []),
     ...(kind.hasStatus ? [{ ...part, name: `${plural}/status`, kind: kind.kind }] : []),
     ...(kind.hasScale ? [{ ...part, ...scaleKind, name: `${plural}/scale` }] : []),
   ];

@@ -52,8 +52,28 @@ export function serverSideApply(
     fieldsType: "FieldsV1",
     fieldsV1: mine,
   };
-  const metadata = { ...(at(object, "metadata") as JsonObject), managedFields: [...others, entry] };
+  const taken = new Set(conflicts.map(({ field }) => field));
+  const left: readonly JsonObject[] = others
+    .map((other) => ({ ...other, fieldsV1: withoutPaths(setOf(other), taken) }))
+    .filter(({ fieldsV1 }) => !isLeaf(fieldsV1));
+  const metadata = {
+    ...(at(object, "metadata") as JsonObject),
+    managedFields:
+      own === undefined ? [...left, entry] : left.toSpliced(entries.indexOf(own), 0, entry),
+  };
   return { object: { ...(object as JsonObject), metadata } };
+}
+
+/** What a manager keeps when another takes fields by force. */
+function withoutPaths(set: FieldSet, taken: ReadonlySet<string>, path = ""): FieldSet {
+  const kept = Object.entries(set).flatMap(([step, below]): [string, FieldSet][] => {
+    if (step === ".") return [[step, below]];
+    const here = `${path}${stepText(step)}`;
+    const rest = withoutPaths(below, taken, here);
+    const isEmptied = !isLeaf(below) && Object.keys(rest).length === 0;
+    return taken.has(here) || isEmptied ? [] : [[step, rest]];
+  });
+  return Object.fromEntries(kept);
 }
 
 function setOf(entry: JsonObject): FieldSet {

@@ -36,7 +36,8 @@ export function strategicMergePatch(
     if (!name.startsWith(order) || !isList(wanted)) continue;
     const field = name.slice(order.length);
     const list = merged[field];
-    if (isList(list)) merged[field] = inOrder(list, wanted, mergeKeyOf(type, field));
+    if (isList(list))
+      merged[field] = inOrder(list, wanted, mergeKeyOf(type, field), listAt(value, field));
   }
   return merged;
 }
@@ -76,24 +77,36 @@ function mergeItems(
     } else if (index < 0) merged.push(next);
     else merged[index] = next;
   }
-  return merged;
+  return inOrder(merged, objects, key, items);
 }
 
-/** Sorted as the patch wants it; what it does not name stays behind. */
+/**
+ * Sorted as the patch wants it. An item that it does not name goes before a named one only if it stood there before, so new
+ * items come first: a container that is patched in is the first of its Pod.
+ */
 function inOrder(
   list: readonly Json[],
   wanted: readonly Json[],
   key: string | undefined,
+  before: readonly Json[],
 ): readonly Json[] {
-  const place = (item: Json): number => {
-    const index = wanted.findIndex((other) =>
+  const place = (among: readonly Json[], item: Json | undefined): number =>
+    among.findIndex((other) =>
       key !== undefined && isObject(item) && isObject(other)
         ? isSame(item[key], other[key])
         : isSame(item, other),
     );
-    return index < 0 ? wanted.length : index;
-  };
-  return list.toSorted((a, b) => place(a) - place(b));
+  const others = list.filter((item) => place(wanted, item) < 0);
+  const named = list
+    .filter((item) => place(wanted, item) >= 0)
+    .toSorted((a, b) => place(wanted, a) - place(wanted, b));
+  const sorted: Json[] = [];
+  for (const item of named) {
+    while (others.length > 0 && place(before, others[0]) < place(before, item))
+      sorted.push(...others.splice(0, 1));
+    sorted.push(item);
+  }
+  return [...sorted, ...others];
 }
 
 function mergeKeyOf(type: string, name: string): string | undefined {

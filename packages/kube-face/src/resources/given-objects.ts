@@ -4,6 +4,10 @@ import type { JsonObject } from "../values/json.ts";
 import { timestamp } from "../values/timestamp.ts";
 
 const namespaces = ["default", "kube-node-lease", "kube-public", "kube-system"];
+const priorities = {
+  "system-cluster-critical": 2_000_000_000,
+  "system-node-critical": 2_000_001_000,
+};
 
 /** @param kind As the store's references have it. */
 export function givenObjects(kind: string): readonly JsonObject[] {
@@ -13,6 +17,14 @@ export function givenObjects(kind: string): readonly JsonObject[] {
       apiVersion: "v1",
       kind,
       metadata: { name, creationTimestamp },
+    }));
+  }
+  if (kind === "PriorityClass") {
+    return Object.entries(priorities).map(([name, value]) => ({
+      apiVersion: "scheduling.k8s.io/v1",
+      kind,
+      metadata: { name, creationTimestamp },
+      value,
     }));
   }
   return kind === "Service" ? [apiService(creationTimestamp)] : [];

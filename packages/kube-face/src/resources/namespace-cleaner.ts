@@ -3,7 +3,7 @@
 import type { CachedObject } from "../cache/cached-object.ts";
 import type { KindCache } from "../cache/kind-cache.ts";
 import { customKinds } from "../kinds/custom-kinds.ts";
-import { isStored, storeKind } from "../kinds/kind.ts";
+import { storeKind } from "../kinds/kind.ts";
 import { deleteObject } from "./delete-object.ts";
 import { isBeingDeleted } from "./finalizers.ts";
 import { builtInKind, type ObjectStore } from "./object-store.ts";
@@ -71,8 +71,8 @@ export class NamespaceCleaner {
       return namespace !== undefined && isBeingDeleted(namespace.stored) ? namespace : undefined;
     };
     let isEmpty = true;
-    for (const kind of await this.#store.kinds()) {
-      if (!kind.isNamespaced || !isStored(kind)) continue;
+    for (const kind of await this.#store.kindsInUse()) {
+      if (!kind.isNamespaced) continue;
       const cache = await this.#store.cacheOf(kind);
       for (const object of [...cache.values()].filter(({ namespace }) => namespace === name)) {
         if (leaving() === undefined) return true;

@@ -1,18 +1,16 @@
 /** The store as the API sees it: its kinds, and a cache of each one that was asked for. */
 
-import type { StoreBackend } from "@engenho/sdk";
+import type { Capabilities, StoreBackend } from "@engenho/sdk";
 import { KindCache } from "../cache/kind-cache.ts";
-import { ResourceVersions } from "../cache/resource-versions.ts";
 import { builtInKinds } from "../kinds/built-in-kinds.ts";
 import { customKinds } from "../kinds/custom-kinds.ts";
-import { type Kind, storeKind } from "../kinds/kind.ts";
+import { isStored, type Kind, storeKind } from "../kinds/kind.ts";
 import type { JsonObject } from "../values/json.ts";
 import { givenObjects } from "./given-objects.ts";
 
 export class ObjectStore {
   readonly backend: StoreBackend;
   readonly requiresNamespaces: boolean;
-  readonly versions: ResourceVersions = new ResourceVersions();
   readonly #caches = new Map<string, KindCache>();
   /** What each definition declares, as long as it is the same. */
   readonly #custom = new WeakMap<JsonObject, readonly Kind[]>();
@@ -34,6 +32,22 @@ export class ObjectStore {
     return [...builtInKinds, ...declared].filter((kind) => this.#holds(kind));
   }
 
+  /** The kinds that can have objects now. Where the store says which it has, no watch is opened for the others. */
+  async kindsInUse(): Promise<readonly Kind[]> {
+    const present = await this.backend.kinds?.();
+    return (await this.kinds()).filter(
+      (kind) => isStored(kind) && (present?.includes(storeKind(kind)) ?? true),
+    );
+  }
+
+  /** @param name A kind as the store's references have it. */
+  preconditionsOf(name: string): Capabilities["preconditions"] {
+    const { kinds, preconditions } = this.backend.capabilities;
+    if (kinds === "any") return preconditions;
+    const held = kinds.find(({ kind }) => kind === name) ?? kinds.find(({ kind }) => kind === "*");
+    return held?.preconditions ?? preconditions;
+  }
+
   /** A backend of a system that has its own kinds holds no others. */
   #holds(kind: Kind): boolean {
     const { kinds } = this.backend.capabilities;
@@ -46,11 +60,11 @@ export class ObjectStore {
     let cache = this.#caches.get(name);
     if (cache === undefined) {
       const given = givenObjects(name);
-      cache = new KindCache(
-        this.#holds(kind) ? this.backend : undefined,
-        { kind: name, isNamespaced: kind.isNamespaced, given },
-        this.versions,
-      );
+      cache = new KindCache(this.#holds(kind) ? this.backend : undefined, {
+        kind: name,
+        isNamespaced: kind.isNamespaced,
+        given,
+      });
       this.#caches.set(name, cache);
     }
     await cache.ready();

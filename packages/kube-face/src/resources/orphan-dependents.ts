@@ -1,6 +1,5 @@
 /** Frees what an object owns before it is deleted, so that no garbage collector takes it too. */
 
-import { isStored } from "../kinds/kind.ts";
 import { isObject } from "../values/json.ts";
 import { at, listAt, objectAt } from "../values/read.ts";
 import type { ObjectStore } from "./object-store.ts";
@@ -11,8 +10,8 @@ export async function orphanDependents(
   namespace: string | undefined,
   uid: string,
 ): Promise<void> {
-  for (const kind of await store.kinds()) {
-    if (!isStored(kind) || (namespace !== undefined && !kind.isNamespaced)) continue;
+  for (const kind of await store.kindsInUse()) {
+    if (namespace !== undefined && !kind.isNamespaced) continue;
     for (const object of [...(await store.cacheOf(kind)).values()]) {
       const owners = listAt(object.stored, "metadata", "ownerReferences");
       if (!owners.some((owner) => at(owner, "uid") === uid)) continue;

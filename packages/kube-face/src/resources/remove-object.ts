@@ -9,10 +9,10 @@ export async function removeObject(
   store: ObjectStore,
   cache: KindCache,
   object: CachedObject,
-): Promise<number> {
+): Promise<bigint | undefined> {
   if (object.revision === notStored) return object.resourceVersion;
   const { backend } = store;
-  const canCheck = backend.capabilities.preconditions.includes("delete");
+  const canCheck = store.preconditionsOf(object.ref.kind).includes("delete");
   await backend.delete(object.ref, canCheck ? { ifRevision: object.revision } : {});
   return cache.resourceVersionOf("deleted", object.revision);
 }

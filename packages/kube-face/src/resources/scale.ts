@@ -14,12 +14,13 @@ function pathOf(kind: Kind, field: "specReplicasPath" | "statusReplicasPath"): r
 
 export function scaleOf(kind: Kind, object: JsonObject): JsonObject {
   const { name, namespace, uid, resourceVersion, creationTimestamp } = objectAt(object, "metadata");
+  const replicas = numberAt(object, ...pathOf(kind, "specReplicasPath"));
   const selector = selectorText(at(object, "spec", "selector"));
   return {
     kind: "Scale",
     apiVersion: "autoscaling/v1",
     metadata: { name, namespace, uid, resourceVersion, creationTimestamp },
-    spec: { replicas: numberAt(object, ...pathOf(kind, "specReplicasPath")) },
+    spec: replicas === 0 ? {} : { replicas },
     status: {
       replicas: numberAt(object, ...pathOf(kind, "statusReplicasPath")),
       ...(selector === "<none>" ? {} : { selector }),
@@ -30,7 +31,13 @@ export function scaleOf(kind: Kind, object: JsonObject): JsonObject {
 /** The object with the replicas that the scale wants. */
 export function withScale(kind: Kind, object: JsonObject, scale: JsonObject): JsonObject {
   const replicas = numberAt(scale, "spec", "replicas");
-  return put(object, pathOf(kind, "specReplicasPath"), replicas);
+  // Its resourceVersion is a precondition, as an object's is.
+  const version = at(scale, "metadata", "resourceVersion") ?? "";
+  return put(
+    put(object, ["metadata", "resourceVersion"], version),
+    pathOf(kind, "specReplicasPath"),
+    replicas,
+  );
 }
 
 function put(object: JsonObject, [step = "", ...rest]: readonly string[], value: Json): JsonObject {

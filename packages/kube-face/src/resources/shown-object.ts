@@ -31,8 +31,11 @@ function show(kind: Kind, { stored, namespace, name, resourceVersion }: CachedOb
         name,
         ...(namespace === undefined ? {} : { namespace }),
         uid: textAt(metadata, "uid") ?? derivedUid(kind, namespace, name),
+        ...(metadata["deletionTimestamp"] === undefined || kind.kind === "Namespace"
+          ? {}
+          : { deletionGracePeriodSeconds: 0 }),
         // A dry run has none.
-        ...(resourceVersion === 0 ? {} : { resourceVersion: String(resourceVersion) }),
+        ...(resourceVersion === undefined ? {} : { resourceVersion: String(resourceVersion) }),
         ...(typeof creationTimestamp === "string" ? { creationTimestamp } : {}),
       },
       ...omit(stored, "apiVersion", "kind", "metadata"),
@@ -54,6 +57,8 @@ function derivedUid(kind: Kind, namespace: string | undefined, name: string): st
  * @param changed What a client made of `shown`.
  */
 export function withoutShown(changed: Json, shownValue: Json, stored: Json): Json {
+  // What the client has not touched keeps its spelling: `cpu: 0.5` is shown as `500m`.
+  if (stored !== null && isSame(changed, shownValue)) return stored;
   if (isObject(changed) && isObject(shownValue)) {
     const known = isObject(stored) ? stored : {};
     const kept = Object.entries(changed).flatMap(([name, value]): [string, Json][] => {
@@ -75,6 +80,8 @@ export function withoutShown(changed: Json, shownValue: Json, stored: Json): Jso
   return changed;
 }
 
+/** Defaults that a server keeps when what they followed from changes. */
+const lasting = new Set(["completions", "rollingUpdate"]);
 /** Second names of other fields, which they always follow. */
 const followers = new Set(["serviceAccount", "clusterIPs"]);
 
@@ -85,13 +92,14 @@ const followers = new Set(["serviceAccount", "clusterIPs"]);
  * @param shows What `short` shows.
  */
 export function withChanged(short: Json, wanted: Json, shows: Json): Json {
+  if (isSame(wanted, shows)) return short;
   if (isObject(short) && isObject(wanted) && isObject(shows)) {
     const fields = Object.entries(wanted).flatMap(([name, value]): [string, Json][] => {
       const [kept, other] = [short[name], shows[name]];
       if (value === undefined) return [];
       if (kept !== undefined) return [[name, withChanged(kept, value, other ?? null)]];
       // What does not show any more goes with what was changed, as a node port with the type of its Service.
-      const hasGone = other === undefined && name !== "completions";
+      const hasGone = other === undefined && !lasting.has(name);
       return hasGone || followers.has(name) || isSame(value, other) ? [] : [[name, value]];
     });
     return Object.fromEntries(fields);

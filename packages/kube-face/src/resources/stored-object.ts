@@ -22,6 +22,7 @@ const identity = ["apiVersion", "kind", "metadata"];
 const ownMetadata = [
   ..."name namespace resourceVersion selfLink uid creationTimestamp generation".split(" "),
   "deletionTimestamp",
+  "deletionGracePeriodSeconds",
 ];
 
 /** @param created What a new object gets. */
@@ -37,7 +38,11 @@ export function toStored(
   const isStatus = part === "status";
   const fields = isStatus ? omit(before ?? {}, ...identity, "status") : rest;
   const { status } = kind.hasStatus && !isStatus ? (before ?? {}) : content;
-  const own = metadataOf(isStatus ? metadataWithStatus(content, before) : content, before, created);
+  const own = metadataOf(
+    isStatus ? metadataWithStatus(kind, content, before) : content,
+    before,
+    created,
+  );
 
   const object: JsonObject = {
     apiVersion: apiVersionOf(kind),
@@ -51,9 +56,9 @@ export function toStored(
     name,
     ...(namespace !== undefined && hasNamespace ? { namespace } : {}),
     ...objectAt(object, "metadata"),
-    ...generationOf(kind, object, before),
   };
-  return toStoredVersion(kind, establish(kind, { ...object, metadata }), before);
+  const stored = toStoredVersion(kind, establish(kind, { ...object, metadata }), before);
+  return { ...stored, metadata: { ...metadata, ...generationOf(kind, stored, current, isStatus) } };
 }
 
 /** The short form of what is wanted, with all that the short form would show otherwise. */
@@ -61,15 +66,31 @@ function unshown(kind: Kind, wanted: JsonObject, current: CachedObject): JsonObj
   const before = toServedVersion(kind, current.stored);
   const short = withoutShown(wanted, shownObject(kind, current), before) as JsonObject;
   const shows = shownObject(kind, { ...current, stored: toStoredVersion(kind, short) });
-  const { metadata, status } = short;
-  return { ...(withChanged(short, wanted, shows) as JsonObject), metadata, status };
+  const { status } = short;
+  const metadata = objectAt(short, "metadata");
+  // A Job shows its template's labels only while it has none of its own.
+  const labels =
+    kind.kind === "Job" && metadata["labels"] !== undefined
+      ? { labels: at(wanted, "metadata", "labels") }
+      : {};
+  return {
+    ...(withChanged(short, wanted, shows) as JsonObject),
+    metadata: { ...metadata, ...labels },
+    status,
+  };
 }
 
-/** A write of the status says who has written it, and changes nothing else beside it. */
-function metadataWithStatus(content: JsonObject, before: JsonObject | undefined): JsonObject {
-  const { managedFields } = objectAt(content, "metadata");
-  const metadata = objectAt(before, "metadata");
-  return { metadata: managedFields === undefined ? metadata : { ...metadata, managedFields } };
+/** Of built-in kinds, a write of the status also sets annotations: a Deployment's controller writes its revision so. */
+function metadataWithStatus(
+  kind: Kind,
+  content: JsonObject,
+  before: JsonObject | undefined,
+): JsonObject {
+  const names = kind.custom === undefined ? ["managedFields", "annotations"] : ["managedFields"];
+  const given = Object.entries(objectAt(content, "metadata")).filter(([name]) =>
+    names.includes(name),
+  );
+  return { metadata: { ...objectAt(before, "metadata"), ...Object.fromEntries(given) } };
 }
 
 /** What clients decide of the metadata, and what only the server does. */
@@ -94,13 +115,30 @@ function metadataOf(
   };
 }
 
-function generationOf(kind: Kind, object: JsonObject, before: JsonObject | undefined): JsonObject {
+function generationOf(
+  kind: Kind,
+  stored: JsonObject,
+  current: CachedObject | undefined,
+  isStatus: boolean,
+): JsonObject {
   const isCounted =
     kind.custom !== undefined || countedGroups.has(kind.group) || countedKinds.has(kind.kind);
   if (!isCounted) return {};
-  if (before === undefined) return { generation: 1 };
-  const known = at(before, "metadata", "generation");
-  if (isSame(object["spec"], before["spec"]))
-    return known === undefined ? {} : { generation: known };
-  return { generation: Math.max(1, numberAt(before, "metadata", "generation")) + 1 };
+  if (current === undefined) return { generation: 1 };
+  const known = numberAt(current.stored, "metadata", "generation");
+  if (isStatus || isSame(countedParts(kind, current), countedParts(kind, { ...current, stored }))) {
+    return known === 0 ? {} : { generation: known };
+  }
+  return { generation: Math.max(1, known) + 1 };
+}
+
+/** What begins a new generation when it changes. As shown, so that another spelling of the same begins none. */
+function countedParts(kind: Kind, object: CachedObject): JsonObject {
+  const shown = shownObject(kind, object);
+  return {
+    fields: omit(shown, "metadata", ...(kind.hasStatus ? ["status"] : [])),
+    deletion: at(shown, "metadata", "deletionTimestamp"),
+    // They are copied to its ReplicaSets.
+    annotations: kind.kind === "Deployment" ? at(shown, "metadata", "annotations") : undefined,
+  };
 }

@@ -7,7 +7,6 @@ import { ApiError } from "../http/api-error.ts";
 import { type Rendering, renderObject } from "../http/render.ts";
 import { apiVersionOf } from "../kinds/kind.ts";
 import type { JsonObject } from "../values/json.ts";
-import type { ObjectStore } from "./object-store.ts";
 import { shownObject } from "./shown-object.ts";
 
 const bookmarkMs = 60_000;
@@ -22,7 +21,6 @@ export interface WatchRequest {
 }
 
 export function watchObjects(
-  store: ObjectStore,
   cache: KindCache,
   { query, rendering, selects }: WatchRequest,
   response: ServerResponse,
@@ -42,7 +40,7 @@ export function watchObjects(
   const sendObject = (type: string, object: CachedObject): void =>
     send(type, renderObject(rendering, shownObject(kind, object)));
   const sendBookmark = (annotations?: JsonObject): void => {
-    const resourceVersion = String(store.versions.latest);
+    const resourceVersion = String(cache.latest);
     const metadata = { resourceVersion, ...(annotations === undefined ? {} : { annotations }) };
     send("BOOKMARK", { kind: kind.kind, apiVersion: apiVersionOf(kind), metadata });
   };
@@ -57,15 +55,16 @@ export function watchObjects(
     }
   };
 
-  const since = Number(query.get("resourceVersion") ?? 0);
+  const asked = query.get("resourceVersion") ?? "";
+  const since = /^\d+$/.test(asked) ? BigInt(asked) : 0n;
   const wantsState = query.get("sendInitialEvents") === "true";
-  if (wantsState || !(since > 0)) {
+  if (wantsState || since === 0n) {
     for (const object of cache.values()) if (selects(object)) sendObject("ADDED", object);
     if (wantsState) sendBookmark({ "k8s.io/initial-events-end": "true" });
   } else {
     const missed = cache.changesSince(since);
     if (missed === undefined) {
-      const message = `too old resource version: ${since} (${store.versions.latest})`;
+      const message = `too old resource version: ${since} (${cache.latest})`;
       send("ERROR", new ApiError(410, "Expired", message).status);
       response.end();
       return;

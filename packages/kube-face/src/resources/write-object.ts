@@ -5,8 +5,9 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError } from "@engenho/sdk";
 import type { CachedObject } from "../cache/cached-object.ts";
 import { type KindCache, notStored } from "../cache/kind-cache.ts";
+import { keepAddress } from "../defaults/allocate.ts";
 import { alreadyExists, badRequest, invalid, notFound, outdated } from "../http/api-error.ts";
-import { apiVersionOf, type Kind } from "../kinds/kind.ts";
+import { apiVersionOf, type Kind, storeKind } from "../kinds/kind.ts";
 import { isSame, type JsonObject, plainText } from "../values/json.ts";
 import { at, objectAt, textAt } from "../values/read.ts";
 import { timestamp } from "../values/timestamp.ts";
@@ -69,11 +70,13 @@ async function writeOver(
 ): Promise<WriteResult> {
   const { kind, namespace, name, isDryRun } = request;
   const shown = current && shownObject(kind, current);
-  const wanted = request.change(shown);
+  const changed = request.change(shown);
+  const isService = kind.group === "" && kind.kind === "Service";
+  const wanted = isService ? keepAddress(changed, current?.stored) : changed;
   checkIdentity(request, wanted, shown);
   const created = { uid: randomUUID(), creationTimestamp: timestamp() };
   const stored = toStored(request, wanted, current, created);
-  const next = (resourceVersion: number): CachedObject => ({
+  const next = (resourceVersion?: bigint): CachedObject => ({
     ref: current?.ref ?? { kind: kind.kind, name },
     revision: notStored,
     stored,
@@ -81,19 +84,19 @@ async function writeOver(
     name,
     resourceVersion,
   });
-  const problems = validate(kind, shownObject(kind, next(0)), shown);
+  const problems = validate(kind, shownObject(kind, next()), shown);
   if (problems.length > 0) throw invalid(kind, name, problems);
 
   const isNew = current === undefined;
   if (isDryRun || (current !== undefined && isSame(current.stored, stored))) {
-    const version = current?.resourceVersion ?? 0;
+    const version = current?.resourceVersion;
     return { isNew, object: shownObject(kind, next(version)) };
   }
   if (current !== undefined && isReleased(kind, stored)) {
     return { isNew, object: shownObject(kind, next(await removeObject(store, cache, current))) };
   }
   const body = new TextEncoder().encode(`${JSON.stringify(stored, null, 2)}\n`);
-  const canCheck = store.backend.capabilities.preconditions.includes(isNew ? "create" : "replace");
+  const canCheck = store.preconditionsOf(storeKind(kind)).includes(isNew ? "create" : "replace");
   const expected = isNew || current.revision === notStored ? "absent" : current.revision;
   const { revision } = await store.backend.apply(
     "json",

@@ -1,7 +1,15 @@
 /** Finds fields that a type does not have, and values of another type than it says. */
 
-import { isList, isObject, type Json, type JsonObject } from "../values/json.ts";
+import {
+  isList,
+  isObject,
+  type Json,
+  type JsonObject,
+  jsonTypeOf,
+  plainText,
+} from "../values/json.ts";
 import { builtInKinds } from "../kinds/built-in-kinds.ts";
+import { amountOf } from "../values/quantity.ts";
 import { type Field, jsonFieldsOf, typeName } from "./schema.ts";
 
 export interface FieldProblem {
@@ -10,10 +18,10 @@ export interface FieldProblem {
   readonly isUnknown: boolean;
 }
 
-/** As Go names them in what a server answers. */
-const goTypes: Readonly<Record<string, string>> = {
+/** What JSON has for each scalar. */
+const jsonTypes: Readonly<Record<string, string>> = {
   string: "string",
-  quantity: "string",
+
   bytes: "string",
   time: "string",
   microTime: "string",
@@ -22,7 +30,7 @@ const goTypes: Readonly<Record<string, string>> = {
   int64: "number",
   double: "number",
 };
-const freeForm = new Set(["raw", "fieldsV1", "intOrString", "quantity"]);
+const freeForm = new Set(["raw", "fieldsV1", "intOrString"]);
 
 /** Whether objects of the type say what they are, wherever they stand. */
 function isNamedKind(type: string): boolean {
@@ -37,46 +45,86 @@ export function* checkFields(value: Json, type: string, path = ""): Generator<Fi
   for (const [name, child] of Object.entries(value)) {
     const field = fields.get(name);
     const at = path === "" ? name : `${path}.${name}`;
-    if (field !== undefined) yield* checkField(child ?? null, field, at);
+    if (field !== undefined) yield* checkField(child ?? null, field, at, type);
     else if (!isNamedKind(type) || (name !== "kind" && name !== "apiVersion")) {
-      yield { message: `unknown field "${at}"`, isUnknown: true };
+      yield unknownField(at);
     }
   }
 }
 
-function* checkField(value: Json, field: Field, path: string): Generator<FieldProblem> {
+export function unknownField(path: string): FieldProblem {
+  return { message: `unknown field "${path}"`, isUnknown: true };
+}
+
+/** @param owner The type that has the field. */
+function* checkField(
+  value: Json,
+  { type, holds }: Field,
+  path: string,
+  owner: string,
+): Generator<FieldProblem> {
   if (value === null) return;
-  if (field.holds === "list") {
-    if (!isList(value)) yield wrongType(path, "array", value);
-    else
-      for (const [index, item] of value.entries())
-        yield* checkOne(item, field.type, `${path}[${index}]`);
-  } else if (field.holds === "map") {
-    if (!isObject(value)) yield wrongType(path, "object", value);
-    else {
-      for (const [key, item] of Object.entries(value)) {
-        yield* checkOne(item ?? null, field.type, `${path}.${key}`);
-      }
-    }
-  } else yield* checkOne(value, field.type, path);
+  if (holds === "one") yield* checkOne(value, type, path, owner);
+  else if (holds === "list" && isList(value)) {
+    for (const [index, item] of value.entries())
+      yield* checkOne(item, type, `${path}[${index}]`, owner);
+  } else if (holds === "map" && isObject(value)) {
+    for (const item of Object.values(value)) yield* checkOne(item ?? null, type, path, owner);
+  } else {
+    yield wrongType(
+      value,
+      `${holds === "list" ? "[]" : "map[string]"}${goName(type)}`,
+      path,
+      owner,
+    );
+  }
 }
 
-function* checkOne(value: Json, type: string, path: string): Generator<FieldProblem> {
+const noQuantity =
+  "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
+
+function* checkOne(
+  value: Json,
+  type: string,
+  path: string,
+  owner: string,
+): Generator<FieldProblem> {
   if (value === null || freeForm.has(type)) return;
-  const expected = goTypes[type] ?? "object";
-  if (typeNameOf(value) !== expected) yield wrongType(path, expected, value);
-  else if (expected === "object") yield* checkFields(value, type, path);
+  if (type === "quantity") {
+    if (Number.isNaN(amountOf(value))) yield { message: noQuantity, isUnknown: false };
+  } else if (
+    jsonTypeOf(value) !== (type.startsWith("[") ? "array" : (jsonTypes[type] ?? "object"))
+  ) {
+    yield wrongType(value, goName(type), path, owner);
+  } else if (type === "bytes") yield* checkBase64(plainText(value));
+  else yield* checkFields(value, type, path);
 }
 
-function wrongType(path: string, expected: string, value: Json): FieldProblem {
-  const message = `${path}: must be ${expected === "array" || expected === "object" ? "an" : "a"} ${expected}, not ${typeNameOf(value)}`;
+function* checkBase64(lines: string): Generator<FieldProblem> {
+  const text = lines.replaceAll(/[\r\n]/g, "");
+  const stray = text.replace(/==?$/, "").search(/[^A-Za-z0-9+/]/);
+  if (stray < 0 && text.length % 4 === 0) return;
+  const offset = stray < 0 ? text.length - (text.length % 4) : stray;
+  yield { message: `illegal base64 data at input byte ${offset}`, isUnknown: false };
+}
+
+/** `core.v1.Container` is `v1.Container`. */
+function goName(type: string): string {
+  return type === "bytes"
+    ? "[]uint8"
+    : type
+        .replace(/^meta\./, "v1.")
+        .split(".")
+        .slice(-2)
+        .join(".");
+}
+
+/** In the words of Go's decoder, which people search the web for. */
+function wrongType(value: Json, expected: string, path: string, owner: string): FieldProblem {
+  const given = jsonTypeOf(value).replace("boolean", "bool");
+  const field = `${owner.split(".").at(-1)}.${path.replaceAll(/\[\d+\]/g, "")}`;
+  const message = `json: cannot unmarshal ${given} into Go struct field ${field} of type ${expected}`;
   return { message, isUnknown: false };
-}
-
-function typeNameOf(value: Json): string {
-  if (isList(value)) return "array";
-  if (isObject(value)) return "object";
-  return typeof value === "object" ? "number" : typeof value;
 }
 
 /** The object without the fields that its type does not have. */

@@ -104,7 +104,7 @@ const messages: Readonly<Record<string, string>> = {
 };
 
 function readValue(wire: WireValue, type: string, depth: number): Json | undefined {
-  if (typeof wire === "bigint") return type === "bool" ? wire !== 0n : Number(wire);
+  if (typeof wire === "bigint") return type === "bool" ? wire !== 0n : parseJson(String(wire));
   switch (type) {
     case "string":
       return decoder.decode(wire);

@@ -29,15 +29,13 @@ const modes =
 
 function subjects(kind: string): Column["cell"] {
   return (object) =>
-    joined(
-      listAt(object, "subjects")
-        .filter((one) => at(one, "kind") === kind)
-        .map((one) => {
-          const namespace = textAt(one, "namespace");
-          return `${namespace === undefined ? "" : `${namespace}/`}${textAt(one, "name")}`;
-        }),
-      "",
-    );
+    listAt(object, "subjects")
+      .filter((one) => at(one, "kind") === kind)
+      .map((one) => {
+        const namespace = textAt(one, "namespace");
+        return `${namespace === undefined ? "" : `${namespace}/`}${textAt(one, "name")}`;
+      })
+      .join(", ");
 }
 
 const bindingColumns: readonly Column[] = [

@@ -18,10 +18,17 @@ const builtIn: Readonly<Record<string, readonly Column[]>> = {
 };
 const name = column("Name", (object) => textAt(object, "metadata", "name") ?? "");
 
+const className = column("Name", (object) => {
+  const mark = `${textAt(object, "kind")?.toLowerCase()}.kubernetes.io/is-default-class`;
+  const isDefault = textAt(object, "metadata", "annotations", mark) === "true";
+  return `${textAt(object, "metadata", "name")}${isDefault ? " (default)" : ""}`;
+});
+
 /** An event's name is the last thing that matters of it. */
 function columnsOf(kind: Kind): readonly Column[] {
   if (kind.custom !== undefined) return [name, ...customColumns(kind)];
   const own = builtIn[kind.kind] ?? [age];
+  if (kind.kind === "StorageClass" || kind.kind === "IngressClass") return [className, ...own];
   return kind.kind === "Event" ? own : [name, ...own];
 }
 

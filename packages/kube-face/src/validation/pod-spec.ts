@@ -1,10 +1,11 @@
 /** What a Pod's specification must have, wherever it stands. */
 
 import type { InvalidField } from "../http/api-error.ts";
-import type { Json } from "../values/json.ts";
-import { at, listAt, textAt } from "../values/read.ts";
+import { type Json, plainText } from "../values/json.ts";
+import { amountOf } from "../values/quantity.ts";
+import { at, listAt, objectAt, textAt } from "../values/read.ts";
 import { checkText, dnsLabel } from "./names.ts";
-import { duplicate, invalidValue, required } from "./problems.ts";
+import { checkOneOf, duplicate, invalidValue, required } from "./problems.ts";
 
 const ports = "must be between 1 and 65535, inclusive";
 
@@ -30,6 +31,11 @@ export function checkPodSpec(
     ...["containers", "initContainers"].flatMap((field) =>
       checkContainers(listAt(spec, field), `${path}.${field}`, volumes),
     ),
+    ...checkOneOf(`${path}.restartPolicy`, at(spec, "restartPolicy"), [
+      "Always",
+      "OnFailure",
+      "Never",
+    ]),
   ];
 }
 
@@ -74,6 +80,22 @@ function checkContainers(
         textAt(variable, "name") === undefined ? [required(`${place}.env[${number}].name`)] : [],
       ),
       ...mounts,
+      ...checkOneOf(`${place}.imagePullPolicy`, at(container, "imagePullPolicy"), [
+        "Always",
+        "IfNotPresent",
+        "Never",
+      ]),
+      ...checkRequests(at(container, "resources"), `${place}.resources.requests`),
     ];
+  });
+}
+
+function checkRequests(resources: Json | undefined, field: string): readonly InvalidField[] {
+  return Object.entries(objectAt(resources, "requests")).flatMap(([name, request]) => {
+    const limit = at(resources, "limits", name);
+    const detail = `must be less than or equal to ${name} limit of ${plainText(limit)}`;
+    return amountOf(request) > amountOf(limit)
+      ? [invalidValue(field, plainText(request), detail)]
+      : [];
   });
 }

@@ -2,13 +2,21 @@
 
 import type { InvalidField } from "../http/api-error.ts";
 import type { Kind } from "../kinds/kind.ts";
+import { schemaOf } from "../schema/custom-schema.ts";
 import { isSame, type JsonObject, plainText } from "../values/json.ts";
 import { at, listAt, numberAt, objectAt, textAt } from "../values/read.ts";
+import { checkCustom } from "./custom-object.ts";
 import { checkMetadata, checkText, configKey } from "./names.ts";
-import { checkPodSpec, checkPort } from "./pod-spec.ts";
-import { forbiddenField, invalidValue, required, unsupported } from "./problems.ts";
-
-type Check = (object: JsonObject, before: JsonObject | undefined) => readonly InvalidField[];
+import { checkIngress, checkService } from "./network.ts";
+import {
+  type Check,
+  checkImmutable,
+  checkRequired,
+  forbiddenField,
+  invalidValue,
+  required,
+} from "./problems.ts";
+import { workloadChecks } from "./workloads.ts";
 
 /**
  * @param object With its defaults.
@@ -19,61 +27,11 @@ export function validate(
   object: JsonObject,
   before: JsonObject | undefined,
 ): readonly InvalidField[] {
-  const check = kind.custom === undefined ? checks[kind.kind] : undefined;
-  return [...checkMetadata(kind, object), ...(check?.(object, before) ?? [])];
-}
-
-/** Of a workload whose Pods run until they are stopped. */
-const checkWorkload: Check = (object, before) => {
-  const template = objectAt(object, "spec", "template");
-  const selector = at(object, "spec", "selector");
-  const claims = listAt(object, "spec", "volumeClaimTemplates").flatMap(
-    (claim) => textAt(claim, "metadata", "name") ?? [],
-  );
-  const restartPolicy = at(template, "spec", "restartPolicy");
-  return [
-    ...checkReplicas(object),
-    ...(selector === undefined
-      ? [required("spec.selector")]
-      : checkSelector(object, selector as JsonObject)),
-    ...checkPodSpec(template["spec"], "spec.template.spec", claims),
-    ...(restartPolicy === undefined || restartPolicy === "Always"
-      ? []
-      : [unsupported("spec.template.spec.restartPolicy", restartPolicy, ["Always"])]),
-    ...(before === undefined || isSame(at(before, "spec", "selector"), selector)
-      ? []
-      : [invalidValue("spec.selector", selector ?? null, "field is immutable")]),
-  ];
-};
-
-function checkReplicas(object: JsonObject): readonly InvalidField[] {
-  const replicas = numberAt(object, "spec", "replicas");
-  const detail = "must be greater than or equal to 0";
-  return replicas < 0 ? [invalidValue("spec.replicas", replicas, detail)] : [];
-}
-
-/** A selector of labels has to find the Pods that it is for. */
-function checkSelector(object: JsonObject, selector: JsonObject): readonly InvalidField[] {
-  const wanted = Object.entries(objectAt(selector, "matchLabels"));
-  if (wanted.length === 0 && listAt(selector, "matchExpressions").length === 0) {
-    return [invalidValue("spec.selector", selector, "empty selector is invalid for deployment")];
-  }
-  const labels = objectAt(object, "spec", "template", "metadata", "labels");
-  if (wanted.every(([key, value]) => labels[key] === value)) return [];
-  const detail = "`selector` does not match template `labels`";
-  return [invalidValue("spec.template.metadata.labels", labels, detail)];
-}
-
-function checkJobSpec(spec: JsonObject, path: string): readonly InvalidField[] {
-  const field = `${path}.template.spec`;
-  const policy = at(spec, "template", "spec", "restartPolicy");
-  const policies = ["OnFailure", "Never"];
-  return [
-    ...checkPodSpec(at(spec, "template", "spec"), field),
-    ...(policies.includes(plainText(policy))
-      ? []
-      : [unsupported(`${field}.restartPolicy`, policy ?? "", policies)]),
-  ];
+  const own =
+    kind.custom === undefined
+      ? checks[kind.kind]?.(object, before)
+      : checkCustom(object, before, schemaOf(kind));
+  return [...checkMetadata(kind, object), ...(own ?? [])];
 }
 
 const checkData: Check = (object, before) => {
@@ -86,28 +44,72 @@ const checkData: Check = (object, before) => {
   const isFixed = at(before, "immutable") === true;
   const changed = fields.filter((field) => !isSame(object[field], before?.[field]));
   const frozen = isFixed ? changed.map((field) => forbiddenField(field, frozenDetail)) : [];
-  return [...keys, ...frozen];
+  return [...keys, ...frozen, ...(changed.length > 0 ? checkSize(object) : [])];
 };
 const frozenDetail = "field is immutable when `immutable` is set";
 
-const checkService: Check = (service) => {
-  const ports = listAt(service, "spec", "ports");
-  const type = at(service, "spec", "type");
-  const types = ["ClusterIP", "ExternalName", "LoadBalancer", "NodePort"];
-  const needsPorts = type !== "ExternalName" && at(service, "spec", "clusterIP") !== "None";
-  return [
-    ...(ports.length === 0 && needsPorts ? [required("spec.ports")] : []),
-    ...ports.flatMap((port, index) => [
-      ...(ports.length > 1 && textAt(port, "name") === undefined
-        ? [required(`spec.ports[${index}].name`)]
-        : []),
-      ...checkPort(`spec.ports[${index}].port`, at(port, "port")),
-    ]),
-    ...(types.includes(plainText(type)) ? [] : [unsupported("spec.type", type ?? "", types)]),
-    ...(type === "ExternalName" && textAt(service, "spec", "externalName") === undefined
-      ? [required("spec.externalName")]
-      : []),
-  ];
+const maxDataBytes = 1024 * 1024;
+
+function checkSize(object: JsonObject): readonly InvalidField[] {
+  const isSecret = object["kind"] === "Secret";
+  const bytes = (field: string, encoding: BufferEncoding): number =>
+    Object.values(objectAt(object, field)).reduce<number>(
+      (sum, value) => sum + Buffer.byteLength(plainText(value), encoding),
+      0,
+    );
+  if (bytes("data", isSecret ? "base64" : "utf8") + bytes("binaryData", "base64") <= maxDataBytes)
+    return [];
+  const message = `Too long: may not be more than ${maxDataBytes} bytes`;
+  return [{ field: isSecret ? "data" : "[]", reason: "FieldValueTooLong", message }];
+}
+
+const secretKeys = new Map([
+  ["kubernetes.io/tls", ["tls.crt", "tls.key"]],
+  ["kubernetes.io/dockerconfigjson", [".dockerconfigjson"]],
+  ["kubernetes.io/ssh-auth", ["ssh-privatekey"]],
+]);
+
+const checkSecret: Check = (secret, before) => [
+  ...checkImmutable(secret, before, "type"),
+  ...checkData(secret, before),
+  ...(secretKeys.get(plainText(secret["type"])) ?? [])
+    .filter((key) => at(secret, "data", key) === undefined)
+    .map((key) => required(`data[${key}]`)),
+];
+
+const checkClaim: Check = (claim) => [
+  ...checkRequired(claim, "spec.accessModes", "at least 1 access mode is required"),
+  ...(at(claim, "spec", "resources", "requests", "storage") === undefined
+    ? [required("spec.resources[storage]")]
+    : []),
+];
+
+const ruleFields = Object.entries({
+  verbs: "verbs must contain at least one value",
+  apiGroups: "resource rules must supply at least one api group",
+  resources: "resource rules must supply at least one resource",
+});
+
+const checkRole: Check = (role) =>
+  listAt(role, "rules").flatMap((rule, index) =>
+    ruleFields
+      .filter(([name]) => name === "verbs" || at(rule, "nonResourceURLs") === undefined)
+      .filter(([name]) => listAt(rule, name).length === 0)
+      .map(([name, detail]) => required(`rules[${index}].${name}`, detail)),
+  );
+
+const checkAutoscaler: Check = (autoscaler) => {
+  const most = numberAt(autoscaler, "spec", "maxReplicas");
+  if (most >= numberAt(autoscaler, "spec", "minReplicas")) return [];
+  return [invalidValue("spec.maxReplicas", most, "must be greater than or equal to `minReplicas`")];
+};
+
+const checkDefinition: Check = (definition) => {
+  const name = textAt(definition, "metadata", "name") ?? "";
+  const expected = `${textAt(definition, "spec", "names", "plural")}.${textAt(definition, "spec", "group")}`;
+  return name === expected
+    ? []
+    : [invalidValue("metadata.name", name, 'must be spec.names.plural+"."+spec.group')];
 };
 
 const checkBinding: Check = (binding, before) =>
@@ -116,19 +118,17 @@ const checkBinding: Check = (binding, before) =>
     : [invalidValue("roleRef", binding["roleRef"] ?? null, "cannot change roleRef")];
 
 const checks: Readonly<Record<string, Check>> = {
-  Pod: (pod) => checkPodSpec(pod["spec"], "spec"),
-  Deployment: checkWorkload,
-  ReplicaSet: checkWorkload,
-  StatefulSet: checkWorkload,
-  DaemonSet: checkWorkload,
-  Job: (job) => checkJobSpec(objectAt(job, "spec"), "spec"),
-  CronJob: (job) => [
-    ...(textAt(job, "spec", "schedule") === undefined ? [required("spec.schedule")] : []),
-    ...checkJobSpec(objectAt(job, "spec", "jobTemplate", "spec"), "spec.jobTemplate.spec"),
-  ],
+  ...workloadChecks,
   ConfigMap: checkData,
-  Secret: checkData,
+  Secret: checkSecret,
+  PersistentVolumeClaim: checkClaim,
+  StorageClass: (object) => checkRequired(object, "provisioner"),
+  HorizontalPodAutoscaler: checkAutoscaler,
+  CustomResourceDefinition: checkDefinition,
+  Ingress: checkIngress,
   Service: checkService,
+  Role: checkRole,
+  ClusterRole: checkRole,
   RoleBinding: checkBinding,
   ClusterRoleBinding: checkBinding,
 };

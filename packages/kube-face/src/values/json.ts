@@ -71,3 +71,22 @@ export function plainText(value: Json | undefined): string {
 export function omit(object: JsonObject, ...names: readonly string[]): JsonObject {
   return Object.fromEntries(Object.entries(object).filter(([name]) => !names.includes(name)));
 }
+
+/** A copy with each value replaced. */
+export function mapValues(
+  object: JsonObject,
+  map: (value: Json, name: string) => Json,
+): JsonObject {
+  return Object.fromEntries(
+    Object.entries(object).flatMap(([name, value]) =>
+      value === undefined ? [] : [[name, map(value, name)]],
+    ),
+  );
+}
+
+/** `string`, `number`, `boolean`, `array`, `object` or `null` */
+export function jsonTypeOf(value: Json): string {
+  if (value === null) return "null";
+  if (isList(value)) return "array";
+  return exact.isRawJSON(value) ? "number" : typeof value;
+}

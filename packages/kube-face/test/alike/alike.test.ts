@@ -7,15 +7,8 @@ import { createFsBackend } from "@engenho/backend-fs";
 import { createRaftBackend } from "@engenho/backend-raft";
 import { mix } from "@engenho/faces";
 import { createInMemoryBackend, type StoreBackend } from "@engenho/sdk";
-import {
-  type ControlPlane,
-  etcd,
-  kubeApiserver,
-  kubectl,
-  serverForTests,
-  startControlPlane,
-} from "@engenho/testbed";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { etcd, kubeApiserver, kubectl, serverForTests, startControlPlane } from "@engenho/testbed";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { createKubeFace } from "../../src/index.ts";
 import { Shell } from "./run-commands.ts";
 
@@ -25,64 +18,88 @@ const [client, server, store] = [
   await serverForTests(etcd),
 ];
 
-describe.skipIf(!client || !server || !store)("81 commands of kubectl", () => {
-  const cleanups = new AsyncDisposableStack();
-  let plane: ControlPlane;
+const defaultNamespace = "default";
 
-  beforeAll(async () => {
-    if (!server || !store) return;
-    plane = cleanups.use(await startControlPlane({ server, etcd: store }));
-  });
-  afterAll(() => cleanups.disposeAsync());
+function closedLater<Thing extends AsyncDisposable>(thing: Thing): Thing {
+  onTestFinished(async () => thing[Symbol.asyncDispose]());
+  return thing;
+}
 
-  async function openFace(backend: StoreBackend): Promise<Shell> {
-    cleanups.use(backend);
-    const { kubeconfig } = cleanups.use(await createKubeFace(backend));
-    return openShell(kubeconfig);
-  }
+type OpenStores = (endpoints: readonly string[]) => Promise<Record<string, StoreBackend>>;
 
-  async function openShell(kubeconfig: string): Promise<Shell> {
-    return cleanups.use(await Shell.open(client?.path ?? "", kubeconfig, "shop"));
-  }
+const inMemory: OpenStores = async () => ({
+  memory: await createInMemoryBackend({ defaultNamespace }),
+});
 
-  test("on a face in memory, on a directory, on etcd and on a mix of them", async () => {
-    const place = await mkdtemp(join(tmpdir(), "engenho-face-"));
-    cleanups.defer(() => rm(place, { recursive: true, force: true }));
-    const defaultNamespace = "default";
-    const { endpoints } = plane.etcd;
-    const directory = (name: string) =>
-      createFsBackend({ root: join(place, name), defaultNamespace });
-    const cluster = (prefix: string) => createRaftBackend({ endpoints, prefix, defaultNamespace });
-    const real = await openShell(await readFile(plane.kubeconfig, "utf8"));
-    const faces = {
-      memory: await openFace(await createInMemoryBackend({ defaultNamespace })),
-      directory: await openFace(await directory("alone")),
-      etcd: await openFace(await cluster("alone")),
-      mix: await openFace(
-        await mix({
-          routes: [
-            { kinds: ["ConfigMap"], backend: await createInMemoryBackend({ defaultNamespace }) },
-            { kinds: ["Deployment", "Secret"], backend: await cluster("part") },
-          ],
-          otherwise: await directory("part"),
-          defaultNamespace,
-        }),
-      ),
-    };
-    const text = await readFile(join(import.meta.dirname, "commands.txt"), "utf8");
-    const commands = text.split("\n").filter((line) => line !== "" && !line.startsWith("#"));
-    const differences: Record<string, unknown>[] = [];
-    for (const command of commands) {
-      const [expected, ...shown] = await Promise.all(
-        [real, ...Object.values(faces)].map((shell) => shell.masked(command)),
-      );
-      for (const [index, face] of Object.keys(faces).entries()) {
-        if (shown[index] !== expected) {
-          differences.push({ command, face, shown: shown[index], expected });
+const everyStore: OpenStores = async (endpoints) => {
+  const place = await mkdtemp(join(tmpdir(), "engenho-face-"));
+  onTestFinished(() => rm(place, { recursive: true, force: true }));
+  const directory = (name: string) =>
+    createFsBackend({ root: join(place, name), defaultNamespace });
+  const cluster = (prefix: string) => createRaftBackend({ endpoints, prefix, defaultNamespace });
+  return {
+    memory: await createInMemoryBackend({ defaultNamespace }),
+    directory: await directory("alone"),
+    etcd: await cluster("alone"),
+    mix: await mix({
+      routes: [
+        { kinds: ["ConfigMap"], backend: await createInMemoryBackend({ defaultNamespace }) },
+        { kinds: ["Deployment", "Secret"], backend: await cluster("part") },
+      ],
+      otherwise: await directory("part"),
+      defaultNamespace,
+    }),
+  };
+};
+
+const fewStores = process.env["SOAK"] === "true" ? everyStore : inMemory;
+
+/*
+ * A script has one command a line. `# differs: why` marks one that is known to show something else. `await` marks one that is
+ * not compared but repeated until it succeeds: the real server publishes a new kind in the background. Scripts do not show the
+ * events of Services, because the real server's address controller writes some when its own cache is late.
+ */
+describe.skipIf(!client || !server || !store)("kubectl on a face", () => {
+  test.each([
+    { script: "commands.txt", alike: 81, namespace: "shop", openStores: everyStore },
+    { script: "everyday.txt", alike: 118, namespace: "team", openStores: fewStores },
+    { script: "changes.txt", alike: 81, namespace: "blog", openStores: fewStores },
+  ])(
+    "shows what a kube-apiserver shows for $alike commands of $script",
+    { timeout: 600_000 },
+    async ({ script, alike, namespace, openStores }) => {
+      if (!client || !server || !store) return;
+      const plane = closedLater(await startControlPlane({ server, etcd: store }));
+      const openShell = async (kubeconfig: string) =>
+        closedLater(await Shell.open(client.path, kubeconfig, namespace));
+      const real = await openShell(await readFile(plane.kubeconfig, "utf8"));
+      const faces = new Map<string, Shell>();
+      for (const [name, backend] of Object.entries(await openStores(plane.etcd.endpoints))) {
+        const { kubeconfig } = closedLater(await createKubeFace(closedLater(backend)));
+        faces.set(name, await openShell(kubeconfig));
+      }
+      const shells = [real, ...faces.values()];
+      const text = await readFile(join(import.meta.dirname, script), "utf8");
+      const surprises: Record<string, unknown>[] = [];
+      let count = 0;
+      for (const command of text.split("\n").filter((line) => /^[^#]/.test(line))) {
+        if (command.startsWith("await ")) {
+          const loop = `${command.replace("await", "until")}; do sleep 0.1; done`;
+          await Promise.all(shells.map((shell) => shell.run(loop)));
+          continue;
+        }
+        const isAlike = !command.includes("# differs:");
+        if (isAlike) count++;
+        const [expected, ...shown] = await Promise.all(
+          shells.map((shell) => shell.masked(command)),
+        );
+        for (const [index, face] of [...faces.keys()].entries()) {
+          if ((shown[index] === expected) !== isAlike)
+            surprises.push({ command, face, shown: shown[index], expected });
         }
       }
-    }
-    expect(commands).toHaveLength(81);
-    expect(differences).toEqual([]);
-  }, 600_000);
+      expect(surprises).toEqual([]);
+      expect(count).toBe(alike);
+    },
+  );
 });

@@ -8,8 +8,10 @@ const masks: readonly (readonly [pattern: RegExp, name: string])[] = [
   [/\b10(?:\.\d{1,3}){3}\b/g, "ADDRESS"],
   [/\b3[0-2]\d{3}\b/g, "NODEPORT"],
   [/(?<=\s)(?:\d+[smhd]){1,2}(?=\s|$)/gm, "AGE"],
+  [/(Resource Version: +)\d+/g, "$1VERSION"],
   // The file that `kubectl edit` and `kubectl diff` write for a while.
   [/\/tmp\/\S+(?:\t\S+ \S+ \S+)?/g, "FILE"],
+  [/\b\d{4}-\d\d-\d\d \d\d:\d\d:\d\d [+-]\d{4} \w+/g, "TIME"],
 ];
 
 /** Columns are as wide as what stands in them, so the spaces between them do not count. */

@@ -36,10 +36,15 @@ export class Shell implements AsyncDisposable {
     return new Shell(home, { PATH: path, HOME: home, KUBECONFIG: join(home, "kubeconfig") });
   }
 
+  /** Puts another program on its PATH. */
+  addProgram(name: string, path: string): Promise<void> {
+    return symlink(path, join(this.#home, "bin", name));
+  }
+
   /** What a command writes, as it is. */
   run(command: string): Promise<string> {
     return new Promise((resolve, reject) => {
-      const child = spawn("sh", ["-c", `${command} 2>&1`], {
+      const child = spawn("sh", ["-c", `exec 2>&1; ${command}`], {
         cwd: this.directory,
         env: this.environment,
         stdio: ["ignore", "pipe", "inherit"],

@@ -74,6 +74,9 @@ autoscaling.v1.CrossVersionObjectReference atomic 1:kind:string 2:name:string 3:
 autoscaling.v1.HorizontalPodAutoscaler 1:metadata:?meta.ObjectMeta 2:spec:?autoscaling.v1.HorizontalPodAutoscalerSpec 3:status:?autoscaling.v1.HorizontalPodAutoscalerStatus
 autoscaling.v1.HorizontalPodAutoscalerSpec 1:scaleTargetRef:autoscaling.v1.CrossVersionObjectReference 2:minReplicas:*int32 3:maxReplicas:int32 4:targetCPUUtilizationPercentage:*int32
 autoscaling.v1.HorizontalPodAutoscalerStatus 1:observedGeneration:*int64 2:lastScaleTime:*time 3:currentReplicas:int32 4:desiredReplicas:int32 5:currentCPUUtilizationPercentage:*int32
+autoscaling.v1.Scale 1:metadata:?meta.ObjectMeta 2:spec:?autoscaling.v1.ScaleSpec 3:status:?autoscaling.v1.ScaleStatus
+autoscaling.v1.ScaleSpec 1:replicas:?int32
+autoscaling.v1.ScaleStatus 1:replicas:int32 2:selector:?string
 autoscaling.v2.ContainerResourceMetricSource 1:name:string 2:target:autoscaling.v2.MetricTarget 3:container:string
 autoscaling.v2.ContainerResourceMetricStatus 1:name:string 2:current:autoscaling.v2.MetricValueStatus 3:container:string
 autoscaling.v2.CrossVersionObjectReference 1:kind:string 2:name:string 3:apiVersion:?string
@@ -181,6 +184,7 @@ networking.v1.ServiceCIDRStatus 1:conditions:?[meta.Condition]:type:type
 node.v1.Overhead 1:podFixed:?{quantity}
 node.v1.RuntimeClass 1:metadata:?meta.ObjectMeta 2:handler:string 3:overhead:*node.v1.Overhead 4:scheduling:*node.v1.Scheduling
 node.v1.Scheduling 1:nodeSelector:?{string}::atomic 2:tolerations:?[core.v1.Toleration]
+policy.v1.Eviction 1:metadata:?meta.ObjectMeta 2:deleteOptions:*meta.DeleteOptions
 policy.v1.PodDisruptionBudget 1:metadata:?meta.ObjectMeta 2:spec:?policy.v1.PodDisruptionBudgetSpec 3:status:?policy.v1.PodDisruptionBudgetStatus
 policy.v1.PodDisruptionBudgetSpec 1:minAvailable:*intOrString 2:selector:*meta.LabelSelector 3:maxUnavailable:*intOrString 4:unhealthyPodEvictionPolicy:*string
 policy.v1.PodDisruptionBudgetStatus 1:observedGeneration:?int64 2:disruptedPods:?{time} 3:disruptionsAllowed:int32 4:currentHealthy:int32 5:desiredHealthy:int32 6:expectedPods:int32 7:conditions:?[meta.Condition]:type:type
