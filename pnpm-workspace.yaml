@@ -14,6 +14,7 @@ catalog:
   "@cdktf/hcl2json": 0.21.0
   "@changesets/cli": 3.0.3
   "@grpc/grpc-js": ~1.14.7
+  "@kubernetes/client-node": 2.0.2
   "@noble/hashes": ^2.4.0
   "@opentelemetry/api": 1.9.1
   "@opentelemetry/sdk-trace-node": 2.12.0
