@@ -1,6 +1,6 @@
 /**
- * The suite, over an emulation of Nomad's API: whole under the likely readings of its documentation, and its random lives, which go
- * through all profiles, under others. With SOAK=true these are all others, else a pairwise sample.
+ * The suite, over an emulation of Nomad's API: whole under the likely readings of its documentation, and a part of each
+ * profile under a pairwise sample of the others. SOAK=true takes all others, and adds the random lives.
  */
 
 import { requirements } from "@engenho/conformance";
@@ -13,10 +13,11 @@ const settings = { seed: Number(process.env["SEED"]), timeoutMs: 120_000 };
 
 conformance(subject, isSoak ? settings : { ...settings, full: false, thoroughSeconds: 0.5 });
 
-/** Two narrow ones for profiles without a life: that of snapshots is about sizes, which no reading touches. */
-const narrow: ReadonlySet<string> = new Set(["CORE-043", "SNAP-005"]);
-const lives = requirements.filter(({ id, isBroad }) =>
-  isBroad ? id !== "SNAP-024" : narrow.has(id),
+/** One or two of each profile. */
+const narrow = /^(CORE-043|CORE-082|WATCH-001|SNAP-005|CONC-002|DUR-019|EXT-002|EXT-004)$/;
+// The life of snapshots is about sizes, which no reading touches.
+const some = requirements.filter(({ id, isBroad }) =>
+  isBroad ? isSoak && id !== "SNAP-024" : narrow.test(id),
 );
 
 for (const readings of (isSoak ? everyReading : pairwiseReadings()).slice(1))
@@ -24,7 +25,7 @@ for (const readings of (isSoak ? everyReading : pairwiseReadings()).slice(1))
     ...settings,
     full: false,
     thoroughSeconds: 0.1,
-    requirements: lives,
+    requirements: some,
   });
 
 function nameOf(readings: NomadReadings): string {
