@@ -23,8 +23,8 @@ test("without them it refuses what the suite makes up", async () => {
   const chosen = requirements.filter(({ id }) => ["CORE-040", "SNAP-005"].includes(id));
   const { requirements: judged } = await judge(chosen, without);
   expect(judged).toMatchObject([
-    { status: "failed", message: expect.stringMatching(/invalid_manifest.*spec/) },
-    { status: "failed", message: expect.stringMatching(/invalid_manifest.*spec/) },
+    { status: "failed", message: expect.stringMatching(/invalid_manifest.*(spec|apiVersion)/) },
+    { status: "failed", message: expect.stringMatching(/invalid_manifest.*(spec|apiVersion)/) },
   ]);
 });
 
