@@ -8,8 +8,8 @@ export interface RawClient {
   /** Applies a manifest by server-side apply. */
   apply(name: string, body: Uint8Array): Promise<void>;
   get(name: string): Promise<void>;
-  /** The lines of a watch of all ConfigMaps, from now on. */
-  watch(): Promise<ClientHttp2Stream>;
+  /** The lines of a watch of a store's ConfigMaps. */
+  watch(store: string): Promise<ClientHttp2Stream>;
   close(): void;
 }
 
@@ -37,8 +37,9 @@ export async function openRawClient(): Promise<RawClient> {
   return {
     apply: (name, body) => ask("PATCH", `${path}/${name}?fieldManager=bench&force=true`, body),
     get: (name) => ask("GET", `${path}/${name}`),
-    async watch() {
-      const stream = session.request({ ":path": `${path}?watch=1`, ...headers });
+    async watch(store) {
+      const query = `watch=1&labelSelector=engenho.dev/store=${store}`;
+      const stream = session.request({ ":path": `${path}?${query}`, ...headers });
       await once(stream, "response");
       return stream;
     },

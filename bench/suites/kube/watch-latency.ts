@@ -7,8 +7,12 @@ import { openRawClient } from "./raw-client.ts";
 import { freshManifests, openStore } from "./server.ts";
 
 async function openWatched(operations: number): Promise<Watched> {
-  const [store, client] = [await openStore(), await openRawClient()];
-  const [watch, plain] = [await store.watch("ConfigMap", undefined, "json"), await client.watch()];
+  const name = crypto.randomUUID();
+  const [store, client] = [await openStore({ store: name }), await openRawClient()];
+  const [watch, plain] = [
+    await store.watch("ConfigMap", undefined, "json"),
+    await client.watch(name),
+  ];
   const heard = { backend: (): void => {}, plain: (): void => {} };
   const following = (async () => {
     for await (const { type } of watch) if (type === "added") heard.backend();

@@ -1,5 +1,6 @@
-/** Applies, by one client and by many, beside the same server-side applies over one connection. */
+/** Applies, by one client and by many, beside server-side applies of the same manifests over one connection. */
 
+import { encodeEnvelope } from "@engenho/sdk";
 import type { BenchCase, Contestant } from "../../src/bench-case.ts";
 import { callAll } from "../../src/call-all.ts";
 import { openRawClient } from "./raw-client.ts";
@@ -35,6 +36,38 @@ function patching(clients: number): Contestant {
   };
 }
 
+/** The server's share of what a store costs. */
+function patchingMarked(clients: number): Contestant {
+  return {
+    name: "node:http2: with marks and a watch",
+    note: "Sends a label and annotations as large as the store's, and receives each event without reading it.",
+    open: async (operations) => {
+      const [client, store] = [await openRawClient(), crypto.randomUUID()];
+      (await client.watch(store)).resume();
+      let manifests: readonly Manifest[] = [];
+      return {
+        before: () =>
+          void (manifests = freshManifests(operations).map((one) => marked(one, store))),
+        run: () => callAll(manifests, clients, ({ ref, body }) => client.apply(ref.name, body)),
+        close: () => client.close(),
+      };
+    },
+  };
+}
+
+function marked({ ref, body }: Manifest, store: string): Manifest {
+  const object = JSON.parse(Buffer.from(body).toString()) as { readonly metadata: object };
+  const envelope = Buffer.from(encodeEnvelope({ ref, format: "json", payload: body }));
+  Object.assign(object.metadata, {
+    labels: { "engenho.dev/store": store },
+    annotations: {
+      "engenho.dev/applied": envelope.toString("base64"),
+      "engenho.dev/revision": ref.name,
+    },
+  });
+  return { ref, body: Buffer.from(JSON.stringify(object)) };
+}
+
 function writing(clients: number, operations: BenchCase["operations"]): BenchCase {
   return {
     name: `applies of 256 bytes, ${clients} ${clients === 1 ? "client" : "clients"}`,
@@ -44,6 +77,7 @@ function writing(clients: number, operations: BenchCase["operations"]): BenchCas
     rounds: { full: 5, small: 3, tiny: 1 },
     subject: applying(clients),
     floor: patching(clients),
+    peers: [patchingMarked(clients)],
     bar: { atLeast: 0.9 },
   };
 }
