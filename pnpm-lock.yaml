@@ -249,6 +249,15 @@ importers:
         specifier: workspace:^
         version: link:../../packages/conformance
 
+  examples/kube-mirror:
+    dependencies:
+      '@engenho/backend-kube':
+        specifier: workspace:^
+        version: link:../../packages/backend-kube
+      '@engenho/sdk':
+        specifier: workspace:^
+        version: link:../../packages/sdk
+
   examples/opentelemetry:
     dependencies:
       '@engenho/sdk':

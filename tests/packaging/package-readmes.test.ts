@@ -115,6 +115,7 @@ describe("examples", () => {
   describe.each(readmes("examples"))("$path", ({ path, blocks }) => {
     test.for(blocks)("line $line: $language", async (block, { skip }) => {
       skip(cluster === undefined && path.includes("raft"), "there is no etcd");
+      skip(plane === undefined && path.includes("kube"), "there is no kube-apiserver");
       const reader = { directory: join(copy, dirname(path)), environment, rewrite: inPlace };
       await expectToWork(block, reader, path);
     });
