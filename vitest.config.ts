@@ -38,7 +38,11 @@ const projects: readonly TestProjectInlineConfiguration[] = [
     expect: { poll: { timeout: 60_000 } },
   }),
   project("packages/cli", { testTimeout: 120_000 }),
-  project("packages/backend-kube", { testTimeout: 120_000, hookTimeout: 1_200_000 }),
+  project("packages/backend-kube", {
+    testTimeout: 120_000,
+    hookTimeout: 1_200_000,
+    expect: { poll: { timeout: 60_000 } },
+  }),
   project("packages/backend-nomad", { testTimeout: 120_000, setupFiles }),
   project("packages/testbed", { testTimeout: 120_000, hookTimeout: 1_200_000 }),
   project("examples/custom-backend"),

@@ -4,6 +4,7 @@ import { createHash } from "node:crypto";
 import { defineSubject, samplesFrom, type StoreContext, type Subject } from "@engenho/conformance";
 import { createAdapterRegistry, type ResourceRef, type StoreBackend } from "@engenho/sdk";
 import { etcd, findServer, kubeApiserver, startControlPlane } from "@engenho/testbed";
+import type { KubeBackendOptions } from "./src/index.ts";
 import type { KubeObject } from "./src/objects/kube-object.ts";
 import { placeOf } from "./src/objects/kube-object.ts";
 import { envelopeKey, storeLabel } from "./src/objects/marks.ts";
@@ -30,7 +31,7 @@ const registry = createAdapterRegistry();
 /** The subject, with options of the backend's. */
 export function kubeSubject(
   name: string,
-  options: { readonly reads?: "linearizable" | "read-your-writes" } = {},
+  options: Pick<KubeBackendOptions, "kinds" | "reads"> = {},
 ): Subject {
   const open = (context: StoreContext): Promise<StoreBackend> => {
     const store = storeOf(context);

@@ -2,6 +2,7 @@
 
 const longest: Readonly<Record<string, readonly string[]>> = {
   bench: ["test/bench.test.ts"],
+  "packages/backend-kube": ["test/conformance.test.ts", "test/faults.test.ts"],
   "packages/backend-nomad": [
     "test/conformance.test.ts",
     "test/faults.test.ts",

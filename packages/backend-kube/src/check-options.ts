@@ -34,15 +34,20 @@ const rules: { readonly [Name in keyof KubeBackendOptions]-?: Rule } = {
     (value) => value === "linearizable" || value === "read-your-writes",
     '"linearizable" or "read-your-writes"',
   ],
-  timeoutMs: [(value) => typeof value === "number" && value > 0, "a positive number"],
+  timeoutMs: [
+    (value) => typeof value === "number" && value > 0 && value < 2 ** 31,
+    "a positive number below 2^31",
+  ],
 };
 
 /** @throws TypeError that names the option and what it takes; never its value, which may be a token. */
 export function checkOptions(options: KubeBackendOptions): void {
   if (typeof options !== "object" || options === null)
     throw new TypeError("the options must be an object");
-  for (const [name, [is, what]] of Object.entries(rules)) {
-    const value = options[name as keyof KubeBackendOptions];
+  for (const [name, value] of Object.entries(options)) {
+    // A mistyped `context` would open another cluster.
+    if (!Object.hasOwn(rules, name)) throw new TypeError(`there is no option ${name}`);
+    const [is, what] = rules[name as keyof KubeBackendOptions];
     if (value !== undefined && !is(value)) throw new TypeError(`${name} must be ${what}`);
   }
   const { endpoint, kubeconfig, context, bearerToken, tls } = options;

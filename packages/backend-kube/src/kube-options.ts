@@ -30,8 +30,8 @@ export interface KubeBackendOptions {
    */
   readonly store?: string;
   /**
-   * The kinds to hold, as references have them: `["ConfigMap", "Widget.example.com"]`. Default: all that the server has when the
-   * store opens, without those that controllers write (Event, Lease, Endpoints, EndpointSlice, ReplicaSet and so on).
+   * The kinds to hold, as references have them: `["ConfigMap", "Widget.example.com"]`. Default: all that the server has or
+   * gets later, without those that controllers write (Event, Lease, Endpoints, EndpointSlice, ReplicaSet and so on).
    */
   readonly kinds?: readonly string[];
   /**

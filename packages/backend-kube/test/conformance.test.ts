@@ -1,5 +1,6 @@
 /** The suite, over a real kube-apiserver: with reads that ask it, and with reads from memory. */
 
+import { execFile } from "node:child_process";
 import { type Profile, requirements } from "@engenho/conformance";
 import { conformance } from "@engenho/conformance/vitest";
 import { etcd, kubeApiserver, serverForTests } from "@engenho/testbed";
@@ -17,15 +18,35 @@ const ofReads: ReadonlySet<Profile> = new Set(["core", "concurrency", "external"
 
 if (server !== undefined) {
   const { default: subject, kubeSubject } = await import("../conformance.ts");
+  const full = process.env["SOAK"] === "true";
   // Each call goes to real processes, which a busy machine lets wait.
-  const settings = { seed: Number(process.env["SEED"]), timeoutMs: 120_000 };
-  conformance(subject, {
-    ...settings,
-    thoroughSeconds: process.env["SOAK"] === "true" ? undefined : 3,
-  });
+  const settings = { seed: Number(process.env["SEED"]), timeoutMs: 120_000, full };
+  conformance(subject, { ...settings, thoroughSeconds: full ? undefined : 3 });
   conformance(kubeSubject("kube-apiserver, reads from memory", { reads: "read-your-writes" }), {
     ...settings,
     thoroughSeconds: 1,
     requirements: requirements.filter(({ profile }) => ofReads.has(profile)),
   });
 }
+
+// The command finds this file's server in its environment.
+test.skipIf(server === undefined)(
+  "snapshots travel between a cluster, a directory, memory and etcd",
+  // As in the suite's tests, the command gives up by itself where a store makes no progress.
+  { timeout: 0 },
+  async () => {
+    const subjects = [
+      "../../conformance/subjects/in-memory.ts",
+      "../../backend-fs/conformance.ts",
+      "../../backend-raft/conformance.ts",
+      "./interop-subject.ts",
+    ];
+    const command = ["../../conformance/src/cli/bin.ts", "interop", ...subjects];
+    const output = await new Promise<string>((resolve) => {
+      execFile(process.execPath, command, { cwd: import.meta.dirname }, (_, out, errors) =>
+        resolve(out + errors),
+      );
+    });
+    expect(output).toMatch(/(^.*( +identical){4} *\n){4}/m);
+  },
+);

@@ -1,17 +1,14 @@
 /** Clients and watches of a cluster whose servers are killed: each fault once; `npm run soak` goes on for ten minutes. */
 
-import {
-  type ControlPlane,
-  etcd,
-  kubeApiserver,
-  serverForTests,
-  startControlPlane,
-} from "@engenho/testbed";
+import { cp, mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { ControlPlane } from "@engenho/testbed";
 import { type Fault, faultsTable, heapLine, roundLine, runRounds } from "@engenho/testbed/faults";
 import { expect, onTestFinished, test } from "vitest";
-import { createKubeBackend } from "../src/index.ts";
+import { configMap, controlPlane, eventsOf, open, refOf, textOf } from "./support.ts";
 
-const [store, server] = [await serverForTests(etcd), await serverForTests(kubeApiserver)];
+const cluster = await controlPlane();
 const mostHeapGrowth = 20e6;
 
 const faults: readonly Fault<{ readonly plane: ControlPlane }>[] = [
@@ -25,8 +22,12 @@ const faults: readonly Fault<{ readonly plane: ControlPlane }>[] = [
   {
     name: "restart of the kube-apiserver",
     async strike({ plane }) {
+      // Where writes stall, these times tell a slow server from a client that does not come back.
+      const began = performance.now();
       await plane.kill("SIGTERM");
+      console.log(`ended after ${Math.round(performance.now() - began)} ms`);
       await plane.start();
+      console.log(`ready after ${Math.round(performance.now() - began)} ms`);
     },
   },
   {
@@ -42,22 +43,18 @@ const faults: readonly Fault<{ readonly plane: ControlPlane }>[] = [
   },
 ];
 
-test.skipIf(store === undefined || server === undefined)(
+test.skipIf(cluster === undefined)(
   "what clients and watches are told is true while servers are killed",
   { timeout: 900_000 },
   async () => {
-    if (store === undefined || server === undefined) return;
+    if (cluster === undefined) return;
     const seed = Number(process.env["SEED"]);
     console.log(`seed ${seed}`);
-    const plane = await startControlPlane({ server, etcd: store });
-    onTestFinished(() => plane.close());
-    const { endpoint, token: bearerToken, ca } = plane;
-    const open = () =>
-      createKubeBackend({ endpoint, bearerToken, tls: { ca }, kinds: ["ConfigMap"] });
-    const handles = [await open(), await open(), await open()] as const;
+    const handle = () => open(cluster, { kinds: ["ConfigMap"], timeoutMs: 10_000 });
+    const handles = [await handle(), await handle(), await handle()] as const;
     const { rounds, heapGrowth } = await runRounds(
       faults,
-      { system: { plane }, healthy: () => plane.etcd.healthy(), handles },
+      { system: { plane: cluster }, healthy: () => cluster.etcd.healthy(), handles },
       {
         seed,
         minutes: process.env["SOAK"] === "true" ? 10 : 0,
@@ -67,5 +64,33 @@ test.skipIf(store === undefined || server === undefined)(
     console.log([...faultsTable(rounds), heapLine({ rounds, heapGrowth })].join("\n"));
     expect(rounds.flatMap(({ violations }) => violations)).toEqual([]);
     expect(heapGrowth).toBeLessThan(mostHeapGrowth);
+  },
+);
+
+test.skipIf(cluster === undefined)(
+  "a store follows a cluster that is restored from a backup",
+  async () => {
+    const [member] = cluster?.etcd.members ?? [];
+    if (cluster === undefined || member === undefined) return;
+    const backup = await mkdtemp(join(tmpdir(), "engenho-backup-"));
+    onTestFinished(() => rm(backup, { recursive: true }));
+    const store = await open(cluster, { store: "restored", reads: "read-your-writes" });
+    await store.apply("yaml", configMap("kept", "before"));
+    member.pause();
+    await cp(member.dataDirectory, backup, { recursive: true });
+    member.resume();
+    // More than a starting server writes, so that its count stays behind the store's.
+    for (let i = 0; i < 100; i++) await store.apply("yaml", configMap("kept", `lost ${i}`));
+    const events = await eventsOf(store, "ConfigMap");
+    await cluster.kill();
+    await member.kill();
+    await rm(member.dataDirectory, { recursive: true });
+    await cp(backup, member.dataDirectory, { recursive: true });
+    await member.start();
+    await cluster.start();
+    await expect.poll(() => events).toEqual(["added", "reset", "added"]);
+    expect(await textOf(store, refOf("kept"))).toContain("before");
+    await store.apply("yaml", configMap("kept", "after"));
+    expect(await textOf(store, refOf("kept"))).toContain("after");
   },
 );

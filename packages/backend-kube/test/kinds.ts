@@ -5,24 +5,28 @@ import type { Ask } from "./ask.ts";
 
 export const groupOfTests = "tests.engenho.dev";
 
+export const definitionsPath = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+
+/** A CustomResourceDefinition. Of its versions only the last is served. */
+export function definitionOf(kind: string, scope = "Namespaced", versionNames = ["v1"]): object {
+  const plural = `${kind.toLowerCase()}s`;
+  const openAPIV3Schema = { type: "object", "x-kubernetes-preserve-unknown-fields": true };
+  const versions = versionNames.map((name) => {
+    const served = name === versionNames.at(-1);
+    return { name, served, storage: served, schema: { openAPIV3Schema } };
+  });
+  return {
+    apiVersion: "apiextensions.k8s.io/v1",
+    kind: "CustomResourceDefinition",
+    metadata: { name: `${plural}.${groupOfTests}` },
+    spec: { group: groupOfTests, scope, names: { kind, plural }, versions },
+  };
+}
+
 /** `Memo` has namespaces, `Place` has none. Resolves when both can be listed. */
 export async function defineKinds(ask: Ask): Promise<void> {
-  const scopes = { Memo: "Namespaced", Place: "Cluster" };
-  for (const [kind, scope] of Object.entries(scopes)) {
-    const singular = kind.toLowerCase();
-    const plural = `${singular}s`;
-    const schema = { type: "object", "x-kubernetes-preserve-unknown-fields": true };
-    const version = {
-      name: "v1",
-      served: true,
-      storage: true,
-      schema: { openAPIV3Schema: schema },
-    };
-    await ask("POST", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", {
-      metadata: { name: `${plural}.${groupOfTests}` },
-      spec: { group: groupOfTests, scope, names: { kind, singular, plural }, versions: [version] },
-    });
-  }
+  await ask("POST", definitionsPath, definitionOf("Memo"));
+  await ask("POST", definitionsPath, definitionOf("Place", "Cluster"));
   for (const plural of ["memos", "places"])
     for (let isThere = false; !isThere; await sleep(50))
       isThere = await ask("GET", `/apis/${groupOfTests}/v1/${plural}`).then(

@@ -127,3 +127,26 @@ test("what cannot be used is said", async () => {
     /no kubeconfig at/,
   );
 });
+
+test("a kubeconfig that PowerShell has saved as UTF-16 is read", async () => {
+  const kubeconfig = join(await directory(), "config");
+  await writeFile(kubeconfig, `\ufeff${configOf("one", "{token: 1a}")}`, "utf16le");
+  expect((await findAccess({ kubeconfig }, {})).server.host).toBe("one.test:6443");
+});
+
+test("a Pod without a kubeconfig uses its service account", async () => {
+  const at = await directory();
+  const files = { token: "of-pod", namespace: "shop", "ca.crt": "the authority" };
+  for (const [name, text] of Object.entries(files)) await writeFile(join(at, name), text);
+  const environment = { KUBECONFIG: join(at, "none"), KUBERNETES_SERVICE_HOST: "::1" };
+  const access = await findAccess({}, environment, at);
+  expect([access.server.href, access.namespace]).toEqual(["https://[::1]/", "shop"]);
+  expect(await access.authorization(false)).toBe("Bearer of-pod");
+  expect(await access.tls()).toEqual({ ca: Buffer.from("the authority") });
+  await expect(findAccess({ context: "a" }, environment, at)).rejects.toThrow(/no kubeconfig/);
+});
+
+test("a token that was read from a file loses its line break", async () => {
+  const access = await findAccess({ endpoint: "https://one.test", bearerToken: "1a\r\n" });
+  expect(await access.authorization(false)).toBe("Bearer 1a");
+});

@@ -1,12 +1,12 @@
 /** Others who work in the same cluster: kubectl, controllers, admission webhooks. */
 
 import { execFile } from "node:child_process";
+import { randomBytes } from "node:crypto";
 import { promisify } from "node:util";
 import type { WatchEvent } from "@engenho/sdk";
 import { kubectl, serverForTests } from "@engenho/testbed";
 import { describe, expect, test } from "vitest";
-import { defineKinds, groupOfTests } from "./kinds.ts";
-import { askOf, configMap, controlPlane, failureOf, open, refOf, textOf } from "./support.ts";
+import { askOf, configMap, controlPlane, failureOf, json, open, refOf, textOf } from "./support.ts";
 
 const plane = await controlPlane();
 const program = await serverForTests(kubectl);
@@ -106,12 +106,13 @@ describe.skipIf(plane === undefined || program === undefined)("beside others", (
   });
 
   test("a finalizer holds a delete, which is pending until it is gone", async () => {
-    const store = await open(plane, { store: "held", timeoutMs: 500 });
+    const store = await open(plane, { store: "held" });
     const text = new TextDecoder()
       .decode(configMap("held"))
       .replace("held}", "held, finalizers: [a.test/b]}");
     await store.apply("yaml", new TextEncoder().encode(text));
-    expect(await failureOf(store.delete(refOf("held")))).toMatchObject({
+    const impatient = await open(plane, { store: "held", timeoutMs: 3_000 });
+    expect(await failureOf(impatient.delete(refOf("held")))).toMatchObject({
       code: "timeout",
       outcome: "pending",
       reason: expect.stringContaining("a.test/b"),
@@ -181,17 +182,27 @@ describe.skipIf(plane === undefined || program === undefined)("beside others", (
     expect(JSON.parse(await textOf(store, ref, "json")).spec.ingress).toEqual([{}]);
   });
 
-  test("a definition that goes takes its kind with it, and nothing else", async () => {
-    await defineKinds(ask);
-    const kinds = ["ConfigMap", `Memo.${groupOfTests}`];
-    const store = await open(plane, { store: "undefined", kinds });
-    const memo = { apiVersion: `${groupOfTests}/v1`, kind: "Memo", metadata: { name: "one" } };
-    const body = new TextEncoder().encode(JSON.stringify(memo));
-    await store.apply("json", body);
-    await run("delete", "crd", `memos.${groupOfTests}`);
-    await expect.poll(() => store.resourceCount()).toBe(0);
-    await store.apply("yaml", configMap("still-there"));
-    expect(await textOf(store, refOf("still-there"))).toContain("still-there");
+  test("what the server fills in for an empty text or a 0 is still as applied", async () => {
+    const store = await open(plane, { store: "defaults", kinds: ["Service"] });
+    const spec = { clusterIP: "", ports: [{ port: 80, targetPort: 0 }] };
+    const service = { apiVersion: "v1", kind: "Service", metadata: { name: "web" }, spec };
+    const { ref } = await store.apply("json", json(service));
+    expect(await textOf(store, ref, "json")).toBe(JSON.stringify(service));
+  });
+
+  test("an unknown field, a wrong type and a manifest without room are refused", async () => {
+    const store = await open(plane, { store: "refusals" });
+    const secret = { apiVersion: "v1", kind: "Secret", metadata: { name: "refused" } };
+    for (const [fields, code, reason] of [
+      [{ dta: {} }, "invalid_manifest", ".dta"],
+      [{ stringData: "hunter2" }, "invalid_manifest", ".stringData"],
+      [{ data: { a: randomBytes(200_000).toString("base64") } }, "too_large", "compressed"],
+    ] as const) {
+      const error = await failureOf(store.apply("json", json({ ...secret, ...fields })));
+      expect(error).toMatchObject({ code, outcome: "none" });
+      expect(error.reason).toContain(reason);
+      expect(error.reason).not.toContain("hunter2");
+    }
   });
 
   test("an adopting store deletes no object that others have made", async () => {

@@ -3,6 +3,7 @@
 import { freePorts } from "@engenho/testbed";
 import { describe, expect, test } from "vitest";
 import { createKubeBackend } from "../src/index.ts";
+import { defineKinds, definitionsPath, groupOfTests } from "./kinds.ts";
 import { askOf, configMap, controlPlane, failureOf, open, refOf, textOf } from "./support.ts";
 
 const plane = await controlPlane();
@@ -17,6 +18,8 @@ test("options that cannot be are refused before anything is asked, without their
     [{ kinds: [] }, /kinds must be a list/],
     [{ apiVersion: "v1" }, /apiVersion must be a version such as 1.35/],
     [{ timeoutMs: 0 }, /timeoutMs must be a positive number/],
+    [{ timeoutMs: Infinity }, /timeoutMs must be a positive number/],
+    [{ contex: "staging" }, /there is no option contex/],
   ] as const) {
     const opening = createKubeBackend(options as object);
     await expect(opening).rejects.toThrow(TypeError);
@@ -41,6 +44,10 @@ describe.skipIf(plane === undefined)("in a cluster", () => {
   const ask = askOf(plane);
   const guest = { bearerToken: plane.guestToken, kinds: ["ConfigMap"] };
 
+  /** The server's authorizer learns of roles by a watch of its own. */
+  const untilGuestMayList = (path: string) =>
+    expect.poll(() => askOf({ ...plane, token: plane.guestToken })("GET", path)).toBeDefined();
+
   /** Lets the guest do this with ConfigMaps in one namespace. */
   async function allow(namespace: string, verbs: readonly string[]): Promise<void> {
     await ask("POST", "/api/v1/namespaces", { metadata: { name: namespace } }, [409]);
@@ -53,6 +60,7 @@ describe.skipIf(plane === undefined)("in a cluster", () => {
       roleRef: { apiGroup: "rbac.authorization.k8s.io", kind: "Role", name: "guests" },
       subjects: [{ kind: "User", name: "guest" }],
     });
+    await untilGuestMayList(`/api/v1/namespaces/${namespace}/configmaps`);
   }
 
   test("an unknown user, an untrusted server and a missing kind are told", async () => {
@@ -97,5 +105,25 @@ describe.skipIf(plane === undefined)("in a cluster", () => {
       field: "namespace",
     });
     await store.delete({ ...refOf("one"), namespace: "writing" });
+  });
+
+  test("a new kind that the user may not list does not stop the store", async () => {
+    const path = "/apis/rbac.authorization.k8s.io/v1";
+    const metadata = { name: "definitions" };
+    const rules = [{ apiGroups: ["apiextensions.k8s.io"], resources: ["*"], verbs: ["*"] }];
+    await ask("POST", `${path}/clusterroles`, { metadata, rules });
+    await ask("POST", `${path}/clusterrolebindings`, {
+      metadata,
+      roleRef: { kind: "ClusterRole", ...metadata },
+      subjects: [{ kind: "User", name: "guest" }],
+    });
+    await untilGuestMayList(definitionsPath);
+    const kind = `Memo.${groupOfTests}`;
+    const store = await open(plane, { ...guest, kinds: ["CustomResourceDefinition", kind] });
+    await defineKinds(ask);
+    await expect
+      .poll(() => failureOf(store.get({ ...refOf("one"), kind }, "json")))
+      .toMatchObject({ code: "permission_denied" });
+    expect((await store.list("CustomResourceDefinition", undefined, "json")).items).toEqual([]);
   });
 });

@@ -21,16 +21,20 @@ export async function controlPlane(): Promise<ControlPlane | undefined> {
   return plane;
 }
 
+type TestOptions = Omit<KubeBackendOptions, "kinds"> & {
+  readonly kinds?: readonly string[] | "all";
+};
+
 /** A store in it, closed when the test ends. */
 export async function open(
   plane: ControlPlane,
-  options: KubeBackendOptions = {},
+  { kinds = ["ConfigMap", "Secret"], ...options }: TestOptions = {},
 ): Promise<StoreBackend> {
   const backend = await createKubeBackend({
     endpoint: plane.endpoint,
     bearerToken: plane.token,
     tls: { ca: plane.ca },
-    kinds: ["ConfigMap", "Secret"],
+    ...(kinds !== "all" && { kinds }),
     timeoutMs: 60_000,
     ...options,
   });
@@ -49,6 +53,20 @@ metadata: {name: ${name}} # in the default namespace
 data: {value: "${value}"${more}}
 `;
   return new TextEncoder().encode(text);
+}
+
+export function json(manifest: object): Uint8Array {
+  return new TextEncoder().encode(JSON.stringify(manifest));
+}
+
+/** The types of a watch's events, without bookmarks, as they come. */
+export async function eventsOf(store: StoreBackend, kind: string): Promise<readonly string[]> {
+  const types: string[] = [];
+  const watch = await store.watch(kind, undefined, "json");
+  void (async () => {
+    for await (const { type } of watch) if (type !== "bookmark") types.push(type);
+  })();
+  return types;
 }
 
 export function refOf(name: string): ResourceRef {

@@ -9,7 +9,7 @@ import { askOf, configMap, controlPlane, failureOf, open, refOf, textOf } from "
 
 const plane = await controlPlane();
 
-/** Adds a label, gives `value` a new text where it is `old`, and refuses `bad`. */
+/** Adds a label, gives `value` a new text where it is `old`, makes `frozen` mutable, and refuses `bad`. */
 function answer(review: {
   readonly request: {
     readonly uid: string;
@@ -21,6 +21,7 @@ function answer(review: {
   const patch = [
     { op: "add", path: "/metadata/labels/checked", value: "yes" },
     ...(value === "old" ? [{ op: "replace", path: "/data/value", value: "new" }] : []),
+    ...(value === "frozen" ? [{ op: "replace", path: "/immutable", value: false }] : []),
   ];
   const response =
     value === "bad"
@@ -78,9 +79,12 @@ describe.skipIf(plane === undefined)("a webhook", () => {
     );
     const [store, other] = [await open(plane), await open(plane)];
     // The server takes a moment to know of it.
+    let probes = 0;
     await expect
       .poll(() =>
-        store.apply("yaml", configMap("probe", "bad")).then(String, (error) => error.code),
+        store
+          .apply("yaml", configMap(`probe-${probes++}`, "bad"))
+          .then(String, (error) => error.code),
       )
       .toBe("invalid_manifest");
     expect(await failureOf(store.apply("yaml", configMap("refused", "bad")))).toMatchObject({
@@ -99,5 +103,10 @@ describe.skipIf(plane === undefined)("a webhook", () => {
       expect(JSON.parse(new TextDecoder().decode(shown.body)).data.value).toBe("new");
     }
     await store.delete(refOf("changed"), { ifRevision: revision });
+    await store.apply(
+      "yaml",
+      Buffer.concat([configMap("frozen", "frozen"), Buffer.from("immutable: true")]),
+    );
+    expect(await textOf(store, refOf("frozen"))).toContain("immutable: false");
   });
 });

@@ -3,7 +3,7 @@
 import { execFile } from "node:child_process";
 import { resolve } from "node:path";
 import { BackendError } from "@engenho/sdk";
-import { kept } from "./kept.ts";
+import type { Credential } from "./access.ts";
 
 /** `users[].user.exec` of a kubeconfig. */
 export interface ExecConfig {
@@ -16,39 +16,20 @@ export interface ExecConfig {
   readonly provideClusterInfo?: boolean;
 }
 
-/** What such a program gives. */
-export interface ExecCredential {
-  readonly token?: string;
-  readonly clientCertificateData?: string;
-  readonly clientKeyData?: string;
-  readonly expirationTimestamp?: string | null;
-}
-
 /** A person may have to log in somewhere first. */
 const timeoutMs = 60_000;
 
 /**
- * Gives the program's credential, from memory until it expires or is refused.
+ * Runs the program and gives its credential.
  *
  * @param directory Of the kubeconfig: a command with a slash is relative to it.
  * @param cluster What the program is told of the cluster, where it asks for that.
  */
-export function execPlugin(
-  config: ExecConfig,
-  directory: string,
-  cluster: Readonly<Record<string, unknown>>,
-): (isRefused: boolean) => Promise<ExecCredential> {
-  return kept(
-    () => run(config, directory, cluster),
-    ({ expirationTimestamp: end }) => (end ? Date.parse(end) : Infinity),
-  );
-}
-
-async function run(
+export async function runPlugin(
   { apiVersion = "client.authentication.k8s.io/v1", command, args, env, ...rest }: ExecConfig,
   directory: string,
   cluster: Readonly<Record<string, unknown>>,
-): Promise<ExecCredential> {
+): Promise<Credential> {
   if (rest.interactiveMode === "Always")
     throw refused(`the kubeconfig's ${command} wants a terminal, which a program does not have`);
   const spec = { interactive: false, ...(rest.provideClusterInfo === true && { cluster }) };
@@ -69,7 +50,7 @@ async function run(
     child.stdin?.end();
   });
   try {
-    const { status } = JSON.parse(output) as { readonly status: ExecCredential };
+    const { status } = JSON.parse(output) as { readonly status: Credential };
     if (status.token !== undefined || status.clientCertificateData !== undefined) return status;
   } catch {} // Its output may hold a token: no message repeats it.
   throw refused(`the kubeconfig's ${command} gave no ExecCredential with a token or certificate`);

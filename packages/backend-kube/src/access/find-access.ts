@@ -6,20 +6,17 @@ import { delimiter, join } from "node:path";
 import type { ConnectionOptions } from "node:tls";
 import { BackendError } from "@engenho/sdk";
 import type { KubeBackendOptions } from "../kube-options.ts";
-import type { Access } from "./access.ts";
+import { type Access, tokenFile } from "./access.ts";
 import { kubeconfigAccess } from "./kubeconfig.ts";
-import { tokenFile } from "./kept.ts";
-
-/** Where the kubelet puts what a Pod needs to reach the server. */
-const accountDirectory = "/var/run/secrets/kubernetes.io/serviceaccount";
 
 /** @throws BackendError `unavailable` where nothing says which server is meant. */
 export async function findAccess(
   { endpoint, bearerToken, tls = {}, kubeconfig, context }: KubeBackendOptions,
   environment: NodeJS.ProcessEnv = process.env,
+  accountDirectory = "/var/run/secrets/kubernetes.io/serviceaccount",
 ): Promise<Access> {
   if (endpoint !== undefined) {
-    const authorization = bearerToken === undefined ? undefined : `Bearer ${bearerToken}`;
+    const authorization = bearerToken === undefined ? undefined : `Bearer ${bearerToken.trim()}`;
     return {
       server: new URL(endpoint),
       tls: async () => tls as ConnectionOptions,
@@ -31,17 +28,16 @@ export async function findAccess(
   const paths = kubeconfig === undefined ? usual : [kubeconfig];
   const access =
     (await kubeconfigAccess(paths, context)) ??
-    ((kubeconfig ?? context) === undefined ? ofPod(environment) : undefined);
+    ((kubeconfig ?? context) === undefined ? ofPod(environment, accountDirectory) : undefined);
   if (access !== undefined) return access;
   const missing = `there is no kubeconfig at ${paths.join(", ")}`;
   const reason = (kubeconfig ?? context) === undefined ? `${missing}, and this is no Pod` : missing;
   throw new BackendError("unavailable", reason, { outcome: "none", retryable: false });
 }
 
-function ofPod({
-  KUBERNETES_SERVICE_HOST: host,
-  KUBERNETES_SERVICE_PORT: port = "443",
-}: NodeJS.ProcessEnv): Access | undefined {
+/** By what the kubelet gives a Pod. */
+function ofPod(environment: NodeJS.ProcessEnv, accountDirectory: string): Access | undefined {
+  const { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port = "443" } = environment;
   const path = join(accountDirectory, "token");
   if (host === undefined || !existsSync(path)) return undefined;
   const token = tokenFile(path);
@@ -49,6 +45,6 @@ function ofPod({
     server: new URL(`https://${host.includes(":") ? `[${host}]` : host}:${port}`),
     namespace: readFileSync(join(accountDirectory, "namespace"), "utf8").trim(),
     tls: async () => ({ ca: readFileSync(join(accountDirectory, "ca.crt")) }),
-    authorization: async (isRefused) => `Bearer ${await token(isRefused)}`,
+    authorization: async (isRefused) => `Bearer ${(await token(isRefused)).token}`,
   };
 }

@@ -4,9 +4,8 @@ import { readFile } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import type { ConnectionOptions } from "node:tls";
 import { BackendError, readYaml, writeJson } from "@engenho/sdk";
-import type { Access } from "./access.ts";
-import { type ExecConfig, execPlugin } from "./exec-plugin.ts";
-import { tokenFile } from "./kept.ts";
+import { type Access, kept, tokenFile } from "./access.ts";
+import { type ExecConfig, runPlugin } from "./exec-plugin.ts";
 
 /** Fields by their names in the file; its other fields are not used. */
 type Fields = Readonly<Record<string, string | undefined>>;
@@ -25,6 +24,7 @@ type List = "clusters" | "users" | "contexts";
 
 type Kubeconfig = { readonly [Name in List]?: readonly Entry[] | null } & {
   readonly "current-context"?: string;
+  readonly directory: string;
 };
 
 /**
@@ -43,7 +43,9 @@ export async function kubeconfigAccess(
     throw new BackendError("unavailable", reason, { outcome: "none", retryable: false });
   };
   const find = (list: List, name: string): Entry => {
-    const entries = files.flatMap((file) => file[list] ?? []);
+    const entries = files.flatMap(({ [list]: items, directory }) =>
+      Array.isArray(items) ? items.map((item: Entry) => ({ ...item, directory })) : [],
+    );
     const names = entries.map((entry) => entry.name).join(", ") || "none";
     const found = entries.find((entry) => entry.name === name);
     return found ?? refuse(`has no "${name}" among its ${list} (${names})`);
@@ -60,15 +62,7 @@ async function readConfig(path: string): Promise<Kubeconfig | undefined> {
     const bytes = await readFile(path);
     const json = /\S/.test(bytes.toString()) ? writeJson(readYaml(bytes)) : "{}";
     const config = JSON.parse(Buffer.from(json).toString()) as Kubeconfig;
-    const directory = dirname(resolve(path));
-    const located = (entries: readonly Entry[] | null | undefined): readonly Entry[] =>
-      (entries ?? []).map((entry) => ({ ...entry, directory }));
-    return {
-      "current-context": config["current-context"] ?? "",
-      clusters: located(config.clusters),
-      users: located(config.users),
-      contexts: located(config.contexts),
-    };
+    return { ...config, directory: dirname(resolve(path)) };
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
     const { reason } = BackendError.from(error);
@@ -90,22 +84,18 @@ async function accessOf(
     (field) => cluster[field] ?? user[field],
   );
   if (unknown !== undefined) return refuse(`has the field ${unknown}, which is not supported`);
-  const data = cluster["certificate-authority-data"];
-  const ca = await bytesOf(data, cluster["certificate-authority"], clusterDirectory);
+  const ca = await pemOf(cluster, "certificate-authority", clusterDirectory);
   const told = { server, ...(ca && { "certificate-authority-data": ca.toString("base64") }) };
-  const plugin = user.exec && execPlugin(user.exec, directory, told);
+  const { exec } = user;
+  const plugin = exec && kept(() => runPlugin(exec, directory, told));
   const file = user["tokenFile"] ? tokenFile(resolve(directory, user["tokenFile"])) : undefined;
   return {
     server: new URL(server),
     async tls(): Promise<ConnectionOptions> {
       const given = await plugin?.(false);
-      const certificate = user["client-certificate-data"];
       const cert =
-        given?.clientCertificateData ??
-        (await bytesOf(certificate, user["client-certificate"], directory));
-      const key =
-        given?.clientKeyData ??
-        (await bytesOf(user["client-key-data"], user["client-key"], directory));
+        given?.clientCertificateData ?? (await pemOf(user, "client-certificate", directory));
+      const key = given?.clientKeyData ?? (await pemOf(user, "client-key", directory));
       const servername = cluster["tls-server-name"];
       return {
         ...(ca && { ca }),
@@ -117,22 +107,17 @@ async function accessOf(
     // In kubectl's order.
     async authorization(isRefused) {
       const token =
-        (await file?.(isRefused)) ?? (user["token"] || (await plugin?.(isRefused))?.token);
+        (await file?.(isRefused))?.token ?? (user["token"] || (await plugin?.(isRefused))?.token);
       if (token) return `Bearer ${token}`;
       const { username, password = "" } = user;
-      return username
-        ? `Basic ${Buffer.from(`${username}:${password}`).toString("base64")}`
-        : undefined;
+      return username && `Basic ${Buffer.from(`${username}:${password}`).toString("base64")}`;
     },
   };
 }
 
-/** What a field has, or else the file that another one names. */
-async function bytesOf(
-  data: string | undefined,
-  path: string | undefined,
-  directory: string,
-): Promise<Buffer | undefined> {
+/** What the field `<name>-data` has, or else the file that `<name>` names. */
+async function pemOf(fields: Fields, name: string, directory: string): Promise<Buffer | undefined> {
+  const { [`${name}-data`]: data, [name]: path } = fields;
   if (data) return Buffer.from(data, "base64");
   return path ? readFile(resolve(directory, path)) : undefined;
 }

@@ -1,11 +1,12 @@
 /** What an answer other than the one hoped for means: the server's own sentence, and a code. */
 
 import { BackendError, type ErrorCode } from "@engenho/sdk";
+import type { ApiAnswer } from "./api-client.ts";
+import { parseExactly } from "./parse-exactly.ts";
 
 /** `Status` of `meta/v1`. */
 interface Status {
   readonly message?: string;
-  readonly reason?: string;
   readonly details?: {
     readonly kind?: string;
     readonly causes?: readonly { readonly reason?: string; readonly field?: string }[];
@@ -16,14 +17,12 @@ interface Status {
 const byText: readonly (readonly [RegExp, ErrorCode])[] = [
   [/request is too large|Too long: may not be more than|larger than max/, "too_large"],
   [/failed calling webhook/, "unavailable"],
-  [/exceeded quota/, "no_space"],
-  [/database space exceeded/, "no_space"],
-  [/admission webhook .* denied|ValidatingAdmissionPolicy/, "invalid_manifest"],
+  [/custom resource definition is terminating/, "not_found"],
+  [/exceeded quota|database space exceeded/, "no_space"],
+  [/admission webhook .* denied|ValidatingAdmissionPolicy|violates PodSec/, "invalid_manifest"],
   // Of the server's reader for server-side apply.
-  [
-    /typed patch object|declared in schema|failed to convert new object|error decoding YAML|duplicate entries for key/,
-    "invalid_manifest",
-  ],
+  [/typed patch object|declared in schema|failed to convert new object/, "invalid_manifest"],
+  [/error decoding YAML|duplicate entries for key/, "invalid_manifest"],
 ];
 
 const byStatus: Readonly<Record<number, ErrorCode>> = {
@@ -33,16 +32,18 @@ const byStatus: Readonly<Record<number, ErrorCode>> = {
   404: "not_found",
   405: "unsupported",
   409: "conflict",
+  410: "unavailable",
   413: "too_large",
   415: "unsupported",
   422: "invalid_manifest",
   429: "unavailable",
+  502: "unavailable",
   503: "unavailable",
   504: "timeout",
 };
 
 /** The Status in an answer, which is plain text where the server had no time for one. */
-export function statusIn(text: string): Status {
+function statusIn(text: string): Status {
   try {
     const status = JSON.parse(text) as Status | null;
     if (typeof status === "object" && status !== null) return status;
@@ -50,38 +51,31 @@ export function statusIn(text: string): Status {
   return { message: text.trim().slice(0, 500) };
 }
 
-/**
- * The error that an answer is.
- *
- * @param outcome What a failure of the server's own leaves behind; a refusal leaves nothing.
- */
+/** The JSON data of an answer; undefined for a 404. @throws BackendError for every other failure. */
+export function dataOf({ status, text }: ApiAnswer): unknown {
+  if (status >= 300 && status !== 404) throw apiError(status, text, "none");
+  return status === 404 ? undefined : parseExactly(text);
+}
+
+/** @param outcome What a failure of the server's own leaves behind; a refusal leaves nothing. */
 export function apiError(status: number, text: string, outcome: "none" | "unknown"): BackendError {
-  const { message = "", reason = "", details } = statusIn(text);
-  const [cause] = details?.causes ?? [];
-  const said = withoutValues(message === "" ? `status ${status}` : message);
+  const { message = "", details } = statusIn(text);
+  const { reason, field } = details?.causes?.[0] ?? {};
+  const said = `the kube-apiserver says: ${withoutValues(message || `status ${status}`)}`;
+  if (reason === "NamespaceTerminating")
+    return new BackendError("conflict", said, { field, retryable: true });
+  if (field === "metadata.name" || (status === 404 && details?.kind === "namespaces"))
+    return new BackendError("invalid_reference", said, { field: field ? "name" : "namespace" });
   const found = byText.find(([pattern]) => pattern.test(message))?.[1];
-  // What is said of a field that is being written, and of a namespace on its way out.
-  const isEnding = cause?.reason === "NamespaceTerminating";
-  const isMissingNamespace = status === 404 && details?.kind === "namespaces";
-  const isOfName = cause?.field === "metadata.name";
-  const code = isEnding
-    ? "conflict"
-    : isMissingNamespace || isOfName
-      ? "invalid_reference"
-      : (found ?? byStatus[status] ?? "internal");
-  const field = isMissingNamespace ? "namespace" : isOfName ? "name" : cause?.field;
+  const isOfEtcd = /etcdserver:|rpc error/.test(message);
+  const code = found ?? byStatus[status] ?? (isOfEtcd ? "unavailable" : "internal");
   const isRefusal = status < 500 || (found !== undefined && found !== "no_space");
-  return new BackendError(code, `the kube-apiserver says: ${said}`, {
-    outcome: isRefusal ? "none" : outcome,
-    ...(field !== undefined && { field }),
-    ...(isEnding && { retryable: true }),
-    ...(reason === "Expired" && { retryable: true }),
-  });
+  return new BackendError(code, said, { field, outcome: isRefusal ? "none" : outcome });
 }
 
 /** Without the values that it quotes: they may be a Secret's. */
 function withoutValues(message: string): string {
-  const [sentence = ""] = message.split(/\n|, got &value/);
+  const [sentence = ""] = message.split(/\n|, got &/);
   const values =
     /(Invalid|Unsupported|Duplicate) value: (?:"(?:[^"\\]|\\.)*"|[^:{"]*\{.*\}|[^:]*)/g;
   return sentence.replaceAll(values, "$1 value");

@@ -1,7 +1,8 @@
 /** Which kinds a server has, and how each is addressed. */
 
-import { BackendError, type KindDomain } from "@engenho/sdk";
-import type { ApiClient } from "./api-client.ts";
+import type { KindDomain } from "@engenho/sdk";
+import type { ApiAnswer, ApiClient } from "./api-client.ts";
+import { dataOf } from "./api-error.ts";
 
 /** A kind that objects can be stored of. */
 export interface ServedKind {
@@ -38,8 +39,10 @@ const accept = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscovery
 
 const neededVerbs = ["create", "delete", "get", "list", "patch", "watch"];
 
+export const definitionKind = "CustomResourceDefinition";
+
 /** What controllers and kubelets write: no manifest declares it, and a restore would delete it. */
-const madeByControllers =
+export const madeByControllers: RegExp =
   /^(CertificateSigningRequest|ControllerRevision|CSINode|CSIStorageCapacity|Endpoints|EndpointSlice|Event|IPAddress|Lease|LeaseCandidate|Node|PodCertificateRequest|PodTemplate|ReplicaSet|ResourceSlice|StorageVersion|VolumeAttachment)$/;
 
 /** Names of most kinds; the server looks at each once more. */
@@ -48,38 +51,29 @@ const subdomain = "[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?";
 /** Groups in which a name is any segment of a path: `system:node`. */
 const groupsOfPathNames = new Set(["certificates.k8s.io", "rbac.authorization.k8s.io"]);
 
-/**
- * The kinds to hold.
- *
- * @param wanted By the names that references have; undefined for all but those that controllers write.
- * @throws BackendError `unsupported` for a kind that the server does not have.
- */
-export async function findKinds(
-  client: ApiClient,
-  wanted: readonly string[] | undefined,
-): Promise<readonly ServedKind[]> {
-  const found = await Promise.all(
-    ["/api", "/apis"].map((path) => client.find<Discovery>(path, { accept })),
-  );
-  const kinds = new Map<string, ServedKind>();
-  // Event is in two groups, and is one object there.
-  for (const each of found.flatMap((groups) => storedKinds(groups ?? { items: [] })))
-    if (!kinds.has(each.kind)) kinds.set(each.kind, each);
-  if (wanted === undefined)
-    return [...kinds.values()].filter(({ kind }) => !madeByControllers.test(kind));
-  return [...new Set(wanted)].map((kind) => {
-    const served = kinds.get(kind);
-    if (served !== undefined) return served;
-    const reason = `the kube-apiserver stores no ${kind}; a kind of a group with a dot is written as Kind.group`;
-    throw new BackendError("unsupported", reason);
-  });
+/** Whether a definition could add this group: it must have a dot. */
+export const mayBeCustom = (group: string): boolean => group.includes(".");
+
+/** A function that asks for the kinds that the server has now. While they stay the same, the answer has no body. */
+export function discovery(client: ApiClient): (signal?: AbortSignal) => Promise<ServedKind[]> {
+  let core: readonly ServedKind[] | undefined;
+  let last = { etag: "", kinds: [] as ServedKind[] };
+  return async (signal) => {
+    core ??= storedKinds(await client.ask({ path: "/api", headers: { accept }, signal }));
+    const headers = { accept, "if-none-match": last.etag };
+    const answer = await client.ask({ path: "/apis", headers, signal });
+    if (answer.status === 304) return last.kinds;
+    // Event is in two groups, and is one object there.
+    const byName = Map.groupBy([...core, ...storedKinds(answer)], ({ kind }) => kind);
+    const kinds = [...byName.values()].flatMap((same) => same.slice(0, 1));
+    last = { etag: answer.headers.etag ?? "", kinds };
+    return kinds;
+  };
 }
 
 /** What a backend claims of a kind. */
-export function domainOf(
-  { kind, group, isNamespaced }: ServedKind,
-  defaultNamespace: string,
-): KindDomain {
+export function domainOf(served: ServedKind, defaultNamespace: string): KindDomain {
+  const { kind, group, isNamespaced } = served;
   const names = groupsOfPathNames.has(group) ? "[^/%]+" : subdomain;
   return isNamespaced
     ? { kind, scope: "namespaced", defaultNamespace, names }
@@ -97,11 +91,12 @@ export function collectionPath(
   return `${root}${place}/${plural}`;
 }
 
-function storedKinds({ items }: Discovery): readonly ServedKind[] {
+function storedKinds(answer: ApiAnswer): readonly ServedKind[] {
+  const { items = [] } = (dataOf(answer) ?? {}) as Partial<Discovery>;
   return items.flatMap(({ metadata, versions }) => {
     const group = metadata?.name ?? "";
     const isForeign = group.includes(".") && !group.endsWith(".k8s.io");
-    const found = new Map<string, ServedKind & { readonly versions: string[] }>();
+    const found = new Map<string, ServedKind>();
     for (const { version, resources = [] } of versions)
       for (const { resource: plural, responseKind, scope, verbs } of resources) {
         const objectKind = responseKind?.kind;
@@ -109,10 +104,8 @@ function storedKinds({ items }: Discovery): readonly ServedKind[] {
           continue;
         const isNamespaced = scope === "Namespaced";
         const kind = isForeign ? `${objectKind}.${group}` : objectKind;
-        const known = found.get(plural);
-        if (known === undefined)
-          found.set(plural, { kind, objectKind, group, plural, isNamespaced, versions: [version] });
-        else known.versions.push(version);
+        const served = [...(found.get(plural)?.versions ?? []), version];
+        found.set(plural, { kind, objectKind, group, plural, isNamespaced, versions: served });
       }
     return [...found.values()];
   });

@@ -5,10 +5,9 @@ import {
   createAdapterRegistry,
   decodeEnvelope,
   detectFormat,
-  type ManifestValue,
-  type StoredEntry,
   writeJson,
 } from "@engenho/sdk";
+import type { ManifestValue, StoredEntry } from "@engenho/sdk";
 import type { ServedKind } from "../api/served-kinds.ts";
 import type { StoreParts } from "../store-parts.ts";
 import { placeOf } from "./kube-object.ts";
@@ -20,12 +19,8 @@ export type Mapping = ReadonlyMap<string, ManifestValue>;
 const registry = createAdapterRegistry();
 
 /** Of the metadata of an object, those that the server alone sets: manifests have them that were read from a cluster. */
-export const serverMetadata: readonly string[] = [
-  ..."creationTimestamp deletionGracePeriodSeconds deletionTimestamp generation managedFields".split(
-    " ",
-  ),
-  ..."resourceVersion selfLink uid".split(" "),
-];
+export const serverMetadata: RegExp =
+  /^(creationTimestamp|deletionGracePeriodSeconds|deletionTimestamp|generation|managedFields|resourceVersion|selfLink|uid)$/;
 
 /**
  * What an apply asks the server to have: the manifest without what the server sets itself, a Secret's `stringData` as
@@ -44,7 +39,7 @@ export function appliedManifest({ ref, envelope }: Pick<StoredEntry, "ref" | "en
   const manifest = new Map(value as Mapping);
   manifest.delete("status");
   const metadata = new Map(mapping(manifest.get("metadata")));
-  for (const field of serverMetadata) metadata.delete(field);
+  for (const field of metadata.keys()) if (serverMetadata.test(field)) metadata.delete(field);
   manifest.set("metadata", metadata);
   const text = mapping(manifest.get("stringData"));
   if (ref.kind === "Secret" && text.size > 0) {
@@ -78,22 +73,16 @@ export function applyBody(
   precondition: Readonly<Record<string, string>>,
 ): string {
   const metadata = mapping(manifest.get("metadata"));
-  const marked = new Map([
-    ...metadata,
-    ...Object.entries(placeOf(entry.ref, prefix)),
-    ...Object.entries(precondition),
-    ["labels", new Map([...mapping(metadata.get("labels")), [storeLabel, store]])],
-    [
-      "annotations",
-      new Map([
-        ...mapping(metadata.get("annotations")),
-        [envelopeKey, packEnvelope(entry.envelope)],
-        [revisionKey, entry.revision],
-      ]),
-    ],
-  ] as [string, ManifestValue][]);
+  const place = Object.entries({ ...placeOf(entry.ref, prefix), ...precondition });
+  const annotations = new Map(mapping(metadata.get("annotations")))
+    .set(envelopeKey, packEnvelope(entry.envelope))
+    .set(revisionKey, entry.revision);
+  const marked = new Map([...metadata, ...place])
+    .set("labels", new Map(mapping(metadata.get("labels"))).set(storeLabel, store))
+    .set("annotations", annotations);
   const json = Buffer.from(writeJson(new Map([...manifest, ["metadata", marked]]))).toString();
-  return json.replaceAll(misreadAsYaml, escaped);
+  // Indentation counts towards the limit of a request. Texts have their line breaks escaped.
+  return json.replaceAll(/\n */g, "").replaceAll(misreadAsYaml, escaped);
 }
 
 /** The server reads the body as YAML, where these are line breaks or no characters of a text. */

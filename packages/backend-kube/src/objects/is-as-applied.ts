@@ -13,7 +13,7 @@ const identity = new Set(["name", "namespace"]);
 
 /**
  * The server notes who has set each field last: what others change, add to a value of ours or remove is no longer ours. A
- * webhook that changes an apply on its way is not noted, hence texts are compared too.
+ * webhook that changes an apply on its way is not noted, hence values are compared too.
  */
 export function isAsApplied(manifest: Mapping, object: KubeObject): boolean {
   const ours = object.metadata.managedFields?.find(
@@ -40,7 +40,7 @@ function hasField(fields: Fields, key: string, applied: ManifestValue, live: unk
 }
 
 function has(fields: Fields, applied: ManifestValue, live: unknown): boolean {
-  if (typeof applied === "string") return typeof live !== "string" || isSameText(applied, live);
+  if (!(applied instanceof Map) && !Array.isArray(applied)) return isKept(applied, live);
   if (Object.keys(fields).every((key) => key === ".")) return true;
   if (applied instanceof Map) {
     const object = (live ?? {}) as Readonly<Record<string, unknown>>;
@@ -48,7 +48,6 @@ function has(fields: Fields, applied: ManifestValue, live: unknown): boolean {
       hasField(fields, key, value, object[key]),
     );
   }
-  if (!Array.isArray(applied)) return true;
   return applied.every((item) => hasItem(fields, item, live as readonly unknown[]));
 }
 
@@ -82,9 +81,12 @@ function isSame(applied: ManifestValue | undefined, live: unknown): boolean {
   return applied instanceof DecimalNumber ? Number(applied.text) === live : applied === live;
 }
 
-/** Quantities and times are written anew, `1000m` as `1`, and base64 without line breaks. */
-function isSameText(applied: string, live: string): boolean {
-  return (
-    applied.replaceAll(/[\r\n]/g, "") === live || /^[-+]?\.?\d/.test(applied) || applied === live
-  );
+/** Whether a live scalar may be what the server has made of the applied one. */
+function isKept(applied: ManifestValue, live: unknown): boolean {
+  const value = applied instanceof DecimalNumber ? Number(applied.text) : applied;
+  // Defaults replace "" and 0. Quantities become texts, and another version may lack the field.
+  if (value === live || value === "" || value === 0 || typeof value !== typeof live) return true;
+  if (typeof value !== "string") return value === null;
+  // Quantities and times are written anew, `1000m` as `1`, and base64 without line breaks.
+  return /^[-+]?\.?\d/.test(value) || value.replaceAll(/[\r\n]/g, "") === live;
 }

@@ -27,22 +27,18 @@ export interface KubeObject {
   readonly [field: string]: unknown;
 }
 
+type Place = { readonly name: string; readonly namespace?: string };
+
 /** Where a resource is in the cluster. */
-export function placeOf(
-  { name, namespace }: Pick<ResourceRef, "name" | "namespace">,
-  prefix: string,
-): { readonly name: string; readonly namespace?: string } {
+export function placeOf({ name, namespace }: ResourceRef, prefix: string): Place {
   return namespace === undefined
     ? { name: prefix + name }
     : { name, namespace: prefix + namespace };
 }
 
 /** Which resource an object is. */
-export function referenceOf(
-  { metadata: { name, namespace } }: KubeObject,
-  { kind }: ServedKind,
-  prefix: string,
-): ResourceRef {
+export function referenceOf(object: KubeObject, { kind }: ServedKind, prefix: string): ResourceRef {
+  const { name, namespace } = object.metadata;
   return namespace === undefined
     ? { kind, name: name.slice(prefix.length) }
     : { kind, name, namespace: namespace.slice(prefix.length) };

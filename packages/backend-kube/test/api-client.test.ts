@@ -1,0 +1,104 @@
+/** Answers that a real server does not give on demand, from a scripted one. */
+
+import { X509Certificate } from "node:crypto";
+import { once } from "node:events";
+import { createSecureServer, type Http2ServerRequest, type Http2ServerResponse } from "node:http2";
+import type { AddressInfo } from "node:net";
+import type { TLSSocket } from "node:tls";
+import { expect, onTestFinished, test } from "vitest";
+import type { Access } from "../src/access/access.ts";
+import { ApiClient } from "../src/api/api-client.ts";
+import { apiError } from "../src/api/api-error.ts";
+import { certificate } from "./certificate.ts";
+import { failureOf } from "./support.ts";
+
+const own = await certificate();
+
+async function clientOf(
+  answer: (request: Http2ServerRequest, response: Http2ServerResponse) => void,
+  access: Partial<Access> = {},
+): Promise<ApiClient> {
+  const tls = { ...own, requestCert: true, rejectUnauthorized: false };
+  const server = createSecureServer({ ...tls, settings: { maxConcurrentStreams: 4 } }, answer);
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const usual: Access = {
+    server: new URL(`https://127.0.0.1:${(server.address() as AddressInfo).port}`),
+    tls: async () => ({ ca: own.cert }),
+    authorization: async (isRefused) => (isRefused ? "new" : "old"),
+  };
+  const client = new ApiClient({ ...usual, ...access }, 60_000);
+  onTestFinished(() => {
+    client.close();
+    server.close();
+  });
+  return client;
+}
+
+test("a watch is retried after a 401 with a new token, and after a 429", async () => {
+  let requests = 0;
+  const client = await clientOf(({ headers }, response) => {
+    if (headers.authorization === "old") response.writeHead(401).end();
+    else if (++requests === 1) response.writeHead(429, { "retry-after": "1" }).end("Too many\n");
+    else response.end("one\ntwo\n");
+  });
+  const lines: string[] = [];
+  await client.ask({ path: "/", onLine: (line) => lines.push(line) });
+  expect(lines).toEqual(["one", "two"]);
+});
+
+test("a Retry-After beyond the time limit is not waited for", async () => {
+  let requests = 0;
+  const client = await clientOf((_, response) => {
+    response.writeHead(429, { "retry-after": "600" }).end(`${++requests}`);
+  });
+  expect(await client.ask({ path: "/" })).toMatchObject({ status: 429, text: "1" });
+});
+
+test("a renewed client certificate is presented after a 401", async () => {
+  const renewed = await certificate();
+  const certificates = [own, renewed];
+  const { fingerprint } = new X509Certificate(renewed.cert);
+  const client = await clientOf(
+    ({ socket }, response) => {
+      const isRenewed = (socket as TLSSocket).getPeerCertificate().fingerprint === fingerprint;
+      response.writeHead(isRenewed ? 200 : 401).end();
+    },
+    {
+      tls: async () => ({ ca: own.cert, ...certificates.shift() }),
+      authorization: async () => undefined,
+    },
+  );
+  expect(await client.ask({ path: "/" })).toMatchObject({ status: 200 });
+});
+
+test("more watches than a connection carries all run at once", async () => {
+  const open: Http2ServerResponse[] = [];
+  const client = await clientOf((_, response) => {
+    if (open.push(response) === 13) for (const each of open) each.end();
+  });
+  await Promise.all(Array.from({ length: 13 }, () => client.ask({ path: "/" })));
+  expect(open).toHaveLength(13);
+});
+
+test("half an answer to a write is an unknown outcome", async () => {
+  let cut = (): void => {};
+  const client = await clientOf(({ stream }, response) => {
+    cut = () => stream.session?.destroy();
+    response.write("{\n");
+  });
+  const writing = client.ask({ method: "PATCH", path: "/", body: "{}", onLine: () => cut() });
+  expect(await failureOf(writing)).toMatchObject({ code: "unavailable", outcome: "unknown" });
+});
+
+test.for([
+  [403, 'pods "a" is forbidden: violates PodSecurity "restricted"', "invalid_manifest", "none"],
+  [403, 'pods "a" is forbidden: exceeded quota: small', "no_space", "none"],
+  [410, "The provided continue parameter is too old", "unavailable", "none"],
+  [500, "etcdserver: request is too large", "too_large", "none"],
+  [500, "etcdserver: leader changed", "unavailable", "unknown"],
+  [502, "Bad Gateway", "unavailable", "unknown"],
+] as const)("%i %s is %s", ([status, message, code, outcome]) => {
+  const reason = `the kube-apiserver says: ${message}`;
+  for (const text of [message, JSON.stringify({ message })])
+    expect(apiError(status, text, "unknown")).toMatchObject({ code, outcome, reason });
+});

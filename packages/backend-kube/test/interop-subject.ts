@@ -1,0 +1,23 @@
+/** For `conformance interop`: a store that holds most kinds of the example manifests. */
+
+import type { Subject } from "@engenho/conformance";
+import { kubeSubject } from "../conformance.ts";
+
+const kinds = [
+  ...["ConfigMap", "CronJob", "DaemonSet", "Deployment", "HorizontalPodAutoscaler", "Ingress"],
+  ...["ClusterRole", "ClusterRoleBinding", "NetworkPolicy", "PodDisruptionBudget", "Role"],
+  ...["PersistentVolumeClaim", "RoleBinding", "ServiceAccount", "StatefulSet", "StorageClass"],
+];
+
+const subject: Subject = {
+  ...kubeSubject("kube-apiserver", { kinds }),
+  // Says that the server checks contents, so that no ConfigMaps with made-up fields are sent.
+  manifest: {
+    write: ({ kind, name, namespace, value }) =>
+      JSON.stringify({ apiVersion: "v1", kind, metadata: { name, namespace }, data: { value } }),
+    read: (_, body) => JSON.parse(new TextDecoder().decode(body)).data.value,
+  },
+};
+
+// oxlint-disable-next-line import/no-default-export -- The command loads the default export.
+export default subject;
