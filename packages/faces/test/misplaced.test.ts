@@ -74,3 +74,15 @@ test("a move replaces nothing that others have created meanwhile", async () => {
   expect((await to.get(pod, "json")).body).toEqual(manifest("Pod", "one", "a", 2));
   expect(from.resourceCount()).toBe(1);
 });
+
+test("a move between two handles of one store deletes nothing", async () => {
+  await using store = await memory("one");
+  await store.apply("json", manifest("Pod", "one", "a"));
+  const capabilities = { ...store.capabilities, sharing: "shared" } as const;
+  const handle = () => altered(store, { capabilities, close: async () => {} });
+  const routes = [{ kinds: ["Pod"], backend: handle() }];
+  await expect(mix({ routes, otherwise: handle(), misplaced: "move" })).rejects.toThrow(
+    "if they are one store",
+  );
+  expect(store.resourceCount()).toBe(1);
+});

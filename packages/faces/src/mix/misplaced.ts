@@ -82,6 +82,14 @@ async function move(
   else if (!isSame(there.body, body)) {
     const reason = `${formatReference(ref)} is in ${from.name} and, with other content, in ${to.name}: delete one of them`;
     throw new BackendError("conflict", reason, { verb: "open", ref });
+  } else if (
+    to.capabilities.sharing === "shared" &&
+    there.revision === revision &&
+    isSameReference
+  ) {
+    // Two addresses of one server look like an interrupted move, and the delete would take the only copy.
+    const reason = `${formatReference(ref)} has the same revision in ${from.name} and ${to.name}: if they are one store, open it once; if not, delete it from the first`;
+    throw new BackendError("conflict", reason, { verb: "open", ref });
   }
   await from.delete(ref, onlyOver(from, ref, "delete", revision));
 }
