@@ -3,19 +3,20 @@
 
 import { main } from "./main.ts";
 
-// A reader that has seen enough (`| head`) is no error.
+// A reader that has seen enough (`| head`) ends a watch, but must not cut an apply or delete short.
+const ended = Promise.withResolvers<void>();
 process.stdout.on("error", (error: NodeJS.ErrnoException) => {
-  process.exit(error.code === "EPIPE" ? 0 : 1);
+  if (error.code === "EPIPE") ended.resolve();
+  else process.exit(1);
 });
 process.stderr.on("error", () => undefined);
 
 function untilEnded(): Promise<void> {
-  return new Promise((resolve) => {
-    for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
-      // A second one ends the process whatever it waits for.
-      process.once(signal, () => resolve());
-    }
-  });
+  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
+    // A second one ends the process whatever it waits for.
+    process.once(signal, () => ended.resolve());
+  }
+  return ended.promise;
 }
 
 /** Cut to the width: only the last row of a wrapped line could be erased. */

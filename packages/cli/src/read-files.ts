@@ -40,6 +40,18 @@ export async function readFiles(names: readonly string[]): Promise<readonly Read
   throw new BackendError("not_found", `there are no manifests in ${names.join(", ")}`);
 }
 
+/** As with kubectl: `delete -f production.yaml -n staging` must not delete in production. */
+export function checkNamespace(
+  manifests: readonly ReadManifest[],
+  namespace: string | undefined,
+): void {
+  if (namespace === undefined) return;
+  const other = manifests.find(({ ref }) => (ref.namespace ?? namespace) !== namespace);
+  if (other === undefined) return;
+  const reason = `${other.place}: the namespace is ${other.ref.namespace}, not ${namespace}: change it, or leave out --namespace`;
+  throw new BackendError("invalid_manifest", reason);
+}
+
 function filesOf(name: string): readonly string[] {
   if (statSync(name, { throwIfNoEntry: false })?.isDirectory() !== true) return [name];
   return globSync("*.{yaml,yml,json,nomad,nomad.hcl}", { cwd: name })

@@ -19,7 +19,7 @@ export type StoreAddress =
 
 /** How a store is opened. */
 export interface OpenOptions {
-  /** Whether a directory that has no store gets one. Default: true. */
+  /** Whether a directory that has no store gets one, and a cluster file's `misplaced: move` is carried out. Default: true. */
   readonly create?: boolean;
   /** Where `NOMAD_ADDR`, `NOMAD_TOKEN` and the like are read. Default: `process.env`. */
   readonly environment?: NodeJS.ProcessEnv;

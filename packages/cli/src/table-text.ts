@@ -8,7 +8,11 @@ export interface Table {
   readonly rows: readonly {
     readonly cells: readonly unknown[];
     readonly object: {
-      readonly metadata: { readonly name: string; readonly namespace?: string };
+      readonly metadata: {
+        readonly name: string;
+        readonly namespace?: string;
+        readonly deletionTimestamp?: string;
+      };
     };
   }[];
 }

@@ -1,7 +1,7 @@
 /** Starts one face of a cluster file on its store. */
 
 import { Face, mix, type Route } from "@engenho/faces";
-import type { StoreBackend } from "@engenho/sdk";
+import { BackendError, type StoreBackend } from "@engenho/sdk";
 import { at } from "../read-input.ts";
 import {
   defaultNamespace,
@@ -29,13 +29,24 @@ export async function openFace(
     for (const { store: part, ...match } of store.value.routes)
       routes.push({ ...match, backend: await open(part) });
     const otherwise = await open(store.value.otherwise);
-    const { misplaced } = store.value;
+    // A command that only looks must not move anything: the new place may be this process's memory.
+    const misplaced = options.create === false ? "refuse" : store.value.misplaced;
     const whole = { name: declaration.name, routes, otherwise, misplaced, defaultNamespace };
     return await at(store.place, async () =>
       new Face(declaration, routes.length === 0 ? otherwise : await mix(whole)).start(),
     );
   } catch (error) {
     await Promise.allSettled([...parts.values()].map((part) => part.close()));
+    if (
+      options.create === false &&
+      store.value.misplaced === "move" &&
+      BackendError.is(error, "conflict")
+    )
+      throw new BackendError(
+        "conflict",
+        `${error.reason} (this command moves nothing: run engenho serve first)`,
+        { cause: error },
+      );
     throw error;
   }
 }

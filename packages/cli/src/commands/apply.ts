@@ -13,7 +13,7 @@ import {
 } from "../command.ts";
 import { applyAll } from "../apply-all.ts";
 import { connect } from "../client.ts";
-import { readFiles } from "../read-files.ts";
+import { checkNamespace, readFiles } from "../read-files.ts";
 
 export const apply: Command = {
   name: "apply",
@@ -24,9 +24,10 @@ export const apply: Command = {
     const files = listOption(options, "filename");
     if (files.length === 0 || values.length > 0) throw new UsageError("say which files: -f FILE");
     const address = addressOf(options, terminal);
-    const manifests = await readFiles(files);
-    await using client = await connect(terminal, address, "create");
     const namespace = textOption(options, "namespace");
+    const manifests = await readFiles(files);
+    checkNamespace(manifests, namespace);
+    await using client = await connect(terminal, address, "create");
     const refused = await applyAll(client, manifests, namespace, terminal);
     if (refused > 0) {
       throw new BackendError("invalid_manifest", `${refused} of ${manifests.length} were refused`);

@@ -17,7 +17,7 @@ import { isFoundation } from "../apply-all.ts";
 import { connect } from "../client.ts";
 import { type Kind, nameOf } from "../kinds/kind.ts";
 import { withProgress } from "../progress.ts";
-import { type ReadManifest, readFiles } from "../read-files.ts";
+import { checkNamespace, type ReadManifest, readFiles } from "../read-files.ts";
 import { type Selected, selectObjects } from "../select-objects.ts";
 import { visible } from "../visible.ts";
 
@@ -34,7 +34,9 @@ export const remove: Command = {
       throw new UsageError("say what: KIND NAME, or -f FILE");
     }
     const address = addressOf(options, terminal);
+    const namespace = textOption(options, "namespace");
     const manifests = await readFiles(files);
+    checkNamespace(manifests, namespace);
     await using client = await connect(terminal, address, "existing");
     const kinds = await client.kinds();
     const targets = values.length === 0 ? [] : [...selectObjects(values, options, kinds)];
@@ -42,7 +44,6 @@ export const remove: Command = {
     if (nameless !== undefined)
       throw new UsageError(`say which ${nameless.kind.names[0]}: by their names`);
     const all = targets.length + manifests.length;
-    const namespace = textOption(options, "namespace");
     for (const manifest of manifests) {
       const kind = kindOf(manifest, kinds);
       if (kind !== undefined) targets.push({ kind, query: { namespace, ...manifest.ref } });
@@ -72,7 +73,7 @@ function kindOf({ apiVersion, kind }: ReadManifest, kinds: readonly Kind[]): Kin
 
 /** The objects of a CustomResourceDefinition. A server deletes them later, but this process has ended by then. */
 async function definedBy(target: Selected, kinds: readonly Kind[]): Promise<readonly Selected[]> {
-  if (target.kind.kind !== "CustomResourceDefinition" || !(await exists(target))) return [];
+  if (target.kind.kind !== "CustomResourceDefinition" || !(await metadataOf(target))) return [];
   const kind = kinds.find(({ names, group }) => `${names[0]}.${group}` === target.query.name);
   if (kind === undefined) return [];
   const { rows } = await kind.table({ allNamespaces: true });
@@ -98,18 +99,19 @@ async function deleteAll(targets: readonly Selected[], terminal: Terminal): Prom
   }
   for (const target of deleted) {
     await withProgress(terminal, `waiting for the finalizers of ${label(target)}`, async () => {
-      while (await exists(target)) await sleep(lookMs);
+      // An object without the mark is a new one, which a controller has made in its place.
+      while ((await metadataOf(target))?.deletionTimestamp) await sleep(lookMs);
     });
   }
   return deleted.length;
 }
 
-async function exists({ kind, query }: Selected): Promise<boolean> {
+/** Undefined for an object that is missing. */
+async function metadataOf({ kind, query }: Selected) {
   try {
-    await kind.table(query);
-    return true;
+    return (await kind.table(query)).rows[0]?.object.metadata;
   } catch (error) {
-    if (BackendError.is(error, "not_found")) return false;
+    if (BackendError.is(error, "not_found")) return undefined;
     throw error;
   }
 }

@@ -57,13 +57,13 @@ async function documentOf(
 type ManifestValue = ReturnType<typeof readJson>;
 
 /** Fields by name, without those that say which program has written which. */
-function inOrder(value: ManifestValue): ManifestValue {
-  if (Array.isArray(value)) return value.map(inOrder);
+function inOrder(value: ManifestValue, field?: string): ManifestValue {
+  if (Array.isArray(value)) return value.map((item) => inOrder(item));
   if (!(value instanceof Map)) return value;
   const fields = [...(value as ReadonlyMap<string, ManifestValue>)]
-    .filter(([name]) => name !== "managedFields")
+    .filter(([name]) => field !== "metadata" || name !== "managedFields")
     .toSorted(([a], [b]) => (a < b ? -1 : 1));
-  return new Map(fields.map(([name, child]) => [name, inOrder(child)]));
+  return new Map(fields.map(([name, child]) => [name, inOrder(child, name)]));
 }
 
 /** Lists name their kind once; their items have it each here. */

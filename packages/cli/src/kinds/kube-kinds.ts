@@ -55,9 +55,8 @@ function kubeKind(fetch: Fetch, group: string, version: string, found: Discovere
   const isNamespaced = found.scope === "Namespaced";
   const pathOf = (query: Query, parameters: Record<string, string> = {}): string => {
     const { namespace = defaultNamespace, allNamespaces, name, labels } = query;
-    const place =
-      isNamespaced && !allNamespaces ? `namespaces/${encodeURIComponent(namespace)}/` : "";
-    const end = name === undefined ? "" : `/${encodeURIComponent(name)}`;
+    const place = isNamespaced && !allNamespaces ? `namespaces/${segment(namespace)}/` : "";
+    const end = name === undefined ? "" : `/${segment(name)}`;
     const search = new URLSearchParams({ ...parameters, ...(labels && { labelSelector: labels }) });
     return `/${group === "" ? "api" : "apis"}/${apiVersion}/${place}${found.resource}${end}?${search.toString()}`;
   };
@@ -102,6 +101,12 @@ function kubeKind(fetch: Fetch, group: string, version: string, found: Discovere
     },
     delete: async (query) => void (await askJson(fetch, pathOf(query), { method: "DELETE" })),
   };
+}
+
+/** URLs resolve dots, even escaped ones: `configmaps/.` would be all ConfigMaps, and `configmaps/..` their namespace. */
+function segment(name: string): string {
+  if (!/^\.{0,2}$/.test(name)) return encodeURIComponent(name);
+  throw new BackendError("invalid_reference", `"${name}" is not a valid name or namespace`);
 }
 
 async function* eventsOf({ body }: Response, signal: AbortSignal): AsyncIterable<KindEvent> {

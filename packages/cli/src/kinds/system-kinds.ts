@@ -60,6 +60,15 @@ function systemKind(store: StoreBackend, group: string, kind: string): readonly 
   const isInScope = ({ namespace }: ResourceRef, query: Query): boolean =>
     query.allNamespaces === true ||
     namespace === (query.namespace ?? (isJob ? jobNamespace(store) : undefined));
+  const refuseKubernetesJob = async ({ name, namespace }: ResourceRef): Promise<void> => {
+    if (!holds(store, stored, "yaml")) return;
+    const { items } = await store.list(stored, namespace ?? jobNamespace(store), format);
+    if (items.some((one) => one.ref.name === name && !isOwn(one)))
+      throw new BackendError(
+        "conflict",
+        `it would replace the Kubernetes Job ${name}: rename one of them`,
+      );
+  };
   const described: Kind = {
     group,
     kind,
@@ -73,6 +82,7 @@ function systemKind(store: StoreBackend, group: string, kind: string): readonly 
           "invalid_manifest",
           `write the namespace into the ${singular}: --namespace is for Kubernetes' kinds`,
         );
+      if (isJob) await refuseKubernetesJob(manifest.ref);
       const { operation } = await store.apply(manifest.format, manifest.body);
       return operation === "replaced" ? "configured" : operation;
     },
