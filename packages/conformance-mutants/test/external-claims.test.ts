@@ -47,7 +47,7 @@ const countsLate: Bug = (sound) => {
   };
 };
 
-/** Tells the later of two replacements of a resource only, where it has both. */
+/** Tells the later of two replacements by others only, where it has both. */
 const tellsTheLast: Bug = distorting(async function* (events) {
   const iterator = events[Symbol.asyncIterator]();
   let next = iterator.next();
@@ -60,6 +60,7 @@ const tellsTheLast: Bug = distorting(async function* (events) {
     const after = following?.done === false ? following.value : undefined;
     const isReplaced =
       value.type === "modified" &&
+      value.resource.revision.includes("theirs") &&
       after?.type === "modified" &&
       referenceKey(after.resource.ref) === referenceKey(value.resource.ref);
     if (!isReplaced) yield value;

@@ -82,9 +82,9 @@ export function living(scripts: readonly Script[], deck: Script): Check {
       return judgeLife({ ...context, isBroad: true }, number, [...script, compare, reopen], sized);
     };
     if (only !== undefined) return await judge(Number.parseInt(only, 10));
-    // In a hurry a random life comes first: it has some of everything.
-    let number = isHurried ? round - 1 : 0;
-    while (number < round || performance.now() < end) await judge(number++);
+    // In a hurry a random life comes first, as it has some of everything. Three seconds count as one life, on every machine.
+    if (isHurried) for (let i = 0; i < seconds / 3; i++) await judge(round - 1 + i);
+    else for (let i = 0; i < round || performance.now() < end; i++) await judge(i);
   };
 }
 
