@@ -2,6 +2,7 @@
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import {
@@ -35,6 +36,12 @@ test.each(["apply", "delete"])("%s refuses a file of another namespace than -n",
     printed: "",
   });
   expect((await engenho(verb, "-f", file, "-n", "shop", "-s", store)).status).toBe(0);
+});
+
+test("copy does not take a store with only damaged files for empty", async () => {
+  const [from, to] = [await storeWith(inShop), await storeWith(configMap("two"))];
+  await writeFile(join(to, "ConfigMap/default/two.envelope"), "torn");
+  expect((await engenho("copy", from, to)).told).toContain("has 1 resource, which would be gone");
 });
 
 test("delete waits for finalizers, but not for an object that is made again", async () => {

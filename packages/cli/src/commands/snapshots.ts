@@ -85,8 +85,9 @@ async function fill(
   terminal: Terminal,
 ): Promise<void> {
   await using store = await openFor(terminal, address, "create");
-  if (store.resourceCount() > 0 && options["replace"] !== true) {
-    const reason = `${address} has ${count(store)}, which would be gone: say --replace if they may be`;
+  const { resources, damaged } = store.diagnostics().counts;
+  if (resources + damaged > 0 && options["replace"] !== true) {
+    const reason = `${address} has ${counted(resources + damaged, "resource")}, which would be gone: say --replace if they may be`;
     throw new BackendError("conflict", reason);
   }
   await withProgress(terminal, `writing ${size} to ${address}`, () => store.restore(bytes));
