@@ -58,9 +58,9 @@ describe.skipIf(server === undefined)("on one member", () => {
     }
   });
 
-  test("writes that come together are done under fake timers", async () => {
+  test("writes that come together are done under a fake setImmediate", async () => {
     const store = await open(cluster, { prefix: "fake-timers" });
-    vi.useFakeTimers();
+    vi.useFakeTimers({ toFake: ["setImmediate"] });
     onTestFinished(() => void vi.useRealTimers());
     for (const round of ["1", "2", "3"])
       await Promise.all(["a", "b", "c"].map((name) => store.apply("json", configMap(name, round))));
