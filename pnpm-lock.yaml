@@ -418,9 +418,6 @@ importers:
       '@engenho/sdk':
         specifier: workspace:^
         version: link:../sdk
-      yaml:
-        specifier: 'catalog:'
-        version: 2.9.1
     devDependencies:
       '@engenho/backend-raft':
         specifier: workspace:^

@@ -9,7 +9,6 @@ const reasons: Readonly<Record<string, string>> = {
   "fast-check": "random values for the suite's properties, and seeds that repeat a failure",
   "fs-native-extensions": "the kernel's file lock, which ends with its process; Node has none",
   tsx: "loads subjects written in TypeScript, so that nobody needs a build step",
-  yaml: "reads cluster files with the line of every setting; without dependencies",
 };
 
 /** @throws Error for a dependency that nobody has given a reason for. */

@@ -159,7 +159,8 @@ class FaceReader {
 /** A route for `jobs` or `team-*` would match nothing, and resources would quietly go elsewhere. */
 function words(list: Setting, pattern: RegExp, expected: string): readonly string[] {
   return list.items().map((item) => {
-    if (!pattern.test(item.text())) throw item.wrong(`must be ${expected}`);
+    if (!pattern.test(item.text()))
+      throw item.wrong(`must be ${expected}, not ${JSON.stringify(item.text())}`);
     return item.text();
   });
 }

@@ -1,65 +1,41 @@
 /** A value of a YAML file that knows its line, so that every refusal can name it. */
 
-import { BackendError } from "@engenho/sdk";
-import {
-  type Document,
-  type ErrorCode,
-  isAlias,
-  isMap,
-  isNode,
-  isScalar,
-  isSeq,
-  LineCounter,
-  parseAllDocuments,
-} from "yaml";
+import { BackendError, type ManifestValue, readSettings, type Settings } from "@engenho/sdk";
 
-interface Source {
-  readonly document: Document;
-  readonly placeOf: (offset: number) => string;
+interface Source extends Settings {
+  readonly file: string;
 }
-
-/** For the usual mistakes, which the parser names in the terms of YAML's specification. */
-const plainer: Partial<Record<ErrorCode, string>> = {
-  BLOCK_AS_IMPLICIT_KEY:
-    'check the indentation, and quote a value that ends in a colon ("memory:")',
-  MULTILINE_IMPLICIT_KEY: 'expected "key: value", with an ordinary space after the colon',
-};
 
 export class Setting {
   /** `cluster.yaml:7` */
   readonly place: string;
   readonly #source: Source;
   readonly #name: string;
-  readonly #node: unknown;
+  readonly #node: ManifestValue;
+  readonly #line: number;
 
-  /** @param marker The node whose line counts: the key, where there is one. */
-  private constructor(source: Source, name: string, node: unknown, marker: unknown = node) {
-    this.place = source.placeOf((isNode(marker) ? marker.range?.[0] : undefined) ?? 0);
+  /** @param line That of the nearest key. */
+  private constructor(source: Source, name: string, node: ManifestValue, line: number) {
+    this.place = `${source.file}:${line}`;
     this.#source = source;
     this.#name = name;
-    this.#node = isAlias(node) ? node.resolve(source.document) : node;
+    this.#node = node;
+    this.#line = line;
   }
 
   /** The one document of a file; empty ones do not count. */
   static parse(file: string, text: string): Setting {
-    const lineCounter = new LineCounter();
-    const placeOf = (offset: number): string => `${file}:${lineCounter.linePos(offset).line}`;
-    // With the failsafe schema every scalar is a text: a namespace may be called 007 or true.
-    const options = { lineCounter, prettyErrors: false, schema: "failsafe" };
-    const documents = parseAllDocuments(text.replaceAll(/\r\n?/g, "\n"), options);
-    const [error] = documents.flatMap(({ errors }) => errors);
-    if (error !== undefined)
-      throw invalid(placeOf(error.pos[0]), plainer[error.code] ?? error.message);
-    const [first, second] = documents
-      .filter(({ contents }) => !isScalar(contents) || contents.value !== "")
-      .map((document) => new Setting({ document, placeOf }, "a cluster file", document.contents));
+    const source = readSource(file, text);
+    const [first, second] = source.documents.map(
+      (node) => new Setting(source, "a cluster file", node, source.lineOf(node) ?? 1),
+    );
     if (first === undefined) throw invalid(`${file}:1`, "the file is empty: it needs faces");
     if (second !== undefined) throw second.wrong("has one document, and a second begins here");
     return first;
   }
 
   get isMapping(): boolean {
-    return isMap(this.#node);
+    return this.#node instanceof Map;
   }
 
   /** @param problem Continues a sentence that begins with the setting's name. */
@@ -68,7 +44,7 @@ export class Setting {
   }
 
   text(): string {
-    const value = isScalar(this.#node) ? this.#node.value : undefined;
+    const value = this.#node;
     if (typeof value !== "string") throw this.wrong("must be a single value");
     if (value === "") throw this.wrong("is empty");
     return value;
@@ -82,10 +58,16 @@ export class Setting {
 
   /** At least one; a single value is a list of one. */
   items(): readonly Setting[] {
-    if (!isSeq(this.#node)) return [this];
-    if (this.#node.items.length === 0) throw this.wrong("is empty");
-    return this.#node.items.map(
-      (item) => new Setting(this.#source, `an item of ${this.#name}`, item),
+    if (!Array.isArray(this.#node)) return [this];
+    if (this.#node.length === 0) throw this.wrong("is empty");
+    return this.#node.map(
+      (item: ManifestValue) =>
+        new Setting(
+          this.#source,
+          `an item of ${this.#name}`,
+          item,
+          this.#source.lineOf(item) ?? this.#line,
+        ),
     );
   }
 
@@ -93,12 +75,13 @@ export class Setting {
     required: readonly R[],
     optional: readonly O[] = [],
   ): Record<R, Setting> & Partial<Record<O, Setting>> {
-    if (!isMap(this.#node)) throw this.wrong(`must be a mapping with ${required.join(", ")}`);
+    if (!(this.#node instanceof Map))
+      throw this.wrong(`must be a mapping with ${required.join(", ")}`);
     const known: readonly string[] = [...required, ...optional];
     const fields: Record<string, Setting> = {};
-    for (const { key, value } of this.#node.items) {
-      const name = String(key);
-      const field = new Setting(this.#source, name, value, key);
+    for (const [name, value] of this.#node as ReadonlyMap<string, ManifestValue>) {
+      const line = this.#source.lineOf(this.#node, name) ?? this.#line;
+      const field = new Setting(this.#source, name, value, line);
       if (!known.includes(name))
         throw field.wrong(`is unknown: ${this.#name} takes ${known.join(", ")}`);
       fields[name] = field;
@@ -111,4 +94,27 @@ export class Setting {
 
 function invalid(place: string, problem: string): BackendError {
   return new BackendError("invalid_manifest", `${place}: ${problem}`);
+}
+
+function readSource(file: string, text: string): Source {
+  const lines = text.split(/\r\n?|\n/);
+  // Copied from a web page, it looks right, and the parser complains of another line.
+  const copied = lines.findIndex((line) => /^[\s\w-]+:\u00a0/.test(line));
+  if (copied !== -1)
+    throw invalid(
+      `${file}:${copied + 1}`,
+      'expected "key: value", with an ordinary space after the colon',
+    );
+  try {
+    return { ...readSettings(Buffer.from(text)), file };
+  } catch (error) {
+    if (!BackendError.is(error)) throw error;
+    const [, line = "1", problem = error.reason] =
+      /^line (\d+), column \d+: (.*)/.exec(error.reason) ?? [];
+    const endsInColon = /: \w+:(?: |$)/.test(lines[Number(line) - 1] ?? "");
+    throw invalid(
+      `${file}:${line}`,
+      endsInColon ? 'quote a value that ends in a colon ("memory:")' : problem,
+    );
+  }
 }

@@ -11,6 +11,7 @@ export { DecimalNumber, type ManifestValue } from "./manifest-value.ts";
 export { nativeAdapter } from "./native.ts";
 export { nomadHcl } from "./nomad-hcl.ts";
 export { type FileManifest, readManifests } from "./read-manifests.ts";
+export { readSettings, type Settings } from "./read-settings.ts";
 export { detectFormat, transcode } from "./transcode.ts";
 export { readYaml } from "./yaml/read-yaml.ts";
 export { writeYaml } from "./yaml/write-yaml.ts";
