@@ -53,9 +53,11 @@ function fsSubject(name: string, options: Options): Subject {
     },
     async reopen(context) {
       failing.delete(context.directory);
+      // A record that has missed a change stays wrong, also once the files agree with it again.
+      if (disks.get(context.directory)?.isWhole() === false) disks.delete(context.directory);
       const disk = disks.get(context.directory);
       // In a process that is killed nobody looks on: there the store is opened as users open it.
-      return disk?.isWhole() === true
+      return disk !== undefined
         ? await openObserved(context, options, disk.operations)
         : await createFsBackend({ root: rootOf(context), ...options });
     },

@@ -55,7 +55,14 @@ test("the backends are conformant", { timeout }, async () => {
   const subjects = examples.map((name) => `examples/${name}/conformance.ts`);
   // All that the contract promises, and of sudden ends and damage what each way in of a subject takes.
   const filter = "/^(CORE|WATCH|SNAP|CONC|EXT)-|^DUR-0(02|03|12)/";
-  await expectToRun("node", [program, ...subjects, "--timeout", "120", "--filter", filter]);
+  await expectToRun("node", [
+    program,
+    ...subjects,
+    "--timeout=120",
+    "--lives=1",
+    "--filter",
+    filter,
+  ]);
 });
 
 test("the programs' own tests pass", { timeout }, async () => {

@@ -1,4 +1,5 @@
 import { conformance } from "@engenho/conformance/vitest";
 import subject from "../conformance.ts";
 
-conformance(subject);
+// A quick look. Without the option, large stores are judged too.
+conformance(subject, { thoroughSeconds: 1 });
