@@ -64,6 +64,7 @@ export function kubeDriver(sources: Sources, parts: StoreParts): Driver {
         writing.set(entry.revision, { entry, manifest });
         try {
           const source = await sources.of(entry.ref);
+          if (source.version === 0n) await source.checkListable();
           return await new ObjectClient(source, entry.ref, parts).apply(entry, manifest, expected);
         } catch (error) {
           if (!isNotServed(error) || (attempt > 1 && performance.now() > definingUntil))
@@ -100,14 +101,18 @@ export function kubeDriver(sources: Sources, parts: StoreParts): Driver {
       return object && liveState(object);
     },
 
-    async check(entry) {
+    async check(entry, snapshot) {
       const manifest = appliedManifest(entry);
       packEnvelope(entry.envelope);
       try {
         versionOf(manifest, (await sources.of(entry.ref)).kind);
       } catch (error) {
-        // A restore may bring the definition along.
-        if (!isNotServed(error) || !mayBeCustom(manifest.get("apiVersion") as string)) throw error;
+        const [group = ""] = (manifest.get("apiVersion") as string).split("/");
+        // A restore may bring the definition along. An apply waits in `put` for one that is coming into force.
+        const isDefined = snapshot?.some(
+          ({ ref }) => ref.kind === definitionKind && ref.name.endsWith(`.${group}`),
+        );
+        if (!isNotServed(error) || !mayBeCustom(group) || isDefined === false) throw error;
       }
     },
 

@@ -78,6 +78,11 @@ export class Source {
     return () => this.version >= newest && ![...this.#objects.values()].some(isRemoved);
   }
 
+  /** An object of a kind that cannot be listed would be written, and never seen. */
+  async checkListable(): Promise<void> {
+    dataOf(await this.#parts.client.ask({ path: this.#path("limit=1"), headers: metadataOnly }));
+  }
+
   /** Whether the server's count has gone back, as after a restore from a backup: a watch would stay silent. */
   async isAheadOfServer(signal: AbortSignal): Promise<boolean> {
     const { version } = await this.#list(signal, metadataOnly);

@@ -72,6 +72,16 @@ describe.skipIf(plane === undefined)("without reopening", () => {
     expect(store.resourceCount()).toBe(1);
   });
 
+  test("a restore that lacks the definition of its kind writes nothing", async () => {
+    const store = await open(plane, { store: "undefined", kinds: "all" });
+    const snapshot = await snapshotOf(
+      custom("Pear", "default"),
+      json({ apiVersion: "v1", kind: "Namespace", metadata: { name: "pears" } }),
+    );
+    expect((await failureOf(store.restore(snapshot))).outcome).toBe("none");
+    expect(store.resourceCount()).toBe(0);
+  });
+
   test("a restore with a kind that no definition can add writes nothing", async () => {
     const store = await open(plane, { store: "mistyped", kinds: "all" });
     const metadata = { name: "one", namespace: "default" };

@@ -125,5 +125,12 @@ describe.skipIf(plane === undefined)("in a cluster", () => {
       .poll(() => failureOf(store.get({ ...refOf("one"), kind }, "json")))
       .toMatchObject({ code: "permission_denied" });
     expect((await store.list("CustomResourceDefinition", undefined, "json")).items).toEqual([]);
+    const memo = {
+      apiVersion: `${groupOfTests}/v1`,
+      kind: "Memo",
+      metadata: { name: "one", namespace: "default" },
+    };
+    const refusal = await failureOf(store.apply("json", Buffer.from(JSON.stringify(memo))));
+    expect(refusal.reason).toContain("cannot list");
   });
 });

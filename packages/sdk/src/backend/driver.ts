@@ -162,7 +162,7 @@ export interface Driver {
   /**
    * Refuses an entry that the system would not take: throw a `BackendError`, as a rule `invalid_manifest` with its `field`.
    * Nothing is written then. Called before `put`; in a restore, for all that is to be written before any of it is. What an
-   * entry needs of the others is not there yet, so judge each by itself.
+   * entry needs of the others is not there yet: `restored` has all entries of the snapshot, and is undefined for an apply.
    *
    * @example
    * async check({ envelope }) {
@@ -171,7 +171,7 @@ export interface Driver {
    *     throw new BackendError("invalid_manifest", problem.text, { field: problem.field });
    * }
    */
-  check?(entry: StoredEntry): Promise<void> | void;
+  check?(entry: StoredEntry, restored?: readonly StoredEntry[]): Promise<void> | void;
   /**
    * Makes these entries (in snapshot order) all that is stored, old-or-new at every instant. Without
    * it, core restores entry by entry, which a failure leaves half done and a second restore repairs. A feed tells of it by

@@ -178,7 +178,7 @@ export class Writer {
         ? await this.#state.turns.run(this.#state.missing(entries))
         : entries;
     await checkEntries(written, {
-      check: (entry) => this.#check(entry),
+      check: (entry) => this.#check(entry, entries),
       limit: maxConcurrentWrites,
       turn,
       clock: this.#clock,
@@ -282,9 +282,9 @@ export class Writer {
   }
 
   /** Nothing has been written by then, whatever the driver says. */
-  async #check(entry: Entry): Promise<void> {
+  async #check(entry: Entry, restored?: readonly Entry[]): Promise<void> {
     try {
-      await this.#driver.check?.(entry);
+      await this.#driver.check?.(entry, restored);
     } catch (error) {
       const { code, reason, field, retryable } = this.#driverFailure(error, "none");
       throw new BackendError(code, reason, { field, retryable, outcome: "none", cause: error });
