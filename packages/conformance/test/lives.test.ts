@@ -1,6 +1,6 @@
 /** Random lives of a store: what goes wrong in one is told shortly, and can be repeated. */
 
-import { referenceKey, type StoreBackend } from "@engenho/sdk";
+import { BackendError, referenceKey, type StoreBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { climb, compare, fall, living, load } from "../src/harness/lives/index.ts";
 import { afterTimeJump } from "../src/harness/time-jump.ts";
@@ -8,7 +8,7 @@ import { Life } from "../src/harness/lives/life.ts";
 import { snapshotOf } from "../src/harness/lives/model.ts";
 import { Random } from "../src/harness/lives/random.ts";
 import { assertLiving } from "../src/harness/check-context.ts";
-import { wrapSubject } from "../src/index.ts";
+import { requirements, wrapSubject } from "../src/index.ts";
 import inMemory from "../subjects/in-memory.ts";
 import { delegate } from "./support/delegate.ts";
 import { judge, requirement } from "./support/fake-backend.ts";
@@ -117,4 +117,29 @@ test("a jump of the clocks fires the timers of its own requirement, and no other
   expect(found).toMatchObject([{ status: "passed" }, { status: "passed" }]);
   expect(fired).toEqual(["own"]);
   expect(Date.now).toBe(now);
+});
+
+test("watches may reject after a long silence while reads go on", async () => {
+  const subject = wrapSubject(inMemory, (backend) => {
+    const idle = new AbortController();
+    const timer = setTimeout(() => idle.abort(), 300_000);
+    return delegate(backend, {
+      watch: async (...args) => {
+        const watch = await backend.watch(...args);
+        const close = () => watch.close();
+        idle.signal.addEventListener("abort", () => void close());
+        async function* events() {
+          yield* watch;
+          if (idle.signal.aborted) throw new BackendError("unavailable", "the connection was idle");
+        }
+        return { close, [Symbol.asyncDispose]: close, [Symbol.asyncIterator]: events };
+      },
+      close: () => backend.close().finally(() => clearTimeout(timer)),
+    });
+  });
+  const { requirements: found } = await judge(
+    requirements.filter(({ id }) => id === "WATCH-038"),
+    subject,
+  );
+  expect(found.map(({ status, message }) => message ?? status)).toEqual(["passed"]);
 });

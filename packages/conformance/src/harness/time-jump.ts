@@ -1,4 +1,4 @@
-/** Lets minutes pass at once for the stores of one requirement, as they do for a process that was suspended. */
+/** Lets minutes pass at once for the stores of one requirement. */
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { pendingTimers } from "./handle-tracker.ts";
@@ -20,18 +20,23 @@ function shiftClocks(): () => void {
 /**
  * Waits for `realMs`, then runs `act` with the clocks `jumpMs` ahead. Timers that were pending all the while and are due by then
  * fire first. Other requirements keep their timers and see the true time.
+ *
+ * @param shiftsClocks False where only timers fire: a server, or a client that stores share, keeps the true time.
  */
 export async function afterTimeJump(
   realMs: number,
   jumpMs: number,
   act: () => Promise<void>,
+  shiftsClocks: boolean = true,
 ): Promise<void> {
   const scope = currentScope();
   const timers = scope === undefined ? [] : pendingTimers(scope);
   await sleep(realMs);
-  if (jumps.set(scope, jumpMs).size === 1) restoreClocks = shiftClocks();
+  if (jumps.set(scope, shiftsClocks ? jumpMs : 0).size === 1) restoreClocks = shiftClocks();
+  const dueOf = (timer: object): number =>
+    Number(Reflect.get(timer, "_idleStart")) + Number(Reflect.get(timer, "_idleTimeout"));
   try {
-    for (const timer of timers) {
+    for (const timer of timers.toSorted((a, b) => dueOf(a) - dueOf(b))) {
       // Node has no public way to read or shorten a delay. It is -1 once the timer is cleared.
       const delay: unknown = Reflect.get(timer, "_idleTimeout");
       const isDue = typeof delay === "number" && delay > realMs && delay <= jumpMs;

@@ -237,12 +237,13 @@ export const crowd: Act = async (life, random, size) => {
 /** Nothing happens for a second, and then the clocks say that it was an hour. */
 export const silence: Act = async (life, random) => {
   await life.watches.settle();
-  life.say("nothing happens for an hour (the clocks jump, and timers fire); then write again");
-  await afterTimeJump(1_200, 3_700_000, async () => {
+  life.say("nothing happens for an hour (timers fire early); then write again");
+  const afterwards = async (): Promise<void> => {
     const goOn = async (): Promise<void> => {
-      await life.compare(random);
+      // Before anything is counted: a watch that has rejected is no subscriber any more.
       await life.writeAll(life.plan(random, life.population.refs), 1);
       await life.watches.settle();
+      await life.compare(random);
       await resume(life, random, 2);
     };
     const failure = await rejection(goOn());
@@ -252,7 +253,8 @@ export const silence: Act = async (life, random) => {
     for (const reader of life.watches.readers)
       await rejection(life.watches.shut(reader, ["close"]));
     await life.close();
-  });
+  };
+  await afterTimeJump(1_200, 3_700_000, afterwards, life.claims.sharing === "private");
   // Its clock would go backwards.
   await life.beginAnew();
 };
