@@ -112,14 +112,17 @@ describe("examples", () => {
     await installCopy(copy);
   }, 120_000);
 
-  describe.each(readmes("examples"))("$path", ({ path, blocks }) => {
-    test.for(blocks)("line $line: $language", async (block, { skip }) => {
-      skip(cluster === undefined && path.includes("raft"), "there is no etcd");
-      skip(plane === undefined && path.includes("kube"), "there is no kube-apiserver");
-      const reader = { directory: join(copy, dirname(path)), environment, rewrite: inPlace };
-      await expectToWork(block, reader, path);
-    });
-  });
+  describe.each(readmes("examples").filter(({ blocks }) => blocks.length > 0))(
+    "$path",
+    ({ path, blocks }) => {
+      test.for(blocks)("line $line: $language", async (block, { skip }) => {
+        skip(cluster === undefined && path.includes("raft"), "there is no etcd");
+        skip(plane === undefined && path.includes("kube"), "there is no kube-apiserver");
+        const reader = { directory: join(copy, dirname(path)), environment, rewrite: inPlace };
+        await expectToWork(block, reader, path);
+      });
+    },
+  );
 });
 
 test.each([...readmes("packages"), ...readmes("examples")])(

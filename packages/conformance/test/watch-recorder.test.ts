@@ -36,7 +36,7 @@ test.each<[string, readonly WatchEvent[], string]>([
     `a watch: the watch ended instead of delivering an event${behind}`,
   );
 
-  vi.useFakeTimers();
+  vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
   const silent = recorderOf(events, "is silent");
   for (let i = 0; i < events.length; i++) await silent.next("a watch");
   const failure = silent.next("a watch").catch((error: unknown) => String(error));
