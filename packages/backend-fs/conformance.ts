@@ -3,8 +3,10 @@
 import {
   copyFileSync,
   existsSync,
+  lstatSync,
   mkdirSync,
   readdirSync,
+  readFileSync,
   readlinkSync,
   rmSync,
   statSync,
@@ -18,7 +20,7 @@ import { defineSubject, samplesFrom, type StoreContext, type Subject } from "@en
 import { decodeEnvelope, type ResourceRef, type StoreBackend } from "@engenho/sdk";
 import { inProcessRunner } from "./src/commit/job-runners.ts";
 import type { Disk } from "./src/disk.ts";
-import { type FileOperations, secondsOf } from "./src/file-operations.ts";
+import { type FileOperations, modifiedOf, secondsOf } from "./src/file-operations.ts";
 import { createFsBackend, type FsBackendOptions } from "./src/index.ts";
 import { storePath } from "./src/layout.ts";
 import { openFsBackend } from "./src/open-fs-backend.ts";
@@ -154,11 +156,12 @@ function withSteps(operations: FileOperations, { step }: StoreContext): FileOper
   return Object.fromEntries(stepping) as unknown as FileOperations;
 }
 
-/** Root may read everything; anybody else is told this. */
+/** Root may read everything; other users get EACCES. By calls that block: five turns of the thread pool a file were a fifth of a run. */
 const readAsAnybody: typeof readRegularFile = async (path, limit) => {
-  const { mode } = await stat(path);
-  if ((mode & 0o400) === 0) throw Object.assign(new Error("injected"), { code: "EACCES" });
-  return await readRegularFile(path, limit);
+  const stats = lstatSync(path, { bigint: true });
+  if ((stats.mode & 0o400n) === 0n) throw Object.assign(new Error("injected"), { code: "EACCES" });
+  if (!stats.isFile() || stats.size > limit) return await readRegularFile(path, limit);
+  return { bytes: readFileSync(path), modified: modifiedOf(stats) };
 };
 
 /**

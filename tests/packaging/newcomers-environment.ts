@@ -15,6 +15,8 @@ export async function newcomersEnvironment(): Promise<NodeJS.ProcessEnv> {
   const node = dirname(process.execPath);
   return {
     ...own,
+    // It would have the suite run at its full sizes.
+    CI: undefined,
     PATH: [node, ...outside].join(delimiter),
     NPM_CONFIG_GLOBALCONFIG: globalconfig,
   };

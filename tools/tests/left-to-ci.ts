@@ -2,6 +2,9 @@
 
 const longest: Readonly<Record<string, readonly string[]>> = {
   bench: ["test/bench.test.ts"],
+  "examples/custom-backend": ["test/conformance.test.ts"],
+  "examples/plain-backend": ["test/conformance.test.ts"],
+  "packages/backend-fs": ["test/conformance.test.ts", "test/system-faults.test.ts"],
   "packages/backend-kube": ["test/conformance.test.ts", "test/faults.test.ts"],
   "packages/backend-nomad": [
     "test/conformance.test.ts",
@@ -9,6 +12,7 @@ const longest: Readonly<Record<string, readonly string[]>> = {
     "test/own-server.test.ts",
   ],
   "packages/backend-raft": [
+    "test/conformance.test.ts",
     "test/faults/faults.test.ts",
     "test/member.test.ts",
     "test/member-conformance.test.ts",
@@ -19,9 +23,18 @@ const longest: Readonly<Record<string, readonly string[]>> = {
     "test/pods.test.ts",
     "test/steps.test.ts",
   ],
-  "packages/conformance": ["test/killed.test.ts", "test/sound-backends.test.ts"],
+  "packages/conformance": [
+    "test/claims.test.ts",
+    "test/command.test.ts",
+    "test/interop.test.ts",
+    "test/killed.test.ts",
+    "test/report-page.test.ts",
+    "test/unusual-backends.test.ts",
+    "test/sound-backends.test.ts",
+  ],
   "packages/faces": ["test/conformance.test.ts"],
   "packages/kube-face": ["test/alike/alike.test.ts"],
+  "tests/docs": ["reference-pages.test.ts"],
   // They install the packages, and type what the pages tell a newcomer to type.
   "tests/packaging": [
     "init.test.ts",

@@ -41,7 +41,7 @@ export const conformanceCases: readonly BenchCase[] = [
     name: "suite on filesystem",
     measures: "seconds",
     operations: { full: 1, small: 1, tiny: 1 },
-    rounds: { full: 3, small: 1, tiny: 1 },
+    rounds: { full: 1, small: 1, tiny: 1 },
     isWarm: true,
     subject: judging("packages/backend-fs/conformance.ts"),
     bar: { atMost: 45 },

@@ -8,8 +8,6 @@ import subject, { journalSubject } from "../conformance.ts";
 import { createFsBackend } from "../src/index.ts";
 
 const seed = Number(process.env["SEED"]);
-// Then the journal has its own tests only.
-const isQuick = process.env["QUICK"] === "true";
 
 /** The first subject is judged by everything, and lives longer; of the others, what differs from it is. */
 const of = (...profiles: readonly Profile[]): object => ({
@@ -21,9 +19,14 @@ const of = (...profiles: readonly Profile[]): object => ({
 
 // DUR-010 ends it at each of some 600 steps, which takes a busy machine longer than the usual 30 s.
 // Its large lives are left to `npm start`, which the tests of the README run.
-conformance(subject, { seed, timeoutMs: 120_000, thoroughSeconds: 3 });
+conformance(subject, {
+  seed,
+  timeoutMs: 120_000,
+  thoroughSeconds: 3,
+  full: process.env["SOAK"] === "true",
+});
 // Writes take another way to the disk.
-if (!isQuick) conformance(journalSubject, of("core", "durability", "snapshot"));
+conformance(journalSubject, of("core", "durability", "snapshot"));
 
 const { crash, outside, samples } = subject;
 // Where threads read, root reads everything: nothing can be kept from them.

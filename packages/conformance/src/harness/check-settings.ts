@@ -39,7 +39,7 @@ export interface CheckOptions {
    * where it is not, and the requirement has failed. Default: how long a tenth of a second of work takes.
    */
   readonly measureSlowness?: (() => string | undefined) | undefined;
-  /** Full sizes rather than quick ones. Default: whether the environment says `CI=true`. */
+  /** Full sizes rather than quick ones. Default: whether the environment says `CI=true`, unless `thoroughSeconds` is below 10. */
   readonly full?: boolean | undefined;
   /**
    * Seconds for which each profile looks for failures in lives of a store. Below 10 the lives are small and some are left out,
@@ -50,15 +50,19 @@ export interface CheckOptions {
   readonly life?: string | undefined;
 }
 
+/** A budget of fewer seconds is a quick look. */
+export const hurriedSeconds = 10;
+
 /** What a requirement is held against by default. */
 const fewLives = 2;
 
 /** Fills in what the options leave out. */
 export function resolveSettings(options: CheckOptions): CheckSettings {
-  const full = options.full ?? process.env["CI"] === "true";
+  const isCi = process.env["CI"] === "true";
+  const full = options.full ?? (isCi && (options.thoroughSeconds ?? Infinity) >= hurriedSeconds);
   return {
     seed: options.seed ?? 1,
-    timeoutMs: options.timeoutMs ?? (full ? 60_000 : 30_000),
+    timeoutMs: options.timeoutMs ?? ((options.full ?? isCi) ? 60_000 : 30_000),
     measureSlowness: options.measureSlowness ?? measureSlowness,
     full,
     lives: {

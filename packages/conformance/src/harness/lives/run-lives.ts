@@ -1,6 +1,7 @@
 /** Has stores live through scripted and random steps, and tells the shortest life that goes wrong. */
 
 import { assertLiving, type CheckContext, type LivingContext } from "../check-context.ts";
+import { hurriedSeconds } from "../check-settings.ts";
 import { errorLine } from "../error-line.ts";
 import { nextTurn } from "../next-turn.ts";
 import { currentScope } from "../requirement-scope.ts";
@@ -33,8 +34,7 @@ interface Failure {
   readonly story: readonly string[];
 }
 
-/** A budget of fewer seconds has no room for every script, nor for steps larger than `hurriedSize`. */
-const hurriedSeconds = 10;
+/** A quick look has no room for every script, nor for larger steps than this. */
 const hurriedSize = 24;
 
 /** The same steps several times; each makes choices of its own. */
