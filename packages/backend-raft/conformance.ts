@@ -9,6 +9,7 @@ import { rangeCall, txnCall } from "./src/etcd/messages.ts";
 import { createRaftBackend } from "./src/index.ts";
 import { layoutOf } from "./src/layout.ts";
 import { currentGeneration } from "./src/load-generation.ts";
+import { removeKeys } from "./src/remove-keys.ts";
 
 /** A cluster that is there already, for processes that this one starts. */
 const variable = "ENGENHO_RAFT_ENDPOINTS";
@@ -24,6 +25,7 @@ const subject: Subject = defineSubject({
     await copyInstant(prefixOf(context), prefixOf(survivor));
     return open(survivor);
   },
+  cleanup: (context) => withClient((client) => removeKeys(client, layoutOf(prefixOf(context)).all)),
   damage: { truncate },
   module: import.meta.url,
   samples: samplesFrom(new URL("../../examples/manifests", import.meta.url)),

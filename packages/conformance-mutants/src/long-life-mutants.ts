@@ -141,6 +141,45 @@ export const longLifeMutants: readonly Mutant[] = [
     })),
   },
   {
+    id: "feed-loses-changes-while-away",
+    title: "goes on from the newest position after a lost connection",
+    breaks: ["EXT-014"],
+    make: (reached) => {
+      // By directory, since stores are judged side by side.
+      const away = new Set<string>();
+      let opening = "";
+      const subject = followed(undefined, (_, sound) => {
+        const directory = opening;
+        opening = "";
+        return {
+          driver: {
+            changes: async (...args) =>
+              (async function* () {
+                for await (const event of await sound.changes(...args)) {
+                  if (away.has(directory)) reached();
+                  yield away.has(directory) ? { ...event, changes: [] } : event;
+                }
+              })(),
+          },
+        };
+      })(reached);
+      return {
+        ...subject,
+        open: (context) => {
+          opening = context.directory;
+          return subject.open(context);
+        },
+        disconnect: async ({ directory }) => {
+          away.add(directory);
+          return async () => {
+            for (let turn = 0; turn < 20; turn++) await nextTurn();
+            away.delete(directory);
+          };
+        },
+      };
+    },
+  },
+  {
     id: "watch-idle-timeout",
     title: "ends a watch without a word after five minutes",
     breaks: ["WATCH-038"],

@@ -42,6 +42,8 @@ export interface Instance extends Endable {
   cutPower(): Promise<StoreBackend>;
   /** Somebody else who writes to the store. Skips the requirement if the subject has nobody. */
   outside(): Promise<OutsideWriter>;
+  /** Breaks the connections of the open handles, as the subject's `disconnect` does. */
+  disconnect?(): Promise<(() => Promise<void>) | void>;
   /** Has the system below the store fail for good. Skips the requirement if the subject cannot. */
   fail(): Promise<void>;
   /**

@@ -66,6 +66,8 @@ const subjectKeys: ReadonlySet<string> = new Set(
     crash: true,
     cutPower: true,
     fail: true,
+    disconnect: true,
+    cleanup: true,
     outside: true,
     steps: true,
     damage: true,
@@ -83,15 +85,34 @@ function subjectFault(exported: unknown): string | undefined {
   if (typeof exported !== "object" || exported === null) {
     return `the default export is ${inspect(exported, { depth: 0 })}, not a subject`;
   }
-  const { name, open, reopen, crash, cutPower, fail, outside, samples, knownFailures } =
-    exported as Record<keyof Subject, unknown>;
+  const {
+    name,
+    open,
+    reopen,
+    crash,
+    cutPower,
+    fail,
+    outside,
+    disconnect,
+    cleanup,
+    samples,
+    knownFailures,
+  } = exported as Record<keyof Subject, unknown>;
   const stranger = Object.keys(exported).find((key) => !subjectKeys.has(key));
   if (stranger !== undefined) {
     return `a subject has no "${stranger}"; it may have ${[...subjectKeys].join(", ")}`;
   }
   if (typeof name !== "string" || name === "") return "the subject has no name";
   if (typeof open !== "function") return "the subject has no open(): expected a function";
-  for (const [key, value] of Object.entries({ reopen, crash, cutPower, fail, outside })) {
+  for (const [key, value] of Object.entries({
+    reopen,
+    crash,
+    cutPower,
+    fail,
+    outside,
+    disconnect,
+    cleanup,
+  })) {
     if (value !== undefined && typeof value !== "function")
       return `the subject's ${key} is no function`;
   }

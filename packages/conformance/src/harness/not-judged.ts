@@ -13,6 +13,7 @@ const manifest: SubjectManifest = { write: () => "", read: () => undefined };
 const means: readonly (readonly [missing: string, what: string, given: Partial<Subject>])[] = [
   ["reopen()", "whether a second handle meets the first in one place", { reopen: never }],
   ["fail()", "what happens after a failure of the system", { fail: never }],
+  ["disconnect()", "what happens after a lost connection", { disconnect: never }],
   ["outside()", "what others write to the system", { outside: never }],
   [
     "manifest",

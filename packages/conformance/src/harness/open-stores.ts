@@ -45,6 +45,7 @@ export class OpenStores {
       whileOpen: (act) => this.#whileOpen(act),
       openInstance: (open, onStep) => this.#openInstance(open, onStep),
       removeDirectory: async (directory) => {
+        await this.#cleanUp(directory);
         this.#directories.splice(this.#directories.indexOf(directory), 1);
         await removeTemporaryDirectory(directory);
       },
@@ -65,7 +66,7 @@ export class OpenStores {
     return new StoreInstance(this.#keeper, this.#makeDirectory(), this.#seed, onStep).open(open);
   }
 
-  /** Closes every backend, the last opened first. Each may be without progress for `boundMs`. */
+  /** Closes every backend, the last opened first, and has the subject clean up. Each may be without progress for `boundMs`. */
   async close(boundMs: number): Promise<Closing> {
     this.#ended = true;
     this.#ending.abort();
@@ -86,7 +87,19 @@ export class OpenStores {
         problems.push(`close() failed: ${errorLine(error)}`);
       }
     }
+    for (const directory of this.#subject.cleanup === undefined ? [] : this.#directories) {
+      try {
+        if ((await settleUnlessIdle(this.#cleanUp(directory), boundMs, scope)) === timedOut)
+          late.push(`cleanup() did not settle within ${formatDuration(boundMs)}`);
+      } catch (error) {
+        problems.push(`cleanup() failed: ${errorLine(error)}`);
+      }
+    }
     return { problems, late };
+  }
+
+  async #cleanUp(directory: string): Promise<void> {
+    await this.#subject.cleanup?.({ directory, seed: this.#seed, step: () => {} });
   }
 
   /** The files still open below the stores' directories. */

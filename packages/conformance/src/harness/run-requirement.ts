@@ -128,6 +128,7 @@ async function check(
       left: (...args) => instance.left(...args),
       killed: (script) => instance.killed(script),
       outside: () => instance.outside(),
+      disconnect: async () => instance.disconnect?.(),
       fail: () => instance.fail(),
       damage: (way, ref) => instance.damage(way, ref),
       outdate: () => instance.outdate(),

@@ -110,6 +110,12 @@ export class StoreInstance implements Instance {
     await subject.fail(this.#context);
   }
 
+  async disconnect(): Promise<(() => Promise<void>) | void> {
+    const { subject } = this.#keeper;
+    if (subject.disconnect === undefined) throw new SkipSignal("the subject has no disconnect()");
+    return await subject.disconnect(this.#context);
+  }
+
   async outside(): Promise<OutsideWriter> {
     const { subject } = this.#keeper;
     if (subject.outside !== undefined) return await subject.outside(this.#context);

@@ -86,7 +86,8 @@ export interface Subject {
   reopen?(context: StoreContext): Promise<StoreBackend>;
   /**
    * Leaves of this context's store what a sudden end of the process at the instant of the call would: copies it into
-   * the place of `survivor`, which is empty, before it awaits anything, and opens the copy.
+   * the place of `survivor`, which is empty, before it awaits anything, and opens the copy. A server that can only be reached
+   * asynchronously outlives its client: copy what it holds at one later instant, in one transaction, and leave `steps` out.
    */
   crash?(context: StoreContext, survivor: StoreContext): Promise<StoreBackend>;
   /**
@@ -119,6 +120,13 @@ export interface Subject {
    * the store is `shared`. A backend that claims `externalWrites` needs the one or the other.
    */
   outside?(context: StoreContext): Promise<OutsideWriter>;
+  /**
+   * Breaks the connections of the handles that are open on this context's store; `outside`, or a handle that is opened afterwards,
+   * still reaches it. If they are kept from connecting again, resolves to the function that ends that.
+   */
+  disconnect?(context: StoreContext): Promise<(() => Promise<void>) | void>;
+  /** Removes what a store has outside its directory: a schema, keys. Called once for each context, after its handles are closed. */
+  cleanup?(context: StoreContext): Promise<void>;
   /**
    * Writes and reads manifests that the backend's system takes. Default: what the suite makes up, for stores that take any
    * content.

@@ -33,7 +33,7 @@ export function wrapSubject(
     }
   };
   const { reopen, crash, cutPower, fail, outside, steps, damage } = subject;
-  const { manifest, samples, knownFailures } = subject;
+  const { disconnect, cleanup, manifest, samples, knownFailures } = subject;
   // Called as methods: a subject may be an object of a class.
   return {
     name,
@@ -43,6 +43,8 @@ export function wrapSubject(
     ...(cutPower && { cutPower: (...contexts) => wrapped(cutPower.call(subject, ...contexts)) }),
     ...(fail && { fail: (context) => fail.call(subject, context) }),
     ...(outside && { outside: (context) => outside.call(subject, context) }),
+    ...(disconnect && { disconnect: (context) => disconnect.call(subject, context) }),
+    ...(cleanup && { cleanup: (context) => cleanup.call(subject, context) }),
     ...(steps && { steps }),
     ...(damage && { damage }),
     ...(manifest && { manifest }),

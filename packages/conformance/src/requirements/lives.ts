@@ -22,6 +22,7 @@ import {
   crashIn,
   crowd,
   damage,
+  disconnect,
   disturb,
   endRestoring,
   everyFormat,
@@ -384,4 +385,14 @@ export const livesWithOthers: Requirement = externalMust({
       agree,
     ],
   ),
+});
+
+export const lostConnections: Requirement = externalMust({
+  id: "EXT-014",
+  title:
+    "A handle whose connection breaks and comes back shows what others wrote meanwhile; its watches deliver it, start over, or reject with `unavailable` or `timeout`.",
+  why: "Notifications that are sent while a client is away are lost, and its cache would stay wrong for good.",
+  fix: "After connecting again, go on from the last position that was seen, or load everything anew.",
+  appliesTo: (_, subject) => subject?.disconnect !== undefined,
+  check: scripted(fill, follow, [disconnect, 8], compare, [write, 4]),
 });

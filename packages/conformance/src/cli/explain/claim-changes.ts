@@ -32,6 +32,7 @@ export const ableSetup: Setup = {
   subject: {
     ...{ name: "able", open: never, reopen: never, crash: never, cutPower: never, fail: never },
     outside: never,
+    disconnect: never,
     steps: true,
     damage: { truncate: never, block: never, alter: never, outdate: never },
   },
@@ -75,7 +76,7 @@ export const changes: readonly Change[] = [
       return { capabilities, subject: { ...subject, damage: rest } };
     },
   })),
-  ...(["reopen", "crash", "fail", "outside", "steps"] as const).map((means) => ({
+  ...(["reopen", "crash", "fail", "outside", "disconnect", "steps"] as const).map((means) => ({
     claim: `subject.${means}`,
     says: `the subject has no \`${means}\``,
     otherwise: `the subject has \`${means}\``,

@@ -286,4 +286,5 @@ export const knownBugs: Readonly<Record<string, string>> = {
   "EXT-011": "keeps what others have created when it restores",
   "EXT-012": "denies external writes and shows them",
   "EXT-013": "reads its position a turn after the entries that it loads",
+  "EXT-014": "goes on from the newest position after a lost connection",
 };

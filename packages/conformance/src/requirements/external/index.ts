@@ -1,6 +1,6 @@
 /** The EXT chapter: every requirement of the external profile, by number. */
 
-import { livesWithOthers } from "../lives.ts";
+import { livesWithOthers, lostConnections } from "../lives.ts";
 import type { Requirement } from "../requirement.ts";
 import { externalDeniedRequirements } from "./denied.ts";
 import { externalReadRequirements } from "./reads.ts";
@@ -13,4 +13,5 @@ export const externalRequirements: readonly Requirement[] = [
   ...externalWriteRequirements,
   ...externalDeniedRequirements,
   livesWithOthers,
+  lostConnections,
 ];

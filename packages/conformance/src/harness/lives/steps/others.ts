@@ -1,7 +1,9 @@
 /** Steps of others: further handles of a store, and other clients of its system. */
 
-import { referenceKey, type StoreBackend } from "@engenho/sdk";
+import { BackendError, referenceKey, type StoreBackend } from "@engenho/sdk";
 import { rejection } from "../../assertions.ts";
+import { errorLine } from "../../error-line.ts";
+import { hitLimit, patienceMs } from "../../patience.ts";
 import { noteProgress } from "../../requirement-scope.ts";
 import { over } from "../conditions.ts";
 import type { Life, Write } from "../life.ts";
@@ -162,6 +164,33 @@ export const undo: Act = async (life, random) => {
     await life.get(ref, as);
     await life.watches.settle();
   }
+};
+
+/** Others write while the handle is cut off. It comes back by itself; its watches go on, or say that they cannot. */
+export const disconnect: Act = async (life, random, size) => {
+  await life.watches.settle();
+  life.say(`break the connection; another client writes ${size} times; let it come back`);
+  const reconnect = await life.instance.disconnect?.();
+  try {
+    for (let i = 0; i < size; i++) await writeOutside(life, life.change(random, life.ref(random)));
+  } finally {
+    await reconnect?.();
+  }
+  const { kind } = life.ref(random);
+  for (const end = performance.now() + patienceMs(); ;) {
+    const refusal = await rejection(life.backend.list(kind, undefined, life.drafts.fullest(kind)));
+    if (refusal === undefined) break;
+    if (!BackendError.is(refusal.value) || !refusal.value.retryable) throw refusal.value;
+    if (performance.now() > end) hitLimit(`it has not come back: ${errorLine(refusal.value)}`);
+    await new Promise((resolve) => setTimeout(resolve, 50));
+  }
+  for (const reader of [...life.watches.readers]) {
+    const failure = await rejection(reader.settle());
+    if (failure === undefined) continue;
+    if (!/\[(?:unavailable|timeout)\]/.test(errorLine(failure.value))) throw failure.value;
+    await rejection(life.watches.shut(reader, ["close"]));
+  }
+  await life.catchUp();
 };
 
 /** More changes than a feed hands over at once, or keeps, while the handle is asked nothing. */

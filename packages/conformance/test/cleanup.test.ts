@@ -1,0 +1,30 @@
+/** Stores outside the suite's directories are removed by their subject. */
+
+import { expect, test } from "vitest";
+import inMemory from "../subjects/in-memory.ts";
+import { judge, requirement } from "./support/fake-backend.ts";
+
+test("each store is cleaned up once, after its close, also where the check fails", async () => {
+  const stores = new Map<string, Awaited<ReturnType<typeof inMemory.open>>>();
+  const states: unknown[] = [];
+  const check = requirement("T-1", async (context) => {
+    await (await context.openAnother()).discard();
+    throw new Error("wrong");
+  });
+  await judge([check], {
+    name: "elsewhere",
+    open: async (context) => {
+      const store = await inMemory.open(context);
+      stores.set(context.directory, store);
+      return store;
+    },
+    cleanup: async ({ directory }) => void states.push(stores.get(directory)?.diagnostics().state),
+  });
+  expect(states).toEqual(["closed", "closed", "closed"]);
+});
+
+test("a cleanup that fails is named", async () => {
+  const subject = { ...inMemory, cleanup: () => Promise.reject(new Error("in use")) };
+  const { requirements } = await judge([requirement("T-1", async () => {})], subject);
+  expect(requirements).toMatchObject([{ status: "failed", message: "cleanup() failed: in use" }]);
+});
