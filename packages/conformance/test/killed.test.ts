@@ -2,10 +2,11 @@
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtemp, readFile, rm, watch } from "node:fs/promises";
+import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Writable } from "node:stream";
+import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { serialize } from "node:v8";
 import { BackendError } from "@engenho/sdk";
@@ -65,14 +66,13 @@ test("a process that hangs is gone when the requirement's time is up", async () 
   const note = join(place, "pid");
   vi.stubEnv("HANGS_NOTE", note);
   // Its time is up once it hangs, however long a process takes to start.
-  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
   try {
     const judging = judgeOne(async (context) => {
       const script = { clients: [], acknowledged: 1, turns: 0 };
       await context.killed(script);
     }, hangs);
-    for await (const _ of watch(place))
-      if ((await readFile(note, "utf8").catch(() => "")) !== "") break;
+    while ((await readFile(note, "utf8").catch(() => "")) === "") await sleep(10);
     vi.advanceTimersByTime(60_000);
     vi.useRealTimers();
     expect((await judging).message).toMatch(/timed out/);
