@@ -3,6 +3,7 @@
 import { availableParallelism } from "node:os";
 import { type TestProjectInlineConfiguration, defineConfig } from "vitest/config";
 import { leftToCi } from "./tools/tests/left-to-ci.ts";
+import { PackagingFirst } from "./tools/tests/packaging-first.ts";
 import { SlowestFiles } from "./tools/tests/slowest-files.ts";
 
 /** What random choices depend on: the same ones each time, but for `npm run soak`, which looks for new ones. */
@@ -12,9 +13,22 @@ const seed =
 
 const setupFiles = [`${import.meta.dirname}/tools/tests/seed-properties.ts`];
 
+/** For the processes that tests start. */
+const env = {
+  // They run from source too.
+  NODE_OPTIONS: "--conditions=@engenho/source",
+  SEED: seed,
+  // etcd and kube-apiserver begin with small heaps, which Go would collect all the time.
+  GOGC: "300",
+};
+
+/** Where etcd is not what is tested, and no power is lost, it need not wait for the disk. */
+const unsynced = { ...env, ETCD_UNSAFE_NO_FSYNC: "true" };
+
 const projects: readonly TestProjectInlineConfiguration[] = [
   // They compute and wait for nothing: what takes long has met a busy machine.
-  project("packages/sdk", { testTimeout: 120_000, setupFiles }),
+  // Loading the SDK takes longer than most of its files, so they share processes: a test undoes what it changes in one.
+  project("packages/sdk", { testTimeout: 120_000, setupFiles, isolate: false }),
   // Whole suites, several of them in some tests.
   project("packages/conformance", { testTimeout: 120_000, hookTimeout: 120_000 }),
   project("packages/conformance-mutants", { testTimeout: 120_000, setupFiles }),
@@ -27,9 +41,9 @@ const projects: readonly TestProjectInlineConfiguration[] = [
     expect: { poll: { timeout: 200_000 } },
   }),
   // Real servers and many runs of kubectl.
-  project("packages/kube-face", { testTimeout: 120_000, hookTimeout: 240_000 }),
+  project("packages/kube-face", { env: unsynced, testTimeout: 120_000, hookTimeout: 240_000 }),
   // A real etcd is among what is mixed.
-  project("packages/faces", { testTimeout: 120_000, hookTimeout: 240_000 }),
+  project("packages/faces", { env: unsynced, testTimeout: 120_000, hookTimeout: 240_000 }),
   // A real systemd, shared by the stores of each file.
   project("packages/backend-systemd", {
     setupFiles,
@@ -39,6 +53,7 @@ const projects: readonly TestProjectInlineConfiguration[] = [
   }),
   project("packages/cli", { testTimeout: 120_000 }),
   project("packages/backend-kube", {
+    env: unsynced,
     testTimeout: 120_000,
     hookTimeout: 1_200_000,
     expect: { poll: { timeout: 60_000 } },
@@ -65,6 +80,7 @@ export default defineConfig({
     projects: [...projects],
     // vitest would leave one core to itself; but much of this waits for disks, servers and timers.
     maxWorkers: Math.max(3, availableParallelism() - 1),
+    sequence: { sequencer: PackagingFirst },
     reporters: ["default", "json", new SlowestFiles()],
     outputFile: { json: "reports/vitest.json" },
   },
@@ -87,8 +103,7 @@ function project(
       testTimeout: 20_000,
       // What is waited for is another process as a rule, on a machine that has others to do.
       expect: { poll: { timeout: 10_000 } },
-      // For the processes that tests start: they run from source too.
-      env: { NODE_OPTIONS: "--conditions=@engenho/source", SEED: seed },
+      env,
       ...options,
     },
   };

@@ -33,7 +33,13 @@ export class Shell implements AsyncDisposable {
     for (const { context } of config.contexts) context.namespace = namespace;
     await writeFile(join(home, "kubeconfig"), JSON.stringify(config), { mode: 0o600 });
     const path = `${join(home, "bin")}${delimiter}${process.env["PATH"]}`;
-    return new Shell(home, { PATH: path, HOME: home, KUBECONFIG: join(home, "kubeconfig") });
+    // kubectl lives for a moment, and would spend a quarter of it collecting garbage.
+    return new Shell(home, {
+      GOGC: "800",
+      PATH: path,
+      HOME: home,
+      KUBECONFIG: join(home, "kubeconfig"),
+    });
   }
 
   /** Puts another program on its PATH. */

@@ -2,7 +2,11 @@
 
 import { afterEach, expect, test, vi } from "vitest";
 
-afterEach(() => void vi.unstubAllGlobals());
+afterEach(() => {
+  vi.unstubAllGlobals();
+  // Later files of this process must not get the module that has found no setImmediate.
+  vi.resetModules();
+});
 
 test.each([
   { has: "setImmediate", lacks: [] },
