@@ -18,8 +18,8 @@ beforeAll(async () => {
 
 afterAll(() => rm(copy, { recursive: true, force: true }));
 
-function makeDocs(): Promise<CommandResult> {
-  return runCommand(process.execPath, ["tools/docs/main.ts"], copy);
+function makeDocs(...args: readonly string[]): Promise<CommandResult> {
+  return runCommand(process.execPath, ["tools/docs/main.ts", ...args], copy);
 }
 
 test("every import path and every text has a page, and no warning is left", async () => {
@@ -60,7 +60,7 @@ test("what is not described and what links nowhere is named, and fails", async (
   );
   await appendFile(join(copy, "packages/sdk/README.md"), "\n[gone](../no-such-file.md)\n");
 
-  const { code, output } = await makeDocs();
+  const { code, output } = await makeDocs("--check");
   expect(code).not.toBe(0);
   const problems = [
     /stub\.undescribed \(Variable\).* not have any documentation/,

@@ -7,6 +7,7 @@ import { dirname, delimiter, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
 import { type CommandResult, runCommand } from "../run-command.ts";
 import { newcomersEnvironment } from "./newcomers-environment.ts";
+import { commandPart, partVerdict, vitestPart } from "./suite-part.ts";
 
 const modules = join(import.meta.dirname, "../../node_modules");
 const versions = [
@@ -57,8 +58,12 @@ describe.each(versions)("under Node $version", ({ version, node }) => {
 
   test.skipIf(isMissing).each([
     ["its types are right", ["run", "check"], ""],
-    ["its tests pass", ["test"], "passed"],
-    ["it is conformant", ["run", "conformance"], "Conformant: my-backend."],
+    ["its tests pass", ["test", "--", ...vitestPart], "passed"],
+    [
+      "it is conformant",
+      ["run", "conformance", "--", ...commandPart],
+      `${partVerdict}: my-backend.`,
+    ],
   ])("%s: npm %j", async (_, args, shown) => {
     const path = [dirname(node), environment["PATH"]].join(delimiter);
     const there = { ...environment, PATH: path };

@@ -51,6 +51,13 @@ test("npm start installs, judges both backends and ends as README shows", { time
   expect(code, output).toBe(0);
   const [, shown = ""] = blocks("text");
   expect(output.split("\n")).toContain(shown.trim());
+  // This is the one run of the whole suite on the filesystem, and a SHOULD that fails does not change the verdict.
+  const report = await readFile(join(place, "engenho-backends/reports/conformance.json"), "utf8");
+  const subjects: readonly { requirements: { status: string }[] }[] = JSON.parse(report).subjects;
+  const others = subjects.map(({ requirements }) =>
+    requirements.filter(({ status }) => status !== "passed"),
+  );
+  expect(others).toEqual([[], []]);
 });
 
 test("the first command serves manifests to kubectl, until Ctrl-C", async () => {

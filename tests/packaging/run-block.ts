@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { type CommandResult, runCommand } from "../run-command.ts";
 import type { CodeBlock } from "./code-blocks.ts";
 import { oldestNode } from "./oldest-node.ts";
+import { commandPart, vitestPart } from "./suite-part.ts";
 
 const modules = join(import.meta.dirname, "../../node_modules");
 
@@ -29,17 +30,24 @@ function fileName({ code, line }: CodeBlock): string {
 export async function runBlock(block: CodeBlock, reader: Reader): Promise<CommandResult> {
   const code = reader.rewrite(block.code);
   const { directory, environment } = reader;
-  if (block.language === "sh") return runCommand("bash", ["-euc", code], directory, environment);
+  if (block.language === "sh") {
+    const script = code.replace(/^npx conformance \.\/\S+(?!.*--profile)/gm, (command) =>
+      [command, ...commandPart].join(" "),
+    );
+    return runCommand("bash", ["-euc", script], directory, environment);
+  }
 
   const name = fileName(block);
   await writeFile(join(directory, name), code);
   const checked = await checkTypes(name, directory);
   if (checked.code !== 0) return checked;
   if (/from "(vitest|@engenho\/conformance\/vitest)"/.test(code)) {
-    return runCommand(join(modules, ".bin/vitest"), ["run", name, "--root", directory], directory);
+    const part = code.includes("@engenho/conformance/vitest") ? vitestPart : [];
+    const args = ["run", name, "--root", directory, ...part];
+    return runCommand(join(modules, ".bin/vitest"), args, directory);
   }
   const command = /^export default /m.test(code)
-    ? ["node_modules/.bin/conformance", `./${name}`]
+    ? ["node_modules/.bin/conformance", `./${name}`, ...commandPart]
     : [name];
   return runCommand(oldestNode, command, directory, environment);
 }

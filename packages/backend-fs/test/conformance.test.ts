@@ -8,23 +8,23 @@ import subject, { journalSubject } from "../conformance.ts";
 import { createFsBackend } from "../src/index.ts";
 
 const seed = Number(process.env["SEED"]);
+const isSoak = process.env["SOAK"] === "true";
+
+/** Of the variants only the soak asks it: DUR-011 ends the journal at every step too, and the others take the first subject's steps. */
+const everySequence = "DUR-008";
 
 /** The first subject is judged by everything, and lives longer; of the others, what differs from it is. */
 const of = (...profiles: readonly Profile[]): object => ({
   seed,
   thoroughSeconds: 1,
   timeoutMs: 120_000,
-  requirements: requirements.filter(({ profile }) => profiles.includes(profile)),
+  requirements: requirements.filter(
+    ({ id, profile }) => profiles.includes(profile) && (isSoak || id !== everySequence),
+  ),
 });
 
-// DUR-010 ends it at each of some 600 steps, which takes a busy machine longer than the usual 30 s.
-// Its large lives are left to `npm start`, which the tests of the README run.
-conformance(subject, {
-  seed,
-  timeoutMs: 120_000,
-  thoroughSeconds: 3,
-  full: process.env["SOAK"] === "true",
-});
+// `npm start` judges it by everything, in tests/packaging/readme.test.ts. This adds other seeds and full sizes.
+if (isSoak) conformance(subject, { seed, timeoutMs: 120_000, thoroughSeconds: 3, full: true });
 // Writes take another way to the disk.
 conformance(journalSubject, of("core", "durability", "snapshot"));
 

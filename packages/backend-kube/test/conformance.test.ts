@@ -13,12 +13,14 @@ test("there is a kube-apiserver to judge it on", ({ skip }) => {
   expect(server?.name).toBe("kube-apiserver");
 });
 
-/** With reads from memory these are other than before. */
-const ofReads: ReadonlySet<Profile> = new Set(["core", "concurrency", "external"]);
+const full = process.env["SOAK"] === "true";
+
+/** Reads from memory show where there are several clients. */
+const ofReads = new Set<Profile>(["concurrency", "external"]);
+if (full) ofReads.add("core");
 
 if (server !== undefined) {
   const { default: subject, kubeSubject } = await import("../conformance.ts");
-  const full = process.env["SOAK"] === "true";
   // Each call goes to real processes, which a busy machine lets wait.
   const settings = { seed: Number(process.env["SEED"]), timeoutMs: 120_000, full };
   conformance(subject, { ...settings, thoroughSeconds: full ? undefined : 3 });
@@ -31,14 +33,14 @@ if (server !== undefined) {
 
 // The command finds this file's server in its environment.
 test.skipIf(server === undefined)(
-  "snapshots travel between a cluster, a directory, memory and etcd",
+  "snapshots travel between a cluster and other stores",
   // As in the suite's tests, the command gives up by itself where a store makes no progress.
   { timeout: 0 },
   async () => {
     const subjects = [
       "../../conformance/subjects/in-memory.ts",
-      "../../backend-fs/conformance.ts",
-      "../../backend-raft/conformance.ts",
+      // Every subject multiplies the cells.
+      ...(full ? ["../../backend-fs/conformance.ts", "../../backend-raft/conformance.ts"] : []),
       "./interop-subject.ts",
     ];
     const command = ["../../conformance/src/cli/bin.ts", "interop", ...subjects];
@@ -47,6 +49,7 @@ test.skipIf(server === undefined)(
         resolve(out + errors),
       );
     });
-    expect(output).toMatch(/(^.*( +identical){4} *\n){4}/m);
+    const { length } = subjects;
+    expect(output).toMatch(new RegExp(`(^.*( +identical){${length}} *\n){${length}}`, "m"));
   },
 );

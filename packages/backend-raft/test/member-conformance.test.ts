@@ -14,6 +14,8 @@ const server = await serverForTests(etcd);
  * The cluster's subject is judged by them (conformance.ts), and member.test.ts kills members.
  */
 const suddenEnds: ReadonlySet<string> = new Set(["CORE-102", "CORE-103"]);
+/** Each store starts an etcd. A member differs from the cluster in how it opens and closes; the soak asks the rest too. */
+const asked = process.env["SOAK"] === "true" ? /^CORE-/ : /^CORE-(0[01]|1)/;
 /** Where each store's member listens for clients. */
 const clientUrls = new Map<string, string>();
 
@@ -36,9 +38,7 @@ if (server !== undefined) {
     seed: Number(process.env["SEED"]),
     timeoutMs: 120_000,
     thoroughSeconds: 1,
-    requirements: requirements.filter(
-      ({ id, profile }) => profile === "core" && !suddenEnds.has(id),
-    ),
+    requirements: requirements.filter(({ id }) => asked.test(id) && !suddenEnds.has(id)),
   });
 }
 

@@ -59,9 +59,23 @@ const failuresOf = async (subject: Subject, filter?: string): Promise<string[]> 
   return failed.map(({ id, message }) => `${id} ${message}`);
 };
 
+/** Claims that bear on a few profiles only; the soak judges these backends by all. */
+const bearsOn: Readonly<Record<string, string>> = {
+  "a restore that is resumable": "SNAP-",
+  "a snapshot per kind": "SNAP-",
+  "creates only": "/^(CORE|CONC)-/",
+  "no resume": "/^(WATCH|CONC)-/",
+  "everything but hcl": "CORE-",
+  "two kinds": "CORE-",
+  "preconditions for the second kind only": "/^(CORE|CONC)-/",
+  "no preconditions for the first kind": "/^(CORE|CONC)-/",
+  "read-your-writes": "CONC-",
+};
+
 describe("claiming less is conformant", () => {
-  test.each(Object.entries(denials))("%s", async (_, claims) => {
-    expect(await failuresOf(memory(claims))).toEqual([]);
+  test.each(Object.entries(denials))("%s", async (name, claims) => {
+    const filter = process.env["SOAK"] === "true" ? undefined : bearsOn[name];
+    expect(await failuresOf(memory(claims), filter)).toEqual([]);
   });
 
   test("a store that keeps its state", async () => {

@@ -145,7 +145,7 @@ describe("exit status 1: not conformant", () => {
 
 describe("exit status 0: conformant", () => {
   test("the in-memory backend, with a table and a verdict", async () => {
-    const { status, stdout, stderr } = await runCommand(["subjects/in-memory.ts"]);
+    const { status, stdout, stderr } = await runCommand(["subjects/in-memory.ts", "--lives=1"]);
     expect(stderr).toBe("");
     expect(stdout).toMatch(/^subject +profile +result +passed +failed +skipped +not applicable$/m);
     expect(stdout).toMatch(/^in-memory +core +conformant +\d+ +0 +0 +\d+$/m);

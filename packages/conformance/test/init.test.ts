@@ -144,7 +144,12 @@ describe("names", () => {
 });
 
 test("the scaffolded backend is conformant, with nothing skipped", async () => {
-  const report = await runSuite([scaffolded], requirements, { seed: 1, full: false });
+  const thoroughSeconds = process.env["SOAK"] === "true" ? undefined : 1;
+  const report = await runSuite([scaffolded], requirements, {
+    seed: 1,
+    full: false,
+    thoroughSeconds,
+  });
   expect(isConformant(report)).toBe(true);
   const skipped = report.subjects[0]?.requirements.filter(({ status }) => status !== "passed");
   expect(skipped).toEqual([]);

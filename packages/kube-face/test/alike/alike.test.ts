@@ -19,6 +19,7 @@ const [client, server, store] = [
 ];
 
 const defaultNamespace = "default";
+const isSoak = process.env["SOAK"] === "true";
 
 function closedLater<Thing extends AsyncDisposable>(thing: Thing): Thing {
   onTestFinished(async () => thing[Symbol.asyncDispose]());
@@ -39,8 +40,8 @@ const everyStore: OpenStores = async (endpoints) => {
   const cluster = (prefix: string) => createRaftBackend({ endpoints, prefix, defaultNamespace });
   return {
     memory: await createInMemoryBackend({ defaultNamespace }),
-    directory: await directory("alone"),
-    etcd: await cluster("alone"),
+    // The mix has both as parts.
+    ...(isSoak && { directory: await directory("alone"), etcd: await cluster("alone") }),
     mix: await mix({
       routes: [
         { kinds: ["ConfigMap"], backend: await createInMemoryBackend({ defaultNamespace }) },
@@ -52,7 +53,7 @@ const everyStore: OpenStores = async (endpoints) => {
   };
 };
 
-const fewStores = process.env["SOAK"] === "true" ? everyStore : inMemory;
+const fewStores = isSoak ? everyStore : inMemory;
 
 /*
  * A script has one command a line. `# differs: why` marks one that is known to show something else. `await` marks one that is
