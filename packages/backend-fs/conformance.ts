@@ -1,7 +1,6 @@
 /** The filesystem backend under judgement. */
 
 import {
-  copyFileSync,
   existsSync,
   lstatSync,
   mkdirSync,
@@ -20,6 +19,7 @@ import { defineSubject, samplesFrom, type StoreContext, type Subject } from "@en
 import { decodeEnvelope, type ResourceRef, type StoreBackend } from "@engenho/sdk";
 import { inProcessRunner } from "./src/commit/job-runners.ts";
 import type { Disk } from "./src/disk.ts";
+import { gatherEvidence } from "./src/evidence/gather-evidence.ts";
 import { type FileOperations, modifiedOf, secondsOf } from "./src/file-operations.ts";
 import { createFsBackend, type FsBackendOptions } from "./src/index.ts";
 import { storePath } from "./src/layout.ts";
@@ -31,8 +31,14 @@ import { RecordedDisk } from "./test/recorded-disk.ts";
 /** What lies below the stores that were made here: real directories, and which of them was synced. */
 const disks = new Map<string, RecordedDisk>();
 
+/** What sudden ends have left: too many stores to start threads for each. */
+const copies = new Set<string>();
+
 /** The directories whose stores are to meet a failed fsync. */
 const failing = new Set<string>();
+
+/** The thousands of stores of a run are on one filesystem, which is probed once. */
+let evidence: ReturnType<typeof gatherEvidence> | undefined;
 
 /** What a subject opens its stores with. */
 type Options = Pick<FsBackendOptions, "journal">;
@@ -55,6 +61,8 @@ function fsSubject(name: string, options: Options): Subject {
     },
     async reopen(context) {
       failing.delete(context.directory);
+      if (copies.has(context.directory))
+        return await openObserved(context, options, directOperations);
       // A record that has missed a change stays wrong, also once the files agree with it again.
       if (disks.get(context.directory)?.isWhole() === false) disks.delete(context.directory);
       const disk = disks.get(context.directory);
@@ -65,10 +73,12 @@ function fsSubject(name: string, options: Options): Subject {
     },
     async crash(context, survivor) {
       copyInstant(rootOf(context), rootOf(survivor));
+      copies.add(survivor.directory);
       return await openObserved(survivor, options, directOperations);
     },
     async cutPower({ directory, seed }, survivor) {
       disks.get(directory)?.losePower(survivor.directory, seed);
+      copies.add(survivor.directory);
       return await openObserved(survivor, options, directOperations);
     },
     fail: async ({ directory }) => void failing.add(directory),
@@ -130,6 +140,7 @@ function openObserved(
   const disk: Disk = {
     operations,
     makeRunner: (place) => inProcessRunner(place, operations, readAsAnybody),
+    gatherEvidence: (root) => (evidence ??= gatherEvidence(root)),
   };
   return openFsBackend({ root: rootOf(context), ...options }, disk);
 }
@@ -191,7 +202,8 @@ function copyTree(from: string, to: string): void {
     if (entry.isDirectory()) copyTree(source, target);
     else if (entry.isSymbolicLink()) symlinkSync(readlinkSync(source), target);
     else {
-      copyFileSync(source, target);
+      // Not copyFileSync, which truncates: ext4 then flushes each copy.
+      writeFileSync(target, readFileSync(source), { mode: statSync(source).mode });
       const seconds = secondsOf(Number(statSync(source, { bigint: true }).mtimeNs / 1_000n));
       utimesSync(target, seconds, seconds);
     }

@@ -3,6 +3,7 @@
 import type { JobRunner } from "./commit/job.ts";
 import { threadRunner } from "./commit/job-runners.ts";
 import type { WorkerPlace } from "./commit/file-worker.ts";
+import type { PlatformEvidence } from "./evidence/platform-evidence.ts";
 import { type FileOperations, fileOperations } from "./file-operations.ts";
 
 /** Everything that changes the tree goes through one of the two; the lock file alone is root-lock.ts's own. */
@@ -11,6 +12,8 @@ export interface Disk {
   readonly operations: FileOperations;
   /** For writes, and for reading what is there. */
   readonly makeRunner: (place: WorkerPlace) => JobRunner;
+  /** Default: probes in the root itself. */
+  readonly gatherEvidence?: (root: string) => Promise<PlatformEvidence>;
 }
 
 /** The operating system's own, with threads for writes. */

@@ -62,7 +62,7 @@ export async function openRoot(
     const present = await acceptMeta(location, faceName);
     if (present !== undefined) await lock.holdToo(metaFile);
     await refuseForeignContents(tree, present !== undefined);
-    const platform = await examinePlatform(location, durability, pinned);
+    const platform = await examinePlatform(location, durability, pinned, disk.gatherEvidence);
     const meta = present ?? { faceName: faceName ?? defaultFaceName };
     if (present === undefined) {
       // Whatever is asked of writes: torn by a loss of power, it would keep the whole root from opening.

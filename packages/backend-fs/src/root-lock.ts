@@ -185,7 +185,8 @@ async function writeHolder(descriptor: number): Promise<void> {
   try {
     const found = await readStart(descriptor);
     if (found !== "" && !holderPattern.test(found)) return; // somebody's file: not ours to overwrite
-    await promisify(ftruncate)(descriptor, 0);
+    // ext4 flushes a file that was truncated when it is closed.
+    if (found !== "") await promisify(ftruncate)(descriptor, 0);
     await promisify(write)(
       descriptor,
       new TextEncoder().encode(`${process.pid}\n`),

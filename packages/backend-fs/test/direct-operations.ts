@@ -1,5 +1,6 @@
 /** File operations that use no thread, so that they finish in the order in which they are called. */
 
+import { lstatSync, unlinkSync } from "node:fs";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { syncFileOperations as blocking } from "../src/commit/sync-file-operations.ts";
 import type { FileOperations } from "../src/file-operations.ts";
@@ -13,6 +14,13 @@ function inNextTurn<Args extends unknown[], Result>(
     return operation(...args);
   };
 }
+
+/** ext4 flushes a file that is renamed over another. No other operation of this thread can come between the two calls. */
+const renameWithoutFlush: FileOperations["rename"] = (from, to) => {
+  if ([to, from].every((path) => lstatSync(path, { throwIfNoEntry: false })?.isFile()))
+    unlinkSync(to);
+  return blocking.rename(from, to);
+};
 
 /** The operating system's, except that an fsync only takes its turn: what a loss of power leaves is up to RecordedDisk. */
 export const directOperations: FileOperations = {
@@ -30,7 +38,7 @@ export const directOperations: FileOperations = {
   sync: () => nextTurn(),
   syncData: () => nextTurn(),
   close: inNextTurn(blocking.close),
-  rename: inNextTurn(blocking.rename),
+  rename: inNextTurn(renameWithoutFlush),
   unlink: inNextTurn(blocking.unlink),
   makeDirectory: inNextTurn(blocking.makeDirectory),
   removeDirectory: inNextTurn(blocking.removeDirectory),

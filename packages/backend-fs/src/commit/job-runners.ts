@@ -144,7 +144,10 @@ class Thread {
   constructor(place: WorkerPlace) {
     // Nothing that this process was started with (loaders, inspectors, NODE_OPTIONS) is for a thread of ours.
     const name = "engenho-fs";
-    this.#worker = new Worker(script, { workerData: place, execArgv: [], env: {}, name });
+    // The exception is the compile cache: from source, a thread takes three times as long to start without it.
+    const cache = process.env["NODE_COMPILE_CACHE"];
+    const env = cache === undefined ? {} : { NODE_COMPILE_CACHE: cache };
+    this.#worker = new Worker(script, { workerData: place, execArgv: [], env, name });
     this.#worker.unref();
     this.#worker.once("online", () => (this.#hasBegun = true));
     this.#worker.on("message", (answer: WorkerAnswer) => {

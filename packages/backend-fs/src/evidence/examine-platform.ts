@@ -33,8 +33,9 @@ export async function examinePlatform(
   root: string,
   durability: PromisedDurability,
   pinned: PinnedProfile | undefined,
+  gather: (root: string) => Promise<PlatformEvidence> = gatherEvidence,
 ): Promise<PlatformFindings> {
-  const evidence = await gatherEvidence(root);
+  const evidence = await gather(root);
   const admission = admit(root, evidence, durability);
   const found = profileOf(evidence, admission);
   if (pinned !== undefined) compareProfiles(pinned.path, root, pinned.content, found);
