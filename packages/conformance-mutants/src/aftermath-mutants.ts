@@ -57,7 +57,7 @@ export const aftermathMutants: readonly Mutant[] = [
     id: "compaction-drops-damage",
     title: "leaves out at a compaction what it cannot read",
     breaks: ["DUR-024"],
-    says: /get of the damaged/,
+    says: /damaged entries/,
     make: durable(undefined, (disk, reached) =>
       compacting(disk, () => {
         for (const [key, { envelope }] of disk)

@@ -79,7 +79,7 @@ export const claimMutants: readonly Mutant[] = [
   {
     id: "claims-more-formats",
     title: "claims a format that it does not take",
-    breaks: ["CORE-012", "CORE-039", "CORE-047", "CORE-049", "CORE-092"],
+    breaks: ["CORE-012", "CORE-039", "CORE-047", "CORE-049"],
     mayFail: [
       "CORE-019",
       "CORE-038",

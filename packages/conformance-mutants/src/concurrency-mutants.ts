@@ -46,15 +46,15 @@ export const concurrencyMutants: readonly Mutant[] = [
   {
     id: "delete-carried-out-late",
     title: "carries out a delete long after it was aborted",
-    breaks: ["CONC-005", "CORE-056"],
-    says: /writes that were given up: no order explains client 0/,
+    breaks: ["CONC-005"],
+    says: /aborted-/,
     make: inMemory(deletesLate),
   },
   {
     id: "list-shared-in-flight",
     title: "shares a list that is under way with whoever asks for the same",
     breaks: ["CONC-006"],
-    says: /a list beside writers: no order/,
+    says: /a list beside a writer/,
     make: inMemory(sharesLists),
   },
   {
@@ -68,21 +68,21 @@ export const concurrencyMutants: readonly Mutant[] = [
     id: "snapshot-shared-in-flight",
     title: "shares a snapshot that is under way with whoever asks for one",
     breaks: ["CONC-008"],
-    says: /a snapshot beside writers: no order/,
+    says: /a snapshot beside a writer/,
     make: inMemory(sharesSnapshots),
   },
   {
     id: "watch-reads-bodies-late",
     title: "reads the body of an event after its write",
     breaks: ["CONC-009"],
-    says: /modified .*: body: expected "\dx\d+", got "\dx\d+"/,
+    says: /modified .*the bytes differ/,
     make: inMemory(readsEventsLate),
   },
   {
     id: "list-cursor-late",
     title: "takes the cursor of a list after its items",
     breaks: ["CONC-010"],
-    says: /of a list with \d+ of 40 resources, whose reader knows \d+ of 41: no event came/,
+    says: /since the cursor of a list beside a writer/,
     make: inMemory(takesCursorsLate),
   },
 ];

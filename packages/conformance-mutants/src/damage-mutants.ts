@@ -107,7 +107,7 @@ export const damageMutants: readonly Mutant[] = [
     id: "watch-skips-damaged",
     title: "leaves out of watches what it cannot read",
     breaks: ["DUR-014"],
-    says: /watch of the namespace/,
+    says: /watch with the damaged/,
     make: durable((sound, reached) => ({
       watch: async (kind, ...args) => {
         try {
@@ -124,7 +124,7 @@ export const damageMutants: readonly Mutant[] = [
     id: "snapshot-skips-damaged",
     title: "leaves out of snapshots what it cannot read",
     breaks: ["DUR-014"],
-    says: /snapshot that includes/,
+    says: /snapshot with the damaged/,
     make: durable((sound, reached, disk) => ({
       snapshot: async (options) => {
         try {
@@ -198,7 +198,7 @@ export const damageMutants: readonly Mutant[] = [
     id: "damage-trusted-by-sum",
     title: "does not store again what it has the checksum of, though that is damaged",
     breaks: ["DUR-017"],
-    says: /the same body/,
+    says: /after the repair/,
     make: durable(undefined, (disk, reached) => ({
       put: async ({ ref, ...entry }) => {
         await nextTurn();

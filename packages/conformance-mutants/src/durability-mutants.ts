@@ -20,7 +20,6 @@ export const durabilityMutants: readonly Mutant[] = [
       "CORE-103",
       "CORE-112",
       "CORE-116",
-      "WATCH-030",
       "DUR-001",
       "DUR-003",
 

@@ -8,7 +8,7 @@ export const errorMutants: readonly Mutant[] = [
   {
     id: "manifest-taken-unparsed",
     title: "takes JSON that it has not parsed to its end",
-    breaks: ["CORE-049", "CORE-092"],
+    breaks: ["CORE-049"],
     make: inMemory((sound, reached) => ({
       apply: async (format, body, options) => {
         const kept = body instanceof Uint8Array ? new Uint8Array(body) : body;
@@ -118,7 +118,7 @@ export const errorMutants: readonly Mutant[] = [
   {
     id: "errors-bad-manifest-is-format",
     title: "calls what it cannot read a format that it does not know",
-    breaks: ["CORE-093", "CORE-039", "CORE-049", "CORE-050", "CORE-068", "CORE-092"],
+    breaks: ["CORE-093", "CORE-039", "CORE-049", "CORE-050", "CORE-068"],
     make: inMemory((sound, reached) => ({
       apply: async (...args) => {
         try {

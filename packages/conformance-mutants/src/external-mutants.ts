@@ -82,7 +82,7 @@ export const externalMutants: readonly Mutant[] = [
   {
     id: "theirs-told-twice",
     title: "tells every tenth change of others twice",
-    breaks: ["EXT-005", "EXT-010"],
+    breaks: ["EXT-005"],
     make: followed(everyTenth((event) => [event, event])),
   },
   {
@@ -103,7 +103,7 @@ export const externalMutants: readonly Mutant[] = [
     title: "compares the revision with what it knows, and not with what is there",
     breaks: ["EXT-008", "EXT-009"],
     mayFail: ["CONC-001"],
-    says: /what others replaced/,
+    says: /conditional replace .* another client replaces/,
     make: followed(undefined, trusts("put")),
   },
   {
@@ -111,7 +111,7 @@ export const externalMutants: readonly Mutant[] = [
     title: "deletes over a revision that it knows, whatever is there",
     breaks: ["EXT-008", "EXT-009"],
     mayFail: ["CONC-001"],
-    says: /delete over/,
+    says: /conditional delete/,
     make: followed(undefined, trusts("remove")),
   },
   {
@@ -119,7 +119,7 @@ export const externalMutants: readonly Mutant[] = [
     title: "creates over what others have created",
     breaks: ["EXT-008", "EXT-009"],
     mayFail: ["CONC-001"],
-    says: /creating what others created/,
+    says: /another client creates first/,
     make: followed(undefined, createsOver),
   },
   {

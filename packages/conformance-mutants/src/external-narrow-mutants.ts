@@ -20,7 +20,7 @@ export const externalNarrowMutants: readonly Mutant[] = [
     id: "theirs-compared-by-bytes",
     title: "takes a resource for unchanged that others have changed and changed back",
     breaks: ["EXT-008"],
-    says: /changed and changed back/,
+    says: /changes and changes back/,
     make: followed(undefined, comparesBytes),
   },
   {
@@ -41,7 +41,7 @@ export const externalNarrowMutants: readonly Mutant[] = [
     id: "theirs-listed-over-own",
     title: "lists a body that others wrote in place of the one that it has put over it",
     breaks: ["EXT-010"],
-    says: /a list after an own write/,
+    says: /^list .*the bytes differ/,
     make: listsTheirs,
   },
 ];

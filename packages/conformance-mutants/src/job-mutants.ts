@@ -67,7 +67,7 @@ export const jobMutants: readonly Mutant[] = [
     id: "job-listed-as-native",
     title: "lists a job in HCL as native where it cannot be translated",
     breaks: ["CORE-074"],
-    says: /format of a job applied as hcl in a list as json/,
+    says: /list Job .*format: expected "hcl"/,
     make: inMemory((sound, reached) => ({
       list: async (kind, namespace, format, options) => {
         const { items, cursor } = await sound.list(kind, namespace, format, options);

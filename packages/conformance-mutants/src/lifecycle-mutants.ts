@@ -21,7 +21,7 @@ export const lifecycleMutants: readonly Mutant[] = [
   {
     id: "stores-share-a-cache",
     title: "reads what it does not have from a cache that all its stores share",
-    breaks: ["CORE-001", "CORE-110", "WATCH-028"],
+    breaks: ["CORE-001", "WATCH-028"],
     make: sharingCache,
   },
   {
@@ -135,7 +135,7 @@ export const lifecycleMutants: readonly Mutant[] = [
     id: "first-delete-not-ready",
     title: "is not ready for a delete before anything else was called",
     breaks: ["CORE-110", "DUR-008"],
-    says: /delete as the first verb: expected "not_found", got "unavailable"/,
+    says: /delete .*: expected "not_found", got "unavailable"/,
     make: durable(warmsUp),
   },
   {

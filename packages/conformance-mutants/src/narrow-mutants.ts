@@ -128,7 +128,7 @@ export const narrowMutants: readonly Mutant[] = [
     id: "aborted-delete-goes-on",
     title: "says that a delete was given up, and goes on with it",
     breaks: ["CORE-056", "CONC-005"],
-    says: /operation after an aborted delete with outcome none: expected "unchanged", got "created"/,
+    says: /aborted-.*not_found/,
     make: inMemory((sound, reached) => ({
       delete: async (ref, options) => {
         const { signal } = options ?? {};
@@ -184,7 +184,7 @@ export const narrowMutants: readonly Mutant[] = [
     id: "watch-small-default-buffer",
     title: "lets 1,000 events wait where nobody says how many",
     breaks: ["WATCH-020"],
-    says: /1024 waiting events and no bufferLimit of its own/,
+    says: /waiting-1024.*a reset came/,
     make: inMemory(
       opening((sound, [kind, namespace, format, options], reached) => {
         if (options?.bufferLimit === undefined) reached();
@@ -198,7 +198,7 @@ export const narrowMutants: readonly Mutant[] = [
     breaks: ["CORE-056"],
     mayFail: ["CONC-005"], // if the delete comes while it looks
     // A busy machine may look only when the delete has come.
-    says: /cannot be read a while after the abort|with outcome none/,
+    says: /aborted-/,
     make: inMemory((sound, reached) => ({
       delete: async (ref, options) => {
         const { signal } = options ?? {};

@@ -171,17 +171,17 @@ export const preconditionMutants: readonly Mutant[] = [
     id: "abort-leaves-half",
     title: "leaves half of an apply that is aborted",
     breaks: ["CORE-056"],
-    says: /an aborted apply has left the value torn/,
+    says: /after an aborted write .* never given/,
     make: inMemory((sound, reached) => ({
       apply: async (format, body, options) => {
         if (!(options?.signal instanceof AbortSignal) || options.signal.aborted)
           return sound.apply(format, body, options);
-        const text = new TextDecoder().decode(body);
+        const text = Buffer.from(body).toString("latin1");
         const { signal: _, ...others } = options;
         const result = await sound.apply(format, body, others);
         if (!options.signal.aborted) return result;
         reached();
-        await sound.apply(format, new TextEncoder().encode(text.replace('"new"', '"torn"')));
+        await sound.apply(format, Buffer.from(text.replace("1000", "9999"), "latin1"));
         throw new BackendError("aborted", "given up", { outcome: "unknown" });
       },
     })),

@@ -110,7 +110,7 @@ export const restoreMutants: readonly Mutant[] = [
     id: "restore-empties-first",
     title: "empties the store before it restores",
     breaks: ["SNAP-015", "SNAP-009", "SNAP-018", "SNAP-021", "SNAP-022"],
-    says: /beside a restore, so came (?:after|before) it/,
+    says: /a write came before a restore/,
     make: inMemory((sound, reached) => ({
       restore: async (bytes, options) => {
         const wanted = decodedOrNot(bytes);
@@ -144,7 +144,7 @@ export const restoreMutants: readonly Mutant[] = [
   {
     id: "restore-ignores-empty",
     title: "takes an empty snapshot for nothing to do",
-    breaks: ["SNAP-019", "SNAP-015"],
+    breaks: ["SNAP-019"],
     says: /should not be there|expected a rejection/,
     make: inMemory((sound, reached) => ({
       restore: async (bytes, options) => {

@@ -10,7 +10,7 @@ export const snapshotMutants: readonly Mutant[] = [
     id: "snapshot-empty-indefinite",
     title: "spells the snapshot of an empty store with indefinite length",
     breaks: ["SNAP-001", "CORE-110"],
-    says: /snapshot of a fresh store/,
+    says: /a snapshot of 0 resources/,
     make: inMemory(
       changingSnapshot((bytes) => (bytes.length === 1 ? Uint8Array.of(0x9f, 0xff) : bytes)),
     ),

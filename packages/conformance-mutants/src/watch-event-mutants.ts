@@ -25,7 +25,7 @@ export const watchEventMutants: readonly Mutant[] = [
     id: "watch-begins-with-reset",
     title: "begins a watch of a namespace without resources with a reset",
     breaks: ["WATCH-002"],
-    says: /expected "bookmark", got "reset"/,
+    says: /a reset came/,
     make: inMemory(
       opening(async (sound, [kind, namespace, format, options], reached) => {
         const watch = await sound.watch(kind, namespace, format, options);
@@ -133,16 +133,7 @@ export const watchEventMutants: readonly Mutant[] = [
   {
     id: "watch-reorders-resource",
     title: "delivers a modification before the one that came first",
-    breaks: [
-      "WATCH-012",
-      "CONC-009",
-      "WATCH-003",
-      "WATCH-007",
-      "WATCH-011",
-      "WATCH-014",
-      "WATCH-020",
-      "WATCH-034",
-    ],
+    breaks: ["WATCH-012", "CONC-009", "WATCH-003", "WATCH-007", "WATCH-014", "WATCH-034"],
     mayFail: ["WATCH-015", "WATCH-032"],
     make: inMemory(swappingModifications),
   },
@@ -157,14 +148,14 @@ export const watchEventMutants: readonly Mutant[] = [
     id: "watch-unmarked-overflow",
     title: "drops what does not fit, and the reset with it",
     breaks: ["WATCH-019", "WATCH-017", "WATCH-029", "WATCH-035"],
-    says: /expected "reset", got "added"/,
+    says: /"waiting-/,
     make: inMemory(distorting(hidesResets)),
   },
   {
     id: "watch-counts-replay-as-waiting",
     title: "counts the initial state as waiting, and resets",
     breaks: ["WATCH-021"],
-    says: /a reset event stands in the initial state/,
+    says: /a reset came/,
     make: inMemory(
       changingInitialState((events, bufferLimit) =>
         events.length > bufferLimit ? [{ type: "reset", reason: "too much" }, ...events] : events,
@@ -175,14 +166,14 @@ export const watchEventMutants: readonly Mutant[] = [
     id: "watch-shares-bodies",
     title: "gives every watch the same bytes",
     breaks: ["WATCH-027"],
-    says: /body in another watch/,
+    says: /overwritten by a reader/,
     make: inMemory(sharesBodies),
   },
   {
     id: "watch-resets-twice",
     title: "delivers each reset twice",
-    breaks: ["WATCH-029", "WATCH-017", "WATCH-019"],
-    says: /a reset event stands in the initial state/,
+    breaks: ["WATCH-029"],
+    says: /resets for one restore: expected 1, got 2/,
     make: inMemory(
       distorting(async function* (events, reached) {
         for await (const event of events) {

@@ -123,7 +123,7 @@ export const watchOpeningMutants: readonly Mutant[] = [
     id: "watch-bookmark-ahead",
     title: "takes a bookmark's cursor when it is read, ahead of events that are waiting",
     breaks: ["WATCH-032"],
-    says: /changes that a resumed watch delivers/,
+    says: /since the cursor of a bookmark/,
     make: inMemory((sound, reached) => {
       const now = async (): Promise<Cursor> =>
         (await sound.list("ConfigMap", undefined, "yaml")).cursor;
@@ -160,7 +160,7 @@ export const watchOpeningMutants: readonly Mutant[] = [
     id: "watch-resumes-though-denied",
     title: "resumes a watch although it says that it cannot",
     breaks: ["WATCH-018"],
-    says: /expected "reset", got "added"/,
+    says: /since the cursor/,
     make: inMemory((sound, reached) => ({
       capabilities: { ...sound.capabilities, resume: false },
       watch: (kind, namespace, format, options) => {
@@ -173,14 +173,14 @@ export const watchOpeningMutants: readonly Mutant[] = [
     id: "watch-ignores-buffer-limit",
     title: "keeps 1,024 events for a slow reader, whatever bufferLimit says",
     breaks: ["WATCH-019"],
-    says: /expected "reset", got "added"/,
+    says: /no reset came/,
     make: inMemory(withBufferLimit((limit) => Math.max(limit, 1_024))),
   },
   {
     id: "watch-buffer-off-by-one",
     title: "counts one event too many as waiting",
     breaks: ["WATCH-020"],
-    says: /got a reset/,
+    says: /a reset came/,
     make: inMemory(withBufferLimit((limit) => Math.max(1, limit - 1))),
   },
   {
@@ -199,7 +199,6 @@ export const watchOpeningMutants: readonly Mutant[] = [
 
       "CORE-051",
       "CORE-054",
-      "CORE-058",
       "CORE-066",
       "CORE-067",
       "CORE-069",

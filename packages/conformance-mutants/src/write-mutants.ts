@@ -43,16 +43,7 @@ export const writeMutants: readonly Mutant[] = [
   {
     id: "apply-identical-bumps",
     title: "writes identical bytes again, with a new revision",
-    breaks: [
-      "CORE-041",
-      "WATCH-005",
-      "CORE-040",
-      "CORE-056",
-      "CORE-057",
-      "CONC-001",
-      "CONC-005",
-      "WATCH-024",
-    ],
+    breaks: ["CORE-041", "WATCH-005", "CORE-040", "CORE-057", "CONC-001", "WATCH-024"],
     make: inMemory((sound, reached) => ({
       apply: async (format, body, options) => {
         const kept = body instanceof Uint8Array ? new Uint8Array(body) : body;
@@ -73,7 +64,7 @@ export const writeMutants: readonly Mutant[] = [
   {
     id: "apply-in-place-uncut",
     title: "writes a shorter body over a longer one without cutting it",
-    breaks: ["CORE-042", "CORE-067", "CONC-005", "WATCH-007", "WATCH-027", "SNAP-003"],
+    breaks: ["CORE-042", "CORE-067", "WATCH-007", "SNAP-003"],
     mayFail: ["CORE-066", "CONC-009"],
     make: inMemory(leavesTheRest),
   },
@@ -117,7 +108,6 @@ export const writeMutants: readonly Mutant[] = [
 
       "CORE-054",
       "CORE-056",
-      "CORE-058",
       "CORE-066",
       "CORE-067",
       "CORE-069",
@@ -213,7 +203,6 @@ export const writeMutants: readonly Mutant[] = [
       "CORE-110",
       "CONC-001",
       "CONC-004",
-      "CONC-005",
       "CONC-009",
       "WATCH-006",
       "SNAP-015",
@@ -249,7 +238,7 @@ export const writeMutants: readonly Mutant[] = [
   {
     id: "delete-leaves-tombstone",
     title: "calls it a replacement when a deleted resource is created again",
-    breaks: ["CORE-083", "CORE-056", "CONC-001", "CONC-005", "CONC-006", "CONC-008", "CONC-009"],
+    breaks: ["CORE-083", "CONC-001", "CONC-005", "CONC-006", "CONC-008", "CONC-009"],
     make: inMemory((sound, reached) => {
       const tombstones = new Set<string>();
       const keyOf = ({ kind, namespace, name }: Resource["ref"]): string =>

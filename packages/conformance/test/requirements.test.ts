@@ -1,25 +1,18 @@
 /** How requirements are numbered, worded and explained. */
 
 import { expect, test } from "vitest";
-import { concurrencyRequirements } from "../src/requirements/concurrency/index.ts";
-import { durabilityChapter } from "../src/requirements/durability/index.ts";
-import { externalRequirements } from "../src/requirements/external/index.ts";
 import { requirements } from "../src/requirements/index.ts";
-import { snapshotRequirements } from "../src/requirements/snapshot/index.ts";
-import { watchRequirements } from "../src/requirements/watch/index.ts";
 
-test.each([
-  ["CONC", concurrencyRequirements],
-  ["EXT", externalRequirements],
-  ["WATCH", watchRequirements],
-  ["SNAP", snapshotRequirements],
-  ["DUR", durabilityChapter],
-])("ids of %s are counted from 001 without a gap", (chapter, chapterRequirements) => {
-  const ids = chapterRequirements.map(
-    (_, index) => `${chapter}-${String(index + 1).padStart(3, "0")}`,
-  );
-  expect(chapterRequirements.map(({ id }) => id)).toEqual(ids);
-});
+test.each(["CONC", "EXT", "WATCH", "SNAP", "DUR"])(
+  "ids of %s are counted from 001 without a gap",
+  (chapter) => {
+    const chapterRequirements = requirements.filter(({ id }) => id.startsWith(chapter));
+    const ids = chapterRequirements.map(
+      (_, index) => `${chapter}-${String(index + 1).padStart(3, "0")}`,
+    );
+    expect(chapterRequirements.map(({ id }) => id)).toEqual(ids);
+  },
+);
 
 test("no number is used twice, and each belongs to its profile", () => {
   const ids = requirements.map(({ id }) => id);

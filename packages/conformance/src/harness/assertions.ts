@@ -172,7 +172,8 @@ export async function assertResolves<T>(promise: Promise<T>, what: string): Prom
     return await promise;
   } catch (error) {
     if (isSkip(error) || error instanceof AssertionError) throw error;
-    return fail(`${what} should resolve, it rejected: ${firstLine(String(error))}`);
+    const cause = error instanceof Error && error.cause ? ` (cause: ${show(error.cause)})` : "";
+    return fail(`${what} should resolve, it rejected: ${firstLine(String(error))}${cause}`);
   }
 }
 
@@ -239,4 +240,22 @@ function firstLine(text: string): string {
 
 function cut(text: string, length: number): string {
   return text.length > length ? `${text.slice(0, length)}…` : text;
+}
+
+/** Fails unless an error of a verb says all that CORE-091 asks for. */
+export function assertComplete(error: BackendError, backend: string, what: string): void {
+  const { code, message, retryable } = error;
+  const about = `of the error of ${what} (CORE-091)`;
+  assertEqual([typeof error.verb, error.backend], ["string", backend], `verb and backend ${about}`);
+  const isFinal = /^(?:invalid_.*|unsupported.*|not_found|closed|too_large)$/.test(code);
+  assertEqual(
+    isFinal ? retryable : typeof retryable,
+    isFinal ? false : "boolean",
+    `retryable ${about}`,
+  );
+  assert(
+    message.startsWith(`[${code}] `),
+    `the message ${about} should begin with [${code}]: ${message}`,
+  );
+  assert(!/[\r\n]/.test(message), `the message ${about} has several lines`);
 }

@@ -1,7 +1,7 @@
 /** Directories that are gone when the run is: at the latest when the process exits. */
 
-import { mkdtempSync, realpathSync, rmSync } from "node:fs";
-import { rm } from "node:fs/promises";
+import { lstatSync, mkdtempSync, readdirSync, realpathSync, rmSync, unlinkSync } from "node:fs";
+import { rm, rmdir } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
@@ -18,14 +18,23 @@ export function makeTemporaryDirectory(): string {
 /** Removes such a directory with all that is in it. */
 export async function removeTemporaryDirectory(directory: string): Promise<void> {
   try {
-    // At a fraction of the cost of `rm`, which hands each file to a thread twice.
-    rmSync(directory, { recursive: true, force: true });
+    // A subject may have put a link in its place.
+    if (lstatSync(directory).isDirectory()) await removeTree(directory);
+    else unlinkSync(directory);
   } catch {
     // Whatever is still writing there gets a moment: the retries are for ENOTEMPTY and EBUSY.
     await rm(directory, { recursive: true, force: true, maxRetries: 5, retryDelay: 20 });
   }
   present.delete(directory);
   if (present.size === 0) process.off("exit", removeAll);
+}
+
+/** At a fraction of the cost of `rm`, which hands each file to a thread twice. Only directories wait for the disk. */
+async function removeTree(directory: string): Promise<void> {
+  for (const entry of readdirSync(directory, { withFileTypes: true }))
+    if (entry.isDirectory()) await removeTree(join(directory, entry.name));
+    else unlinkSync(join(directory, entry.name));
+  await rmdir(directory);
 }
 
 function removeAll(): void {

@@ -1,12 +1,10 @@
-/** Reads a watch as a client would, and keeps what it learnt. */
+/** Reads a watch as a client would. */
 
 import {
   type Cursor,
   formatReference,
-  referenceKey,
   type Resource,
   type ResourceFormat,
-  type ResourceRef,
   type StoreBackend,
   type Watch,
   type WatchEvent,
@@ -26,13 +24,11 @@ export interface InitialState {
   readonly cursor: Cursor;
 }
 
-/** Pulls events on demand; the copy that a faithful reader would hold is in `state`. */
+/** Pulls events on demand. */
 export class WatchRecorder {
   readonly watch: Watch;
   readonly #iterator: AsyncIterator<WatchEvent>;
-  readonly events: WatchEvent[] = [];
-  /** What a reader that follows the rules of `WatchEvent` knows, by `referenceKey`. */
-  readonly state: Map<string, Resource> = new Map();
+  #last: WatchEvent | undefined;
 
   constructor(watch: Watch) {
     this.watch = watch;
@@ -47,7 +43,8 @@ export class WatchRecorder {
     );
     if (result.done === true)
       fail(`${what}: the watch ended instead of delivering an event${this.#behindLast()}`);
-    this.#learn(result.value);
+    noteProgress();
+    this.#last = result.value;
     return result.value;
   }
 
@@ -61,24 +58,6 @@ export class WatchRecorder {
     }
   }
 
-  /** This many changes, with nothing between them but bookmarks. */
-  async nextChanges(count: number, what: string): Promise<readonly ChangeEvent[]> {
-    const changes: ChangeEvent[] = [];
-    while (changes.length < count) changes.push(await this.nextChange(what));
-    return changes;
-  }
-
-  /** Every change up to and with the first one of this resource; a reset fails. */
-  async changesUntil(ref: ResourceRef, what: string): Promise<readonly ChangeEvent[]> {
-    const key = referenceKey(ref);
-    const changes: ChangeEvent[] = [];
-    for (;;) {
-      const change = await this.nextChange(`${what}, up to the event of ${formatReference(ref)}`);
-      changes.push(change);
-      if (referenceKey(change.resource.ref) === key) return changes;
-    }
-  }
-
   /** What a fresh watch begins with: the present state as `added` events, then a bookmark. */
   async initialState(what: string): Promise<InitialState> {
     const added: ChangeEvent[] = [];
@@ -89,11 +68,6 @@ export class WatchRecorder {
         return fail(`${what}: a ${event.type} event stands in the initial state`);
       added.push(event);
     }
-  }
-
-  /** Everything up to and with the next bookmark. */
-  async untilBookmark(what: string): Promise<readonly WatchEvent[]> {
-    return this.until((event) => event.type === "bookmark", what);
   }
 
   /** Everything up to and with the first event that is meant. */
@@ -124,18 +98,9 @@ export class WatchRecorder {
 
   /** What came last, for messages: what is missing is behind it. */
   #behindLast(): string {
-    const last = this.events.at(-1);
+    const last = this.#last;
     if (last === undefined) return "";
     return ` behind ${"resource" in last ? `${last.type} ${formatReference(last.resource.ref)}` : `a ${last.type}`}`;
-  }
-
-  #learn(event: WatchEvent): void {
-    noteProgress();
-    this.events.push(event);
-    if (event.type === "reset") this.state.clear();
-    else if (event.type === "deleted") this.state.delete(referenceKey(event.resource.ref));
-    else if (event.type !== "bookmark")
-      this.state.set(referenceKey(event.resource.ref), event.resource);
   }
 }
 

@@ -1,19 +1,84 @@
 /** Every requirement of contract 1, in the order of SPEC.md. */
 
-import { concurrencyRequirements } from "./concurrency/index.ts";
-import { coreRequirements } from "./core/index.ts";
-import { externalRequirements } from "./external/index.ts";
+import { concurrencyHistoryRequirements } from "./concurrency/histories.ts";
+import { concurrencyReadRequirements } from "./concurrency/reads.ts";
+import { abortRequirements } from "./core/abort.ts";
+import { applyRequirements } from "./core/apply.ts";
+import { byteRequirements } from "./core/bytes.ts";
+import { capabilityRequirements } from "./core/capabilities.ts";
+import { durabilityRequirements } from "./core/durability.ts";
+import { envelopeRequirements } from "./core/envelopes.ts";
+import { errorRequirements } from "./core/errors.ts";
+import { failureRequirements } from "./core/failure.ts";
+import { getRequirements } from "./core/get.ts";
+import { jobRequirements } from "./core/jobs.ts";
+import { kindRequirements } from "./core/kinds.ts";
+import { lifecycleRequirements } from "./core/lifecycle.ts";
+import { listRequirements } from "./core/list.ts";
+import { preconditionRequirements } from "./core/preconditions.ts";
+import { referenceRequirements } from "./core/references.ts";
+import { sharingRequirements } from "./core/sharing.ts";
+import { stateRequirements } from "./core/states.ts";
+import { durabilityDamageRequirements } from "./durability/damage.ts";
+import { durabilityKilledRequirements } from "./durability/killed.ts";
+import { durabilityOpeningRequirements } from "./durability/openings.ts";
+import { durabilityOtherDamageRequirements } from "./durability/other-damage.ts";
+import { durabilitySequenceRequirements } from "./durability/sequences.ts";
+import { externalWriteRequirements } from "./external/writes.ts";
+import { lifeRequirements } from "./lives.ts";
 import type { Requirement } from "./requirement.ts";
-import { durabilityChapter } from "./durability/index.ts";
-import { snapshotRequirements } from "./snapshot/index.ts";
-import { watchRequirements } from "./watch/index.ts";
+import { snapshotAtomicityRequirements } from "./snapshot/atomicity.ts";
+import { snapshotRefusalRequirements } from "./snapshot/refusals.ts";
+import { snapshotRestoreRequirements } from "./snapshot/restore.ts";
+import { snapshotSpellingRequirements } from "./snapshot/spellings.ts";
+import { watchEndingRequirements } from "./watch/ending.ts";
+import { watchLiveRequirements } from "./watch/live.ts";
+import { watchResumeRequirements } from "./watch/resume.ts";
+
+const chapters = ["core", "watch", "snapshot", "concurrency", "durability", "external"];
 
 /** All of them, to run, to select from or to list. */
 export const requirements: readonly Requirement[] = [
-  ...coreRequirements,
-  ...watchRequirements,
-  ...snapshotRequirements,
-  ...concurrencyRequirements,
-  ...durabilityChapter,
-  ...externalRequirements,
-];
+  ...lifecycleRequirements,
+  ...capabilityRequirements,
+  ...sharingRequirements,
+  ...kindRequirements,
+  ...referenceRequirements,
+  ...applyRequirements,
+  ...preconditionRequirements,
+  ...byteRequirements,
+  ...abortRequirements,
+  ...getRequirements,
+  ...envelopeRequirements,
+  ...jobRequirements,
+
+  ...listRequirements,
+
+  ...errorRequirements,
+  ...durabilityRequirements,
+  ...stateRequirements,
+  ...failureRequirements,
+  ...watchLiveRequirements,
+
+  ...watchResumeRequirements,
+  ...watchEndingRequirements,
+
+  ...snapshotRestoreRequirements,
+  ...snapshotSpellingRequirements,
+  ...snapshotRefusalRequirements,
+  ...snapshotAtomicityRequirements,
+  ...concurrencyHistoryRequirements,
+
+  ...concurrencyReadRequirements,
+  ...durabilityKilledRequirements,
+
+  ...durabilitySequenceRequirements,
+  ...durabilityOpeningRequirements,
+  ...durabilityDamageRequirements,
+  ...durabilityOtherDamageRequirements,
+  ...externalWriteRequirements,
+  ...lifeRequirements,
+].sort(
+  (a, b) =>
+    chapters.indexOf(a.profile) - chapters.indexOf(b.profile) || a.id.localeCompare(b.id, "en"),
+);

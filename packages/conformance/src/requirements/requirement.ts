@@ -40,6 +40,3 @@ export interface Requirement {
   /** Throws (an AssertionError by preference) if the backend falls short. */
   readonly check: (context: CheckContext) => Promise<void>;
 }
-
-/** What a chapter's file says of a requirement; the chapter's `must.ts` adds what all of them have in common. */
-export type ChapterRequirement = Omit<Requirement, "level" | "profile"> & { readonly why: string };

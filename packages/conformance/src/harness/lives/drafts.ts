@@ -10,7 +10,7 @@ import {
 import { type Fixtures, fixturesOf } from "../fixtures.ts";
 import { formatsOf, keepsBytes, maxBodyBytesOf, textFormatsOf } from "../kind-claims.ts";
 import { tellReference } from "./references.ts";
-import type { Random } from "./random.ts";
+import { Random } from "./random.ts";
 
 /** One resource: what is applied, and what a store then has to keep. */
 export interface Entry {
@@ -26,6 +26,8 @@ export interface Entry {
   readonly value: string;
   /** As a story tells it. */
   readonly text: string;
+  /** YAML that has no JSON. */
+  readonly isUntranslatable?: boolean;
 }
 
 /** How large a body may be. */
@@ -67,6 +69,9 @@ export function trap(random: Random): string {
 const lengths = [1, 40, 700, 4_000, 4_096, 9_000, 17_000];
 const largeLengths = [33_000, 65_400, 65_536, 70_000, 140_000, 300_000];
 
+/** Letters that hardly compress, and that all large bodies have in common. */
+const noise = Buffer.from(new Random(1).bytes(300_000)).toString("base64").replaceAll(/\W/g, "x");
+
 /** Makes bodies for one backend. */
 export class Drafts {
   readonly #fixtures: Fixtures;
@@ -74,6 +79,8 @@ export class Drafts {
 
   readonly #formats = new Map<string, readonly ResourceFormat[]>();
   #lastValue = 1_000_000;
+  /** How many letters each fresh body has beside its value, as far as there is room. */
+  weight = 0;
   /** Whether any payload is taken and comes back as it is; and any document in JSON and YAML. */
   readonly takesBytes: boolean;
   readonly takesText: boolean;
@@ -129,14 +136,19 @@ export class Drafts {
     return this.#read(ref, as, made, value);
   }
 
-  /** A small body that no resource has had. */
+  /** A body that no resource has had. */
   fresh(
     random: Random,
     ref: ResourceRef,
     as: ResourceFormat = this.#anyFormat(random, ref),
   ): Entry {
     const value = String(++this.#lastValue);
-    return this.#read(ref, as, this.#fixtures.manifestOf(ref, { value, format: as }).body, value);
+    const length = Math.min(
+      this.weight,
+      (maxBodyBytesOf(this.#backend.capabilities, ref.kind) - 4_000) * 0.6,
+    );
+    const options = { value, format: as, ...(length > 0 && { extra: noise.slice(0, length) }) };
+    return this.#read(ref, as, this.#fixtures.manifestOf(ref, options).body, value);
   }
 
   /** An envelope around bytes that are no manifest; only where it `takesBytes`. */
@@ -151,11 +163,13 @@ export class Drafts {
 
   /** A manifest with this text as its data; only where it `takesText`. */
   document(ref: ResourceRef, as: ResourceFormat, data: string, labels?: object): Entry {
-    const plain = Buffer.from(this.#fixtures.manifestOf(ref, { format: "json" }).body).toString();
-    const head = labels === undefined ? "$&" : `$&"labels":${JSON.stringify(labels)},`;
-    const body = new TextEncoder().encode(
-      plain.replace('"metadata":{', head).replace('{"value":"0"}', () => data),
-    );
+    const { kind, ...metadata } = ref;
+    const { apiVersion, kind: bare } = JSON.parse(
+      Buffer.from(this.#fixtures.manifest({ kind, name: "a", format: "json" }).body).toString(),
+    ) as Record<string, string>;
+    // The data come before the name, as kubectl writes them.
+    const rest = JSON.stringify({ kind: bare, metadata: { labels, ...metadata } }).slice(1);
+    const body = new TextEncoder().encode(`{"apiVersion":"${apiVersion}","data":${data},${rest}`);
     return this.#read(ref, as, body, JSON.stringify(data.slice(0, 24)));
   }
 
@@ -187,6 +201,16 @@ export class Drafts {
     const isText = entry.as === "json" && this.formats(entry.ref.kind).includes("yaml");
     const isExact = keepsBytes(this.#backend.capabilities, entry.ref.kind);
     return isText && isExact ? this.#read(entry.ref, "yaml", entry.body, entry.value) : entry;
+  }
+
+  /** The same YAML behind a byte order mark and before blank lines, which a detour through text drops. */
+  padded({ ref, as, body, value }: Entry): Entry {
+    return this.#read(
+      ref,
+      as,
+      new TextEncoder().encode(`\ufeff${Buffer.from(body).toString()} \n\n`),
+      value,
+    );
   }
 
   #extra(random: Random, extent: Extent, limit: number): string {

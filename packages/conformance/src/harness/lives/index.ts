@@ -11,3 +11,6 @@ export * from "./steps/snapshots.ts";
 export * from "./steps/watches.ts";
 export * from "./steps/writes.ts";
 export * from "./steps/extras.ts";
+export * from "./steps/damage.ts";
+export * from "./steps/resets.ts";
+export * from "./steps/rivals.ts";

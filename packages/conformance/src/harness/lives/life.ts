@@ -2,6 +2,7 @@
 
 import {
   type ApplyResult,
+  type BackendError,
   type Capabilities,
   decodeSnapshot,
   encodeSnapshot,
@@ -14,6 +15,7 @@ import {
 } from "@engenho/sdk";
 import {
   assertBytes,
+  assertComplete,
   assertEqual,
   assertReference,
   assertRejects,
@@ -78,6 +80,8 @@ export class Life {
   others: StoreBackend[] = [];
   /** Whether the subject has opened this store from the start: it need not cut off or fail what it has only copied. */
   isOriginal = true;
+  /** Whether bodies that were read are overwritten, as they are in every broad life. */
+  overwrites = false;
   /** Told of each change of what the store keeps, where the subject tells of them. */
   readonly steps: Steps;
   /** Snapshots that were taken, with what they hold. */
@@ -155,31 +159,6 @@ export class Life {
     );
   }
 
-  /** The last events and writes of the watch and the resource that a failure names: a step of many writes does not tell them. */
-  background(message: string): readonly string[] {
-    const told = [...new Set(this.model.log)].map((key) => ({
-      key,
-      text: tellReference(refOf(key)),
-    }));
-    const [named] = told
-      .filter(({ text }) => message.includes(text))
-      .sort((a, b) => b.text.length - a.text.length);
-    const reader = this.watches.readers.find((each) => message.startsWith(each.name));
-    const trail =
-      reader === undefined
-        ? []
-        : [`(last events of that watch: ${reader.trail.join(", ") || "none"})`];
-    if (named === undefined) return trail;
-    const writes = this.model.history(named.key).filter(({ how }) => how !== "renewed");
-    const last = writes
-      .slice(-4)
-      .map(
-        ({ entry, revision = "unseen", step }) =>
-          `in step ${step} ${entry === undefined ? "deleted" : `revision ${revision} (${entry.text})`}`,
-      );
-    return [...trail, `(last of ${writes.length} writes of ${named.text}: ${last.join("; ")})`];
-  }
-
   /** Where a body comes from that should not be there. */
   origin(read: Resource): string {
     const change = this.model
@@ -253,12 +232,14 @@ export class Life {
     call: Promise<unknown>,
     codes: readonly ErrorCode[],
     ref?: ResourceRef,
-  ): Promise<void> {
+  ): Promise<BackendError> {
     const expected = { outcome: "none", ...(ref !== undefined && { ref }) } as const;
     const refusal = assertRejects(call, codes, what, expected);
     const error = await withPatience(refusal, `${what} has not answered`, 0.7);
     if (this.isBroad && /value\W{1,6}1\d{6}\b/.test(`${error.message} ${String(error.cause)}`))
       fail(`${what}: the error repeats a value of a manifest (CORE-092): ${error.message}`);
+    if (this.isBroad && error.code !== "locked") assertComplete(error, this.backend.name, what);
+    return error;
   }
 
   apply(entry: Entry, condition?: Condition): Promise<void> {
@@ -309,8 +290,8 @@ export class Life {
   ): Promise<void> {
     const what = `${entry === undefined ? `delete ${tellReference(ref)}` : `apply ${tell(entry)}`}${text}`;
     if (entry === undefined && !this.model.present.has(referenceKey(ref)))
-      return await this.refused(what, call, ["not_found"], ref);
-    if (!holds) return await this.refused(what, call, ["conflict"], ref);
+      return void (await this.refused(what, call, ["not_found"], ref));
+    if (!holds) return void (await this.refused(what, call, ["conflict"], ref));
     const result = await this.answer(what, call);
     if (entry === undefined) this.model.write(referenceKey(ref), undefined, { by });
     else this.#applied(entry, result as ApplyResult, what, by);
@@ -343,9 +324,9 @@ export class Life {
     const present = this.model.present.get(referenceKey(ref));
     const what = `get ${tellReference(ref)} as ${format}`;
     const call = backend.get(ref, format);
-    if (present === undefined) return await this.refused(what, call, ["not_found"], ref);
+    if (present === undefined) return void (await this.refused(what, call, ["not_found"], ref));
     if (formatShown(present.entry, format) !== format)
-      return await this.refused(what, call, ["unsupported_format"]);
+      return void (await this.refused(what, call, ["unsupported_format"]));
     const read = await this.answer(what, call);
     assertShows(backend, present.entry, format, read, what);
     this.model.learn(referenceKey(ref), present, read.revision);
@@ -356,7 +337,16 @@ export class Life {
     const { backend, model } = this;
     const place = namespace === undefined ? "" : ` in ${JSON.stringify(namespace)}`;
     const what = `list ${tellReference({ kind, name: "*" })}${place} as ${format}`;
-    const { items, cursor } = await this.longAnswer(what, backend.list(kind, namespace, format));
+    const least = model.position;
+    const { items, cursor, position } = await this.longAnswer(
+      what,
+      backend.list(kind, namespace, format),
+    );
+    if (this.claims.position === true && position !== undefined && this.others.length === 0) {
+      if (BigInt(position) < least)
+        fail(`${what} has the position ${position}, after ${least} (CORE-079)`);
+      if (BigInt(position) > model.position) model.position = BigInt(position);
+    }
     const due = model.listed(kind, namespace);
     for (let i = 0; i < Math.max(items.length, due.length); i++) {
       const [item, present] = [items[i], due[i]];
@@ -384,7 +374,7 @@ export class Life {
 
   /** The bytes that were read are the reader's (CORE-048). */
   scribble({ body }: Resource): void {
-    if (this.isBroad)
+    if (this.isBroad || this.overwrites)
       Buffer.from(body.buffer, body.byteOffset, body.length).fill("overwritten by a reader ");
   }
 
@@ -444,8 +434,8 @@ export class Life {
     assertEqual(backend.resourceCount(), resources, "resourceCount (CORE-076)");
     assertEqual(backend.subscriberCount(), subscribers, "subscriberCount (WATCH-026)");
     const { counts, state } = backend.diagnostics();
-    const due = { state: "open", resources, subscribers, damaged: 0 };
-    assertEqual({ state, ...pick(counts) }, due, "diagnostics (CORE-008)");
+    const due = { ...counts, state: "open", resources, subscribers, damaged: 0 };
+    assertEqual({ ...counts, state }, due, "diagnostics (CORE-008)");
   }
 
   /** Closes every handle; the watches end, of a store that has failed with an error. */
@@ -505,12 +495,4 @@ export class Life {
 
 function name(ref: ResourceRef | undefined): string {
   return ref === undefined ? "none" : tellReference(ref);
-}
-
-function pick({
-  resources,
-  subscribers,
-  damaged,
-}: Record<"resources" | "subscribers" | "damaged", number>): object {
-  return { resources, subscribers, damaged };
 }

@@ -44,6 +44,8 @@ export class Model {
   readonly log: string[] = [];
   /** The line that the story is at. */
   step = 0;
+  /** The highest that a list has had. */
+  position = 0n;
   readonly #histories = new Map<string, Change[]>();
 
   /** Every change of a resource, the latest last. */

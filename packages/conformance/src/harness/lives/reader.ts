@@ -51,6 +51,8 @@ export interface OpenWatch {
   readonly since: Mark | undefined;
   /** How many changes the store had when it was asked for. */
   readonly at: number;
+  /** Where the reader stops by itself, so that no `next` waits. */
+  readonly stop: "start" | "bookmark" | undefined;
 }
 
 /** An event, and what `get` has shown of its resource when it was read: a revision, or null for none. */
@@ -78,8 +80,10 @@ export class Reader {
   /** Those that it has. */
   readonly #copy = new Set<string>();
   #isReplay: boolean;
-  /** Whether it had to begin anew. */
-  wasReset = false;
+  /** How often it had to begin anew. */
+  resets = 0;
+  /** How many changes it has read, those of initial states too. */
+  received = 0;
   /** Its last events, as a story has them. */
   readonly trail: string[] = [];
   /** The cursors of its first events. */
@@ -90,7 +94,7 @@ export class Reader {
   readonly #openedAt: number;
   #lastReplayed: ResourceRef | undefined;
   #hasBookmark = false;
-  #received = 0;
+
   /** Up to where the store's changes were looked at, and of which resources something may be missing. */
   #seen = 0;
   #open = new Set<string>();
@@ -99,7 +103,7 @@ export class Reader {
   readonly #reading: Promise<void>;
   #end: { readonly error?: unknown } | undefined;
 
-  constructor(life: Life, { backend, watch, request, name, abort, since, at }: OpenWatch) {
+  constructor(life: Life, { backend, watch, request, name, abort, since, at, stop }: OpenWatch) {
     this.#openedAt = at;
     [this.#life, this.backend, this.watch, this.request] = [life, backend, watch, request];
     [this.name, this.abort] = [name, abort];
@@ -108,7 +112,7 @@ export class Reader {
     this.#known = new Map(since?.known());
     for (const [key, place] of this.#known)
       if (this.#isMine(key) && this.#change(key, place)?.entry !== undefined) this.#copy.add(key);
-    this.#reading = this.#read();
+    this.#reading = this.#read(stop);
   }
 
   get isHeld(): boolean {
@@ -127,12 +131,12 @@ export class Reader {
   }
 
   /** Waits until the reader has all that is there; fails if something comes that should not, or does not come. */
-  async settle(): Promise<void> {
+  async settle(leastResets = 0): Promise<void> {
     while (!this.isHeld) {
       for (let next = this.#inbox.shift(); next !== undefined; next = this.#inbox.shift())
         this.#take(next.event, await next.shown);
-      const missing = this.#missing();
-      if (missing === undefined) return;
+      const missing = this.resets < leastResets ? "a reset" : this.#missing();
+      if (missing === undefined || this.isHeld) return;
       if (this.#end !== undefined)
         fail(
           `${this.name} has ended ${"error" in this.#end ? `with ${show(this.#end.error)}` : "by itself, without an error,"} before it delivered ${missing}`,
@@ -154,16 +158,18 @@ export class Reader {
     return this.#end?.error;
   }
 
-  async #read(): Promise<void> {
+  async #read(stop: OpenWatch["stop"]): Promise<void> {
+    if (stop === "start") await (this.#hold = Promise.withResolvers()).promise;
     try {
       for await (const event of this.watch) {
         noteProgress();
         const isAsked =
           "resource" in event &&
-          this.#received++ < 100 &&
-          (this.#life.watches.isCalm || this.#received % eventsPerGet === 1);
+          this.received++ < 100 &&
+          (this.#life.watches.isCalm || this.received % eventsPerGet === 1);
         const shown = isAsked ? this.#shown(event.resource.ref) : undefined;
         this.#inbox.push({ event, shown });
+        if (event.type === stop) [stop, this.#hold] = [undefined, Promise.withResolvers()];
         this.#wake();
         await this.#hold?.promise;
       }
@@ -175,7 +181,7 @@ export class Reader {
   }
 
   #progress(): string {
-    return `it has delivered ${this.#received} changes and ${this.wasReset ? "a" : "no"} reset`;
+    return `it has delivered ${this.received} changes and ${this.resets > 0 ? "a" : "no"} reset`;
   }
 
   /** Undefined where that cannot be told. */
@@ -198,7 +204,7 @@ export class Reader {
         fail(`${this.name}: a reset came (${event.reason}) although nothing was lost (WATCH-020)`);
       this.#lastReplayed = undefined;
       [this.#isReplay, this.#hasBookmark, this.#known] = [true, false, new Map()];
-      [this.wasReset, this.#owedFrom] = [true, Infinity];
+      [this.resets, this.#owedFrom] = [this.resets + 1, Infinity];
       this.#copy.clear();
       this.#unsure.clear();
       return;
@@ -367,7 +373,7 @@ export class Reader {
     const { model, story, watches } = this.#life;
     if (watches.isCalm && this.#isReplay) return;
     const known = new Map(this.#known);
-    const where = `of ${text}${this.wasReset ? " after a reset" : ""} in step ${story.length}`;
+    const where = `of ${text}${this.resets > 0 ? " after a reset" : ""} in step ${story.length}`;
     const mark = {
       cursor,
       at: model.log.length,

@@ -8,7 +8,9 @@ import { currentScope } from "../requirement-scope.ts";
 import { isSkip } from "../skip-signal.ts";
 import { StoryError } from "../story-error.ts";
 import { Life, type LifeContext } from "./life.ts";
+import { refOf } from "./model.ts";
 import { Random } from "./random.ts";
+import { tellReference } from "./references.ts";
 import type { Act } from "./steps/act.ts";
 import { reopen } from "./steps/ends.ts";
 import { compare } from "./steps/writes.ts";
@@ -58,6 +60,8 @@ export function scriptedWith(
   return async (context) => {
     if (means === "outside") await context.outside();
     else if (context.subject?.[means] === undefined) context.skip(`the subject has no ${means}()`);
+    if (means !== "outside" && context.subject?.reopen === undefined)
+      context.skip("the subject has no reopen()");
     await scripted(...script)(context);
   };
 }
@@ -102,7 +106,7 @@ async function judgeLife(
     return { act, size: sized(size), seed: random.below(2 ** 31), place };
   });
   const { only } = context.lives;
-  const failure = await live(context, seed, only === undefined ? all : named(all, only));
+  const failure = await live(context, seed, only === undefined ? all : chosen(all, only));
   if (failure === undefined) return;
   const { error, steps, story } =
     only === undefined ? await shrink(context, seed, failure) : failure;
@@ -111,7 +115,7 @@ async function judgeLife(
 }
 
 /** The steps that an earlier failure has named: `12:0x1,7x30`. */
-function named(all: readonly Step[], only: string): readonly Step[] {
+function chosen(all: readonly Step[], only: string): readonly Step[] {
   return [...only.matchAll(/(\d+)x(\d+)/g)].flatMap(([, place, size]) => {
     const step = all[Number(place)];
     return step === undefined ? [] : [{ ...step, size: Number(size) }];
@@ -141,7 +145,7 @@ async function live(
     return undefined;
   } catch (error) {
     if (isSkip(error)) throw error;
-    const story = [...life.story, ...life.background(errorLine(error))];
+    const story = [...life.story, ...background(life, errorLine(error))];
     // A store that hangs is closed with the check.
     life.abandon();
     return { error, steps: steps.slice(0, begun), story };
@@ -169,4 +173,29 @@ async function shrink(context: LifeContext, seed: number, first: Failure): Promi
       if (!(await fails(least.steps.with(i, { ...step, size })))) passing = size;
     }
   return least;
+}
+
+/** The last events and writes of the watch and the resource that a failure names: a step of many writes does not tell them. */
+function background(life: Life, message: string): readonly string[] {
+  const told = [...new Set(life.model.log)].map((key) => ({
+    key,
+    text: tellReference(refOf(key)),
+  }));
+  const [named] = told
+    .filter(({ text }) => message.includes(text))
+    .sort((a, b) => b.text.length - a.text.length);
+  const reader = life.watches.readers.find((each) => message.startsWith(each.name));
+  const trail =
+    reader === undefined
+      ? []
+      : [`(last events of that watch: ${reader.trail.join(", ") || "none"})`];
+  if (named === undefined) return trail;
+  const writes = life.model.history(named.key).filter(({ how }) => how !== "renewed");
+  const last = writes
+    .slice(-4)
+    .map(
+      ({ entry, revision = "unseen", step }) =>
+        `in step ${step} ${entry === undefined ? "deleted" : `revision ${revision} (${entry.text})`}`,
+    );
+  return [...trail, `(last of ${writes.length} writes of ${named.text}: ${last.join("; ")})`];
 }

@@ -8,22 +8,24 @@ import {
   type ResourceFormat,
   type StoreBackend,
 } from "@engenho/sdk";
-import { assertBytes, assertEqual, assertReference, fail } from "../assertions.ts";
+import { assertBytes, assertEqual, assertReference, fail, show } from "../assertions.ts";
 import { fixturesOf } from "../fixtures.ts";
 import { assertManifestKept } from "../kept-fields.ts";
 import { keepsBytes } from "../kind-claims.ts";
 import type { Entry } from "./drafts.ts";
 
-/** Longer ones are translated too, but reading them takes its time. */
-const longestCompared = 20_000;
-
 const isText = (format: ResourceFormat | undefined): boolean =>
   format === "yaml" || format === "json";
 
 /** The format that a list gives an entry in. A get gives it in the format asked for, or not at all. */
-export function formatShown({ format }: Entry, asked: ResourceFormat): ResourceFormat {
+export function formatShown(
+  { format, isUntranslatable }: Entry,
+  asked: ResourceFormat,
+): ResourceFormat {
   const isOwn = asked === "native" || asked === format;
-  return isOwn || (isText(asked) && isText(format)) ? asked : (format ?? "native");
+  return isOwn || (isText(asked) && isText(format) && !isUntranslatable)
+    ? asked
+    : (format ?? "native");
 }
 
 /** Fails unless a read in this format shows the entry. */
@@ -44,7 +46,7 @@ export function assertShows(
     else assertEqual(fixturesOf(backend).valueOf(read), entry.value, `${what}: value (CORE-019)`);
   } else if (format === "native") assertBytes(read.body, envelope, `${what} (CORE-064)`);
   else if (format === entry.format) assertBytes(read.body, payload, `${what} (CORE-061)`);
-  else if (payload.length < longestCompared && !isKnown(translations.get(entry), read.body)) {
+  else if (!isKnown(translations.get(entry), read.body)) {
     assertSameValue(
       parsed(format, read.body),
       parsed(entry.format, payload),
@@ -59,6 +61,8 @@ const translations = new WeakMap<Entry, Uint8Array>();
 const isKnown = (known: Uint8Array | undefined, body: Uint8Array): boolean =>
   known !== undefined && Buffer.compare(known, body) === 0;
 
+const brief = { depth: 0, breakLength: Infinity, maxStringLength: 100 };
+
 /** Names the innermost part that differs. */
 function assertSameValue(read: unknown, applied: unknown, path: string): void {
   if (isDeepStrictEqual(read, applied)) return;
@@ -67,7 +71,7 @@ function assertSameValue(read: unknown, applied: unknown, path: string): void {
   );
   if (found instanceof Map && wanted instanceof Map)
     for (const [key, value] of wanted) assertSameValue(found.get(key), value, `${path}.${key}`);
-  fail(`${path} was applied as ${inspect(applied)} and reads as ${inspect(read)}`);
+  fail(`${path} was applied as ${inspect(applied, brief)} and reads as ${inspect(read, brief)}`);
 }
 
 /** The same as a question. */
@@ -83,5 +87,9 @@ export function showsEntry(...given: Parameters<typeof assertShows>): boolean {
 }
 
 function parsed(format: ResourceFormat | undefined, body: Uint8Array): unknown {
-  return [k8sJson, k8sYaml].find((adapter) => adapter.format === format)?.parse?.(body);
+  try {
+    return [k8sJson, k8sYaml].find((adapter) => adapter.format === format)?.parse?.(body);
+  } catch {
+    return `no ${format} at all: ${show(body)}`;
+  }
 }

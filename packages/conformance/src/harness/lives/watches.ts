@@ -5,7 +5,7 @@ import { assertEqual } from "../assertions.ts";
 import { tellReference } from "./references.ts";
 import type { Life } from "./life.ts";
 import type { Random } from "./random.ts";
-import { type Mark, Reader, type WatchRequest } from "./reader.ts";
+import { type Mark, type OpenWatch, Reader, type WatchRequest } from "./reader.ts";
 
 /** So many cursors are kept; a new one takes the place of any other. */
 const mostMarks = 40;
@@ -77,7 +77,12 @@ export class Watches {
   }
 
   /** Opens a watch by the handle that is called. */
-  async open(request: WatchRequest, since?: Mark, bufferLimit?: number): Promise<Reader> {
+  async open(
+    request: WatchRequest,
+    since?: Mark,
+    bufferLimit?: number,
+    stop?: OpenWatch["stop"],
+  ): Promise<Reader> {
     const { backend } = this.#life;
     const { kind, namespace, format } = request;
     const place = namespace === undefined ? "" : ` in ${JSON.stringify(namespace)}`;
@@ -93,7 +98,16 @@ export class Watches {
       name,
       backend.watch(kind, namespace, format, options),
     );
-    const reader = new Reader(this.#life, { backend, watch, request, name, abort, since, at });
+    const reader = new Reader(this.#life, {
+      backend,
+      watch,
+      request,
+      name,
+      abort,
+      since,
+      at,
+      stop,
+    });
     this.#readers.add(reader);
     return reader;
   }

@@ -5,12 +5,12 @@ import { fail } from "../../harness/assertions.ts";
 import { assertProperty } from "../../harness/assert-property.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { HistoryRecorder } from "../../harness/history-recorder.ts";
+import { checkLinearizability } from "../../harness/linearizability/check-linearizability.ts";
 import type { Operation } from "../../harness/linearizability/operation.ts";
 import { showBriefly } from "../../harness/linearizability/show-history.ts";
 import { relaxReads, wayBack } from "../../harness/sessions.ts";
+import { concurrencyMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
-import { assertOrder } from "./assert-order.ts";
-import { concurrencyMust } from "./must.ts";
 import {
   anyProgram,
   freshRefs,
@@ -76,4 +76,15 @@ async function forPrograms(
     },
     { seed, numRuns: full ? 150 : 20 },
   );
+}
+
+/** Fails unless one order of the calls explains every answer. The first line tells it briefly, the others show it. */
+function assertOrder(history: readonly Operation[], what: string): void {
+  const outcome = checkLinearizability(history);
+  if (outcome.verdict === "unknown")
+    fail(`${what}: no order of ${history.length} calls was found in ${outcome.steps} steps`);
+  if (outcome.verdict === "illegal") {
+    const brief = `${what}: no order explains ${showBriefly(outcome.operations)}`;
+    fail([brief, ...outcome.lines].join("\n"));
+  }
 }

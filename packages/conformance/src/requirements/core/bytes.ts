@@ -1,14 +1,13 @@
 /** CORE 047, 048, 057 and 058: whose the bytes are, and that any will do. */
 
-import fc from "fast-check";
 import { encodeEnvelope, type StoreBackend } from "@engenho/sdk";
 import { AliasingBytes } from "../../harness/aliasing-bytes.ts";
-import { assertProperty } from "../../harness/assert-property.ts";
 import { assertBytes, assertEqual, assertResolves } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { fixturesOf, type Manifest } from "../../harness/fixtures.ts";
+import { compare, everyFormat, overwrite, scripted, sizes } from "../../harness/lives/index.ts";
+import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
-import { coreMust } from "./must.ts";
 import { takesAnything } from "../takes-anything.ts";
 
 export const byteRequirements: readonly Requirement[] = [
@@ -26,7 +25,7 @@ export const byteRequirements: readonly Requirement[] = [
       "The bytes that `get` and `list` return are the reader's: overwriting them changes neither the store nor another read.",
     why: "A reader that parses in place or redacts would change what everybody else reads.",
     fix: "Copy the body in each read, or keep what you hand out apart from what you store.",
-    check: returnedBytesAreTheReaders,
+    check: scripted(overwrite, everyFormat("reads"), compare),
   }),
   coreMust({
     id: "CORE-057",
@@ -43,12 +42,12 @@ export const byteRequirements: readonly Requirement[] = [
     why: "Payloads are bytes; a detour through text changes those that are not UTF-8.",
     fix: "Store binary (a BLOB, a byte column, base64 where only text is taken), never a string made by `TextDecoder`.",
     appliesTo: (...setup) => takesAnything(setup, "native") && setup[0].fidelity === "bytes",
-    check: anyPayloadComesBack,
+    check: scripted([sizes, 5]),
   }),
 ];
 
 async function callersBytesAreCopied({ backend, capabilities }: CheckContext): Promise<void> {
-  for (const { ref, format, body } of everyFormat(backend)) {
+  for (const { ref, format, body } of inEveryFormat(backend)) {
     const mine = new AliasingBytes(body);
     const write = backend.apply(format, mine);
     assertBytes(mine, body, "the caller's bytes right after the call");
@@ -61,20 +60,8 @@ async function callersBytesAreCopied({ backend, capabilities }: CheckContext): P
   }
 }
 
-async function returnedBytesAreTheReaders({ backend }: CheckContext): Promise<void> {
-  for (const { ref, format, body } of everyFormat(backend)) {
-    await backend.apply(format, new AliasingBytes(body));
-    const before = new Uint8Array((await backend.get(ref, format)).body);
-    (await backend.get(ref, format)).body.fill(0);
-    const { items } = await backend.list(ref.kind, undefined, format);
-    for (const { body: listed } of items) listed.fill(0);
-    const after = await backend.get(ref, format);
-    assertBytes(after.body, before, `get as ${format} after a reader has overwritten what it got`);
-  }
-}
-
 /** A manifest in each format that the suite can write and the backend takes. */
-function everyFormat(backend: StoreBackend): readonly Manifest[] {
+function inEveryFormat(backend: StoreBackend): readonly Manifest[] {
   const fixtures = fixturesOf(backend);
   return fixtures.formats.map((format) =>
     fixtures.manifest({ name: `bytes-in-${format}`, value: "original", format }),
@@ -91,20 +78,5 @@ async function emptyPayloadIsAResource({ backend }: CheckContext): Promise<void>
     (await backend.apply("native", body)).operation,
     "unchanged",
     "operation of the second apply",
-  );
-}
-
-async function anyPayloadComesBack(context: CheckContext): Promise<void> {
-  const { backend, capabilities, seed, full } = context;
-  const ref = { kind: "Blob", name: "any", namespace: "default" };
-  const maxLength = Math.min(4_096, capabilities.maxBodyBytes);
-  await assertProperty<[Uint8Array]>(
-    [fc.uint8Array({ maxLength, size: "max" })],
-    async (payload) => {
-      const body = encodeEnvelope({ ref, payload });
-      await backend.apply("native", body);
-      assertBytes((await backend.get(ref, "native")).body, body, "get");
-    },
-    { seed, numRuns: full ? 100 : 25 },
   );
 }

@@ -25,8 +25,8 @@ import {
 import { suiteFormats } from "../../harness/suite-manifest.ts";
 import { assertKept } from "../../harness/kept-fields.ts";
 import { everyFormat, scripted } from "../../harness/lives/index.ts";
+import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
-import { coreMust } from "./must.ts";
 import { verbCalls } from "./verb-calls.ts";
 
 export const capabilityRequirements: readonly Requirement[] = [

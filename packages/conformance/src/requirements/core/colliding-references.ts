@@ -29,6 +29,10 @@ const longest = 253;
 /** Groups of references, all different; within each, some careless key is the same for all. */
 export const collidingReferences: readonly Group[] = [
   ...separators.flatMap((between) => orders.map((order) => joinedAlike(order, between))),
+  // What is too long for a name may be hashed, and joined for that.
+  ...["", "/", ":", "|"].map((between) =>
+    joinedAlike(["kind", "namespace", "name"], between, "d".repeat(250)),
+  ),
   ...separators.map((between): Group => [
     { kind: `Joined${between}a`, name: "b" },
     { kind: "Joined", name: `a${between}b` },
@@ -56,6 +60,7 @@ function longAlike(character: string): Group {
 function joinedAlike(
   [first, second, third]: readonly [Field, Field, Field],
   between: string,
+  end = "d",
 ): Group {
   const start = `In-${first}-${second}`;
   const refOf = (a: string, b: string, c: string): ResourceRef => {
@@ -63,8 +68,8 @@ function joinedAlike(
     return { kind: fields.kind, namespace: fields.namespace, name: fields.name };
   };
   return [
-    refOf(`${start}${between}b`, "c", "d"),
-    refOf(start, `b${between}c`, "d"),
-    refOf(start, "b", `c${between}d`),
+    refOf(`${start}${between}b`, "c", end),
+    refOf(start, `b${between}c`, end),
+    refOf(start, "b", `c${between}${end}`),
   ];
 }

@@ -6,6 +6,7 @@ import type { CheckContext } from "../../harness/check-context.ts";
 import { applySample, readAll } from "../../harness/apply-manifests.ts";
 import type { Manifest } from "../../harness/fixtures.ts";
 import { largestManifest } from "../../harness/large-manifests.ts";
+import { coreMust } from "../chapters.ts";
 import { collidingReferences } from "./colliding-references.ts";
 import {
   acknowledge,
@@ -23,7 +24,6 @@ import {
   toggle,
 } from "../../harness/lives/index.ts";
 import type { Requirement } from "../requirement.ts";
-import { coreMust } from "./must.ts";
 import { takesAnything } from "../takes-anything.ts";
 
 const isDurable = ({ durability }: Capabilities): boolean => durability !== "none";
@@ -96,7 +96,7 @@ export const durabilityRequirements: readonly Requirement[] = [
           "apply references that make the same text when joined or cut",
           collidingReferences.flat(),
         ),
-        300,
+        400,
       ],
       restart,
       compare,

@@ -1,18 +1,26 @@
 /** CORE 090–094: errors. */
 
-import { BackendError, type ErrorCode, type Revision, type StoreBackend } from "@engenho/sdk";
+import {
+  BackendError,
+  encodeEnvelope,
+  encodeSnapshot,
+  type Revision,
+  type StoreBackend,
+} from "@engenho/sdk";
 import {
   assert,
+  assertComplete,
   assertEqual,
-  assertRejects,
   fail,
   rejection,
   show,
 } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { fixturesOf, type Manifest } from "../../harness/fixtures.ts";
+import { refuse, scripted } from "../../harness/lives/index.ts";
+import { snapshotEntry } from "../../harness/snapshot-entry.ts";
+import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
-import { coreMust } from "./must.ts";
 
 export const errorRequirements: readonly Requirement[] = [
   coreMust({
@@ -45,7 +53,7 @@ export const errorRequirements: readonly Requirement[] = [
       "Failures of different causes have different codes: a missing resource, a bad reference, a bad manifest and an unknown format can be told apart.",
     why: "A caller creates on `not_found`, mends on `invalid_manifest` and gives up on `unsupported_format`; one code for all makes it do the wrong one.",
     fix: "Check reference, format and body one after the other, each with its own code.",
-    check: codesTellCausesApart,
+    check: scripted(refuse),
   }),
 ];
 
@@ -103,11 +111,6 @@ async function wrongTypesReject({ backend, capabilities }: CheckContext): Promis
   );
 }
 
-/** Codes after which the same call fails again, as long as nothing else changes. */
-function isFinal(code: ErrorCode): boolean {
-  return /^(?:invalid_.*|unsupported.*|not_found|closed|too_large)$/.test(code);
-}
-
 async function errorsAreComplete({ backend }: CheckContext): Promise<void> {
   const { ref, format, body } = fixturesOf(backend).manifest({ name: "missing" });
   const calls: Readonly<Record<string, readonly [verb: string, call: () => Promise<unknown>]>> = {
@@ -127,20 +130,12 @@ async function errorsAreComplete({ backend }: CheckContext): Promise<void> {
     const value = (await rejection(call()))?.value;
     if (!BackendError.is(value))
       return fail(`${what} should reject with a BackendError, it got ${String(value)}`);
+    assertComplete(value, backend.name, what);
     assertEqual(
-      [value.verb, value.backend],
-      [verb, backend.name],
-      `verb and backend of the error of ${what}`,
+      [value.verb, value.outcome],
+      [verb, "none"],
+      `verb and outcome of the error of ${what}`,
     );
-    assertEqual(value.outcome, "none", `outcome of the error of ${what}`);
-    assertEqual(typeof value.retryable, "boolean", `type of retryable of the error of ${what}`);
-    if (isFinal(value.code))
-      assertEqual(value.retryable, false, `retryable of the error of ${what} (${value.code})`);
-    assert(
-      value.message.startsWith(`[${value.code}] `),
-      `the message of ${what} should begin with [${value.code}]: ${value.message}`,
-    );
-    assert(!/[\r\n]/.test(value.message), `the message of ${what} has several lines`);
   }
 }
 
@@ -154,7 +149,7 @@ function messagesOf(error: unknown): readonly string[] {
   return messages;
 }
 
-async function messagesKeepSecrets({ backend, capabilities }: CheckContext): Promise<void> {
+async function messagesKeepSecrets({ backend }: CheckContext): Promise<void> {
   const secret = "c3VwZXJzZWNyZXQ";
   const bodies: Readonly<Record<string, string>> = {
     yaml: `apiVersion: v1\nkind: Secret\nmetadata: {name: a}\ndata:\n  password: ${secret}\n  password: ${secret}\n  broken: [${secret}\n`,
@@ -172,41 +167,35 @@ async function messagesKeepSecrets({ backend, capabilities }: CheckContext): Pro
     `{"kind":"Secret","data":"${secret}"}`,
   ];
   const more = ["json", "yaml"].flatMap((format) => faults.map((text) => [format, text] as const));
-  for (const [format, text] of [...Object.entries(bodies), ...more]) {
-    if (!capabilities.formats.includes(format)) continue;
-    const error = await assertRejects(
-      backend.apply(format, new TextEncoder().encode(text)),
-      "invalid_manifest",
-      `apply of a broken ${format}`,
-    );
-    for (const [depth, message] of messagesOf(error).entries()) {
-      const whose = depth === 0 ? "the message" : `the message of cause ${depth}`;
-      assert(!quotes(message), `${whose} repeats a value of the manifest: ${message}`);
+  const encode = (text: string): Uint8Array => new TextEncoder().encode(text);
+  const attempt = async (what: string, call: Promise<unknown>): Promise<void> => {
+    for (const [depth, message] of messagesOf((await rejection(call))?.value).entries())
+      assert(
+        !quotes(message),
+        `${what}: the message${depth === 0 ? "" : ` of cause ${depth}`} repeats a value of the manifest: ${message}`,
+      );
+  };
+  for (const [format, text] of [...Object.entries(bodies), ...more])
+    await attempt(`apply of a broken ${format}`, backend.apply(format, encode(text)));
+  const { ref, format, body } = fixturesOf(backend).manifest({ name: "a", value: secret });
+  const entry = snapshotEntry({ ref, format, body });
+  await backend.apply(format, body);
+  await attempt("a conflict", backend.apply(format, body, { ifRevision: "absent" }));
+  await attempt("a refused restore", backend.restore(encodeSnapshot([entry, entry])));
+  if (fixturesOf(backend).takesAnything("native", "yaml", "json"))
+    for (const [own, text, other] of [
+      ["yaml", `{p: ${secret}, q: .inf}`, "json"],
+      ["json", `{"p":${secret}}`, "yaml"],
+    ] as const) {
+      await attempt(
+        "apply",
+        backend.apply("native", encodeEnvelope({ ref, format: own, payload: encode(text) })),
+      );
+      await attempt(`get of what has no ${other}`, backend.get(ref, other));
     }
-  }
   assert(
     !JSON.stringify(backend.diagnostics(), plain).includes(secret),
     "diagnostics repeat a value of the manifest",
-  );
-}
-
-async function codesTellCausesApart({ backend }: CheckContext): Promise<void> {
-  const { ref, format, body } = fixturesOf(backend).manifest({ name: "one" });
-  await assertRejects(backend.get(ref, format), "not_found", "get of what is missing");
-  await assertRejects(
-    backend.get({ ...ref, name: "../a" }, format),
-    "invalid_reference",
-    "get with a traversal",
-  );
-  await assertRejects(
-    backend.apply(format, body.slice(0, 5)),
-    "invalid_manifest",
-    "apply of a few bytes",
-  );
-  await assertRejects(
-    backend.apply("x-unknown", body),
-    "unsupported_format",
-    "apply in an unknown format",
   );
 }
 

@@ -12,9 +12,9 @@ import type { CheckContext } from "../../harness/check-context.ts";
 import { fixturesOf, type Manifest } from "../../harness/fixtures.ts";
 import { keepsBytes } from "../../harness/kind-claims.ts";
 import { withPatience } from "../../harness/patience.ts";
+import { coreMust } from "../chapters.ts";
 import { canFail, failStore } from "../fail-store.ts";
 import type { Requirement } from "../requirement.ts";
-import { coreMust } from "./must.ts";
 import { verbCalls } from "./verb-calls.ts";
 import { assertVerbsWork } from "./verbs-work.ts";
 

@@ -13,8 +13,8 @@ import { applySample } from "../../harness/apply-manifests.ts";
 import { fixturesOf } from "../../harness/fixtures.ts";
 import { keepsBytes } from "../../harness/kind-claims.ts";
 import { assertKept } from "../../harness/kept-fields.ts";
+import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
-import { coreMust } from "./must.ts";
 import {
   assertSaysSame,
   assertSaysTricky,

@@ -9,8 +9,8 @@ import {
 import type { CheckContext } from "../../harness/check-context.ts";
 import { Fixtures } from "../../harness/fixtures.ts";
 import { keepsBytes, takesClusterScope } from "../../harness/kind-claims.ts";
+import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
-import { coreMust } from "./must.ts";
 
 const encoder = new TextEncoder();
 type AppliesTo = NonNullable<Requirement["appliesTo"]>;
@@ -80,6 +80,7 @@ const jobs: readonly (readonly [body: string, name: string, namespace: string | 
   ],
   ['job "escaped" {\r\n  namespace = "d\\u0065fault"\r\n}\r\n', "escaped", "default"],
   ['job "nowhere" {\n  vault {\n    namespace = "wrong"\n  }\n}\n', "nowhere", null],
+  ['job "before" {\n}\nlocals {\n  namespace = "wrong"\n  id = "wrong"\n}\n', "before", null],
   ['job "empty" {\n  namespace = ""\n}\n', "empty", null],
 ];
 

@@ -1,12 +1,14 @@
 /** CORE 022–024: what a list of kinds claims of each one's references. */
 
-import { type Capabilities, formatReference, type KindDomain } from "@engenho/sdk";
+import { type Capabilities, encodeSnapshot, formatReference, type KindDomain } from "@engenho/sdk";
 import { assertEqual, assertReference, assertRejects } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { Fixtures, fixturesOf, type Manifest } from "../../harness/fixtures.ts";
-import { namedKinds, takesName } from "../../harness/kind-claims.ts";
+import { maxBodyBytesOf, namedKinds, takesName } from "../../harness/kind-claims.ts";
+import { restores } from "../../harness/snapshot-claims.ts";
+import { snapshotEntry } from "../../harness/snapshot-entry.ts";
+import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
-import { coreMust } from "./must.ts";
 
 export const kindRequirements: readonly Requirement[] = [
   coreMust({
@@ -114,6 +116,9 @@ async function assertRefused(
   );
   await assertRejects(backend.get(ref, format), "invalid_reference", `get of ${what}`, { field });
   await assertRejects(backend.delete(ref), "invalid_reference", `delete of ${what}`, refused);
+  const snapshot = encodeSnapshot([snapshotEntry({ ref, format, body })]);
+  if (restores(backend.capabilities))
+    await assertRejects(backend.restore(snapshot), "invalid_reference", `restore of ${what}`);
   assertEqual(backend.resourceCount(), 0, `resources after a refused apply of ${what}`);
 }
 
@@ -130,7 +135,13 @@ async function defaultNamespacesAreAsClaimed({
       [full, bare],
     ] as const) {
       const how = `${formatReference(written.ref)}, whose kind has the default namespace ${namespace}`;
-      const applied = await backend.apply(written.format, written.body);
+      const extra = "x".repeat(Math.min(70_000, maxBodyBytesOf(capabilities, kind) >> 3));
+      const slow = fixtures.manifestOf(read.ref, { format: read.format, extra, value: 1 });
+      const [, applied] = await Promise.all([
+        backend.apply(slow.format, slow.body),
+        backend.apply(written.format, written.body),
+      ]);
+      assertEqual(applied.operation, "replaced", `the second of two applies of ${how} (CORE-052)`);
       assertReference(applied.ref, full.ref, `apply of ${how}`);
       const got = await backend.get(read.ref, read.format);
       assertReference(
@@ -144,7 +155,14 @@ async function defaultNamespacesAreAsClaimed({
         ["placed"],
         `names in a list of ${namespace} after apply of ${how}`,
       );
+      await backend.get(written.ref, read.format);
       await backend.delete(read.ref);
+      for (const { ref, format } of [written, read])
+        await assertRejects(
+          backend.get(ref, format),
+          "not_found",
+          `get after the delete of ${how}`,
+        );
       assertEqual(
         backend.resourceCount(),
         0,

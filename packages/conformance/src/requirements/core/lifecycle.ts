@@ -10,9 +10,10 @@ import {
 } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { fixturesOf } from "../../harness/fixtures.ts";
+import { compare, scripted } from "../../harness/lives/index.ts";
 import { withPatience } from "../../harness/patience.ts";
+import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
-import { coreMust } from "./must.ts";
 import { verbCalls } from "./verb-calls.ts";
 
 export const lifecycleRequirements: readonly Requirement[] = [
@@ -29,7 +30,7 @@ export const lifecycleRequirements: readonly Requirement[] = [
     title: "A new store is empty: it counts no resources, lists none and finds none.",
     why: "Whoever opens a place for the first time takes what is in it for their own resources.",
     fix: "Look at what `open` leaves behind from a run before, and at files of your own (a lock, metadata) that are listed as resources.",
-    check: newStoreIsEmpty,
+    check: scripted(compare),
   }),
   coreMust({
     id: "CORE-003",
@@ -80,6 +81,7 @@ export const lifecycleRequirements: readonly Requirement[] = [
     fix: "Let `[Symbol.asyncDispose]` call `close` and return its promise.",
     check: async ({ backend }) => {
       await backend[Symbol.asyncDispose]();
+      assertEqual(backend.diagnostics().state, "closed", "state after the block");
       const { ref, format } = fixturesOf(backend).manifest({ name: "late" });
       await assertRejects(backend.get(ref, format), "closed", "get after the block");
     },
@@ -106,14 +108,6 @@ async function twoStoresShareNothing(context: CheckContext): Promise<void> {
     0,
     "resources that another store lists",
   );
-}
-
-async function newStoreIsEmpty({ backend }: CheckContext): Promise<void> {
-  const { ref, format } = fixturesOf(backend).manifest({ name: "nothing" });
-  assertEqual(backend.resourceCount(), 0, "resourceCount of a new store");
-  assertEqual(backend.subscriberCount(), 0, "subscriberCount of a new store");
-  assertEqual((await backend.list(ref.kind, undefined, format)).items, [], "list of a new store");
-  await assertRejects(backend.get(ref, format), "not_found", "get in a new store");
 }
 
 /** The verbs whose answers a backend may keep. */

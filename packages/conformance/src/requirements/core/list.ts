@@ -1,33 +1,57 @@
-/** CORE 070–079: list. */
+/** CORE 070–079: list, and what a backend may offer beside it. */
 
-import { encodeEnvelope, type ResourceRef, type StoreBackend } from "@engenho/sdk";
-import { assertBytes, assertEqual, assertReference } from "../../harness/assertions.ts";
-import type { CheckContext } from "../../harness/check-context.ts";
-import { applyAll, applyAtOnce, applySample } from "../../harness/apply-manifests.ts";
-import { type Fixtures, fixturesOf, nativeManifest } from "../../harness/fixtures.ts";
-import {
-  formatsOf,
-  keepsBytes,
-  takesClusterScope,
-  textFormatsOf,
-} from "../../harness/kind-claims.ts";
-import { suiteFormats } from "../../harness/suite-manifest.ts";
-import { assertKept } from "../../harness/kept-fields.ts";
 import {
   alike,
+  askKinds,
   climb,
   compare,
+  everyFormat,
   fall,
   fill,
+  load,
   mark,
+  positions,
   scripted,
+  select,
+  translate,
+  unload,
   write,
 } from "../../harness/lives/index.ts";
+import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
-import { coreMust } from "./must.ts";
 import { bringsOwn, takesAnything } from "../takes-anything.ts";
 
 export const listRequirements: readonly Requirement[] = [
+  // The first two decide nothing: a wrapper that is older than they are inherits them from the backend inside it.
+  {
+    id: "CORE-077",
+    level: "SHOULD",
+    profile: "core",
+    title:
+      "Where a backend has `kinds()`, it gives the kinds that have resources, in snapshot order.",
+    why: "A tool that copies or serves a store finds its resources by their kinds.",
+    check: scripted(askKinds, fill, askKinds, [unload, 20], askKinds),
+  },
+  {
+    id: "CORE-078",
+    level: "SHOULD",
+    profile: "core",
+    title:
+      "With `selection`, `list` gives what `labelSelector` matches behind `after`, at most `limit` items, and `more` says whether others follow.",
+    why: "A caller that trusts the claim does not filter again, and deletes what it was given.",
+    fix: "Filter first and cut then. A wrapper passes on the options and `more`, or claims `selection: false`.",
+    appliesTo: ({ selection }) => selection === true,
+    check: scripted(fill, [select, 2], [select, 3]),
+  },
+  coreMust({
+    id: "CORE-079",
+    title:
+      "With `position`, every change has a higher position than all before it, and no list has a lower one than what it shows: also after a delete, a sudden end and opening anew.",
+    why: "A client drops a change whose position it has passed already.",
+    fix: "Store the counter itself: the highest position among the resources falls when the newest one is deleted.",
+    appliesTo: ({ position }) => position === true,
+    check: scripted(positions),
+  }),
   coreMust({
     id: "CORE-070",
     title:
@@ -52,14 +76,14 @@ export const listRequirements: readonly Requirement[] = [
     why: "Lists are compared, paged and hashed across backends, which works only in one order.",
     fix: "Sort by UTF-8 bytes with the SDK's `compareReferences`; JavaScript's own order is that of UTF-16, and databases have collations.",
     appliesTo: (...setup) => takesAnything(setup, "native") || bringsOwn(setup),
-    check: listIsOrdered,
+    check: scripted(fill, [load, 12], [alike("name"), 100], [alike("namespace"), 100]),
   }),
   coreMust({
     id: "CORE-073",
     title: "Each item of a list has the reference, body, format and revision that `get` gives.",
     why: "A caller guards a write with the revision from a list, and compares a list's bodies with what `get` gave it.",
     fix: "Make the items by the same code that serves `get`.",
-    check: listAgreesWithGet,
+    check: scripted(fill, everyFormat("reads"), translate),
   }),
   coreMust({
     id: "CORE-074",
@@ -68,7 +92,7 @@ export const listRequirements: readonly Requirement[] = [
     why: "One manifest that has no JSON must not hide the other hundred.",
     fix: "Catch what translation throws for each item, and give that one in its own format.",
     appliesTo: (...setup) => ["json", "yaml"].some((text) => takesAnything(setup, "native", text)),
-    check: listIsLenient,
+    check: scripted(everyFormat("reads")),
   }),
   coreMust({
     id: "CORE-075",
@@ -85,115 +109,3 @@ export const listRequirements: readonly Requirement[] = [
     check: scripted(fill, compare, [write, 12]),
   }),
 ];
-
-/** By UTF-16 units U+1F600 comes before U+FF5E, by UTF-8 bytes after it; "-" and "." come before "/". */
-const oddTexts = [
-  ...["-", ".", "0", "A", "Z", "_", "a", "a-", "a.", "aa", "b", "é", "\uff5e", "\u{1f600}"],
-];
-
-/** Some collations pass over hyphens, or sort digits behind letters. */
-const plainTexts = ["a", "a-b", "a0", "aa", "b"];
-
-async function listIsOrdered({ backend, capabilities }: CheckContext): Promise<void> {
-  const fixtures = fixturesOf(backend);
-  const isOdd = fixtures.takesAnything();
-  const [kind, format] = isOdd ? ["Sorted", "native"] : [fixtures.kind, fixtures.format];
-  const texts = isOdd ? oddTexts : plainTexts;
-  const scopes = takesClusterScope(capabilities, kind) ? [null] : [];
-  const refs = [...scopes, ...texts].flatMap((namespace) =>
-    texts.map((name) => fixtures.ref(name, namespace, kind)),
-  );
-  const shuffled = refs.toSorted((a, b) => (hash(a) < hash(b) ? -1 : 1));
-  await applyAtOnce(
-    backend,
-    shuffled.map((ref) => (isOdd ? nativeManifest(ref) : fixtures.manifestOf(ref))),
-  );
-  const { items } = await backend.list(kind, undefined, format);
-  assertEqual(
-    items.map(({ ref }) => [ref.namespace ?? null, ref.name]),
-    refs.map((ref) => [ref.namespace ?? null, ref.name]),
-    "order of the list",
-  );
-  const within = await backend.list(kind, "a", format);
-  assertEqual(
-    within.items.map(({ ref }) => ref.name),
-    texts,
-    "order within one namespace",
-  );
-}
-
-/** Any order that is not the one in question, the same in every run. */
-function hash(ref: ResourceRef): number {
-  let sum = 7;
-  for (const c of `${ref.namespace}\0${ref.name}`)
-    sum = (sum * 31 + (c.codePointAt(0) ?? 0)) % 65_521;
-  return sum;
-}
-
-async function listAgreesWithGet({ backend, capabilities, samples }: CheckContext): Promise<void> {
-  const kinds = new Set<string>();
-  for (const sample of samples) {
-    if (!capabilities.formats.includes(sample.format)) continue;
-    kinds.add((await applySample(backend, sample)).ref.kind);
-  }
-  for (const kind of kinds) {
-    const formats = formatsOf(capabilities, kind);
-    for (const format of suiteFormats.filter((one) => formats.includes(one))) {
-      for (const item of (await backend.list(kind, undefined, format)).items) {
-        const read = await backend.get(item.ref, item.format);
-        assertReference(read.ref, item.ref, "get of a listed item");
-        assertBytes(
-          item.body,
-          read.body,
-          `body of ${JSON.stringify(item.ref)} in a list as ${format}`,
-        );
-        assertEqual(
-          item.revision,
-          read.revision,
-          `revision of ${JSON.stringify(item.ref)} in a list as ${format}`,
-        );
-      }
-    }
-  }
-}
-
-async function listIsLenient({ backend, capabilities }: CheckContext): Promise<void> {
-  const fixtures = fixturesOf(backend);
-  const opaque = fixtures.ref("a-opaque");
-  const infinite = `apiVersion: v1\nkind: ${fixtures.kind}\nmetadata: {name: b-infinite, namespace: default}\ndata: .inf\n`;
-  const [asked = "json", other] = textFormatsOf(capabilities, fixtures.kind);
-  await backend.apply("native", encodeEnvelope({ ref: opaque, payload: Uint8Array.of(200) }));
-  if (other === "yaml") await backend.apply("yaml", new TextEncoder().encode(infinite));
-  await applyAll(backend, [fixtures.manifest({ name: "c-plain" })]);
-  const { items } = await backend.list(fixtures.kind, undefined, asked);
-  assertEqual(
-    items.map(({ format }) => format),
-    ["native", ...(other === "yaml" ? ["yaml"] : []), asked],
-    `formats of a list as ${asked}`,
-  );
-  if (other !== "yaml") return;
-  if (keepsBytes(capabilities, fixtures.kind))
-    assertBytes(
-      items[1]?.body ?? new Uint8Array(0),
-      new TextEncoder().encode(infinite),
-      "an item in its own format",
-    );
-  if (capabilities.formats.includes("hcl")) await listKeepsJobs(backend, fixtures);
-}
-
-/** HCL has a translation neither from nor into any other format. */
-async function listKeepsJobs(backend: StoreBackend, fixtures: Fixtures): Promise<void> {
-  const jobs = (["hcl", "json"] as const).map((format) =>
-    fixtures.manifest({ kind: "Job", name: `in-${format}`, format }),
-  );
-  await applyAll(backend, jobs);
-  for (const format of ["hcl", "json"] as const) {
-    const { items } = await backend.list("Job", undefined, format);
-    for (const [index, { body, format: own }] of jobs.entries()) {
-      const what = `a job applied as ${own} in a list as ${format}`;
-      const item = items[index];
-      assertEqual(item?.format, own, `format of ${what}`);
-      if (item !== undefined) assertKept(backend.capabilities, { format: own, body }, item, what);
-    }
-  }
-}

@@ -5,8 +5,8 @@ import { fail, rejection } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { fixturesOf } from "../../harness/fixtures.ts";
 import { conditions, fill, race, scripted, times } from "../../harness/lives/index.ts";
+import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
-import { coreMust } from "./must.ts";
 import { takesConditions } from "../takes-anything.ts";
 
 export const preconditionRequirements: readonly Requirement[] = [

@@ -1,19 +1,13 @@
 /** CORE 030–039: references. */
 
-import { encodeEnvelope, referenceKey, type ResourceRef } from "@engenho/sdk";
 import fc from "fast-check";
-import {
-  assertBytes,
-  assertEqual,
-  assertReference,
-  assertRejects,
-  fail,
-} from "../../harness/assertions.ts";
+import { assertEqual, assertReference, assertRejects, fail } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { fixturesOf } from "../../harness/fixtures.ts";
-import { alike, prune, scripted } from "../../harness/lives/index.ts";
+import { alike, prune, scripted, toggle } from "../../harness/lives/index.ts";
+import { unique } from "../../harness/lives/references.ts";
+import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
-import { coreMust } from "./must.ts";
 import { referenceCalls } from "./verb-calls.ts";
 import { invalidFields } from "../../harness/weird-names.ts";
 import { bringsOwn, takesAnything } from "../takes-anything.ts";
@@ -103,38 +97,17 @@ const field = fc
   .filter(
     (text) => !text.split(/[/\\]/).includes("..") && !text.includes("\0") && text.isWellFormed(),
   );
-const reference = fc.record({
-  kind: field,
-  name: field,
-  namespace: fc.option(field, { nil: undefined }),
-});
-
-async function arbitraryReferences({ backend, seed, full }: CheckContext): Promise<void> {
-  const payloads = new Map<string, { readonly ref: ResourceRef; readonly body: Uint8Array }>();
-  const one = async ({
-    kind,
-    name,
-    namespace,
-  }: {
-    kind: string;
-    name: string;
-    namespace: string | undefined;
-  }): Promise<void> => {
-    const ref: ResourceRef = namespace === undefined ? { kind, name } : { kind, name, namespace };
-    const body = encodeEnvelope({ ref, payload: new TextEncoder().encode(referenceKey(ref)) });
-    const isNew = !payloads.has(referenceKey(ref));
-    payloads.set(referenceKey(ref), { ref, body });
-    const { operation } = await backend.apply("native", body);
-    assertEqual(operation, isNew ? "created" : "unchanged", `apply of ${JSON.stringify(ref)}`);
-  };
-  await fc.assert(fc.asyncProperty(reference, one), {
-    seed,
-    numRuns: full ? 300 : 60,
-    endOnFailure: true,
-  });
-  for (const { ref, body } of payloads.values()) {
-    assertBytes((await backend.get(ref, "native")).body, body, `get ${JSON.stringify(ref)}`);
-  }
+function arbitraryReferences(context: CheckContext): Promise<void> {
+  const reference = fc.record(
+    { kind: field, name: field, namespace: field },
+    { requiredKeys: ["kind", "name"], noNullPrototype: true },
+  );
+  const refs = unique(
+    fc.sample(reference, { seed: context.seed, numRuns: context.full ? 300 : 60 }),
+  );
+  return scripted([toggle("apply resources with arbitrary references", refs), refs.length])(
+    context,
+  );
 }
 
 async function traversalIsRefusedInApply({ backend }: CheckContext): Promise<void> {
@@ -165,6 +138,12 @@ async function traversalIsRefusedInApply({ backend }: CheckContext): Promise<voi
 
 async function invalidReferencesAreRefused({ backend, capabilities }: CheckContext): Promise<void> {
   const fixtures = fixturesOf(backend);
+  // What a careless key makes of an empty namespace or of a lone surrogate is there, and was read.
+  for (const namespace of fixtures.takesAnything() ? [null, "\ufffd"] : []) {
+    const { ref, format, body } = fixtures.manifest({ name: "harmless", namespace });
+    await backend.apply(format, body);
+    await Promise.all([backend.get(ref, format), backend.list(ref.kind, ref.namespace, format)]);
+  }
   for (const part of ["kind", "name", "namespace"] as const) {
     for (const { value, wrong } of invalidFields) {
       for (const { verb, call } of referenceCalls(

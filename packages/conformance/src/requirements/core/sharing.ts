@@ -6,10 +6,9 @@ import type { CheckContext } from "../../harness/check-context.ts";
 import { applyAll } from "../../harness/apply-manifests.ts";
 import { fixturesOf } from "../../harness/fixtures.ts";
 import { keepsBytes } from "../../harness/kind-claims.ts";
-import { recordWatch } from "../../harness/watch-recorder.ts";
-import { chorus, join, restart, scriptedWith } from "../../harness/lives/index.ts";
+import { chorus, flood, follow, join, restart, scriptedWith } from "../../harness/lives/index.ts";
+import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
-import { coreMust } from "./must.ts";
 import { assertVerbsWork } from "./verbs-work.ts";
 
 export const sharingRequirements: readonly Requirement[] = [
@@ -49,7 +48,7 @@ export const sharingRequirements: readonly Requirement[] = [
     // Where nobody else has a handle, the subject's `outside` is who writes: the profile `external` asks.
     appliesTo: ({ externalWrites, sharing }, { outside }) =>
       externalWrites && (sharing === "shared" || outside === undefined),
-    check: externalWritesAreSeen,
+    check: scriptedWith("outside", follow, [flood, 3]),
   }),
   coreMust({
     id: "CORE-021",
@@ -84,19 +83,6 @@ async function whatIsKeptIsWhole(context: CheckContext): Promise<void> {
     "new",
     "on a store without durability, opened anew",
   );
-}
-
-async function externalWritesAreSeen(context: CheckContext): Promise<void> {
-  const { backend, capabilities } = context;
-  if (capabilities.sharing !== "shared") context.skip("nobody else can write to this store");
-  const other = await context.openAgain();
-  const { ref, format, body } = fixturesOf(backend).manifest({ name: "from-outside" });
-  const watch = await recordWatch(backend, ref.kind, undefined, format);
-  await watch.initialState("a watch");
-  await other.apply(format, body);
-  const { type, resource } = await watch.nextChange("a watch of what another handle writes");
-  assertEqual([type, resource.ref.name], ["added", ref.name], "event of another handle's write");
-  await backend.get(ref, format);
 }
 
 async function privateStoresAreApart(context: CheckContext): Promise<void> {

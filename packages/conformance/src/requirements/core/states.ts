@@ -1,6 +1,6 @@
 /** CORE 009 and 110–113: every verb in every state of a store that is sound. */
 
-import type { Capabilities, StoreBackend, Verb } from "@engenho/sdk";
+import type { StoreBackend } from "@engenho/sdk";
 import {
   assert,
   assertBytes,
@@ -9,24 +9,30 @@ import {
   rejection,
 } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
-import { fixturesOf, type Manifest } from "../../harness/fixtures.ts";
+import { fixturesOf } from "../../harness/fixtures.ts";
 import { keepsBytes } from "../../harness/kind-claims.ts";
 import { recordWatch } from "../../harness/watch-recorder.ts";
 import {
   agree,
+  anew,
+  apply,
+  climb,
   fill,
   follow,
   join,
   leave,
+  mark,
+  remove,
   restore,
+  rollBack,
+  scripted,
   scriptedWith,
   shorten,
   snapshot,
 } from "../../harness/lives/index.ts";
+import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
-import { coreMust } from "./must.ts";
-import { restores, snapshots } from "../../harness/snapshot-claims.ts";
-import { emptySnapshot, verbCalls } from "./verb-calls.ts";
+import { verbCalls } from "./verb-calls.ts";
 import { assertVerbsWork } from "./verbs-work.ts";
 
 export const stateRequirements: readonly Requirement[] = [
@@ -43,7 +49,9 @@ export const stateRequirements: readonly Requirement[] = [
     title: "Every verb works as the first one that is called on a new store.",
     why: "Lazy preparation in one verb makes all others fail until somebody happens to call that one.",
     fix: "Prepare (tables, directories, the mirror) in `open`.",
-    check: everyVerbCanBeTheFirst,
+    check: scripted(
+      ...[apply, climb, mark, remove, follow, snapshot, rollBack].flatMap((act) => [act, anew]),
+    ),
   }),
   coreMust({
     id: "CORE-111",
@@ -117,55 +125,6 @@ async function closingVerbsReject(context: CheckContext): Promise<void> {
   const { body } = await (await context.reopen()).get(kept.ref, kept.format);
   if (keepsBytes(capabilities, kept.ref.kind))
     assertBytes(body, kept.body, "what was there before close");
-}
-
-/** What each verb answers on an empty store. */
-function firstCalls(
-  { ref, format, body }: Manifest,
-  capabilities: Capabilities,
-): Readonly<Partial<Record<Verb, (backend: StoreBackend) => Promise<void>>>> {
-  return {
-    apply: async (backend) => {
-      const { operation } = await backend.apply(format, body);
-      assertEqual(operation, "created", "apply as the first verb: operation");
-    },
-    get: async (backend) => {
-      await assertRejects(backend.get(ref, format), "not_found", "get as the first verb");
-    },
-    list: async (backend) => {
-      const { items } = await backend.list(ref.kind, undefined, format);
-      assertEqual(items, [], "list as the first verb");
-    },
-    delete: async (backend) => {
-      await assertRejects(backend.delete(ref), "not_found", "delete as the first verb");
-    },
-    ...(capabilities.verbs.includes("watch") && {
-      watch: async (backend: StoreBackend) => {
-        const watch = await recordWatch(backend, ref.kind, undefined, format);
-        const { added } = await watch.initialState("watch as the first verb");
-        assertEqual(added, [], "watch as the first verb: initial state");
-        await watch.watch.close();
-      },
-    }),
-    ...(snapshots(capabilities) && {
-      snapshot: async (backend: StoreBackend) => {
-        assertBytes(await backend.snapshot(), emptySnapshot, "snapshot as the first verb");
-      },
-    }),
-    ...(restores(capabilities) && {
-      restore: async (backend: StoreBackend) => {
-        await backend.restore(emptySnapshot);
-        assertEqual(backend.resourceCount(), 0, "resources after restore as the first verb");
-      },
-    }),
-  };
-}
-
-async function everyVerbCanBeTheFirst(context: CheckContext): Promise<void> {
-  const manifest = fixturesOf(context.backend).manifest({ name: "first" });
-  for (const call of Object.values(firstCalls(manifest, context.capabilities))) {
-    await call((await context.openAnother()).backend);
-  }
 }
 
 async function countsAnswerInEveryState({ backend, capabilities }: CheckContext): Promise<void> {

@@ -1,11 +1,19 @@
-/** DUR: stores in which a resource cannot be read. */
+/** DUR: resources that cannot be read, and what repairs them. */
 
-import { assertEqual, assertResolves } from "../../harness/assertions.ts";
-import type { CheckContext } from "../../harness/check-context.ts";
-import { apply, damage, fill, scriptedWith } from "../../harness/lives/index.ts";
+import {
+  apply,
+  createDamaged,
+  damage,
+  fill,
+  getDamaged,
+  listDamaged,
+  listElsewhere,
+  scriptedWith,
+} from "../../harness/lives/index.ts";
+import { restores } from "../../harness/snapshot-claims.ts";
+import { durabilityMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
-import { assertGetCorrupt, assertReadsCorrupt, openDamaged } from "./damaged-store.ts";
-import { durabilityMust, durabilityRequirement } from "./must.ts";
+import { takesConditions } from "../takes-anything.ts";
 
 export const durabilityDamageRequirements: readonly Requirement[] = [
   durabilityMust({
@@ -22,7 +30,7 @@ export const durabilityDamageRequirements: readonly Requirement[] = [
       "`get` of a resource that cannot be read is `corrupt`, with its reference; it is never `not_found`.",
     why: "A controller that is told `not_found` creates the resource anew, over what could still have been rescued.",
     fix: "Answer `not_found` for what is not there only; every other trouble of reading is `corrupt`, with the reference.",
-    check: async (context) => assertGetCorrupt(await openDamaged(context)),
+    check: scriptedWith("damage", damage("apply", [getDamaged])),
   }),
   durabilityMust({
     id: "DUR-014",
@@ -30,17 +38,19 @@ export const durabilityDamageRequirements: readonly Requirement[] = [
       "A list, a watch and a snapshot that would include a resource that cannot be read are `corrupt` and name it; none of them leaves it out.",
     why: "Whoever compares a list with what should be there deletes what the list has left out; a backup without it is none.",
     fix: "Refuse the whole list, and say in the message which entry it is: its name, its path, its key.",
-    check: async (context) => assertReadsCorrupt(await openDamaged(context)),
+    check: scriptedWith("damage", damage("apply", [listDamaged])),
   }),
-  durabilityRequirement({
+  {
     level: "SHOULD",
+    profile: "durability",
     id: "DUR-015",
     title:
       "Lists and watches of another kind or another namespace than that of a resource that cannot be read work.",
     why: "The fewer verbs one damaged resource takes away, the longer the rest goes on.",
     fix: "Learn kind and namespace from the place (the path, the key), and say in `known` what the place tells.",
-    check: readsElsewhereWork,
-  }),
+    check: scriptedWith("damage", damage("apply", [listElsewhere])),
+    appliesTo: ({ durability }) => durability !== "none",
+  },
   durabilityMust({
     id: "DUR-016",
     title:
@@ -49,22 +59,38 @@ export const durabilityDamageRequirements: readonly Requirement[] = [
     fix: "Count what `load` could not read apart from what it could.",
     check: scriptedWith("damage", apply, damage("apply")),
   }),
+  durabilityMust({
+    id: "DUR-017",
+    title:
+      "`apply` repairs a resource that cannot be read: it is as applied from then on, and everything can be read.",
+    why: "The manifest is usually still in somebody's repository, and applying it again is what anybody would try first.",
+    fix: "Write over whatever is there, without reading it first, and forget the damage when it is written.",
+    check: scriptedWith("damage", damage("apply")),
+  }),
+  durabilityMust({
+    id: "DUR-018",
+    title:
+      '`apply` with `ifRevision: "absent"` over a resource that cannot be read is `conflict`: something is there.',
+    why: "Create-only is how clients make sure that they overwrite nothing.",
+    fix: "Let damage count as something that is there wherever a precondition is checked.",
+    check: scriptedWith("damage", damage("apply", [createDamaged])),
+    appliesTo: takesConditions("create"),
+  }),
+  durabilityMust({
+    id: "DUR-019",
+    title:
+      "`delete` repairs a resource that cannot be read: it is gone from then on, and everything can be read.",
+    why: "What cannot be read and cannot be deleted either makes lists `corrupt` for ever.",
+    fix: "Remove by key or path without reading, and answer `not_found` only where there is nothing.",
+    check: scriptedWith("damage", apply, damage("delete")),
+  }),
+  durabilityMust({
+    id: "DUR-020",
+    title:
+      "A restore repairs every resource that cannot be read, those that the snapshot lacks too: the store holds what the snapshot has, and everything can be read.",
+    why: "A backup is restored when much is damaged, not only one resource.",
+    fix: "Take damaged entries for managed ones: what the snapshot lacks is removed, what it has is written over.",
+    check: scriptedWith("damage", apply, damage("restore")),
+    appliesTo: restores,
+  }),
 ];
-
-async function readsElsewhereWork(context: CheckContext): Promise<void> {
-  const { backend, elsewhere } = await openDamaged(context);
-  for (const { ref, format } of elsewhere) {
-    const what = "of another kind or namespace than that of a damaged resource";
-    const { items } = await assertResolves(
-      backend.list(ref.kind, ref.namespace, format),
-      `list ${what}`,
-    );
-    assertEqual(items.length, 1, `items in a list ${what}`);
-    if (!context.capabilities.verbs.includes("watch")) continue;
-    const watch = await assertResolves(
-      backend.watch(ref.kind, ref.namespace, format),
-      `watch ${what}`,
-    );
-    await watch.close();
-  }
-}

@@ -6,9 +6,9 @@ import { assertResolves } from "../../harness/assertions.ts";
 import type { CheckContext, Instance } from "../../harness/check-context.ts";
 import { fixturesOf } from "../../harness/fixtures.ts";
 import type { Script, ScriptCall } from "../../harness/kill/script.ts";
+import { durabilityMust } from "../chapters.ts";
 import { assertVerbsWork } from "../core/verbs-work.ts";
 import type { Requirement } from "../requirement.ts";
-import { durabilityMust } from "./must.ts";
 import { afterWrite, assertState, type State, stateOf, type Write } from "./store-state.ts";
 
 export const durabilityKilledRequirements: readonly Requirement[] = [

@@ -5,9 +5,9 @@ import { assertResolves } from "../../harness/assertions.ts";
 import { awaitedLater } from "../../harness/lives/pause.ts";
 import { restores } from "../../harness/snapshot-claims.ts";
 import { recover, scriptedWith } from "../../harness/lives/index.ts";
+import { durabilityMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 import { type EndingStore, openEnding } from "./moments.ts";
-import { durabilityMust } from "./must.ts";
 import {
   afterWrite,
   assertState,

@@ -1,23 +1,18 @@
 /** DUR: damage that a subject can do beside cutting a resource short. */
 
-import { assertRejects, assertResolves } from "../../harness/assertions.ts";
+import { assertRejects } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { fixturesOf } from "../../harness/fixtures.ts";
+import { damage, getDamaged, listDamaged, scriptedWith } from "../../harness/lives/index.ts";
 import type { Damage } from "../../harness/subject.ts";
+import { durabilityMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
-import {
-  assertGetCorrupt,
-  assertReadable,
-  assertReadsCorrupt,
-  openDamaged,
-} from "./damaged-store.ts";
-import { durabilityMust } from "./must.ts";
 
 /** Nobody claims that a store can be damaged in these ways: a subject without the means owes nothing. */
 const offers =
   (way: keyof Damage): NonNullable<Requirement["appliesTo"]> =>
-  (_, { damage }) =>
-    damage?.[way] !== undefined;
+  (_, subject) =>
+    subject.damage?.[way] !== undefined;
 
 export const durabilityOtherDamageRequirements: readonly Requirement[] = [
   durabilityMust({
@@ -26,7 +21,7 @@ export const durabilityOtherDamageRequirements: readonly Requirement[] = [
       "A resource that is there and that the system does not let the store read is as one that cannot be read: `corrupt` and never missing, and an apply repairs it.",
     why: "After a `chmod` too many a store that takes EACCES for ENOENT looks empty, and is filled anew.",
     fix: "Only the system's own word for missing (ENOENT, no row) is missing.",
-    check: blockedResourcesAreThere,
+    check: scriptedWith("reopen", damage("apply", [getDamaged, listDamaged], "block")),
     appliesTo: offers("block"),
   }),
   durabilityMust({
@@ -35,7 +30,7 @@ export const durabilityOtherDamageRequirements: readonly Requirement[] = [
       "Where a store keeps checksums, a resource that has changed since it was written is `corrupt`, and none of its bytes are returned.",
     why: "A flipped bit in a number is a manifest that nobody has written, and it still parses.",
     fix: "Compare the checksum at every reading before anything is made of the bytes.",
-    check: alteredResourcesAreCorrupt,
+    check: scriptedWith("reopen", damage("apply", [getDamaged, listDamaged], "alter")),
     appliesTo: offers("alter"),
   }),
   durabilityMust({
@@ -47,21 +42,6 @@ export const durabilityOtherDamageRequirements: readonly Requirement[] = [
     appliesTo: offers("outdate"),
   }),
 ];
-
-async function blockedResourcesAreThere(context: CheckContext): Promise<void> {
-  const store = await openDamaged(context, "block");
-  await assertGetCorrupt(store);
-  await assertReadsCorrupt(store);
-  const { format, body } = store.damaged;
-  await assertResolves(store.backend.apply(format, body), "apply over an unreadable resource");
-  await assertReadable(context, store, ["unlucky", "well"], "an apply replaced it");
-}
-
-async function alteredResourcesAreCorrupt(context: CheckContext): Promise<void> {
-  const store = await openDamaged(context, "alter");
-  await assertGetCorrupt(store);
-  await assertReadsCorrupt(store);
-}
 
 async function unknownVersionsStayClosed(context: CheckContext): Promise<void> {
   const { format, body } = fixturesOf(context.backend).manifest({ name: "kept" });

@@ -1,12 +1,26 @@
-/** DUR: an end at every moment of every sequence of up to three writes. */
+/** DUR: an end at every moment of short sequences of writes, and what sudden ends leave of revisions and cursors. */
 
 import { BackendError, type Capabilities } from "@engenho/sdk";
 import { assertResolves } from "../../harness/assertions.ts";
 import type { CheckContext, Instance } from "../../harness/check-context.ts";
+import { fixturesOf } from "../../harness/fixtures.ts";
+import { maxBodyBytesOf } from "../../harness/kind-claims.ts";
+import { longestValue } from "../../harness/large-manifests.ts";
+import {
+  climb,
+  fall,
+  kill,
+  load,
+  mark,
+  refuse,
+  resume,
+  scriptedWith,
+  spoil,
+} from "../../harness/lives/index.ts";
 import { restores } from "../../harness/snapshot-claims.ts";
+import { durabilityMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 import { type End, nameOf as nameOfEnd, openEnding } from "./moments.ts";
-import { durabilityMust } from "./must.ts";
 import {
   afterWrite,
   assertState,
@@ -36,19 +50,66 @@ export const durabilitySequenceRequirements: readonly Requirement[] = [
     check: (context) => endEverySequence(context, "cutPower", context.full ? 3 : 2),
     appliesTo: ({ durability }) => durability === "power-loss",
   }),
+  durabilityMust({
+    id: "DUR-003",
+    title: "However large a body is, a sudden end leaves the old one or the new one, whole.",
+    why: "What is larger than a page, a chunk or a row takes another way than small bodies, and that way is seldom tried.",
+    fix: "Store the parts first and let one write, the last, make them the resource.",
+    check: endLargeWrites,
+  }),
+  durabilityMust({
+    id: "DUR-004",
+    title: "A write that was refused is not there after a sudden end.",
+    why: "A caller that was told `conflict` has written something else; the refused body must not come back behind its back.",
+    fix: "Check before anything reaches a log or a queue that is read again after a crash.",
+    check: scriptedWith("crash", refuse, [spoil, 3], kill),
+    appliesTo: (capabilities) => capabilities.preconditions.length > 0 || restores(capabilities),
+  }),
+  durabilityMust({
+    id: "DUR-006",
+    title:
+      "No revision from before a sudden end is given out again after it, and none is taken for a resource that has changed since.",
+    why: "A counter that is saved at `close` begins again where it was, and a client's old revision fits a newer change.",
+    fix: "Store the counter with each write, or begin each opening with a fresh random part.",
+    check: scriptedWith("crash", [climb, 3], kill, [climb, 3], fall, kill, [climb, 3]),
+  }),
+  durabilityMust({
+    id: "DUR-007",
+    title:
+      "A watch since a cursor from before a sudden end delivers what was missed, or a `reset` and the present state; it never leaves a gap.",
+    why: "A controller resumes from the cursor that it has kept, and cannot know that the store had crashed in between.",
+    fix: "Put something into cursors that is new at every opening, and answer one of another opening with a `reset`.",
+    check: scriptedWith("crash", climb, mark, [load, 4], kill, [climb, 8], [resume, 2]),
+    appliesTo: ({ verbs }) => verbs.includes("watch"),
+  }),
 ];
+
+/** As large as a body may be, up to more than a block, page or chunk of any usual system; smaller where each sync is a moment too. */
+async function endLargeWrites(context: CheckContext): Promise<void> {
+  const { backend, capabilities, subject } = context;
+  const room = maxBodyBytesOf(capabilities, fixturesOf(backend).kind);
+  const large = (letter: string, size: number): Write => ({
+    verb: "apply",
+    name: "a",
+    value: letter.repeat(longestValue(backend, "a", Math.min(size, room))),
+  });
+  await endSequence(context, "crash", [large("a", 2 ** 20), large("b", 2 ** 20)]);
+  await endSequence(context, "crash", [large("a", 150_000)]);
+  if (capabilities.durability === "power-loss" && subject?.cutPower !== undefined)
+    await endSequence(context, "cutPower", [large("a", 150_000)]);
+}
 
 /** How many sequences are tried at once: a system on a disk does little but wait. */
 const lanes = 4;
 
 /**
- * After so many milliseconds, twice as many where full sizes are wanted, no more sequences but those of one write are
+ * After so many milliseconds, four times as many where full sizes are wanted, no more sequences but those of one write are
  * begun: a slow system is judged by fewer, rather than by none.
  */
-const patienceMs = 15_000;
+const patienceMs = 7_500;
 
 async function endEverySequence(context: CheckContext, by: End, longest: number): Promise<void> {
-  const end = performance.now() + (context.full ? 2 : 1) * patienceMs;
+  const end = performance.now() + (context.full ? 4 : 1) * patienceMs;
   const shortFirst = sequences(context.capabilities, longest).toSorted(
     (one, other) => one.length - other.length,
   );

@@ -57,7 +57,10 @@ export async function stateOf(backend: StoreBackend, what: string): Promise<Stat
 
 /** A state as it stands in a message: "a=1, b=2"; equal states are equal texts. */
 function showState(state: State): string {
-  const pairs = [...state].map(([name, value]) => `${name}=${value}`);
+  const pairs = [...state].map(
+    ([name, value]) =>
+      `${name}=${value.replaceAll(/a{40,}|b{40,}/g, (run) => `${run[0]}×${run.length}`)}`,
+  );
   return pairs.length === 0 ? "nothing" : pairs.sort().join(", ");
 }
 

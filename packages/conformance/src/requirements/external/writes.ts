@@ -1,16 +1,37 @@
-/** EXT: what the backend's own writes come to beside those of others. */
+/** EXT: reads, watches and writes beside those of other clients. */
 
-import { assert, assertEqual, assertRejects } from "../../harness/assertions.ts";
-import type { CheckContext } from "../../harness/check-context.ts";
-import { Fixtures, fixturesOf } from "../../harness/fixtures.ts";
-import { keepsBytes } from "../../harness/kind-claims.ts";
-import { changesBeforeSentinel } from "../../harness/sentinel.ts";
-import { shows } from "../../harness/shows.ts";
-import { type ChangeEvent, recordWatch } from "../../harness/watch-recorder.ts";
-import { follow, outside, restore, scriptedWith } from "../../harness/lives/index.ts";
+import { Fixtures } from "../../harness/fixtures.ts";
+import { doesBoth } from "../../harness/snapshot-claims.ts";
+import {
+  alongside,
+  calm,
+  climb,
+  compare,
+  contend,
+  fill,
+  flood,
+  follow,
+  intrude,
+  linger,
+  load,
+  mark,
+  meet,
+  move,
+  outside,
+  overtake,
+  restore,
+  resume,
+  retrace,
+  scripted,
+  scriptedWith,
+  snapshot,
+  stall,
+  times,
+  undo,
+  unseen,
+} from "../../harness/lives/index.ts";
+import { externalMust, watches } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
-import { externalMust, watches } from "./must.ts";
-import { applyOwn, assertValue, othersOf, shownMissing, shownValue } from "./others.ts";
 
 export const externalWriteRequirements: readonly Requirement[] = [
   externalMust({
@@ -19,7 +40,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
       "With `ifRevision`, a write over a revision that others have replaced (even if its bytes are back) or removed, or that creates what others have created, is `conflict` (`conflict` or `not_found` for a delete of what is gone) and changes nothing, whether or not the change was shown yet; over theirs it goes through.",
     why: "The check is there for two writers; one that asks only what this handle knows lets the slower one win.",
     fix: "Compare in the system, in the statement that also writes (a transaction's condition, `resourceVersion`, an index).",
-    check: conditionsCountOthers,
+    check: scriptedWith("outside", contend),
     appliesTo: (...setup) => new Fixtures(...setup).preconditions.length > 0,
   }),
   externalMust({
@@ -28,7 +49,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
       "`apply` and `delete` tell what they met of what others have written: `created`, `replaced`, `unchanged` and `not_found` are true of the system, at once where `reads` is `linearizable`.",
     why: "A caller that is told `unchanged` believes that its manifest is in force.",
     fix: "Find out what is there before you refuse or call something unchanged; write under the condition that it is still what you judged by.",
-    check: answersCountOthers,
+    check: scriptedWith("outside", meet),
   }),
   externalMust({
     id: "EXT-010",
@@ -36,7 +57,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
       "An own write that was acknowledged is not overtaken by a change that others made before it: no later read and no later event shows that change.",
     why: "The caller was told that its write is done, and its reader ends up with the state before it.",
     fix: "Take changes over in the system's order only, and answer a write when its own change has come.",
-    check: ownWritesStay,
+    check: scriptedWith("outside", follow, [overtake, 8], stall, [overtake, 8], linger),
     appliesTo: watches,
   }),
   externalMust({
@@ -45,147 +66,94 @@ export const externalWriteRequirements: readonly Requirement[] = [
       "A restore replaces what others have written too; what they write while it runs is there afterwards or not, and a watch gets a `reset` and ends up with the listed state.",
     why: "A restore that leaves what others have added gives a state that nobody ever saved.",
     fix: "Compare the snapshot with what the system has now, not with what this handle knew when it was opened.",
-    check: scriptedWith("outside", follow, [outside, 6], [restore, 3], [outside, 3]),
+    check: scriptedWith("outside", follow, [outside, 6], [restore, 3], [intrude, 6], [outside, 3]),
     appliesTo: (capabilities) =>
       watches(capabilities) &&
       capabilities.verbs.includes("restore") &&
       capabilities.restore !== "none",
   }),
+  externalMust({
+    id: "EXT-001",
+    title:
+      "What others create, replace and remove is what `get`, `list` and `resourceCount` show: at once where `reads` is `linearizable`, soon elsewhere.",
+    why: "A controller that reads what its own process has written, and nothing else, works against everybody else.",
+    fix: "Follow the system's changes; where reads are linearizable, ask the system how far to wait before each read (`sync` of a Driver).",
+    check: scriptedWith("outside", ...times(3, [outside, 8])),
+  }),
+  externalMust({
+    id: "EXT-002",
+    title:
+      "A resource that others change, or remove and create again, has a revision that it never had, the same in `get`, `list` and watches.",
+    why: "A revision that stays or comes back lets a client write over a change that it has never seen.",
+    fix: "Take the system's own version (a modification index, a resourceVersion) as the revision; a count for each resource begins anew when it is created again.",
+    check: scriptedWith("outside", follow, ...times(3, [outside, 12]), undo),
+    appliesTo: watches,
+  }),
+  externalMust({
+    id: "EXT-003",
+    title:
+      "A snapshot has what others have written, and another store that restores it has the same.",
+    why: "A backup that lacks what others have written loses it.",
+    fix: "Make the snapshot of what reads show, not of what this handle has written.",
+    check: scriptedWith("outside", snapshot, [outside, 6], snapshot, move),
+    appliesTo: doesBoth,
+  }),
+  externalMust({
+    id: "EXT-004",
+    title:
+      "What others create, replace and remove comes to a watch as `added`, `modified` and `deleted`, with its body; `deleted` carries the last body and revision.",
+    why: "A controller that is not told of what others do never does anything about it.",
+    fix: "Tell by what was there before whether a change is `added` or `modified`, and keep the last body for `deleted`: systems often tell no more than the name.",
+    check: scriptedWith("outside", fill, follow, ...times(2, [outside, 12])),
+    appliesTo: watches,
+  }),
+  externalMust({
+    id: "EXT-005",
+    title:
+      "While others and the backend write resources of their own, a watch delivers one event for each write, and its reader ends up with the listed state.",
+    why: "An event that is lost under load is lost for good: its reader is wrong until the next change.",
+    fix: "Let one sequence of changes feed the watches, own writes included; a change that is told by the write and by the feed comes twice.",
+    check: scriptedWith("outside", calm, follow, ...times(2, [alongside, 15])),
+    appliesTo: watches,
+  }),
+  externalMust({
+    id: "EXT-006",
+    title:
+      "Changes by others reach the watches of their kind and namespace only, in the format that the watch asks for.",
+    why: "A watch of one tenant's namespace shows another's.",
+    fix: "Send what others write through the same filter and the same translation as own writes.",
+    check: scriptedWith("outside", [follow, 3], [flood, 8], [outside, 12]),
+    appliesTo: watches,
+  }),
+  externalMust({
+    id: "EXT-007",
+    title:
+      "A watch since the cursor of a list, or of an event, delivers the changes that others made after it, and none from before.",
+    why: "Who comes back after a pause misses what others did in it.",
+    fix: "Give every change a place in one history, and cursors from that; what cannot be had any more is a `reset`.",
+    check: scriptedWith(
+      "outside",
+      calm,
+      fill,
+      mark,
+      follow,
+      [outside, 8],
+      climb,
+      [resume, 2],
+      retrace,
+    ),
+    appliesTo: (capabilities) => watches(capabilities) && capabilities.resume,
+  }),
+  {
+    id: "EXT-012",
+    level: "MUST",
+    profile: "external",
+    title:
+      "Where `externalWrites` is false, reads and watches of an open store show its own writes only, whatever others do to its system.",
+    why: "Reads that show what watches do not tell make two truths; who reads the claim relies on one.",
+    fix: "Serve every read from the same state as the watches, or follow the system and claim `externalWrites`.",
+    appliesTo: ({ externalWrites, verbs }, subject) =>
+      !externalWrites && subject.outside !== undefined && verbs.includes("watch"),
+    check: scripted(calm, fill, follow, unseen, compare, [load, 1]),
+  },
 ];
-
-/** What others do to a resource. Changed back, it has the same bytes and another revision. */
-const acts = ["replaced", "removed", "changed and changed back"] as const;
-
-/** Nothing asks for the change before the write does. */
-async function conditionsCountOthers(context: CheckContext): Promise<void> {
-  const { backend } = context;
-  const others = await othersOf(context);
-  const fixtures = fixturesOf(backend);
-  const has = (one: (typeof fixtures.preconditions)[number]): boolean =>
-    fixtures.preconditions.includes(one);
-  const refused = async (
-    verb: "apply" | "delete",
-    name: string,
-    act: (typeof acts)[number],
-  ): Promise<void> => {
-    const what = `${verb} over what others ${act}`;
-    const { ref, revision } = await applyOwn(backend, { name, value: "old" });
-    const isBack = act === "changed and changed back";
-    const value = isBack ? "old" : "theirs";
-    const theirs = fixtures.manifest({ name, value });
-    if (isBack) await others.put({ name, value: "theirs" });
-    await (act === "removed" ? others.remove(ref) : others.put({ name, value }));
-    const { format, body } = fixtures.manifest({ name, value: "ours" });
-    const options = { ifRevision: revision };
-    const write =
-      verb === "apply" ? backend.apply(format, body, options) : backend.delete(ref, options);
-    const isGone = verb === "delete" && act === "removed";
-    await assertRejects(write, isGone ? ["conflict", "not_found"] : "conflict", what);
-    if (act === "removed") return shownMissing(backend, ref, what);
-    let shown = revision;
-    await shows(backend, async () => {
-      ({ revision: shown } = await assertValue(backend, theirs, value, what));
-      assert(shown !== revision, `${what}: get shows the revision from before`);
-    });
-    if (verb === "apply") await backend.apply(format, body, { ifRevision: shown });
-    else await backend.delete(ref, { ifRevision: shown });
-  };
-  for (const [number, act] of acts.entries()) {
-    if (has("replace")) await refused("apply", `applied-${number}`, act);
-    if (has("delete")) await refused("delete", `deleted-${number}`, act);
-  }
-  if (!has("create")) return;
-  const created = await others.put({ name: "created", value: "theirs" });
-  const { format, body } = fixtures.manifest({ name: "created", value: "ours" });
-  const creating = backend.apply(format, body, { ifRevision: "absent" });
-  await assertRejects(creating, "conflict", "creating what others created");
-  await shownValue(backend, created, "theirs", "creating what others created");
-  await others.remove(created.ref);
-  await shownMissing(backend, created.ref, "what others removed");
-  await backend.apply(format, body, { ifRevision: "absent" });
-}
-
-async function answersCountOthers(context: CheckContext): Promise<void> {
-  const { backend, capabilities } = context;
-  const others = await othersOf(context);
-  const told = async (value: string, expected: string, what: string): Promise<void> => {
-    const { operation } = await applyOwn(backend, { name: "a", value });
-    assertEqual(operation, expected, `what apply tells ${what}`);
-  };
-  // Where reads need not be current, neither need answers: there the change is shown first.
-  const isCurrent = capabilities.reads === "linearizable";
-  const theirs = async (value: string): Promise<void> => {
-    const manifest = await others.put({ name: "a", value });
-    if (!isCurrent) await shownValue(backend, manifest, value, "what others wrote");
-  };
-  const { ref } = fixturesOf(backend).manifest({ name: "a" });
-  const removed = async (): Promise<void> => {
-    await others.remove(ref);
-    if (!isCurrent) await shownMissing(backend, ref, "what others removed");
-  };
-  await theirs("1");
-  await told("2", "replaced", "of what others created");
-  await removed();
-  await told("2", "created", "of what others removed");
-  await theirs("3");
-  await told("2", "replaced", "of its own bytes over what others replaced");
-  await theirs("4");
-  if (keepsBytes(capabilities, ref.kind))
-    await told("4", "unchanged", "of the bytes that others wrote");
-  await removed();
-  await assertRejects(backend.delete(ref), "not_found", "delete of what others removed");
-  await theirs("5");
-  await backend.delete(ref);
-  await shownMissing(backend, ref, "what others created and the backend deleted");
-}
-
-/** Round after round others write first; whatever is late comes into a later round. */
-async function ownWritesStay(context: CheckContext): Promise<void> {
-  const { backend, full } = context;
-  const others = await othersOf(context);
-  const fixtures = fixturesOf(backend);
-  const { kind, format } = fixtures;
-  const what = "a watch of a resource that others write first";
-  const watch = await recordWatch(backend, kind, undefined, format);
-  await watch.initialState(what);
-  const last = (full ? 50 : 15) - 1;
-  const order: string[] = [];
-  for (let round = 0; round <= last; round++) {
-    const manifest = await others.put({ name: "a", value: `${round}x` });
-    await applyOwn(backend, { name: "a", value: `${round}y` });
-    await assertValue(backend, manifest, `${round}y`, "an own write over an older change");
-    const { items } = await backend.list(kind, undefined, format);
-    assertEqual(
-      items.map((item) => fixtures.valueOf(item)),
-      [`${round}y`],
-      "a list after an own write over an older change",
-    );
-    order.push(`${round}x`, `${round}y`);
-  }
-  const changes: ChangeEvent[] = [];
-  // Changes in quick succession may come as one; the last always comes.
-  for (let value: string | undefined; value !== order.at(-1);) {
-    const change = await watch.nextChange(what);
-    value = fixtures.valueOf(change.resource);
-    changes.push(change);
-  }
-  let latest = -1;
-  for (const { type, resource } of [
-    ...changes,
-    ...(await changesBeforeSentinel(backend, watch, what)),
-  ]) {
-    const value = fixtures.valueOf(resource) ?? "nothing";
-    const position = order.indexOf(value);
-    assert(
-      type !== "deleted" && position > latest,
-      `${what}: ${value} comes after ${order[latest]}`,
-    );
-    latest = position;
-  }
-  await assertValue(
-    backend,
-    fixturesOf(context.backend).manifest({ name: "a" }),
-    `${last}y`,
-    "in the end",
-  );
-}

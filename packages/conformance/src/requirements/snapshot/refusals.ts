@@ -8,21 +8,18 @@ import {
   type SnapshotEntry,
   type StoreBackend,
 } from "@engenho/sdk";
-import { assert, assertRejects } from "../../harness/assertions.ts";
+import { fail } from "../../harness/assertions.ts";
 import { concat, CborSpelling } from "../../harness/cbor-spellings.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
-import { applyAll } from "../../harness/apply-manifests.ts";
 import { Fixtures, fixturesOf } from "../../harness/fixtures.ts";
 import { maxBodyBytesOf } from "../../harness/kind-claims.ts";
-import { assertQuiet } from "../../harness/sentinel.ts";
+import { calm, follow, load, mark, scripted } from "../../harness/lives/index.ts";
+import type { Act } from "../../harness/lives/steps/act.ts";
 import { snapshotEntry } from "../../harness/snapshot-entry.ts";
-import { assertUntouched, recordStore } from "../../harness/store-content.ts";
-import { withPatience } from "../../harness/patience.ts";
-import { recordWatch } from "../../harness/watch-recorder.ts";
+import { snapshotMust } from "../chapters.ts";
 import { hostileSnapshots } from "./hostile-bytes.ts";
 import type { Requirement } from "../requirement.ts";
 import { restores } from "../../harness/snapshot-claims.ts";
-import { snapshotMust } from "./must.ts";
 
 const largestTried = 32 * 1024 * 1024;
 
@@ -94,35 +91,23 @@ interface Refusal {
 }
 
 /** Fails unless each is refused, and neither the store nor a watch shows anything of it. */
-async function assertAllRefused(
-  { backend, capabilities }: CheckContext,
-  refusals: readonly Refusal[],
-): Promise<void> {
-  const fixtures = fixturesOf(backend);
-  await applyAll(
-    backend,
-    ["kept-1", "kept-2"].map((name) => fixtures.manifest({ name })),
+function assertAllRefused(context: CheckContext, refusals: readonly Refusal[]): Promise<void> {
+  const steps = refusals.map(
+    ({ what, snapshot, code, mentions = [] }): Act =>
+      async (life, random) => {
+        life.say(`restore ${what}`);
+        const { message } = await life.refused(
+          `restore of ${what}`,
+          life.backend.restore(snapshot),
+          [code],
+        );
+        for (const text of mentions)
+          if (!message.toLowerCase().includes(text))
+            fail(`restore of ${what}: the message should mention "${text}", it is: ${message}`);
+        await mark(life, random, 1);
+      },
   );
-  const before = await recordStore(backend);
-  const watches = capabilities.verbs.includes("watch");
-  const recorder = watches
-    ? await recordWatch(backend, fixtures.kind, undefined, fixtures.format)
-    : undefined;
-  await recorder?.initialState("a watch beside refused restores");
-
-  for (const { what, snapshot, code, mentions = [] } of refusals) {
-    const restore = withPatience(backend.restore(snapshot), `restore of ${what} did not settle`);
-    const error = await assertRejects(restore, code, `restore of ${what}`, { outcome: "none" });
-    for (const text of mentions) {
-      const isNamed = error.message.toLowerCase().includes(text);
-      assert(
-        isNamed,
-        `restore of ${what}: the message should mention "${text}", it is: ${error.message}`,
-      );
-    }
-    await assertUntouched(backend, before, `after the refused restore of ${what}`);
-  }
-  if (recorder !== undefined) await assertQuiet(backend, recorder, "after refused restores");
+  return scripted(calm, [load, 2], follow, ...steps, [load, 3])(context);
 }
 
 function validEntries(backend: StoreBackend): readonly SnapshotEntry[] {

@@ -1,25 +1,17 @@
-/** SNAP: what a restore does. */
+/** SNAP: what a snapshot is, and what a restore does. */
 
 import { referenceKey, type ResourceRef, type StoreBackend } from "@engenho/sdk";
-import {
-  assertBytes,
-  assertEqual,
-  assertResolves,
-  assertResource,
-  fail,
-  show,
-} from "../../harness/assertions.ts";
-import { CborSpelling } from "../../harness/cbor-spellings.ts";
+import { assertBytes, assertResource, fail, show } from "../../harness/assertions.ts";
 import { AliasingBytes } from "../../harness/aliasing-bytes.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { applyAll } from "../../harness/apply-manifests.ts";
 import { Fixtures, fixturesOf, type Manifest } from "../../harness/fixtures.ts";
 import { keepsBytes } from "../../harness/kind-claims.ts";
-import { snapshotEntry } from "../../harness/snapshot-entry.ts";
-import { contentOf } from "../../harness/store-content.ts";
 import type { Sample } from "../../harness/subject.ts";
 import {
+  alike,
   climb,
+  everyFormat,
   fall,
   fill,
   move,
@@ -29,11 +21,14 @@ import {
   rollBack,
   scripted,
   scriptedWith,
+  shuffle,
   snapshot,
+  times,
+  write,
 } from "../../harness/lives/index.ts";
+import { snapshotMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
-import { doesBoth, restores } from "../../harness/snapshot-claims.ts";
-import { snapshotMust } from "./must.ts";
+import { doesBoth, restores, snapshots } from "../../harness/snapshot-claims.ts";
 
 export const snapshotRestoreRequirements: readonly Requirement[] = [
   snapshotMust({
@@ -60,7 +55,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     why: "Other writers, and people who repair a snapshot, order otherwise.",
     fix: "Read all entries first; do not rely on their order for parents, kinds or duplicates.",
     appliesTo: restores,
-    check: anyOrderIsAccepted,
+    check: scripted(fill, ...times(2, [shuffle, 8])),
   }),
   snapshotMust({
     id: "SNAP-011",
@@ -115,6 +110,31 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     appliesTo: (...setup) => doesBoth(setup[0]) && new Fixtures(...setup).takes("yaml"),
     check: scripted(fill, respell, move),
   }),
+  snapshotMust({
+    id: "SNAP-001",
+    title: "The snapshot of an empty store is the empty CBOR array, the byte 80.",
+    why: "A backup of an empty store is still a backup, and must restore to nothing.",
+    fix: "Write the empty array rather than no bytes.",
+    appliesTo: snapshots,
+    check: scripted(snapshot, climb, fall, snapshot),
+  }),
+  snapshotMust({
+    id: "SNAP-002",
+    title:
+      "A snapshot is a CBOR array of `[ref, envelope]` in deterministic encoding, ordered by kind, namespace (none first) and name, each by its UTF-8 bytes; its envelopes are what `get` returns as `native`.",
+    why: "Snapshots are compared by their hash across backends and implementations, which takes one encoding and one order.",
+    fix: "Use the SDK's `encodeSnapshot`, which sorts; a CBOR library's defaults are seldom deterministic.",
+    appliesTo: snapshots,
+    check: scripted(fill, everyFormat("reads"), [alike("name"), 100], respell, snapshot),
+  }),
+  snapshotMust({
+    id: "SNAP-003",
+    title: "Stores with the same resources give the same snapshot bytes, whatever happened before.",
+    why: "Replicas prove that they agree by equal snapshots, and revisions or times in one break that.",
+    fix: "Leave revisions, timestamps and the order of insertion out of it.",
+    appliesTo: snapshots,
+    check: scripted([write, 20], snapshot, move, snapshot),
+  }),
 ];
 
 /** Three resources: two kinds where there are two, two namespaces. */
@@ -125,30 +145,6 @@ function someManifests(backend: StoreBackend, value: string): readonly Manifest[
     fixtures.manifest({ name: "two", namespace: "another", value }),
     fixtures.manifest({ name: "three", kind: fixtures.otherKind, value }),
   ];
-}
-
-async function anyOrderIsAccepted({ backend }: CheckContext): Promise<void> {
-  const manifests = someManifests(backend, "in any order");
-  const cbor = new CborSpelling();
-  const entries = manifests.map((manifest) => {
-    const { ref, envelope } = snapshotEntry(manifest);
-    return cbor.array([cbor.reference(ref), cbor.bytes(envelope)]);
-  });
-  const [a, b, c] = entries as [Uint8Array, Uint8Array, Uint8Array];
-  const contents = [];
-  for (const order of [
-    [a, b, c],
-    [c, b, a],
-    [b, a, c],
-  ]) {
-    await backend.restore(cbor.array([]));
-    await assertResolves(backend.restore(cbor.array(order)), "restore in another order");
-    contents.push(await contentOf(backend));
-  }
-  const [expected, ...others] = contents;
-  assertEqual(expected?.length, manifests.length, "resources after a restore");
-  for (const content of others)
-    assertEqual(content, expected, "content after a restore in another order");
 }
 
 async function snapshotBytesAreTheCallers({ backend }: CheckContext): Promise<void> {

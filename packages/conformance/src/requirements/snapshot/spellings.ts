@@ -6,9 +6,9 @@ import { CborSpelling } from "../../harness/cbor-spellings.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { fixturesOf, type Manifest } from "../../harness/fixtures.ts";
 import { formatsOf, keepsBytes, takesClusterScope } from "../../harness/kind-claims.ts";
+import { snapshotMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 import { restores } from "../../harness/snapshot-claims.ts";
-import { snapshotMust } from "./must.ts";
 
 export const snapshotSpellingRequirements: readonly Requirement[] = [
   snapshotMust({
@@ -45,15 +45,26 @@ function envelopePairs(cbor: CborSpelling, { ref, format }: Manifest, payload: U
   ];
 }
 
-const spellings: readonly Spelling[] = [
-  {
-    name: "bytes as arrays of integers",
-    reference: (ref) => plain.reference(ref),
-    envelope: (manifest) =>
-      plain.map(envelopePairs(plain, manifest, plain.integers(manifest.body))),
+/** The usual spelling, but for byte strings. */
+function withBytes(
+  name: string,
+  way: "bytes" | "integers" | "indefiniteIntegers" | "taggedBytes",
+  cbor = plain,
+): Spelling {
+  return {
+    name,
+    reference: (ref) => cbor.reference(ref),
+    envelope: (manifest) => cbor.map(envelopePairs(cbor, manifest, cbor[way](manifest.body))),
     snapshot: (entries) =>
-      plain.array(entries.map(([ref, envelope]) => plain.array([ref, plain.integers(envelope)]))),
-  },
+      cbor.array(entries.map(([ref, envelope]) => cbor.array([ref, cbor[way](envelope)]))),
+  };
+}
+
+const spellings: readonly Spelling[] = [
+  withBytes("bytes as arrays of integers", "integers"),
+  withBytes("arrays of integers of indefinite length", "indefiniteIntegers"),
+  withBytes("tag 64", "taggedBytes"),
+  withBytes("lengths of eight bytes", "bytes", long),
   {
     name: "indefinite lengths",
     reference: (ref) => chunkedReference(ref),
@@ -71,34 +82,7 @@ const spellings: readonly Spelling[] = [
       ),
   },
   {
-    name: "arrays of integers of indefinite length",
-    reference: (ref) => plain.reference(ref),
-    envelope: (manifest) =>
-      plain.map(envelopePairs(plain, manifest, plain.indefiniteIntegers(manifest.body))),
-    snapshot: (entries) =>
-      plain.array(
-        entries.map(([ref, envelope]) => plain.array([ref, plain.indefiniteIntegers(envelope)])),
-      ),
-  },
-  {
-    name: "tag 64",
-    reference: (ref) => plain.reference(ref),
-    envelope: (manifest) =>
-      plain.map(envelopePairs(plain, manifest, plain.taggedBytes(manifest.body))),
-    snapshot: (entries) =>
-      plain.array(
-        entries.map(([ref, envelope]) => plain.array([ref, plain.taggedBytes(envelope)])),
-      ),
-  },
-  {
-    name: "lengths of eight bytes",
-    reference: (ref) => long.reference(ref),
-    envelope: (manifest) => long.map(envelopePairs(long, manifest, long.bytes(manifest.body))),
-    snapshot: (entries) =>
-      long.array(entries.map(([ref, envelope]) => long.array([ref, long.bytes(envelope)]))),
-  },
-  {
-    name: "empty text for no namespace",
+    ...withBytes("empty text for no namespace", "bytes"),
     reference: textReference,
     envelope: ({ ref, format, body }) =>
       plain.map([
@@ -106,11 +90,9 @@ const spellings: readonly Spelling[] = [
         ["format", plain.text(format)],
         ["payload", plain.bytes(body)],
       ]),
-    snapshot: (entries) =>
-      plain.array(entries.map(([ref, envelope]) => plain.array([ref, plain.bytes(envelope)]))),
   },
   {
-    name: "unknown keys",
+    ...withBytes("unknown keys", "bytes"),
     reference: ({ kind, name, namespace }) =>
       plain.map([
         ["uid", plain.array([plain.nothing(), plain.text("x")])],
@@ -124,8 +106,6 @@ const spellings: readonly Spelling[] = [
         ...envelopePairs(plain, manifest, plain.bytes(manifest.body)),
         ["signature", plain.indefiniteArray([plain.taggedBytes(new Uint8Array(4)), plain.map([])])],
       ]),
-    snapshot: (entries) =>
-      plain.array(entries.map(([ref, envelope]) => plain.array([ref, plain.bytes(envelope)]))),
   },
 ];
 

@@ -5,9 +5,9 @@ import { assertEqual, assertRejects, fail } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { fixturesOf } from "../../harness/fixtures.ts";
 import { recordWatch, type WatchRecorder } from "../../harness/watch-recorder.ts";
+import { watchMust } from "../chapters.ts";
 import { canFail, failStore } from "../fail-store.ts";
 import type { Requirement } from "../requirement.ts";
-import { watchMust } from "./must.ts";
 
 export const watchEndingRequirements: readonly Requirement[] = [
   watchMust({
@@ -99,9 +99,11 @@ async function abortEndsTheIteration({ backend }: CheckContext): Promise<void> {
   const controller = new AbortController();
   const { signal } = controller;
   const recorder = await openAndRead(backend, { signal });
+  const another = await openAndRead(backend, { signal });
   const end = recorder.expectEnd("next, waiting while the signal was aborted");
   controller.abort();
   await end;
+  await another.expectEnd("next of a second watch with that signal");
   await recorder.expectEnd("next after the abort");
   const { kind, format } = fixturesOf(backend);
   await assertRejects(
@@ -135,7 +137,8 @@ async function subscribersAreCounted({ backend }: CheckContext): Promise<void> {
   const count = (expected: number, when: string): void =>
     assertEqual(backend.subscriberCount() - before, expected, `subscriberCount ${when}`);
   const controller = new AbortController();
-  const closed = await openAndRead(backend);
+  // One signal serves a whole program.
+  const closed = await openAndRead(backend, { signal: controller.signal });
   const aborted = await openAndRead(backend, { signal: controller.signal });
   const left = await open(backend);
   count(3, "with three watches open");

@@ -1,23 +1,35 @@
-/** WATCH: what writes show up as, and in what order. */
+/** WATCH: what a watch is about and begins with, what writes show up as, and what an event promises. */
 
+import { Fixtures } from "../../harness/fixtures.ts";
 import {
+  alike,
+  announce,
   back,
+  beside,
   calm,
   climb,
   crowd,
+  everyFormat,
   fall,
   fill,
   follow,
   lapse,
+  load,
+  namesakes,
+  overwrite,
   parallel,
   refuse,
   repeat,
   scripted,
+  scriptedWith,
   shorten,
+  swap,
+  translate,
   unload,
 } from "../../harness/lives/index.ts";
+import { watchMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
-import { watchMust } from "./must.ts";
+import { takesAnything } from "../takes-anything.ts";
 
 export const watchLiveRequirements: readonly Requirement[] = [
   watchMust({
@@ -70,5 +82,86 @@ export const watchLiveRequirements: readonly Requirement[] = [
     why: "A resource that was made anew is another one: its owner, its address and its history are not the old one's.",
     fix: "Do not fold the queue by reference, and mint a revision at each creation.",
     check: scripted(calm, follow, climb, fall, climb),
+  }),
+  watchMust({
+    id: "WATCH-001",
+    title:
+      "A watch first delivers the present state as `added` events in list order, then a bookmark.",
+    why: "A reader builds its copy from the replay and acts once the bookmark says that it is whole.",
+    fix: "Take the state and register for changes at one instant; deliver the state in list order, and the bookmark last.",
+    check: scripted(calm, fill, [load, 12], follow),
+  }),
+  watchMust({
+    id: "WATCH-002",
+    title: "A watch of something of which there is nothing delivers a bookmark at once.",
+    why: "A controller waits for the bookmark before it starts; without one it waits for ever for a kind that nobody uses.",
+    fix: "Send the bookmark after a replay of nothing too.",
+    check: scripted(calm, follow, swap, follow),
+  }),
+  watchMust({
+    id: "WATCH-011",
+    title:
+      "Between the initial state and the live events there is no gap and no duplicate, even if the watch is opened while writes are under way.",
+    why: "A gap is a change that nobody ever acts on; a duplicate is one that is acted on twice.",
+    fix: "Read the state and register in one synchronous step, or register first and drop what the state has already.",
+    check: scripted(calm, fill, [beside("watch"), 3]),
+  }),
+  watchMust({
+    id: "WATCH-027",
+    title:
+      "The bodies that a watch delivers are the reader's: overwriting one changes neither the store nor what another watch delivers.",
+    why: "One reader that changes a body in place would change what all others see.",
+    fix: "Make a body for each event and watch.",
+    check: scripted(fill, overwrite, [follow, 4], [follow, 4], shorten, [unload, 3]),
+  }),
+  watchMust({
+    id: "WATCH-028",
+    title: "As soon as an event is read, `get` shows what it shows, or something newer.",
+    why: "A controller reads what it was told about, and would undo the change if it saw the old state.",
+    fix: "Update what reads use before the watches are told.",
+    check: scripted(calm, follow, [climb, 10], fall),
+    appliesTo: ({ verbs }) => verbs.includes("get"),
+  }),
+  watchMust({
+    id: "WATCH-030",
+    title: "An event announces only what survives a sudden end of the process.",
+    why: "A reader would act on, and pass on, a change that a restart takes back.",
+    fix: "Tell the watches after the write is as durable as claimed, not while it is buffered.",
+    check: scriptedWith("crash", announce),
+    appliesTo: ({ durability }) => durability !== "none",
+  }),
+  watchMust({
+    id: "WATCH-007",
+    title:
+      "Bodies come in the format that the watch asks for, in the initial state, in live events and in `deleted`.",
+    why: "A reader that asked for JSON parses every event as JSON.",
+    fix: "Render in one function for replay, live events and deletions; the last is forgotten most.",
+    check: scripted(everyFormat("watches"), translate),
+    appliesTo: (...setup) => new Fixtures(...setup).kindIn("yaml", "json") !== undefined,
+  }),
+  watchMust({
+    id: "WATCH-008",
+    title:
+      "A resource that has no rendering in the watched format comes in the format that it is in, and `format` says so.",
+    why: "An event that is left out because it cannot be translated is a gap.",
+    fix: "Fall back to the format that the resource is in, and set the event's `format` to it.",
+    check: scripted(everyFormat("watches")),
+    appliesTo: (...setup) => takesAnything(setup, "native") && setup[0].formats.length > 1,
+  }),
+  watchMust({
+    id: "WATCH-009",
+    title:
+      "A watch of a kind and a namespace delivers nothing of another kind or another namespace, however alike their names are.",
+    why: "A watcher of one tenant must not see another's.",
+    fix: "Compare kind and namespace for equality, not by prefix or pattern.",
+    check: scripted(fill, follow, [alike("namespace"), 15], [alike("kind"), 15], shorten),
+  }),
+  watchMust({
+    id: "WATCH-010",
+    title:
+      "A watch without a namespace delivers every namespace's resources and the cluster-scoped ones.",
+    why: "A cluster-wide controller that misses cluster-scoped resources does half its work.",
+    fix: 'Treat a missing namespace in the watch as "any, and none", in the replay and in live events alike.',
+    check: scripted(fill, follow, namesakes),
   }),
 ];

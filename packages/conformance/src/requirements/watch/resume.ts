@@ -1,12 +1,8 @@
-/** WATCH: continuing from a cursor. */
+/** WATCH: continuing from a cursor, and starting over. */
 
-import type { Cursor, ResourceFormat, StoreBackend } from "@engenho/sdk";
-import { assertEqual, fail, show } from "../../harness/assertions.ts";
-import type { CheckContext } from "../../harness/check-context.ts";
-import { fixturesOf } from "../../harness/fixtures.ts";
-import { type ChangeEvent, recordWatch, type WatchRecorder } from "../../harness/watch-recorder.ts";
-import { assertChanges, type ExpectedChange, WriteLog } from "../../harness/write-log.ts";
 import {
+  backlog,
+  bystander,
   calm,
   climb,
   fall,
@@ -15,14 +11,17 @@ import {
   load,
   mark,
   namesakes,
+  resetOnce,
   restart,
   resume,
   retrace,
   scripted,
   scriptedWith,
+  startOver,
+  write,
 } from "../../harness/lives/index.ts";
+import { watchMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
-import { watchMust } from "./must.ts";
 
 const resumes = (claims: { readonly resume: boolean }): boolean => claims.resume;
 
@@ -60,7 +59,11 @@ export const watchResumeRequirements: readonly Requirement[] = [
       "A watch since a cursor that the store does not know begins with a `reset`, the whole present state and a bookmark.",
     why: "A cursor that is unknown means that something may be missed; going on from now would hide it.",
     fix: "Check that a cursor belongs to this store and is still in the log; otherwise send a reset and the state.",
-    check: unknownCursorsReset,
+    check: scripted(
+      [write, 5],
+      [load, 2],
+      startOver("no such cursor", "-1", "\u{1f4d6}\n", "9".repeat(4_000)),
+    ),
   }),
   watchMust({
     id: "WATCH-018",
@@ -68,7 +71,7 @@ export const watchResumeRequirements: readonly Requirement[] = [
       "Where `resume` is false, a watch since any cursor begins with a `reset`, the whole present state and a bookmark.",
     why: "A backend that cannot resume must say so in the stream rather than skip what happened.",
     fix: "Answer every `since` with a reset, the state and a bookmark.",
-    check: everyCursorResets,
+    check: scripted([write, 5], follow, [load, 2], mark, startOver()),
     appliesTo: (claims) => !claims.resume,
   }),
   watchMust({
@@ -86,7 +89,7 @@ export const watchResumeRequirements: readonly Requirement[] = [
       "The bookmark behind the initial state comes before every live event, and a watch since its cursor delivers all of those, however late it was read.",
     why: "A bookmark that runs ahead of events makes a resuming reader miss them.",
     fix: "Fix the bookmark's cursor when the state is read, not when the bookmark is delivered.",
-    check: lateBookmarkMissesNothing,
+    check: scripted(calm, [backlog(0), 8], retrace),
     appliesTo: resumes,
   }),
   watchMust({
@@ -97,124 +100,35 @@ export const watchResumeRequirements: readonly Requirement[] = [
     fix: "Give replayed events a cursor that answers with a reset.",
     check: scripted([load, 3], follow, retrace),
   }),
+  watchMust({
+    id: "WATCH-019",
+    title:
+      "A reader that stops does not hold up writers; once more than `bufferLimit` events wait for it, it gets a `reset` and then the true state.",
+    why: "One stuck reader must not stop the whole store or eat its memory.",
+    fix: "Bound each watch's queue; on overflow drop it and put a reset in its place, without waiting for the reader.",
+    check: scripted([backlog(8), 4]),
+  }),
+  watchMust({
+    id: "WATCH-020",
+    title: "As many as `bufferLimit` events wait for a reader without a `reset`.",
+    why: "A reader that is slow for a moment should not have to start over.",
+    fix: "Compare with `>` rather than `>=`, and do not count bookmarks or the replay.",
+    check: scripted(calm, [backlog(0), 5], bystander, [backlog(0), 1_024]),
+  }),
+  watchMust({
+    id: "WATCH-021",
+    title: "An initial state larger than `bufferLimit` is delivered whole, without a `reset`.",
+    why: "Otherwise a store with many resources could never be watched: each replay would overflow.",
+    fix: "Feed the replay from a view of the state rather than through the bounded queue.",
+    check: scripted(calm, backlog(0)),
+  }),
+  watchMust({
+    id: "WATCH-029",
+    title:
+      "A restore yields one `reset` for each watch, followed by the restored state and a bookmark.",
+    why: "After a restore nothing that a reader knows need hold, and it cannot tell by itself.",
+    fix: "Send a reset and a new replay to every watch once the restored state is in place.",
+    check: scripted(fill, resetOnce, resetOnce),
+    appliesTo: ({ restore, verbs }) => restore !== "none" && verbs.includes("restore"),
+  }),
 ];
-
-const what = "a resumed watch";
-
-/** What a resumed watch may ask for beside the cursor. */
-interface Asked {
-  /** Default: every namespace. */
-  readonly namespace?: string | undefined;
-  /** Default: that of the fixtures. */
-  readonly format?: ResourceFormat | undefined;
-}
-
-function openSince(
-  backend: StoreBackend,
-  since: Cursor,
-  { namespace, format }: Asked = {},
-): Promise<WatchRecorder> {
-  const fixtures = fixturesOf(backend);
-  return recordWatch(backend, fixtures.kind, namespace, format ?? fixtures.format, { since });
-}
-
-/** Fails unless the watch begins with these changes and a bookmark; returns the changes. */
-async function assertMissed(
-  backend: StoreBackend,
-  recorder: WatchRecorder,
-  missed: readonly ExpectedChange[],
-): Promise<readonly ChangeEvent[]> {
-  const changes: ChangeEvent[] = [];
-  for (;;) {
-    const event = await recorder.next(what);
-    if (event.type === "bookmark") break;
-    if (event.type === "reset")
-      fail(`${what}: a reset came (${event.reason}) although nothing was lost`);
-    changes.push(event);
-  }
-  assertChanges(
-    backend,
-    changes,
-    missed,
-    "changes that a resumed watch delivers before its bookmark",
-  );
-  return changes;
-}
-
-/** Fails unless the watch begins with a reset, the present state in list order and a bookmark. */
-async function assertFreshStart(
-  backend: StoreBackend,
-  recorder: WatchRecorder,
-  about: string,
-  namespace?: string,
-): Promise<void> {
-  const { type } = await recorder.next(about);
-  assertEqual(type, "reset", `${about}: first event`);
-  const { kind, format } = fixturesOf(backend);
-  const { items } = await backend.list(kind, namespace, format);
-  const { added } = await recorder.initialState(about);
-  const names = added.map(({ resource }) => resource.ref.name);
-  assertEqual(
-    names,
-    items.map(({ ref }) => ref.name),
-    `${about}: state after the reset`,
-  );
-}
-
-async function unknownCursorsReset({ backend }: CheckContext): Promise<void> {
-  const { format, body } = fixturesOf(backend).manifest({ name: "present" });
-  await backend.apply(format, body);
-  for (const since of ["no such cursor", "-1", "\u{1f4d6}\n", "9".repeat(4_000)]) {
-    const recorder = await openSince(backend, since as Cursor);
-    await assertFreshStart(backend, recorder, `a watch since ${show(since)}`);
-  }
-  await assertNarrowStart(backend, "no such cursor" as Cursor);
-}
-
-/** A reset too keeps to the namespace that was asked for. */
-async function assertNarrowStart(backend: StoreBackend, since: Cursor): Promise<void> {
-  const { format, body } = fixturesOf(backend).manifest({
-    name: "present-elsewhere",
-    namespace: "elsewhere",
-  });
-  await backend.apply(format, body);
-  const recorder = await openSince(backend, since, { namespace: "default" });
-  await assertFreshStart(backend, recorder, `${what} with a namespace`, "default");
-}
-
-async function everyCursorResets({ backend }: CheckContext): Promise<void> {
-  const fixtures = fixturesOf(backend);
-  const recorder = await recordWatch(backend, fixtures.kind, undefined, fixtures.format);
-  const bookmark = (await recorder.initialState("a watch")).cursor;
-  const { format, body } = fixtures.manifest({ name: "present" });
-  await backend.apply(format, body);
-  const event = (await recorder.nextChange("a watch")).cursor;
-  const list = (await backend.list(fixtures.kind, undefined, fixtures.format)).cursor;
-  for (const since of [bookmark, event, list])
-    await assertFreshStart(backend, await openSince(backend, since), what);
-  await assertNarrowStart(backend, list);
-}
-
-/** The writes happen before the reader has read anything. */
-async function lateBookmarkMissesNothing({ backend }: CheckContext): Promise<void> {
-  const fixtures = fixturesOf(backend);
-  const before = new WriteLog(backend);
-  for (const name of ["one", "two"]) await before.apply(fixtures.manifest({ name }));
-  const late = await recordWatch(backend, fixtures.kind, undefined, fixtures.format);
-  const seen = before.changes.length;
-  await before.apply(fixtures.manifest({ name: "one", value: 1 }));
-  await before.delete(fixtures.ref("two"));
-  await before.apply(fixtures.manifest({ name: "three" }));
-
-  const { added, cursor } = await late.initialState("a watch that is read late");
-  const initial = before.changes.slice(0, seen);
-  assertChanges(backend, added, initial, "initial state of a watch that is read late");
-  const live = await late.nextChanges(3, "a watch that is read late");
-  assertChanges(
-    backend,
-    live,
-    before.changes.slice(seen),
-    "live events of a watch that is read late",
-  );
-  await assertMissed(backend, await openSince(backend, cursor), before.changes.slice(seen));
-}

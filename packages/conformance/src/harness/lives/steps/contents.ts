@@ -2,12 +2,15 @@
 
 import { referenceKey, type ResourceRef } from "@engenho/sdk";
 import { maxBodyBytesOf } from "../../kind-claims.ts";
+import { snapshots } from "../../snapshot-claims.ts";
 import { weirdNames } from "../../weird-names.ts";
 import { assertLeft } from "../states.ts";
 import { over } from "../conditions.ts";
 import { type Entry, tell, trap, words } from "../drafts.ts";
 import { longestRefs, tellReference } from "../references.ts";
 import type { Act } from "./act.ts";
+import { reopen } from "./ends.ts";
+import { restart } from "./openings.ts";
 
 /** Resources that differ in one field only, by what a path, a pattern, a query or a collation would take for the same. */
 export const alike =
@@ -25,6 +28,7 @@ export const alike =
       Promise.all(watched.map((place) => watches.open({ ...place, format })));
     await watch();
     await watches.settle();
+    if (life.isBroad) for (const ref of refs) await life.get(ref, format);
     await life.writeAll(refs.map((ref) => ({ ref, entry: drafts.fresh(random, ref, "native") })));
     for (const { kind, namespace } of places) await life.list(kind, namespace, format);
     for (const ref of refs) await life.get(ref, format);
@@ -58,6 +62,11 @@ export const everyFormat =
         const entries = formats.map((as, i) =>
           drafts.fresh(random, { ...place, name: `in-${i}` }, as),
         );
+        if (drafts.takesText)
+          entries.push({
+            ...drafts.document({ ...place, name: "in-1-infinite" }, "yaml", `[${round}, .inf]`),
+            isUntranslatable: true,
+          });
         for (const entry of entries) await life.apply(entry);
         for (const format of formats)
           if (by === "reads")
@@ -184,6 +193,7 @@ export const respell: Act = async (life, random) => {
       });
     }
     await assertLeft(life, "after an envelope with an unknown key");
+    if (snapshots(life.claims)) await life.snapshot();
   }
   if (!drafts.formats(ref.kind).includes("json")) return;
   const entry = drafts.fresh(random, ref, "json");
@@ -191,7 +201,9 @@ export const respell: Act = async (life, random) => {
   if (!drafts.takesText) return;
   for (const data of ['{"a":"b"}', '{"a": "b"}'])
     for (const as of ["json", "yaml"]) await life.apply(drafts.document(ref, as, data));
-  await life.apply(drafts.document(ref, "yaml", "{a: b} # a comment\r\n"));
+  const yaml = drafts.document(ref, "yaml", "{a: b} # a comment\r\n");
+  for (const each of [yaml, drafts.padded(yaml)]) await life.apply(each);
+  await life.get(ref, "yaml");
   await life.watches.settle();
 };
 
@@ -222,6 +234,39 @@ export const translate: Act = async (life, random) => {
   for (const [as = "", data = ""] of documents) {
     await life.apply(drafts.document(ref, as, data.replaceAll("\u2028", "\\u2028")));
     await life.get(ref, as === "json" ? "yaml" : "json");
+    await life.list(ref.kind, ref.namespace, as === "json" ? "yaml" : "json");
   }
   await life.delete(ref);
+};
+
+/** Large bodies take other ways: chunks, uploads in parts, and pages, logs and queues that are bounded by bytes. */
+export const heavy: Act = async (life, _, size) => {
+  life.say(`from here on, bodies have about ${size} KiB`);
+  life.drafts.weight = 1_024 * size;
+};
+
+/** Resources with the same content, which a store may keep once or remember by a hash; the first of each pair goes. */
+export const twins: Act = async (life, random) => {
+  const { drafts } = life;
+  if (!drafts.takesText || !drafts.takesBytes || life.claims.maxBodyBytes < 100_000) return;
+  const ref = (i: number): ResourceRef => ({ ...life.population.places[0], name: `twin-${i}` });
+  const text = (i: number): Entry => drafts.document(ref(i), "json", `"${"x".repeat(70_000)}"`);
+  const { payload } = text(2);
+  life.say(
+    "apply two manifests that differ in the name only, and two envelopes with one payload; later delete one of each",
+  );
+  for (const entry of [
+    text(0),
+    text(1),
+    { ...drafts.opaque(ref(2), payload), format: "json" },
+    drafts.opaque(ref(3), payload),
+  ]) {
+    await life.apply(entry);
+    await life.get(entry.ref, "yaml");
+  }
+  await life.delete(ref(0));
+  await life.apply(text(0));
+  await restart(life, random, 1);
+  for (const i of [0, 2]) await life.delete(ref(i));
+  await reopen(life, random, 1);
 };

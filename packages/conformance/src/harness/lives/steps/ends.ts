@@ -1,13 +1,11 @@
 /** Steps that end a store: closed, cut off, damaged, failed. What was acknowledged is there when it opens again. */
 
-import { referenceKey, type ResourceRef, type StoreBackend } from "@engenho/sdk";
+import type { ResourceRef, StoreBackend } from "@engenho/sdk";
 import { assert, assertEqual, rejection } from "../../assertions.ts";
 import type { Instance } from "../../check-context.ts";
 import { nextTurn } from "../../next-turn.ts";
-import { restores, snapshots } from "../../snapshot-claims.ts";
-import { tellReference } from "../references.ts";
+import { restores } from "../../snapshot-claims.ts";
 import type { Life } from "../life.ts";
-import { snapshotOf } from "../model.ts";
 import { awaitedLater } from "../pause.ts";
 import type { Random } from "../random.ts";
 import { assertLeft } from "../states.ts";
@@ -89,72 +87,6 @@ export const recover =
       await next(life, random, 1);
       await assertLeft(life, "after that (DUR-005)");
     }
-  };
-
-/** What is kept of one resource is cut short: only that one cannot be read, until something repairs it. */
-export const damage =
-  (way: "apply" | "delete" | "restore"): Act =>
-  async (life, random, size) => {
-    const { subject } = life.context;
-    if (!life.isDurable || subject.damage === undefined || life.others.length > 0) return;
-    if (way === "restore" && !restores(life.claims)) return;
-    // A name of its own: a subject may damage everything of a name.
-    const ref = {
-      ...random.pick(life.population.places),
-      name: `damaged-${life.model.log.length}`,
-    };
-    const entry = life.drafts.fresh(random, ref);
-    await life.apply(entry);
-    const whole = life.model.entries();
-    life.say(`close the store, cut short what it keeps of ${tellReference(ref)}, and open it`);
-    await life.close();
-    await life.instance.damage("truncate", ref);
-    await life.openAnew();
-    life.isOriginal = false;
-    life.model.write(referenceKey(ref), undefined);
-    // What rewrites the store must not drop what it cannot read.
-    await write(life, random, size);
-    life.say(`open it anew, read the damaged resource, and repair it by ${way}`);
-    await life.reopen();
-    const { backend } = life;
-    const format = life.drafts.fullest(ref.kind);
-    await life.refused(
-      `get of the damaged ${tellReference(ref)} (DUR-013)`,
-      backend.get(ref, format),
-      ["corrupt"],
-    );
-    await life.refused(
-      `list with the damaged ${tellReference(ref)} (DUR-014)`,
-      backend.list(ref.kind, ref.namespace, format),
-      ["corrupt"],
-    );
-    if (snapshots(life.claims))
-      await life.refused(
-        `snapshot with the damaged ${tellReference(ref)} (DUR-014)`,
-        backend.snapshot(),
-        ["corrupt"],
-      );
-    assertEqual(
-      [backend.resourceCount(), backend.diagnostics().counts.damaged],
-      [life.model.present.size, 1],
-      "resources and damaged entries (DUR-016)",
-    );
-    const what = `${way} of the damaged ${tellReference(ref)} (DUR-017 to 020)`;
-    if (way === "apply") {
-      const next = life.drafts.fresh(random, ref);
-      const { revision } = await life.answer(what, backend.apply(next.as, next.body));
-      life.model.write(referenceKey(ref), next, { revision, by: backend });
-    } else if (way === "delete") await life.answer(what, backend.delete(ref));
-    else {
-      whole.delete(referenceKey(ref));
-      await life.restore({
-        bytes: snapshotOf(whole.values()),
-        entries: whole,
-        text: "a snapshot without it",
-      });
-    }
-    await life.compare(random);
-    await reopen(life, random, 1);
   };
 
 /** The system below fails for good: the store says so, and has what it had acknowledged when it is opened anew. */

@@ -1,7 +1,7 @@
 /** Steps about what a store has to remember from one opening to the next. */
 
 import { BackendError, referenceKey, type ResourceRef } from "@engenho/sdk";
-import { assertEqual, rejection } from "../../assertions.ts";
+import { assertEqual, fail, rejection, show } from "../../assertions.ts";
 import { restores } from "../../snapshot-claims.ts";
 import { over } from "../conditions.ts";
 import type { Entry } from "../drafts.ts";
@@ -217,6 +217,8 @@ export const closeBusy: Act = async (life, random, size) => {
   const possible: Possible = new Map();
   for (const { key, entry, call } of calls) {
     const refusal = await life.answer("a write before close (CORE-006)", rejection(call));
+    if (refusal && !["closed", "not_found"].some((code) => BackendError.is(refusal.value, code)))
+      fail(`a write that was issued before close (CORE-006) was refused by ${show(refusal.value)}`);
     const before = possible.get(key) ?? [model.present.get(key)?.entry];
     const isNone = BackendError.is(refusal?.value) && refusal.value.outcome === "none";
     possible.set(key, refusal === undefined ? [entry] : isNone ? before : [...before, entry]);
@@ -224,4 +226,10 @@ export const closeBusy: Act = async (life, random, size) => {
   await learnOutcome(life, possible, "close (CORE-006)");
   // The model has the last write of each resource only.
   life.watches.forgetMarks();
+};
+
+export const anew: Act = async (life) => {
+  life.say("go on with a new store");
+  await life.watches.settle();
+  await life.beginAnew();
 };

@@ -1,11 +1,8 @@
 /** Steps of others: further handles of a store, and other clients of its system. */
 
-import { BackendError, referenceKey, type StoreBackend } from "@engenho/sdk";
+import { referenceKey, type StoreBackend } from "@engenho/sdk";
 import { rejection } from "../../assertions.ts";
-import { errorLine } from "../../error-line.ts";
-import { hitLimit, patienceMs } from "../../patience.ts";
 import { noteProgress } from "../../requirement-scope.ts";
-import { over } from "../conditions.ts";
 import type { Life, Write } from "../life.ts";
 import { sameBytes } from "../model.ts";
 import { awaitedLater, type Pace, paces, pause } from "../pause.ts";
@@ -116,11 +113,23 @@ export const chorus: Act = async (life, random, size) => {
   await agree(life, random, 1);
 };
 
-async function writeOutside(life: Life, { ref, entry }: Write): Promise<void> {
+export async function writeOutside(life: Life, { ref, entry }: Write): Promise<void> {
   const writer = await life.outside();
   await (entry === undefined ? writer.remove(ref) : writer.put(entry.envelope));
   noteProgress();
   life.model.write(referenceKey(ref), entry);
+}
+
+export async function writeAllOutside(
+  life: Life,
+  writes: readonly Write[],
+  clients = 40,
+): Promise<void> {
+  const queue = writes.values();
+  const client = async (): Promise<void> => {
+    for (const write of queue) await writeOutside(life, write);
+  };
+  await Promise.all(Array.from({ length: clients }, client));
 }
 
 /** Others write to the system, and remove what is there. */
@@ -133,14 +142,9 @@ export const outside: Act = async (life, random, size) => {
       .some(({ entry }) => entry?.value === odd.value || sameBytes(entry, odd));
     const write = isNew && random.chance(0.3) ? { ref, entry: odd } : life.change(random, ref);
     const { entry } = write;
-    const stale = life.model.present.get(referenceKey(ref))?.revision;
+
     life.say(`another client ${entry === undefined ? "removes" : "writes"} ${tellReference(ref)}`);
     await writeOutside(life, write);
-    if (stale === undefined || !life.takes("replace", ref) || random.chance(0.6)) continue;
-    await life.apply(
-      life.drafts.fresh(random, ref),
-      over(stale, false, " over the revision before that (EXT-008)"),
-    );
   }
   if (random.chance(0.5)) await life.watches.settle();
   await life.catchUp();
@@ -166,43 +170,11 @@ export const undo: Act = async (life, random) => {
   }
 };
 
-/** Others write while the handle is cut off. It comes back by itself; its watches go on, or say that they cannot. */
-export const disconnect: Act = async (life, random, size) => {
-  await life.watches.settle();
-  life.say(`break the connection; another client writes ${size} times; let it come back`);
-  const reconnect = await life.instance.disconnect?.();
-  try {
-    for (let i = 0; i < size; i++) await writeOutside(life, life.change(random, life.ref(random)));
-  } finally {
-    await reconnect?.();
-  }
-  const { kind } = life.ref(random);
-  for (const end = performance.now() + patienceMs(); ;) {
-    const refusal = await rejection(life.backend.list(kind, undefined, life.drafts.fullest(kind)));
-    if (refusal === undefined) break;
-    if (!BackendError.is(refusal.value) || !refusal.value.retryable) throw refusal.value;
-    if (performance.now() > end) hitLimit(`it has not come back: ${errorLine(refusal.value)}`);
-    await new Promise((resolve) => setTimeout(resolve, 50));
-  }
-  for (const reader of [...life.watches.readers]) {
-    const failure = await rejection(reader.settle());
-    if (failure === undefined) continue;
-    if (!/\[(?:unavailable|timeout)\]/.test(errorLine(failure.value))) throw failure.value;
-    await rejection(life.watches.shut(reader, ["close"]));
-  }
-  await life.catchUp();
-};
-
 /** More changes than a feed hands over at once, or keeps, while the handle is asked nothing. */
 export const flood: Act = async (life, random, size) => {
   if (!hasOutside(life)) return;
   life.say(`another client writes and removes ${size} resources without a pause`);
-  const queue = life.plan(random, manyRefs(life, size)).values();
-  await Promise.all(
-    Array.from({ length: 40 }, async () => {
-      for (const write of queue) await writeOutside(life, write);
-    }),
-  );
+  await writeAllOutside(life, life.plan(random, manyRefs(life, size)));
   await agree(life, random, 1);
 };
 

@@ -1,9 +1,9 @@
 /** What became of writes whose callers had no answer. */
 
-import { BackendError, referenceKey, type ResourceRef } from "@engenho/sdk";
+import { type ApplyResult, BackendError, referenceKey, type ResourceRef } from "@engenho/sdk";
 import { fail } from "../../assertions.ts";
 import type { Entry } from "../drafts.ts";
-import type { Life, TakenSnapshot } from "../life.ts";
+import type { Life, TakenSnapshot, Write } from "../life.ts";
 import { awaitedLater } from "../pause.ts";
 import type { Random } from "../random.ts";
 import { sameBytes } from "../model.ts";
@@ -82,4 +82,17 @@ export async function learnOutcome(
 
 function missing(error: unknown): undefined {
   if (!BackendError.is(error, "not_found")) throw error;
+}
+
+/** Notes a write of unknown outcome, and the next apply of its resource, which decides it (CONC-005). */
+export async function decide(
+  life: Life,
+  unknown: Write,
+  next: Write,
+  call: Promise<ApplyResult | void> = life.issue(next),
+): Promise<void> {
+  const [key, by] = [referenceKey(next.ref), life.backend];
+  life.model.write(key, unknown.entry, { how: "unsure", by });
+  const result = await life.answer("apply after a write of unknown outcome", call);
+  life.model.write(key, next.entry, { revision: (result as ApplyResult).revision, by });
 }

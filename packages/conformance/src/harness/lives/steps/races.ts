@@ -1,20 +1,15 @@
 /** Steps of several calls at once. */
 
-import {
-  type ApplyResult,
-  BackendError,
-  referenceKey,
-  type ResourceRef,
-  type StoreBackend,
-} from "@engenho/sdk";
+import { BackendError, referenceKey, type StoreBackend } from "@engenho/sdk";
 import { assert, assertEqual, fail, rejection } from "../../assertions.ts";
 import { tell } from "../drafts.ts";
-import type { Life } from "../life.ts";
+import type { Life, Write } from "../life.ts";
 import type { Random } from "../random.ts";
 import { awaitedLater, pause } from "../pause.ts";
 import { tellReference } from "../references.ts";
-import { assertLeft } from "../states.ts";
+import { assertAmong, assertLeft } from "../states.ts";
 import type { Act } from "./act.ts";
+import { decide } from "./outcome.ts";
 
 /** Writes of a few resources that are issued without waiting: they take effect in the order of the calls. */
 export const parallel: Act = async (life, random, size) => {
@@ -130,16 +125,45 @@ export const swap: Act = async (life, random, size) => {
 };
 
 /** A write that is aborted, on its way or while it waits, says what became of it. No other one is touched by that. */
-export const abort: Act = async (life, random) => {
-  const { backend, model, drafts } = life;
-  const [ref = life.ref(random), ...company] = random.some(life.population.refs, 4);
-  const key = referenceKey(ref);
-  const write = life.change(random, ref);
+export const abort: Act = (life, random) =>
+  abortWrite(life, random, life.change(random, life.ref(random)), random.chance(0.5));
+
+/** Applies and deletes that are aborted ever more callbacks after the call. Each has its own resource, so that a late effect stays. */
+export const abortEach =
+  (isFollowed: boolean): Act =>
+  async (life, random) => {
+    for (const callbacks of [...Array(12).keys(), 14, 17, 20, 25, 32, 48])
+      for (const deletes of [0, 1]) {
+        const ref = { ...life.population.places[0], name: `aborted-${life.model.log.length}` };
+        await life.write(life.change(random, ref));
+        await abortWrite(life, random, life.change(random, ref, deletes), isFollowed, callbacks);
+      }
+  };
+
+/** What was given up gets the time to happen after all. */
+export const linger: Act = async (life) => {
+  life.say("wait for a tenth of a second");
+  await new Promise((resolve) => setTimeout(resolve, 100));
+};
+
+async function abortWrite(
+  life: Life,
+  random: Random,
+  write: Write,
+  isFollowed: boolean,
+  callbacks?: number,
+): Promise<void> {
+  const chance = (share: number): boolean => callbacks === undefined && random.chance(share);
+  const { backend, drafts } = life;
+  const { ref } = write;
+  const company = random
+    .some(life.population.refs, callbacks === undefined ? 3 : 0)
+    .filter((each) => each !== ref);
   const verb =
     write.entry === undefined ? `delete ${tellReference(ref)}` : `apply ${tell(write.entry)}`;
-  const [isQueued, isFollowed] = [random.chance(0.5), random.chance(0.5)];
+  const isQueued = chance(0.5);
   life.say(
-    `${verb}${isQueued ? " behind another apply of it" : ""}, beside writes of others; abort it${isFollowed ? ", and apply it again at once" : ""}`,
+    `${verb}${isQueued ? " behind another apply of it" : ""}, beside ${company.length} other writes; abort it${isFollowed ? ", and apply it again at once" : ""}`,
   );
   const controller = new AbortController();
   const others: Promise<unknown>[] = [
@@ -151,9 +175,10 @@ export const abort: Act = async (life, random) => {
     );
   const call = life.issue(write, { signal: controller.signal });
   // Or when it is over: a signal may live longer than its call.
-  if (random.chance(0.2)) await life.answer(verb, rejection(call));
+  if (chance(0.2)) await life.answer(verb, rejection(call));
   others.push(awaitedLater(life.writeAll(life.plan(random, company))));
-  if (random.chance(0.7)) await pause(random);
+  for (let i = 0; i < (callbacks ?? 0); i++) await Promise.resolve();
+  if (chance(0.7)) await pause(random);
   // What is read just after the abort may be remembered.
   others.push(rejection(call).then(() => rejection(backend.get(ref, drafts.fullest(ref.kind)))));
   controller.abort();
@@ -170,18 +195,15 @@ export const abort: Act = async (life, random) => {
   const outcome = BackendError.is(refusal?.value) ? refusal.value.outcome : "done";
   life.say(`the outcome of the aborted write is "${outcome}"`);
   if (outcome === "unknown") {
-    model.write(key, write.entry, { how: "unsure", by: backend });
-    if (following === undefined) await assertOneAnswer(life, random, ref);
-    // The next write of the resource decides.
-    const result = await life.answer("apply after an aborted write", following ?? life.issue(last));
-    model.write(key, last.entry, { revision: (result as ApplyResult).revision, by: backend });
+    if (following === undefined) await assertOneAnswer(life, write);
+    await decide(life, write, last, following);
   } else if (following !== undefined) await life.expect(last, following);
   await life.get(ref, life.format(random, ref.kind));
-  if (outcome !== "done") await assertLeft(life, "after that");
-};
+  if (outcome !== "done" && life.isBroad) await assertLeft(life, "after that");
+}
 
 /** Whatever became of a write, a `get` between two lists that agree shows the same. */
-async function assertOneAnswer(life: Life, random: Random, ref: ResourceRef): Promise<void> {
+async function assertOneAnswer(life: Life, { ref, entry }: Write): Promise<void> {
   const { backend } = life;
   const format = life.drafts.fullest(ref.kind);
   const listed = async (): Promise<string | undefined> => {
@@ -189,12 +211,22 @@ async function assertOneAnswer(life: Life, random: Random, ref: ResourceRef): Pr
     return items.find((item) => referenceKey(item.ref) === referenceKey(ref))?.revision;
   };
   for (let looks = 0; looks < 3; looks++) {
-    await pause(random, "milliseconds");
+    await new Promise((resolve) => setTimeout(resolve, looks));
     const before = await listed();
     const read = await life.answer(
       "get",
       backend.get(ref, format).catch(() => undefined),
     );
+    const key = referenceKey(ref);
+    const states = [life.model.present.get(key)?.entry, entry].map(
+      (each) => new Map(each && [[key, each]]),
+    );
+    if (read)
+      assertAmong(
+        life,
+        { what: "get after an aborted write (CORE-056)", items: [read], isInstant: true },
+        states,
+      );
     // Without `native`, a get may be refused for its format.
     if (before === (await listed()) && (read !== undefined || format === "native"))
       assertEqual(

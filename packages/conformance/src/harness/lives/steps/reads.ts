@@ -177,14 +177,21 @@ export const overlap =
         life.list(ref.kind, ref.namespace, format),
         snapshots(life.claims) && life.snapshot(),
       ]);
-    const calls: Promise<unknown>[] = random.chance(0.6) ? [awaitedLater(read())] : [];
+    const calls: Promise<unknown>[] = random.chance(0.7) ? [awaitedLater(read())] : [];
     const entries = model.entries().set(key, entry ?? old);
     const writing =
       verb === "restore"
         ? life.restore({ bytes: snapshotOf(entries.values()), entries, text: "a snapshot" })
         : life.write({ ref, entry });
-    calls.push(awaitedLater(writing.then(readAgain)));
-    for (const pace of paces) calls.push(awaitedLater(pause(random, pace).then(read)));
+    // A read right after the write would cover up what an older one leaves in a cache.
+    calls.push(awaitedLater(random.chance(0.5) ? writing.then(readAgain) : writing));
+    for (const pace of random.chance(0.5) ? paces : [])
+      calls.push(awaitedLater(pause(random, pace).then(read)));
     await Promise.all(calls);
     await readAgain();
   };
+
+export const overwrite: Act = async (life) => {
+  life.say("from here on, readers overwrite the bodies that they get");
+  life.overwrites = true;
+};

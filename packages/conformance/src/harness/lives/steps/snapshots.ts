@@ -2,6 +2,7 @@
 
 import { BackendError, encodeSnapshot, referenceKey, type ResourceRef } from "@engenho/sdk";
 import { fail, rejection } from "../../assertions.ts";
+import { CborSpelling } from "../../cbor-spellings.ts";
 import { settleWithin } from "../../deadline.ts";
 import { nextTurn } from "../../next-turn.ts";
 import { doesBoth, restores, snapshots } from "../../snapshot-claims.ts";
@@ -9,7 +10,7 @@ import { tellReference } from "../references.ts";
 import type { Entry } from "../drafts.ts";
 import type { Life, TakenSnapshot } from "../life.ts";
 import { snapshotOf } from "../model.ts";
-import { awaitedLater, pause } from "../pause.ts";
+import { awaitedLater, type Pace, pause } from "../pause.ts";
 import type { Random } from "../random.ts";
 import { assertAmong, assertLeft } from "../states.ts";
 import { readMany } from "./reads.ts";
@@ -160,11 +161,8 @@ export const spoil: Act = async (life, random, size) => {
   const all = [...entries.values()];
   const what = `restore ${text}, the first of them once more at the end`;
   life.say(what);
-  // The first entry comes again behind the last, in an array of no given length: a check of each batch misses that.
-  const parts = [...all, ...all.slice(0, 1)].map((entry) => encodeSnapshot([entry]).subarray(1));
-  const refusal = rejection(
-    life.backend.restore(Buffer.concat([Uint8Array.of(0x9f), ...parts, Uint8Array.of(0xff)])),
-  );
+  // A check of each batch misses that.
+  const refusal = rejection(life.backend.restore(inOrder([...all, ...all.slice(0, 1)])));
   const { value } = (await life.longAnswer(what, refusal)) ?? {};
   if (!BackendError.is(value, "corrupt") || value.outcome !== "none")
     fail(`${what} (SNAP-009): expected corrupt, outcome none; it was ${String(value)}`);
@@ -241,3 +239,80 @@ export function manyRefs({ population }: Life, size: number): readonly ResourceR
     };
   });
 }
+
+export const shuffle: Act = async (life, random, size) => {
+  if (!restores(life.claims)) return;
+  const made = madeSnapshot(life, random, size);
+  life.say(`restore ${made.text}, whose entries are in another order`);
+  await life.restore({
+    ...made,
+    bytes: inOrder(random.some([...made.entries.values()], Infinity)),
+  });
+  await life.compare(random);
+};
+
+function inOrder(entries: readonly Entry[]): Uint8Array {
+  return new CborSpelling().array(entries.map((entry) => encodeSnapshot([entry]).subarray(1)));
+}
+
+/** Writes around a restore, of what it removes and what it brings: each answer tells on which side its write fell. */
+export const straddle =
+  (pace: Pace): Act =>
+  async (life, random) => {
+    if (!restores(life.claims)) return;
+    const { model, drafts } = life;
+    const refs = Array.from({ length: 16 }, (_, i) => ({
+      ...life.population.places[0],
+      name: `s-${model.log.length}-${i}`,
+    }));
+    const [old, brought] = [0, 1].map((odd) => refs.filter((_, i) => i % 2 === odd)) as [
+      ResourceRef[],
+      ResourceRef[],
+    ];
+    life.say(
+      `restore 8 resources over 8 others, and write each of the 16 meanwhile, a few ${pace} apart`,
+    );
+    await life.writeAll(life.plan(random, old));
+    const entries = new Map(brought.map((ref) => [referenceKey(ref), drafts.fresh(random, ref)]));
+    const attempt = async (ref: ResourceRef) => {
+      const there = model.present.get(referenceKey(ref))?.entry;
+      const write = {
+        ref,
+        entry: random.pick([
+          undefined,
+          there,
+          drafts.fresh(random, ref),
+          drafts.fresh(random, ref),
+        ]),
+      };
+      const call = life.issue(write);
+      const found = await life.answer(
+        "a write beside a restore",
+        call.then(
+          (result) => !result || result.operation !== "created",
+          () => false,
+        ),
+      );
+      return { write, call, isAfter: found === (there === undefined) };
+    };
+    const attempts = refs.slice(0, 4).map((ref) => awaitedLater(attempt(ref)));
+    await pause(random, pace);
+    const restoring = awaitedLater(life.backend.restore(snapshotOf(entries.values())));
+    for (const ref of refs.slice(4, 10)) {
+      await pause(random, pace);
+      attempts.push(awaitedLater(attempt(ref)));
+    }
+    const inTurn = [];
+    for (const ref of refs.slice(10)) inTurn.push(await attempt(ref));
+    if (inTurn.some(({ isAfter }, i, all) => !isAfter && all[i - 1]?.isAfter))
+      fail(
+        "a write came before a restore, and one that had ended earlier came after it (SNAP-015)",
+      );
+    await life.longAnswer("restore beside writes", restoring);
+    const all = [...(await Promise.all(attempts)), ...inTurn];
+    for (const { write, call, isAfter } of all) if (!isAfter) await life.expect(write, call);
+    model.restore(entries);
+    for (const { write, call, isAfter } of all) if (isAfter) await life.expect(write, call);
+    await life.compare(random);
+    await assertLeft(life, "after writes beside a restore");
+  };

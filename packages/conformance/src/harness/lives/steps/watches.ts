@@ -1,12 +1,11 @@
 /** Steps of watches: opened and resumed, read slowly, left alone, ended in every way. */
 
-import type { Cursor } from "@engenho/sdk";
-import { rejection } from "../../assertions.ts";
-import { errorLine } from "../../error-line.ts";
+import { type Cursor, referenceKey } from "@engenho/sdk";
 import { nextTurn } from "../../next-turn.ts";
-import { afterTimeJump } from "../../time-jump.ts";
+import { recordWatch } from "../../watch-recorder.ts";
 import type { Mark } from "../reader.ts";
 import { tellReference } from "../references.ts";
+import { assertLeft } from "../states.ts";
 import { anyRequest } from "../watches.ts";
 import type { Act } from "./act.ts";
 
@@ -20,7 +19,7 @@ const endings = [
   ["abort"],
 ] as const;
 
-const nowhere: Mark = {
+export const nowhere: Mark = {
   cursor: "no-such-cursor" as Cursor,
   at: Infinity,
   known: () => new Map(),
@@ -192,7 +191,7 @@ export const lag: Act = async (life, random, size) => {
   const marks: Mark[] = [];
   const isReset = async (index: number, limit?: number): Promise<boolean> => {
     const since = { ...(marks[index] as Mark), text: `of ${marks.length - index} changes ago` };
-    return (await watches.resume(request, since, limit)).wasReset;
+    return (await watches.resume(request, since, limit)).resets > 0;
   };
   await life.write(life.change(random, { ...place, name: "early" }, 0));
   while (marks.length < size) {
@@ -234,27 +233,42 @@ export const crowd: Act = async (life, random, size) => {
   }
 };
 
-/** Nothing happens for a second, and then the clocks say that it was an hour. */
-export const silence: Act = async (life, random) => {
-  await life.watches.settle();
-  life.say("nothing happens for an hour (timers fire early); then write again");
-  const afterwards = async (): Promise<void> => {
-    const goOn = async (): Promise<void> => {
-      // Before anything is counted: a watch that has rejected is no subscriber any more.
-      await life.writeAll(life.plan(random, life.population.refs), 1);
-      await life.watches.settle();
-      await life.compare(random);
-      await resume(life, random, 2);
-    };
-    const failure = await rejection(goOn());
-    // A process that was suspended may have lost its lease or its connection, if it says so.
-    if (failure !== undefined && !/\[(?:unavailable|timeout)\]/.test(errorLine(failure.value)))
-      throw failure.value;
-    for (const reader of life.watches.readers)
-      await rejection(life.watches.shut(reader, ["close"]));
-    await life.close();
-  };
-  await afterTimeJump(1_200, 3_700_000, afterwards, life.claims.sharing === "private");
-  // Its clock would go backwards.
-  await life.beginAnew();
+/** The process ends when an event is read, which may be before its write has resolved. */
+export const announce: Act = async (life, random) => {
+  const ref = life.ref(random);
+  life.say(`watch an empty store; create, replace and delete ${tellReference(ref)}`);
+  const recorder = await recordWatch(
+    life.backend,
+    ref.kind,
+    undefined,
+    life.format(random, ref.kind),
+  );
+  await recorder.initialState("a watch");
+  // Events promise nothing about a loss of power.
+  life.isOriginal = false;
+  for (const deletes of [0, 0, 1]) {
+    const write = life.change(random, ref, deletes);
+    const state = new Map(write.entry && [[referenceKey(ref), write.entry]]);
+    const event = recorder.nextChange("a watch beside a writer");
+    await Promise.all([
+      life.write(write),
+      event.then(({ type }) => assertLeft(life, `at the event "${type}"`, [state])),
+    ]);
+  }
+  await recorder.watch.close();
+};
+
+export const unread: Act = async (life, random) => {
+  if (!life.canWatch) return;
+  const [{ kind }] = life.population.places;
+  life.say("open a watch; before it is read, write some of the resources of its initial state");
+  const reader = await life.watches.open(
+    { kind, namespace: undefined, format: life.format(random, kind) },
+    undefined,
+    undefined,
+    "start",
+  );
+  await life.writeAll(life.plan(random, random.some(life.model.refs(), 40)));
+  reader.hold(false);
+  await life.watches.finish(reader);
 };

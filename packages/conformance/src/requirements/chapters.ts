@@ -1,0 +1,28 @@
+/** What the requirements of each chapter have in common. */
+
+import type { Capabilities } from "@engenho/sdk";
+import type { Profile, Requirement } from "./requirement.ts";
+
+/** Makes a MUST that applies where its chapter does, and where its own `appliesTo` says too. */
+type Must = (own: Omit<Requirement, "level" | "profile"> & { readonly why: string }) => Requirement;
+
+function mustOf(profile: Profile, applies?: (claims: Capabilities) => boolean): Must {
+  return (own) => ({
+    ...own,
+    level: "MUST",
+    profile,
+    ...(applies && {
+      appliesTo: (...setup) => applies(setup[0]) && (own.appliesTo?.(...setup) ?? true),
+    }),
+  });
+}
+
+/** For requirements about watches. */
+export const watches = ({ verbs }: Capabilities): boolean => verbs.includes("watch");
+
+export const coreMust: Must = mustOf("core");
+export const watchMust: Must = mustOf("watch", watches);
+export const snapshotMust: Must = mustOf("snapshot");
+export const concurrencyMust: Must = mustOf("concurrency");
+export const durabilityMust: Must = mustOf("durability", ({ durability }) => durability !== "none");
+export const externalMust: Must = mustOf("external", ({ externalWrites }) => externalWrites);
