@@ -87,7 +87,7 @@ export const aftermathMutants: readonly Mutant[] = [
     id: "aborted-write-leaves-cache",
     title: "goes on showing in get what was there before a write that was aborted and has landed",
     breaks: ["CONC-011"],
-    says: /after an aborted write/,
+    says: /after an aborted write|get shows the older revision/,
     make: durable((sound, reached) => {
       const stale = new Map<string, Resource | undefined>();
       return {

@@ -40,7 +40,7 @@ export const durabilityMutants: readonly Mutant[] = [
     id: "stored-large-dropped",
     title: "drops what is larger than a value of its system may be, and acknowledges it",
     breaks: ["CORE-100", "DUR-003"],
-    says: /^get of .*"large".* should resolve, it rejected/,
+    says: /a body of maxBodyBytes .* should resolve/,
     make: durable(undefined, (disk, reached) => ({
       put: async (entry) => {
         await nextTurn();

@@ -49,7 +49,7 @@ export const jobMutants: readonly Mutant[] = [
     id: "job-relabelled",
     title: "returns a job in HCL as if it were in whatever was asked for",
     breaks: ["CORE-063"],
-    says: /get as json of a job that was applied as hcl: expected a rejection/,
+    says: /get Job .*: expected a rejection/,
     make: inMemory((sound, reached) => ({
       get: async (ref, format, options) => {
         try {

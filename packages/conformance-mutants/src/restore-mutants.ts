@@ -134,7 +134,7 @@ export const restoreMutants: readonly Mutant[] = [
     id: "restore-trims",
     title: "trims what it restores",
     breaks: ["SNAP-016", "SNAP-004", "SNAP-005", "SNAP-007", "SNAP-012", "SNAP-022"],
-    says: /the sample .* in the other store: .*the bytes differ/,
+    says: /in the other store: .*the bytes differ/,
     make: inMemory(
       changingEnvelopes((envelope) =>
         encodeEnvelope({ ...envelope, payload: trimmed(envelope.payload) }),

@@ -32,7 +32,7 @@ export const snapshotMutants: readonly Mutant[] = [
   {
     id: "snapshot-lacks-entry",
     title: "leaves the first entry out of its snapshots",
-    breaks: ["SNAP-004", "CORE-112", "CONC-008", "SNAP-002", "SNAP-012", "SNAP-016", "SNAP-017"],
+    breaks: ["SNAP-004", "CORE-112", "CONC-008", "SNAP-002", "SNAP-016", "SNAP-017"],
     mayFail: ["CORE-016", "SNAP-020"],
     make: inMemory(
       changingSnapshot((bytes) =>

@@ -1,7 +1,11 @@
 /** Brings manifests into a store, and what is there out of it. */
 
-import type { ApplyResult, Resource, StoreBackend } from "@engenho/sdk";
-import { Fixtures, fixturesOf, type Manifest } from "./fixtures.ts";
+import { referenceKey, type StoreBackend } from "@engenho/sdk";
+import { assertEqual, assertReference, assertResolves } from "./assertions.ts";
+import type { CheckContext } from "./check-context.ts";
+import { errorLine } from "./error-line.ts";
+import { Fixtures, type Manifest } from "./fixtures.ts";
+import { assertKept } from "./kept-fields.ts";
 import type { PreparedSubject } from "./prepare-subject.ts";
 import type { Sample } from "./subject.ts";
 
@@ -21,16 +25,6 @@ export function samplesOf({ subject, capabilities }: PreparedSubject): readonly 
   });
 }
 
-/** Applies a sample; what is wrong with it is said under its name. */
-export async function applySample(backend: StoreBackend, sample: Sample): Promise<ApplyResult> {
-  try {
-    return await backend.apply(sample.format, sample.body);
-  } catch (cause) {
-    const reason = cause instanceof Error ? cause.message : String(cause);
-    throw new Error(`sample ${sample.name}: ${reason}`, { cause });
-  }
-}
-
 /** Applies manifests one after another. */
 export async function applyAll(
   backend: StoreBackend,
@@ -47,14 +41,34 @@ export async function applyAtOnce(
   await Promise.all(manifests.map(({ format, body }) => backend.apply(format, body)));
 }
 
-/** Every resource of these kinds, as references and bodies in native form where the backend has that. */
-export async function readAll(
+/** Applies the samples in the backend's formats; what is wrong with one is said under its name. Of one resource, the last stays. */
+export async function applySamples({
+  backend,
+  capabilities,
+  samples,
+}: CheckContext): Promise<readonly (Sample & Manifest)[]> {
+  const applied = new Map<string, Sample & Manifest>();
+  for (const sample of samples.filter(({ format }) => capabilities.formats.includes(format))) {
+    const { ref } = await backend.apply(sample.format, sample.body).catch((cause: unknown) => {
+      throw new Error(`sample ${sample.name}: ${errorLine(cause)}`, { cause });
+    });
+    applied.set(referenceKey(ref), { ...sample, ref });
+  }
+  return [...applied.values()];
+}
+
+/** Fails unless a store has just these. One by one before the count, so that a failure names what is missing. */
+export async function assertSamples(
   backend: StoreBackend,
-  kinds: readonly string[],
-): Promise<readonly Resource[]> {
-  const fixtures = fixturesOf(backend);
-  const lists = [];
-  for (const kind of new Set(kinds))
-    lists.push(await backend.list(kind, undefined, fixtures.fullestFormat(kind)));
-  return lists.flatMap(({ items }) => items);
+  samples: readonly (Sample & Manifest)[],
+  when = "",
+): Promise<void> {
+  for (const sample of samples) {
+    const what = `get of ${sample.name}${when}`;
+    const read = await assertResolves(backend.get(sample.ref, sample.format), what);
+    assertReference(read.ref, sample.ref, what);
+    assertEqual(read.format, sample.format, `${what}: format`);
+    assertKept(backend.capabilities, sample, read, what);
+  }
+  assertEqual(backend.resourceCount(), samples.length, `resources${when}`);
 }

@@ -8,7 +8,6 @@ import {
   type ErrorCode,
   formatReference,
   type Outcome,
-  type Resource,
   type ResourceRef,
 } from "@engenho/sdk";
 
@@ -93,17 +92,6 @@ const cborMap = 5;
 function showEnvelope({ ref, format, payload }: Envelope): string {
   const label = format === undefined ? "no format" : `format ${format}`;
   return `the envelope of ${formatReference(ref)} with ${label} and the payload ${showBytes(payload)}`;
-}
-
-/** Fails unless the resource is that reference with those bytes. */
-export function assertResource(
-  actual: Resource,
-  ref: ResourceRef,
-  body: Uint8Array,
-  what: string,
-): void {
-  assertReference(actual.ref, ref, what);
-  assertBytes(actual.body, body, what);
 }
 
 /** Fails unless both name the same resource; a namespace that is undefined is none. */

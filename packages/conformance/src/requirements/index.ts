@@ -4,7 +4,6 @@ import { concurrencyHistoryRequirements } from "./concurrency/histories.ts";
 import { concurrencyReadRequirements } from "./concurrency/reads.ts";
 import { abortRequirements } from "./core/abort.ts";
 import { applyRequirements } from "./core/apply.ts";
-import { byteRequirements } from "./core/bytes.ts";
 import { capabilityRequirements } from "./core/capabilities.ts";
 import { durabilityRequirements } from "./core/durability.ts";
 import { envelopeRequirements } from "./core/envelopes.ts";
@@ -46,7 +45,7 @@ export const requirements: readonly Requirement[] = [
   ...referenceRequirements,
   ...applyRequirements,
   ...preconditionRequirements,
-  ...byteRequirements,
+
   ...abortRequirements,
   ...getRequirements,
   ...envelopeRequirements,

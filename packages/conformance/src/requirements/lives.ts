@@ -5,6 +5,7 @@
 
 import {
   abort,
+  abortAll,
   acknowledge,
   agree,
   alike,
@@ -150,7 +151,7 @@ export const lifeRequirements: readonly Requirement[] = [
           ...times(20, [race, 2]),
         ],
         [fill, ...times(6, together, ...overlaps, ...overlaps), restart, together],
-        [fill, follow, ...times(30, abort)],
+        [fill, follow, ...times(30, abort), ...times(2, [abortAll, 140])],
         [
           [heavy, 140],
           ...overlaps,
@@ -359,7 +360,7 @@ export const lifeRequirements: readonly Requirement[] = [
           damage("apply"),
           [crash, 3],
         ],
-        [[load, 6], rollBack, [write, 140], restart],
+        [[load, 6], rollBack, [write, 140], restart, [closeBusy, 600]],
         ...verbs.map((verb): Script => [
           fill,
           follow,
@@ -458,7 +459,11 @@ export const lifeRequirements: readonly Requirement[] = [
     check: scripted(
       fill,
       follow,
-      ...[6, 7, 8, 10, 1_100].flatMap((size): Script => [[disconnect, size], compare, [write, 4]]),
+      ...[6, 7, 8, 10, 1_100, 300].flatMap((size): Script => [
+        [disconnect, size],
+        compare,
+        [write, 4],
+      ]),
     ),
   }),
 ];

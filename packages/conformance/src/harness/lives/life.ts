@@ -80,7 +80,7 @@ export class Life {
   others: StoreBackend[] = [];
   /** Whether the subject has opened this store from the start: it need not cut off or fail what it has only copied. */
   isOriginal = true;
-  /** Whether bodies that were read are overwritten, as they are in every broad life. */
+  /** Whether bodies that were applied or read are overwritten, as they are in every broad life. */
   overwrites = false;
   /** Told of each change of what the store keeps, where the subject tells of them. */
   readonly steps: Steps;
@@ -236,7 +236,7 @@ export class Life {
     const expected = { outcome: "none", ...(ref !== undefined && { ref }) } as const;
     const refusal = assertRejects(call, codes, what, expected);
     const error = await withPatience(refusal, `${what} has not answered`, 0.7);
-    if (this.isBroad && /value\W{1,6}1\d{6}\b/.test(`${error.message} ${String(error.cause)}`))
+    if (this.isBroad && /value\W{1,6}10/.test(`${error.message} ${String(error.cause)}`))
       fail(`${what}: the error repeats a value of a manifest (CORE-092): ${error.message}`);
     if (this.isBroad && error.code !== "locked") assertComplete(error, this.backend.name, what);
     return error;
@@ -277,7 +277,8 @@ export class Life {
     // A part of a Buffer, whose `slice` copies nothing and whose `buffer` has more. It stays the caller's (CORE-047).
     const body = Buffer.concat([Uint8Array.of(0), entry.body]).subarray(1);
     const call = awaitedLater(by.apply(entry.as, body, ...rest));
-    if (this.isBroad) body.fill("overwritten by the caller ");
+    if (!body.equals(entry.body)) fail("apply has changed the caller's bytes (CORE-047)");
+    if (this.isBroad || this.overwrites) body.fill("overwritten by the caller ");
     return call;
   }
 

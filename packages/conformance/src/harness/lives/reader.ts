@@ -369,7 +369,11 @@ export class Reader {
 
   #mark(cursor: Cursor, text: string): void {
     // Few, as each remembers the whole state.
-    if (this.#unsure.size > 0 || this.#known.size > 100 || this.marks.length > 60) return;
+    const hasRoom =
+      text === "a bookmark"
+        ? this.marks.length < 66
+        : this.#known.size <= 100 && this.marks.length <= 60;
+    if (this.#unsure.size > 0 || !hasRoom) return;
     const { model, story, watches } = this.#life;
     if (watches.isCalm && this.#isReplay) return;
     const known = new Map(this.#known);

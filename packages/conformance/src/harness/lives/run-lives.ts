@@ -12,6 +12,7 @@ import { refOf } from "./model.ts";
 import { Random } from "./random.ts";
 import { tellReference } from "./references.ts";
 import type { Act } from "./steps/act.ts";
+import { heavy } from "./steps/contents.ts";
 import { reopen } from "./steps/ends.ts";
 import { compare } from "./steps/writes.ts";
 
@@ -68,7 +69,7 @@ export function scriptedWith(
 
 /**
  * A check of every script, and then of lives that are dealt from a deck. By default neither the clock nor the seed decides which
- * scripts run, or how large. With a budget that goes on in rounds, of which every second one has larger steps.
+ * scripts run, or how large. With a budget that goes on in rounds: with bodies of 5 KiB, with larger steps, and as at first.
  */
 export function living(scripts: readonly Script[], deck: Script): Check {
   return async (context) => {
@@ -80,10 +81,17 @@ export function living(scripts: readonly Script[], deck: Script): Check {
     const judge = (number: number): Promise<void> => {
       const random = new Random(context.seed + number);
       const script = scripts[number % round] ?? random.some([...deck, ...deck], 30);
-      const growth = Math.floor(number / round) % 2 === 1 ? 5 : 1;
+      const pass = isHurried ? 0 : Math.floor(number / round);
+      const growth = pass % 3 === 2 ? 5 : 1;
+      const start: Script = pass % 3 === 1 ? [[heavy, 5]] : [];
       const sized = (size: number): number =>
         isHurried ? Math.min(size, hurriedSize) : size > 100 ? size * growth : size;
-      return judgeLife({ ...context, isBroad: true }, number, [...script, compare, reopen], sized);
+      return judgeLife(
+        { ...context, isBroad: true },
+        number,
+        [...start, ...script, compare, reopen],
+        sized,
+      );
     };
     if (only !== undefined) return await judge(Number.parseInt(only, 10));
     // In a hurry a random life comes first, as it has some of everything. Three seconds count as one life, on every machine.

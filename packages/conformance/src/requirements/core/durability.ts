@@ -1,10 +1,8 @@
 /** CORE 100–106: what an acknowledged write survives. */
 
-import type { Capabilities, StoreBackend } from "@engenho/sdk";
-import { assertEqual, assertResolves, assertResource, show } from "../../harness/assertions.ts";
+import type { Capabilities } from "@engenho/sdk";
+import { applySamples, assertSamples } from "../../harness/apply-manifests.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
-import { applySample, readAll } from "../../harness/apply-manifests.ts";
-import type { Manifest } from "../../harness/fixtures.ts";
 import { largestManifest } from "../../harness/large-manifests.ts";
 import { coreMust } from "../chapters.ts";
 import { collidingReferences } from "./colliding-references.ts";
@@ -18,7 +16,9 @@ import {
   fill,
   kill,
   prune,
+  respell,
   restart,
+  scripted,
   scriptedWith,
   times,
   toggle,
@@ -27,6 +27,12 @@ import type { Requirement } from "../requirement.ts";
 import { takesAnything } from "../takes-anything.ts";
 
 const isDurable = ({ durability }: Capabilities): boolean => durability !== "none";
+
+/** An index that is read in blocks has such a letter across the end of one. */
+const wide = Array.from({ length: 200 }, (_, i) => ({
+  kind: "A",
+  name: "\u{1f600}".repeat(250) + i,
+}));
 
 export const durabilityRequirements: readonly Requirement[] = [
   coreMust({
@@ -49,6 +55,7 @@ export const durabilityRequirements: readonly Requirement[] = [
       [alike("name"), 100],
       [alike("namespace"), 100],
       [alike("kind"), 100],
+      [toggle("apply long names of four-byte letters", wide), 200],
       restart,
       compare,
       prune,
@@ -122,29 +129,9 @@ export const durabilityRequirements: readonly Requirement[] = [
 ];
 
 async function stateSurvivesReopen(context: CheckContext): Promise<void> {
-  const { backend, capabilities, samples } = context;
-  const kinds = new Set<string>();
-  for (const sample of samples) {
-    if (!capabilities.formats.includes(sample.format)) continue;
-    kinds.add((await applySample(backend, sample)).ref.kind);
-  }
   // A system below may have a limit of its own, which shows only once its memory is gone.
-  const large = largestManifest(backend);
-  await backend.apply(large.format, large.body);
-  const before = await readAll(backend, [...kinds, large.ref.kind]);
-  await assertAllKept(await context.reopen(), before);
-}
-
-/** One by one before the count, so that a failure names what is missing. */
-async function assertAllKept(
-  reopened: StoreBackend,
-  resources: readonly Manifest[],
-): Promise<void> {
-  const when = "after opening the store again";
-  for (const { ref, format, body } of resources) {
-    const what = `get of ${show(ref)} ${when}`;
-    const read = await assertResolves(reopened.get(ref, format), what);
-    assertResource(read, ref, body, what);
-  }
-  assertEqual(reopened.resourceCount(), resources.length, `resources ${when}`);
+  const large = { ...largestManifest(context.backend), name: "a body of maxBodyBytes" };
+  const samples = await applySamples({ ...context, samples: [...context.samples, large] });
+  await assertSamples(await context.reopen(), samples, " after opening the store again");
+  await scripted(respell, restart)(context);
 }

@@ -1,4 +1,4 @@
-/** CORE 064–068: the native form. */
+/** CORE: the native form, whose the bytes are, and that any will do. */
 
 import { type Capabilities, encodeEnvelope } from "@engenho/sdk";
 import {
@@ -6,13 +6,21 @@ import {
   assertEqual,
   assertReference,
   assertRejects,
+  assertResolves,
   show,
 } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { Fixtures, fixturesOf, type Manifest } from "../../harness/fixtures.ts";
 import { formatsOf, textFormatsOf } from "../../harness/kind-claims.ts";
 import { assertKept } from "../../harness/kept-fields.ts";
-import { everyFormat, scripted } from "../../harness/lives/index.ts";
+import {
+  compare,
+  everyFormat,
+  fill,
+  overwrite,
+  scripted,
+  sizes,
+} from "../../harness/lives/index.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 import { unusualEnvelope } from "../unusual-envelope.ts";
@@ -72,6 +80,39 @@ export const envelopeRequirements: readonly Requirement[] = [
     fix: "Decode with the SDK's `decodeEnvelope`; general CBOR libraries take duplicate keys, tags and trailing bytes.",
     appliesTo: (...setup) => takesAnything(setup, "native") || bringsOwn(setup, "native"),
     check: damagedEnvelopesAreRefused,
+  }),
+  coreMust({
+    id: "CORE-047",
+    title:
+      "`apply` copies the caller's bytes before it returns: what happens to them afterwards changes nothing, and they are not changed.",
+    why: "Callers use buffers again; a store that keeps a view of one changes its content afterwards.",
+    fix: "Copy with `slice()` before the first `await`; `subarray` and `Buffer.from(arrayBuffer)` share memory.",
+    check: scripted(overwrite, everyFormat("reads"), fill),
+  }),
+  coreMust({
+    id: "CORE-048",
+    title:
+      "The bytes that `get` and `list` return are the reader's: overwriting them changes neither the store nor another read.",
+    why: "A reader that parses in place or redacts would change what everybody else reads.",
+    fix: "Copy the body in each read, or keep what you hand out apart from what you store.",
+    check: scripted(overwrite, everyFormat("reads"), compare),
+  }),
+  coreMust({
+    id: "CORE-057",
+    title:
+      "An empty payload is a payload: a native envelope with one is a resource like any other.",
+    why: "An empty payload is legal, and a truth test on its length makes the resource disappear.",
+    fix: "Compare with `undefined` rather than by truth, and mind systems that read an empty value as a missing one.",
+    appliesTo: (...setup) => takesAnything(setup, "native"),
+    check: emptyPayloadIsAResource,
+  }),
+  coreMust({
+    id: "CORE-058",
+    title: "Whatever bytes a native envelope has as its payload, they come back exactly.",
+    why: "Payloads are bytes; a detour through text changes those that are not UTF-8.",
+    fix: "Store binary (a BLOB, a byte column, base64 where only text is taken), never a string made by `TextDecoder`.",
+    appliesTo: (...setup) => takesAnything(setup, "native") && setup[0].fidelity === "bytes",
+    check: scripted([sizes, 5]),
   }),
 ];
 
@@ -193,4 +234,17 @@ async function damagedEnvelopesAreRefused({ backend }: CheckContext): Promise<vo
     );
   }
   assertEqual(backend.resourceCount(), 0, "resources after the refusals");
+}
+
+async function emptyPayloadIsAResource({ backend }: CheckContext): Promise<void> {
+  const ref = { kind: "Blob", name: "empty", namespace: "default" };
+  const body = encodeEnvelope({ ref, payload: new Uint8Array(0) });
+  assertEqual((await backend.apply("native", body)).operation, "created", "operation");
+  const read = await assertResolves(backend.get(ref, "native"), "get of an empty payload");
+  assertBytes(read.body, body, "get");
+  assertEqual(
+    (await backend.apply("native", body)).operation,
+    "unchanged",
+    "operation of the second apply",
+  );
 }

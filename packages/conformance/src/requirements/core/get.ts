@@ -1,6 +1,7 @@
 /** CORE 060–063: get, and the formats it translates between. */
 
 import { k8sJson, k8sYaml } from "@engenho/sdk";
+import { applySamples, assertSamples } from "../../harness/apply-manifests.ts";
 import {
   assert,
   assertBytes,
@@ -9,10 +10,10 @@ import {
   assertRejects,
 } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
-import { applySample } from "../../harness/apply-manifests.ts";
 import { fixturesOf } from "../../harness/fixtures.ts";
 import { keepsBytes } from "../../harness/kind-claims.ts";
 import { assertKept } from "../../harness/kept-fields.ts";
+import { everyFormat, scripted } from "../../harness/lives/index.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 import {
@@ -44,7 +45,7 @@ export const getRequirements: readonly Requirement[] = [
       "Every sample manifest, applied, is read back under its reference with its bytes as they were (every field, if `fidelity` is `semantic`).",
     why: "This is the least that a store is for: manifests as people write them come back.",
     fix: "Compare the sample that the message names with what your system returns for it.",
-    check: samplesComeBack,
+    check: async (context) => assertSamples(context.backend, await applySamples(context)),
   }),
   coreMust({
     id: "CORE-062",
@@ -89,22 +90,6 @@ async function missingIsNotFound({ backend }: CheckContext): Promise<void> {
   assertEqual(backend.resourceCount(), 1, "resources afterwards");
 }
 
-async function samplesComeBack({ backend, capabilities, samples }: CheckContext): Promise<void> {
-  const applied = [];
-  for (const sample of samples) {
-    if (!capabilities.formats.includes(sample.format)) continue;
-    applied.push({ sample, result: await applySample(backend, sample) });
-  }
-  const references = new Set(applied.map(({ result }) => JSON.stringify(result.ref)));
-  assertEqual(backend.resourceCount(), references.size, "resources after one apply of each sample");
-  for (const { sample, result } of applied) {
-    const read = await backend.get(result.ref, sample.format);
-    assertReference(read.ref, result.ref, `get of ${sample.name}`);
-    assertEqual(read.format, sample.format, `format of ${sample.name}`);
-    assertKept(capabilities, sample, read, `get of ${sample.name}`);
-  }
-}
-
 async function translationIsLossless({ backend, capabilities }: CheckContext): Promise<void> {
   const fixtures = fixturesOf(backend);
   const pairs = [
@@ -136,7 +121,8 @@ async function translationIsLossless({ backend, capabilities }: CheckContext): P
   }
 }
 
-async function untranslatableIsUnsupported({ backend, capabilities }: CheckContext): Promise<void> {
+async function untranslatableIsUnsupported(context: CheckContext): Promise<void> {
+  const { backend, capabilities } = context;
   for (const [name, value] of [
     ["infinity", ".inf"],
     ["nan", ".nan"],
@@ -153,22 +139,5 @@ async function untranslatableIsUnsupported({ backend, capabilities }: CheckConte
     if (keepsBytes(capabilities, applied.kind))
       assertBytes(read.body, encoder.encode(body), "get in the applied format");
   }
-  if (!capabilities.formats.includes("hcl")) return;
-  const fixtures = fixturesOf(backend);
-  for (const [own, other] of [
-    ["hcl", "json"],
-    ["hcl", "yaml"],
-    ["json", "hcl"],
-  ] as const) {
-    const job = fixtures.manifest({ kind: "Job", name: `${own}-as-${other}`, format: own });
-    await backend.apply(own, job.body);
-    await assertRejects(
-      backend.get(job.ref, other),
-      "unsupported_format",
-      `get as ${other} of a job that was applied as ${own}`,
-      { outcome: "none", mentions: "hcl" },
-    );
-    const read = await backend.get(job.ref, own);
-    assertKept(capabilities, job, read, "get in the applied format");
-  }
+  await scripted(everyFormat("reads"))(context);
 }

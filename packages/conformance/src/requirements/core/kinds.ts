@@ -1,10 +1,22 @@
 /** CORE 022–024: what a list of kinds claims of each one's references. */
 
-import { type Capabilities, encodeSnapshot, formatReference, type KindDomain } from "@engenho/sdk";
+import {
+  type Capabilities,
+  decodeEnvelope,
+  encodeSnapshot,
+  formatReference,
+  type KindDomain,
+} from "@engenho/sdk";
 import { assertEqual, assertReference, assertRejects } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { Fixtures, fixturesOf, type Manifest } from "../../harness/fixtures.ts";
-import { maxBodyBytesOf, namedKinds, takesName } from "../../harness/kind-claims.ts";
+import {
+  formatsOf,
+  keepsBytes,
+  maxBodyBytesOf,
+  namedKinds,
+  takesName,
+} from "../../harness/kind-claims.ts";
 import { restores } from "../../harness/snapshot-claims.ts";
 import { snapshotEntry } from "../../harness/snapshot-entry.ts";
 import { coreMust } from "../chapters.ts";
@@ -130,6 +142,22 @@ async function defaultNamespacesAreAsClaimed({
   for (const { kind, claimed: namespace } of narrowed(capabilities, fixtures, defaultNamespaceOf)) {
     const bare = fixtures.manifest({ kind, name: "placed", namespace: null });
     const full = fixtures.manifest({ kind, name: "placed", namespace, format: bare.format });
+    const entries = [snapshotEntry(bare), snapshotEntry(full)] as const;
+    if (restores(capabilities))
+      await assertRejects(
+        backend.restore(encodeSnapshot(entries)),
+        "corrupt",
+        `restore of one ${kind} with and without its default namespace`,
+      );
+    if (keepsBytes(capabilities, kind) && formatsOf(capabilities, kind).includes("native")) {
+      await backend.apply("native", entries[0].envelope);
+      const kept = decodeEnvelope((await backend.get(full.ref, "native")).body);
+      assertEqual(
+        kept,
+        { ...decodeEnvelope(entries[0].envelope), ref: full.ref },
+        `the envelope of a ${kind} that was applied without its default namespace`,
+      );
+    }
     for (const [written, read] of [
       [bare, full],
       [full, bare],

@@ -95,6 +95,8 @@ async function endLargeWrites(context: CheckContext): Promise<void> {
   });
   await endSequence(context, "crash", [large("a", 2 ** 20), large("b", 2 ** 20)]);
   await endSequence(context, "crash", [large("a", 150_000)]);
+  for (const last of possibleWrites(capabilities, new Map([["a", ""]]), "short"))
+    await endSequence(context, "crash", [large("a", 70_000), last]);
   if (capabilities.durability === "power-loss" && subject?.cutPower !== undefined)
     await endSequence(context, "cutPower", [large("a", 150_000)]);
 }

@@ -12,7 +12,7 @@ import { fail } from "../../harness/assertions.ts";
 import { concat, CborSpelling } from "../../harness/cbor-spellings.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { Fixtures, fixturesOf } from "../../harness/fixtures.ts";
-import { maxBodyBytesOf } from "../../harness/kind-claims.ts";
+import { maxBodyBytesOf, namedKinds } from "../../harness/kind-claims.ts";
 import { calm, follow, load, mark, scripted } from "../../harness/lives/index.ts";
 import type { Act } from "../../harness/lives/steps/act.ts";
 import { snapshotEntry } from "../../harness/snapshot-entry.ts";
@@ -248,23 +248,6 @@ async function unknownFormatsAreRefused(context: CheckContext): Promise<void> {
   ]);
 }
 
-async function largePayloadsAreRefused(context: CheckContext): Promise<void> {
-  const fixtures = fixturesOf(context.backend);
-  const ref = fixtures.ref("offender");
-  const payload = new Uint8Array(maxBodyBytesOf(context.capabilities, ref.kind) + 1).fill(0x20);
-  await assertAllRefused(context, [
-    {
-      what: "a snapshot with one byte too many in a payload",
-      snapshot: encodeSnapshot([
-        ...validEntries(context.backend),
-        { ref, envelope: encodeEnvelope({ ref, payload }) },
-      ]),
-      code: "too_large",
-      mentions: ["offender"],
-    },
-  ]);
-}
-
 async function hostileBytesAreRefused(context: CheckContext): Promise<void> {
   const ref = fixturesOf(context.backend).ref("offender");
   const refusals = hostileSnapshots(ref).map(({ what, snapshot }) => ({
@@ -272,5 +255,28 @@ async function hostileBytesAreRefused(context: CheckContext): Promise<void> {
     snapshot,
     code: "corrupt",
   }));
+  await assertAllRefused(context, refusals);
+}
+
+async function largePayloadsAreRefused(context: CheckContext): Promise<void> {
+  const { backend, capabilities } = context;
+  const fixtures = fixturesOf(backend);
+  const limited = (capabilities.kinds === "any" ? [] : namedKinds(capabilities.kinds)).filter(
+    (each) => (each.maxBodyBytes ?? Infinity) <= largestTried && fixtures.canWrite(each),
+  );
+  const refs = limited
+    .slice(0, 4)
+    .map(({ kind, scope }) =>
+      fixtures.ref("offender", scope === "cluster" ? null : "default", kind),
+    );
+  const refusals = [fixtures.ref("offender"), ...refs].map((ref) => {
+    const payload = new Uint8Array(maxBodyBytesOf(capabilities, ref.kind) + 1).fill(0x20);
+    const snapshot = encodeSnapshot([
+      ...validEntries(backend),
+      { ref, envelope: encodeEnvelope({ ref, payload }) },
+    ]);
+    const what = `a snapshot with one byte too many in a payload of a ${ref.kind}`;
+    return { what, snapshot, code: "too_large", mentions: ["offender"] };
+  });
   await assertAllRefused(context, refusals);
 }

@@ -1,13 +1,9 @@
 /** SNAP: what a snapshot is, and what a restore does. */
 
-import { referenceKey, type ResourceRef, type StoreBackend } from "@engenho/sdk";
-import { assertBytes, assertResource, fail, show } from "../../harness/assertions.ts";
-import { AliasingBytes } from "../../harness/aliasing-bytes.ts";
+import { assertBytes } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
-import { applyAll } from "../../harness/apply-manifests.ts";
-import { Fixtures, fixturesOf, type Manifest } from "../../harness/fixtures.ts";
-import { keepsBytes } from "../../harness/kind-claims.ts";
-import type { Sample } from "../../harness/subject.ts";
+import { applyAll, applySamples, assertSamples } from "../../harness/apply-manifests.ts";
+import { Fixtures, fixturesOf } from "../../harness/fixtures.ts";
 import {
   alike,
   climb,
@@ -137,18 +133,8 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
   }),
 ];
 
-/** Three resources: two kinds where there are two, two namespaces. */
-function someManifests(backend: StoreBackend, value: string): readonly Manifest[] {
-  const fixtures = fixturesOf(backend);
-  return [
-    fixtures.manifest({ name: "one", value }),
-    fixtures.manifest({ name: "two", namespace: "another", value }),
-    fixtures.manifest({ name: "three", kind: fixtures.otherKind, value }),
-  ];
-}
-
 async function snapshotBytesAreTheCallers({ backend }: CheckContext): Promise<void> {
-  await applyAll(backend, someManifests(backend, "shared"));
+  await applyAll(backend, [fixturesOf(backend).manifest({ name: "shared" })]);
   const first = await backend.snapshot();
   const bytes = new Uint8Array(first); // the slice of a Buffer would be no copy
   first.fill(0);
@@ -158,7 +144,7 @@ async function snapshotBytesAreTheCallers({ backend }: CheckContext): Promise<vo
     "snapshot, after the caller has overwritten the one before",
   );
 
-  const given = new AliasingBytes(bytes);
+  const given = Buffer.from(bytes);
   await backend.restore(given);
   assertBytes(given, bytes, "bytes that restore was given, after it");
   given.fill(0);
@@ -169,28 +155,10 @@ async function snapshotBytesAreTheCallers({ backend }: CheckContext): Promise<vo
   );
 }
 
-async function samplesTravel({
-  backend,
-  capabilities,
-  samples,
-  openAnother,
-  skip,
-}: CheckContext): Promise<void> {
-  const usable = samples.filter(({ format }) => capabilities.formats.includes(format));
-  if (usable.length === 0) skip("the subject has no sample in a format of the backend");
-  // Of samples of one resource, the last one stays.
-  const applied = new Map<string, { readonly ref: ResourceRef; readonly sample: Sample }>();
-  for (const sample of usable) {
-    const { ref } = await backend.apply(sample.format, sample.body);
-    applied.set(referenceKey(ref), { ref, sample });
-  }
-  const other = (await openAnother()).backend;
-  await other.restore(await backend.snapshot());
-  for (const { ref, sample } of applied.values()) {
-    const there = await other.get(ref, sample.format).catch((error: unknown) => {
-      return fail(`the sample ${sample.name} cannot be read in the other store: ${show(error)}`);
-    });
-    if (keepsBytes(capabilities, ref.kind))
-      assertResource(there, ref, sample.body, `the sample ${sample.name} in the other store`);
-  }
+async function samplesTravel(context: CheckContext): Promise<void> {
+  const samples = await applySamples(context);
+  if (samples.length === 0) context.skip("the subject has no sample in a format of the backend");
+  const { backend } = await context.openAnother();
+  await backend.restore(await context.backend.snapshot());
+  await assertSamples(backend, samples, " in the other store");
 }

@@ -89,7 +89,7 @@ export const watchResumeRequirements: readonly Requirement[] = [
       "The bookmark behind the initial state comes before every live event, and a watch since its cursor delivers all of those, however late it was read.",
     why: "A bookmark that runs ahead of events makes a resuming reader miss them.",
     fix: "Fix the bookmark's cursor when the state is read, not when the bookmark is delivered.",
-    check: scripted(calm, [backlog(0), 8], retrace),
+    check: scripted(calm, [backlog(0), 8], calm, retrace),
     appliesTo: resumes,
   }),
   watchMust({
@@ -113,7 +113,7 @@ export const watchResumeRequirements: readonly Requirement[] = [
     title: "As many as `bufferLimit` events wait for a reader without a `reset`.",
     why: "A reader that is slow for a moment should not have to start over.",
     fix: "Compare with `>` rather than `>=`, and do not count bookmarks or the replay.",
-    check: scripted(calm, [backlog(0), 5], bystander, [backlog(0), 1_024]),
+    check: scripted(calm, bystander, [backlog(0), 5], calm, [backlog(0), 1_024]),
   }),
   watchMust({
     id: "WATCH-021",

@@ -189,11 +189,14 @@ export const acknowledge =
     await Promise.all(calls);
   };
 
-/** `close` while writes wait for each other: what is acknowledged is there, what is refused is not. */
+/** `close` amid writes, or amid a restore where `size` is 1 or above 100: what is acknowledged is there, what is refused is not. */
 export const closeBusy: Act = async (life, random, size) => {
   if (!life.isDurable || life.others.length > 0) return;
   const { backend, model } = life;
-  const made = size === 1 && restores(life.claims) ? madeSnapshot(life, random, 30) : undefined;
+  const made =
+    (size === 1 || size > 100) && restores(life.claims)
+      ? madeSnapshot(life, random, Math.max(30, size))
+      : undefined;
   life.say(
     `${made ? "restore" : `${size} writes at once`}; close the store without waiting, and open it anew`,
   );
@@ -202,7 +205,7 @@ export const closeBusy: Act = async (life, random, size) => {
     random,
     made ?? Array.from({ length: size }, () => life.ref(random)),
   );
-  await pause(random);
+  if (size < 100) await pause(random);
   const [{ kind }] = life.population.places;
   const watching = rejection(backend.watch(kind, undefined, life.drafts.fullest(kind)));
   // Only the second `close` is waited for.

@@ -1,12 +1,12 @@
 /** What became of writes whose callers had no answer. */
 
 import { type ApplyResult, BackendError, referenceKey, type ResourceRef } from "@engenho/sdk";
-import { fail } from "../../assertions.ts";
+import { fail, rejection } from "../../assertions.ts";
 import type { Entry } from "../drafts.ts";
 import type { Life, TakenSnapshot, Write } from "../life.ts";
 import { awaitedLater } from "../pause.ts";
 import type { Random } from "../random.ts";
-import { sameBytes } from "../model.ts";
+import { refOf, sameBytes } from "../model.ts";
 import { tellReference } from "../references.ts";
 import { showsEntry } from "../shows-entry.ts";
 
@@ -48,9 +48,7 @@ export async function learnOutcome(
   const { backend, model } = life;
   const found = new Set<number>();
   for (const [key, entries] of possible) {
-    const ref = (entries.find((entry) => entry !== undefined) ?? model.present.get(key)?.entry)
-      ?.ref;
-    if (ref === undefined) continue;
+    const ref = refOf(key);
     const format = life.drafts.fullest(ref.kind);
     const what = `get ${tellReference(ref)} after ${after}`;
     const read = await life.answer(
@@ -95,4 +93,24 @@ export async function decide(
   life.model.write(key, unknown.entry, { how: "unsure", by });
   const result = await life.answer("apply after a write of unknown outcome", call);
   life.model.write(key, next.entry, { revision: (result as ApplyResult).revision, by });
+}
+
+/** A write that may have been refused: its outcome has to be true. */
+export async function settleWrite(
+  life: Life,
+  random: Random,
+  write: Write,
+  call: Promise<ApplyResult | void>,
+): Promise<void> {
+  const error = (await life.answer("an interrupted write", rejection(call)))?.value;
+  if (!BackendError.is(error)) await life.expect(write, call);
+  else if (error.outcome !== "none") await decide(life, write, life.change(random, write.ref, 0));
+  else
+    await learnOutcome(
+      life,
+      new Map([
+        [referenceKey(write.ref), [life.model.present.get(referenceKey(write.ref))?.entry]],
+      ]),
+      `a write that was "${error.code}" with outcome none (CONC-005)`,
+    );
 }

@@ -9,13 +9,14 @@ import { awaitedLater, pause } from "../pause.ts";
 import { tellReference } from "../references.ts";
 import { assertAmong, assertLeft } from "../states.ts";
 import type { Act } from "./act.ts";
-import { decide } from "./outcome.ts";
+import { decide, settleWrite } from "./outcome.ts";
+import { manyRefs } from "./snapshots.ts";
 
 /** Writes of a few resources that are issued without waiting: they take effect in the order of the calls. */
 export const parallel: Act = async (life, random, size) => {
   const refs = random.some(life.population.refs, 1 + random.below(5));
   // A queue may forget its tail when its head is done.
-  const isStaggered = random.chance(0.5);
+  const isStaggered = random.chance(0.5) && size < 100;
   life.say(
     `${size} applies and deletes of ${refs.map(tellReference).join(", ")} ${isStaggered ? "a moment apart" : "at once"}`,
   );
@@ -236,3 +237,17 @@ async function assertOneAnswer(life: Life, { ref, entry }: Write): Promise<void>
       );
   }
 }
+
+/** More writes than a pool or a batch holds share a signal: those that wait give their places back. */
+export const abortAll: Act = async (life, random, size) => {
+  life.say(`${size} writes at once with one signal; abort it, and write each resource again`);
+  const controller = new AbortController();
+  const { signal } = controller;
+  const calls = life
+    .plan(random, manyRefs(life, size))
+    .map((write) => ({ write, call: life.issue(write, { signal }) }));
+  await pause(random, "callbacks");
+  controller.abort();
+  for (const { write, call } of calls) await settleWrite(life, random, write, call);
+  await life.writeAll(life.plan(random, manyRefs(life, size)));
+};

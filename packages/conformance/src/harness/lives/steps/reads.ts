@@ -192,6 +192,6 @@ export const overlap =
   };
 
 export const overwrite: Act = async (life) => {
-  life.say("from here on, readers overwrite the bodies that they get");
+  life.say("from here on, callers overwrite the bodies that they have applied or read");
   life.overwrites = true;
 };

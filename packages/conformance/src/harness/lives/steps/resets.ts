@@ -59,6 +59,9 @@ export const backlog =
         );
       else if (reader === slow) assert(reader.resets > 0, `${what}: no reset came`);
     }
+    // A bookmark between waiting events must not be ahead of them.
+    watches.isCalm = false;
+    for (const since of slow.marks.slice(-1)) await watches.resume(request, since);
   };
 
 /** Watches since cursors that cannot be resumed: these, or else those that the life has come by. */

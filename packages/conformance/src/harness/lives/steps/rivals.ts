@@ -11,7 +11,7 @@ import { paces, pause } from "../pause.ts";
 import { tellReference, unique } from "../references.ts";
 import type { Act } from "./act.ts";
 import { agree, writeAllOutside, writeOutside } from "./others.ts";
-import { decide, learnOutcome } from "./outcome.ts";
+import { learnOutcome, settleWrite } from "./outcome.ts";
 import { madeSnapshot, manyRefs } from "./snapshots.ts";
 
 /** Conditions that others have made stale; no read asks for their change first. */
@@ -119,7 +119,7 @@ export const disconnect: Act = async (life, random, size) => {
   const [place] = population.places;
   const format = drafts.fullest(place.kind);
   life.say(
-    `break the connection amid applies; another client writes ${size} resources, some twice; let it come back`,
+    `break the connection amid applies; another client writes ${size} resources, some several times; let it come back`,
   );
   const calls = [];
   for (let i = 0; i < 6; i++) {
@@ -132,8 +132,10 @@ export const disconnect: Act = async (life, random, size) => {
   let reading: ReturnType<typeof rejection>;
   try {
     const refs = unique([...population.refs, ...manyRefs(life, size)]).slice(0, size);
-    await writeAllOutside(life, [theirs, ...life.plan(random, refs.slice(0, 6), 0.2)]);
-    await writeAllOutside(life, life.plan(random, refs, 0.5));
+    await writeOutside(life, theirs);
+    for (const count of [4, 6])
+      await writeAllOutside(life, life.plan(random, refs.slice(0, count), 0.6));
+    await writeAllOutside(life, life.plan(random, refs, 0.6));
     reading = rejection(backend.get(theirs.ref, format));
     await settleWithin(reading, 50);
   } finally {
@@ -151,12 +153,7 @@ export const disconnect: Act = async (life, random, size) => {
     await new Promise((resolve) => setTimeout(resolve, 50));
   }
   await life.catchUp();
-  for (const { write, call } of calls) {
-    const error = (await life.answer("an apply that was cut off", rejection(call)))?.value;
-    if (!BackendError.is(error)) await life.expect(write, call);
-    else if (error.outcome === "none") await life.get(write.ref, format);
-    else await decide(life, write, life.change(random, write.ref));
-  }
+  for (const { write, call } of calls) await settleWrite(life, random, write, call);
   for (const reader of watches.readers) {
     const failure = await rejection(reader.settle());
     if (failure === undefined) continue;
