@@ -44,7 +44,7 @@ export const snapshotMutants: readonly Mutant[] = [
     id: "snapshot-shared",
     title: "gives everybody the same bytes of a snapshot",
     breaks: ["SNAP-012"],
-    says: /after the caller has overwritten the one before/,
+    says: /bytes that a caller has overwritten/,
     make: inMemory(sharesSnapshots),
   },
   {

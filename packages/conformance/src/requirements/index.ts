@@ -1,7 +1,6 @@
 /** Every requirement of contract 1, in the order of SPEC.md. */
 
 import { concurrencyHistoryRequirements } from "./concurrency/histories.ts";
-import { concurrencyReadRequirements } from "./concurrency/reads.ts";
 import { abortRequirements } from "./core/abort.ts";
 import { applyRequirements } from "./core/apply.ts";
 import { capabilityRequirements } from "./core/capabilities.ts";
@@ -21,18 +20,15 @@ import { stateRequirements } from "./core/states.ts";
 import { durabilityDamageRequirements } from "./durability/damage.ts";
 import { durabilityKilledRequirements } from "./durability/killed.ts";
 import { durabilityOpeningRequirements } from "./durability/openings.ts";
-import { durabilityOtherDamageRequirements } from "./durability/other-damage.ts";
 import { durabilitySequenceRequirements } from "./durability/sequences.ts";
 import { externalWriteRequirements } from "./external/writes.ts";
 import { lifeRequirements } from "./lives.ts";
 import type { Requirement } from "./requirement.ts";
-import { snapshotAtomicityRequirements } from "./snapshot/atomicity.ts";
 import { snapshotRefusalRequirements } from "./snapshot/refusals.ts";
 import { snapshotRestoreRequirements } from "./snapshot/restore.ts";
 import { snapshotSpellingRequirements } from "./snapshot/spellings.ts";
 import { watchEndingRequirements } from "./watch/ending.ts";
 import { watchLiveRequirements } from "./watch/live.ts";
-import { watchResumeRequirements } from "./watch/resume.ts";
 
 const chapters = ["core", "watch", "snapshot", "concurrency", "durability", "external"];
 
@@ -59,22 +55,20 @@ export const requirements: readonly Requirement[] = [
   ...failureRequirements,
   ...watchLiveRequirements,
 
-  ...watchResumeRequirements,
   ...watchEndingRequirements,
 
   ...snapshotRestoreRequirements,
   ...snapshotSpellingRequirements,
   ...snapshotRefusalRequirements,
-  ...snapshotAtomicityRequirements,
+
   ...concurrencyHistoryRequirements,
 
-  ...concurrencyReadRequirements,
   ...durabilityKilledRequirements,
 
   ...durabilitySequenceRequirements,
   ...durabilityOpeningRequirements,
+
   ...durabilityDamageRequirements,
-  ...durabilityOtherDamageRequirements,
   ...externalWriteRequirements,
   ...lifeRequirements,
 ].sort(

@@ -145,7 +145,7 @@ export class Drafts {
     const value = String(++this.#lastValue);
     const length = Math.min(
       this.weight,
-      (maxBodyBytesOf(this.#backend.capabilities, ref.kind) - 4_000) * 0.6,
+      (maxBodyBytesOf(this.#backend.capabilities, ref.kind) - 4_000) / 2,
     );
     const options = { value, format: as, ...(length > 0 && { extra: noise.slice(0, length) }) };
     return this.#read(ref, as, this.#fixtures.manifestOf(ref, options).body, value);

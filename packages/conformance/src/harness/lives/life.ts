@@ -14,6 +14,7 @@ import {
   type StoreBackend,
 } from "@engenho/sdk";
 import {
+  assert,
   assertBytes,
   assertComplete,
   assertEqual,
@@ -139,7 +140,8 @@ export class Life {
   }
 
   /** Another client of the store's system. */
-  outside(): Promise<OutsideWriter> {
+  outside(isNew = false): Promise<OutsideWriter> {
+    if (isNew) this.#outside = undefined;
     return (this.#outside ??= this.instance.outside());
   }
 
@@ -236,7 +238,7 @@ export class Life {
     const expected = { outcome: "none", ...(ref !== undefined && { ref }) } as const;
     const refusal = assertRejects(call, codes, what, expected);
     const error = await withPatience(refusal, `${what} has not answered`, 0.7);
-    if (this.isBroad && /value\W{1,6}10/.test(`${error.message} ${String(error.cause)}`))
+    if (this.isBroad && /value\W{1,6}1000\d{2}/.test(`${error.message} ${String(error.cause)}`))
       fail(`${what}: the error repeats a value of a manifest (CORE-092): ${error.message}`);
     if (this.isBroad && error.code !== "locked") assertComplete(error, this.backend.name, what);
     return error;
@@ -277,9 +279,12 @@ export class Life {
     // A part of a Buffer, whose `slice` copies nothing and whose `buffer` has more. It stays the caller's (CORE-047).
     const body = Buffer.concat([Uint8Array.of(0), entry.body]).subarray(1);
     const call = awaitedLater(by.apply(entry.as, body, ...rest));
-    if (!body.equals(entry.body)) fail("apply has changed the caller's bytes (CORE-047)");
-    if (this.isBroad || this.overwrites) body.fill("overwritten by the caller ");
-    return call;
+    if (!this.isBroad && !this.overwrites) return call;
+    const isKept = body.equals(entry.body);
+    const copy = Buffer.from(body.fill("overwritten by the caller "));
+    const assertKept = (): void =>
+      assert(isKept && body.equals(copy), "apply has changed the caller's bytes (CORE-047)");
+    return this.overwrites ? awaitedLater(call.finally(assertKept)) : call;
   }
 
   /** Judges the answer to a write that is the next one of its resource, and notes it. */
@@ -299,7 +304,10 @@ export class Life {
   }
 
   async restore({ bytes, entries, text }: TakenSnapshot): Promise<void> {
-    await this.longAnswer(`restore of ${text}`, this.backend.restore(bytes), entries.size);
+    const body = Buffer.from(bytes);
+    await this.longAnswer(`restore of ${text}`, this.backend.restore(body), entries.size);
+    assertBytes(body, bytes, "bytes that restore was given, after it (SNAP-012)");
+    this.scribble({ body });
     this.model.restore(entries);
   }
 
@@ -338,7 +346,7 @@ export class Life {
     const { backend, model } = this;
     const place = namespace === undefined ? "" : ` in ${JSON.stringify(namespace)}`;
     const what = `list ${tellReference({ kind, name: "*" })}${place} as ${format}`;
-    const least = model.position;
+    const least = model.positions.get(kind + place) ?? 0n;
     const { items, cursor, position } = await this.longAnswer(
       what,
       backend.list(kind, namespace, format),
@@ -346,7 +354,7 @@ export class Life {
     if (this.claims.position === true && position !== undefined && this.others.length === 0) {
       if (BigInt(position) < least)
         fail(`${what} has the position ${position}, after ${least} (CORE-079)`);
-      if (BigInt(position) > model.position) model.position = BigInt(position);
+      model.positions.set(kind + place, BigInt(position));
     }
     const due = model.listed(kind, namespace);
     for (let i = 0; i < Math.max(items.length, due.length); i++) {
@@ -374,7 +382,7 @@ export class Life {
   }
 
   /** The bytes that were read are the reader's (CORE-048). */
-  scribble({ body }: Resource): void {
+  scribble({ body }: Pick<Resource, "body">): void {
     if (this.isBroad || this.overwrites)
       Buffer.from(body.buffer, body.byteOffset, body.length).fill("overwritten by a reader ");
   }
@@ -414,6 +422,8 @@ export class Life {
     const due = snapshotOf(entries.values());
     if (Buffer.compare(bytes, due) === 0) return bytes;
     const what = `a snapshot of ${entries.size} resources (SNAP-002)`;
+    if (/^o|overwritten by/.test(Buffer.from(bytes).toString()))
+      fail(`${what} has bytes that a caller has overwritten (SNAP-012)`);
     assertAmong(this, { what, items: itemsOf(bytes), isInstant: true }, [entries]);
     assertBytes(bytes, encodeSnapshot(decodeSnapshot(bytes)), `${what}: order and encoding`);
     return bytes;

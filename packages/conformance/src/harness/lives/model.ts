@@ -23,7 +23,7 @@ export interface Change {
    */
   readonly how: "made" | "unsure" | "renewed";
   /** The handle that made it; undefined where it was a restore, or another client. */
-  readonly by: StoreBackend | undefined;
+  by: StoreBackend | undefined;
   /** Its place among the changes of the whole store. */
   readonly at: number;
   /** The line of the story that it belongs to. */
@@ -44,8 +44,8 @@ export class Model {
   readonly log: string[] = [];
   /** The line that the story is at. */
   step = 0;
-  /** The highest that a list has had. */
-  position = 0n;
+  /** The highest that each list has had. */
+  readonly positions: Map<string, bigint> = new Map();
   readonly #histories = new Map<string, Change[]>();
 
   /** Every change of a resource, the latest last. */

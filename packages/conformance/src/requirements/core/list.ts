@@ -8,6 +8,7 @@ import {
   everyFormat,
   fall,
   fill,
+  listAsGet,
   load,
   mark,
   positions,
@@ -83,7 +84,7 @@ export const listRequirements: readonly Requirement[] = [
     title: "Each item of a list has the reference, body, format and revision that `get` gives.",
     why: "A caller guards a write with the revision from a list, and compares a list's bodies with what `get` gave it.",
     fix: "Make the items by the same code that serves `get`.",
-    check: scripted(fill, everyFormat("reads"), translate),
+    check: scripted(fill, listAsGet, everyFormat("reads"), translate),
   }),
   coreMust({
     id: "CORE-074",

@@ -48,7 +48,7 @@ export const sharingRequirements: readonly Requirement[] = [
     // Where nobody else has a handle, the subject's `outside` is who writes: the profile `external` asks.
     appliesTo: ({ externalWrites, sharing }, { outside }) =>
       externalWrites && (sharing === "shared" || outside === undefined),
-    check: scriptedWith("outside", follow, [flood, 3]),
+    check: scriptedWith("outside", follow, [flood, 3], join(), [chorus, 4]),
   }),
   coreMust({
     id: "CORE-021",

@@ -17,7 +17,15 @@ export const alike =
   (field: keyof ResourceRef): Act =>
   async (life, random, size) => {
     const { drafts, watches } = life;
-    if (!drafts.takesAnyReference) return;
+    // Some collations pass over hyphens, or sort digits behind letters.
+    const plain = field === "name" ? ["b", "a0", "aa", "a", "a-b"] : [];
+    if (!drafts.takesAnyReference)
+      return await life.writeAll(
+        life.plan(
+          random,
+          plain.map((name) => ({ ...life.population.places[0], name })),
+        ),
+      );
     const base = { kind: "ConfigMap", namespace: "n", name: "x" };
     const refs = weirdNames.slice(0, size).map((text) => ({ ...base, [field]: text }));
     life.say(`apply, list and watch ${refs.length} resources with ${field}s that are alike`);

@@ -1,7 +1,7 @@
 /** Steps about resources that cannot be read. */
 
 import { type ApplyResult, referenceKey, type Revision } from "@engenho/sdk";
-import { assertEqual, assertRejects } from "../../assertions.ts";
+import { assertEqual, assertRejects, rejection } from "../../assertions.ts";
 import { fixturesOf } from "../../fixtures.ts";
 import { restores, snapshots } from "../../snapshot-claims.ts";
 import type { Damage } from "../../subject.ts";
@@ -113,10 +113,12 @@ export const damage =
     for (const entry of [drafts.fresh(random, first.ref), first, second]) await life.apply(entry);
     await write(life, random, 1);
     await life.close();
-    for (const { ref } of [first, second]) {
-      await life.instance.damage(harm, ref);
-      model.write(referenceKey(ref), undefined);
-    }
+    await life.instance.damage(harm, first.ref);
+    // A subject that reads everything to find its target stumbles over the first.
+    const harmed = (await rejection(life.instance.damage(harm, second.ref)))
+      ? [first]
+      : [first, second];
+    for (const { ref } of harmed) model.write(referenceKey(ref), undefined);
     await life.openAnew();
     life.isOriginal = false;
     // What rewrites the store must not drop what it cannot read.
@@ -143,8 +145,8 @@ export const damage =
       const entries = model.entries().set(referenceKey(first.ref), first);
       await life.restore({ bytes: snapshotOf(entries.values()), entries, text: "a damaged store" });
     } else {
-      if (probes.length === 0) counted(2);
-      await mend(drafts.fresh(random, second.ref));
+      if (probes.length === 0) counted(harmed.length);
+      if (harmed.length > 1) await mend(drafts.fresh(random, second.ref));
       for (const probe of life.isBroad ? [createDamaged, getDamaged, listDamaged] : probes)
         await probe(life, first);
       counted(1);

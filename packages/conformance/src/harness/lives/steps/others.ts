@@ -117,6 +117,9 @@ export async function writeOutside(life: Life, { ref, entry }: Write): Promise<v
   const writer = await life.outside();
   await (entry === undefined ? writer.remove(ref) : writer.put(entry.envelope));
   noteProgress();
+  // The change before it may come as one with this, like one of theirs.
+  const last = life.model.history(referenceKey(ref)).at(-1);
+  if (last !== undefined) last.by = undefined;
   life.model.write(referenceKey(ref), entry);
 }
 

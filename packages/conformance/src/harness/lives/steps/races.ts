@@ -7,6 +7,7 @@ import type { Life, Write } from "../life.ts";
 import type { Random } from "../random.ts";
 import { awaitedLater, pause } from "../pause.ts";
 import { tellReference } from "../references.ts";
+import { formatShown } from "../shows-entry.ts";
 import { assertAmong, assertLeft } from "../states.ts";
 import type { Act } from "./act.ts";
 import { decide, settleWrite } from "./outcome.ts";
@@ -207,6 +208,10 @@ async function abortWrite(
 async function assertOneAnswer(life: Life, { ref, entry }: Write): Promise<void> {
   const { backend } = life;
   const format = life.drafts.fullest(ref.kind);
+  const key = referenceKey(ref);
+  const possible = [life.model.present.get(key)?.entry, entry];
+  // Without `native`, a get may be refused for its format.
+  if (possible.some((each) => each && formatShown(each, format) !== format)) return;
   const listed = async (): Promise<string | undefined> => {
     const { items } = await life.answer("list", backend.list(ref.kind, ref.namespace, format));
     return items.find((item) => referenceKey(item.ref) === referenceKey(ref))?.revision;
@@ -216,20 +221,20 @@ async function assertOneAnswer(life: Life, { ref, entry }: Write): Promise<void>
     const before = await listed();
     const read = await life.answer(
       "get",
-      backend.get(ref, format).catch(() => undefined),
+      backend
+        .get(ref, format)
+        .catch((error: unknown) =>
+          BackendError.is(error, "not_found") ? undefined : Promise.reject(error),
+        ),
     );
-    const key = referenceKey(ref);
-    const states = [life.model.present.get(key)?.entry, entry].map(
-      (each) => new Map(each && [[key, each]]),
+    const states = possible.map((each) => new Map(each && [[key, each]]));
+    assertAmong(
+      life,
+      { what: "get after an aborted write (CORE-056)", items: read ? [read] : [], isInstant: true },
+      states,
     );
-    if (read)
-      assertAmong(
-        life,
-        { what: "get after an aborted write (CORE-056)", items: [read], isInstant: true },
-        states,
-      );
-    // Without `native`, a get may be refused for its format.
-    if (before === (await listed()) && (read !== undefined || format === "native"))
+
+    if (before === (await listed()))
       assertEqual(
         read?.revision,
         before,

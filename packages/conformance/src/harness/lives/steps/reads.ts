@@ -1,6 +1,7 @@
 /** Steps of reads that overlap writes, and each other. */
 
 import { BackendError, compareReferences, referenceKey, type ResourceRef } from "@engenho/sdk";
+import { assertBytes } from "../../assertions.ts";
 import { restores, snapshots } from "../../snapshot-claims.ts";
 import type { Life } from "../life.ts";
 import { snapshotOf } from "../model.ts";
@@ -194,4 +195,16 @@ export const overlap =
 export const overwrite: Act = async (life) => {
   life.say("from here on, callers overwrite the bodies that they have applied or read");
   life.overwrites = true;
+};
+
+/** Where bodies are spelled anew, the model cannot tell that two reads agree. */
+export const listAsGet: Act = async ({ backend, drafts, population }) => {
+  for (const kind of population.kinds)
+    for (const format of drafts.formats(kind))
+      for (const item of (await backend.list(kind, undefined, format)).items)
+        assertBytes(
+          item.body,
+          (await backend.get(item.ref, item.format)).body,
+          `${tellReference(item.ref)} in a list as ${format}, compared with get`,
+        );
 };

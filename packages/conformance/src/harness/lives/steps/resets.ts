@@ -6,7 +6,6 @@ import { errorLine } from "../../error-line.ts";
 import { afterTimeJump } from "../../time-jump.ts";
 import { assertLeft } from "../states.ts";
 import type { Act } from "./act.ts";
-import { join } from "./others.ts";
 import { load, madeSnapshot } from "./snapshots.ts";
 import { nowhere, resume, retrace } from "./watches.ts";
 
@@ -124,9 +123,8 @@ export const silence: Act = async (life, random) => {
       await life.compare(random);
       await resume(life, random, 2);
       await retrace(life, random, 1);
-      // What a timer has compacted is still there, and a lock has not expired.
+      // What a timer has compacted is still there.
       await assertLeft(life, "after that");
-      if (life.claims.sharing === "exclusive") await join()(life, random, 1);
     };
     const failure = await rejection(goOn());
     // A process that was suspended may have lost its lease or its connection, if it says so.

@@ -13,13 +13,17 @@ import type { Act } from "./act.ts";
 import { agree, writeAllOutside, writeOutside } from "./others.ts";
 import { learnOutcome, settleWrite } from "./outcome.ts";
 import { madeSnapshot, manyRefs } from "./snapshots.ts";
+import { follow } from "./watches.ts";
 
 /** Conditions that others have made stale; no read asks for their change first. */
 export const contend: Act = async (life, random) => {
   for (const act of ["replaces", "removes", "changes and changes back"])
     for (const verb of ["replace", "delete", "create"] as const) {
-      const ref = life.ref(random);
-      if (!life.takes(verb, ref) || (verb === "create" && act !== "replaces")) continue;
+      const [ref] = random.some(
+        life.population.refs.filter((each) => life.takes(verb, each)),
+        1,
+      );
+      if (ref === undefined || (verb === "create" && act !== "replaces")) continue;
       const revision = () => life.model.present.get(referenceKey(ref))?.revision ?? "absent";
       const own = life.change(random, ref, 0);
       const what = `a conditional ${verb} of ${tellReference(ref)}, which another client ${verb === "create" ? "creates" : act} first`;
@@ -121,6 +125,7 @@ export const disconnect: Act = async (life, random, size) => {
   life.say(
     `break the connection amid applies; another client writes ${size} resources, some several times; let it come back`,
   );
+  if (watches.readers.length === 0) await follow(life, random, 1);
   const calls = [];
   for (let i = 0; i < 6; i++) {
     const write = life.change(random, { ...place, name: `cut-${model.log.length}-${i}` });
@@ -131,6 +136,8 @@ export const disconnect: Act = async (life, random, size) => {
   const theirs = life.change(random, { ...place, name: `theirs-${model.log.length}` });
   let reading: ReturnType<typeof rejection>;
   try {
+    // A handle that was open before is cut off too.
+    await life.outside(true);
     const refs = unique([...population.refs, ...manyRefs(life, size)]).slice(0, size);
     await writeOutside(life, theirs);
     for (const count of [4, 6])

@@ -37,7 +37,9 @@ export const unload: Act = async (life, random, size) => {
 export const snapshot: Act = async (life) => {
   if (!snapshots(life.claims)) return;
   life.say("take a snapshot, and keep it");
-  const bytes = await life.snapshot();
+  const body = await life.snapshot();
+  const bytes = new Uint8Array(body);
+  life.scribble({ body });
   life.snapshots.push({
     bytes,
     entries: life.model.entries(),
