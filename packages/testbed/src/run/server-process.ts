@@ -1,7 +1,7 @@
 /** One process of a server, and what it has said. */
 
 import { spawn } from "node:child_process";
-import { closeSync, openSync, readFileSync } from "node:fs";
+import { closeSync, openSync, readdirSync, readFileSync } from "node:fs";
 
 /** A process that was started. */
 export interface ServerProcess {
@@ -40,8 +40,24 @@ export async function startProcess(
     get running() {
       return child.exitCode === null && child.signalCode === null;
     },
-    signal: (signal) => void child.kill(signal),
+    signal: (signal) => {
+      if (child.kill(signal) && signal === "SIGSTOP") waitUntilStopped(pid);
+    },
   };
+}
+
+/** SIGSTOP reaches a process thread by thread: until the last has stopped, it may still answer. */
+function waitUntilStopped(pid: number): void {
+  const tasks = `/proc/${pid}/task`;
+  // One that waits for the disk (D) stops before it runs again.
+  const runs = (task: string): boolean =>
+    /\) [RS] /.test(readFileSync(`${tasks}/${task}/stat`, "utf8"));
+  try {
+    while (readdirSync(tasks).some(runs))
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
+  } catch {
+    // It has ended, or this system has no /proc.
+  }
 }
 
 /** The last lines of a log, for an error's message. */
