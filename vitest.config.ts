@@ -79,7 +79,7 @@ export default defineConfig({
   test: {
     projects: [...projects],
     // vitest would leave one core to itself; but much of this waits for disks, servers and timers.
-    maxWorkers: Math.max(3, availableParallelism() - 1),
+    maxWorkers: Math.max(4, availableParallelism() - 1),
     sequence: { sequencer: PackagingFirst },
     reporters: ["default", "json", new SlowestFiles()],
     outputFile: { json: "reports/vitest.json" },

@@ -93,7 +93,7 @@ test.each(formatPairs)(
     await expectFailure(
       requirements,
       "CORE-074",
-      /formats of a list/,
+      /^list .*format: expected "native"/,
       subject(formats, labelling(formats[0])),
     );
   },

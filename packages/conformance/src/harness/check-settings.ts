@@ -51,7 +51,11 @@ export interface CheckOptions {
 }
 
 /** A budget of fewer seconds is a quick look. */
-export const hurriedSeconds = 10;
+const hurriedSeconds = 10;
+
+export function isQuickLook({ seconds = 0 }: Partial<LifeSettings> = {}): boolean {
+  return seconds > 0 && seconds < hurriedSeconds;
+}
 
 /** What a requirement is held against by default. */
 const fewLives = 2;

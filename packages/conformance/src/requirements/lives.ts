@@ -158,7 +158,7 @@ export const lifeRequirements: readonly Requirement[] = [
           together,
           ...times(5, abort, [race, 2]),
           [heavy, 300],
-          [load, 5],
+          [load, 10],
           [heavy, 1],
           [beside("snapshot"), 1],
           [beside("list"), 1],
@@ -360,7 +360,7 @@ export const lifeRequirements: readonly Requirement[] = [
           damage("apply"),
           [crash, 3],
         ],
-        [[load, 6], rollBack, [write, 140], restart, [closeBusy, 600]],
+        [[load, 6], rollBack, [write, 140], reopen, [closeBusy, 600]],
         ...verbs.map((verb): Script => [
           fill,
           follow,

@@ -13,8 +13,8 @@ import { variantOf, watchOf } from "./variants.ts";
 const characters = ["\n", "\t", " ", '"', "\\", "%", "é", "ж", "語", "🦜", "\u200f", "\u0001"];
 
 function newCursor(): Cursor {
-  const text = Array.from({ length: 2_000 }, () => characters[randomInt(characters.length)]);
-  return text.join("") as Cursor;
+  const text = Array.from({ length: 40 }, () => characters[randomInt(characters.length)]);
+  return text.join("").repeat(50) as Cursor;
 }
 
 async function openStore(): Promise<StoreBackend> {

@@ -1,7 +1,7 @@
 /** Has stores live through scripted and random steps, and tells the shortest life that goes wrong. */
 
 import { assertLiving, type CheckContext, type LivingContext } from "../check-context.ts";
-import { hurriedSeconds } from "../check-settings.ts";
+import { isQuickLook } from "../check-settings.ts";
 import { errorLine } from "../error-line.ts";
 import { nextTurn } from "../next-turn.ts";
 import { currentScope } from "../requirement-scope.ts";
@@ -49,7 +49,9 @@ export function times(count: number, ...script: Script): Script {
 export function scripted(...script: Script): Check {
   return async (context) => {
     assertLiving(context);
-    await judgeLife(context, 0, [...script, compare], (size) => size);
+    await judgeLife(context, 0, [...script, compare], (size) =>
+      size > 1_000 && isQuickLook(context.lives) ? hurriedSize : size,
+    );
   };
 }
 
@@ -76,7 +78,7 @@ export function living(scripts: readonly Script[], deck: Script): Check {
     assertLiving(context);
     const { count, seconds = 0, only } = context.lives;
     const round = scripts.length + count;
-    const isHurried = seconds > 0 && seconds < hurriedSeconds;
+    const isHurried = isQuickLook(context.lives);
     const end = performance.now() + 1_000 * seconds;
     const judge = (number: number): Promise<void> => {
       const random = new Random(context.seed + number);

@@ -28,10 +28,10 @@ import { takesAnything } from "../takes-anything.ts";
 
 const isDurable = ({ durability }: Capabilities): boolean => durability !== "none";
 
-/** An index that is read in blocks has such a letter across the end of one. */
-const wide = Array.from({ length: 200 }, (_, i) => ({
+/** One of these just fits a file name; a block of an index ends within a letter of another. */
+const wide = Array.from({ length: 300 }, (_, i) => ({
   kind: "A",
-  name: "\u{1f600}".repeat(250) + i,
+  name: i < 130 ? "n".repeat(253 - i) : "\u{1f600}".repeat(250) + i,
 }));
 
 export const durabilityRequirements: readonly Requirement[] = [
@@ -55,7 +55,7 @@ export const durabilityRequirements: readonly Requirement[] = [
       [alike("name"), 100],
       [alike("namespace"), 100],
       [alike("kind"), 100],
-      [toggle("apply long names of four-byte letters", wide), 200],
+      [toggle("apply long names of every length", wide), 300],
       restart,
       compare,
       prune,

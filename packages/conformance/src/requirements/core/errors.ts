@@ -177,9 +177,10 @@ async function messagesKeepSecrets({ backend }: CheckContext): Promise<void> {
   };
   for (const [format, text] of [...Object.entries(bodies), ...more])
     await attempt(`apply of a broken ${format}`, backend.apply(format, encode(text)));
+  if (backend.capabilities.formats.length === 0) return;
   const { ref, format, body } = fixturesOf(backend).manifest({ name: "a", value: secret });
   const entry = snapshotEntry({ ref, format, body });
-  await backend.apply(format, body);
+  await attempt("apply", backend.apply(format, body));
   await attempt("a conflict", backend.apply(format, body, { ifRevision: "absent" }));
   await attempt("a refused restore", backend.restore(encodeSnapshot([entry, entry])));
   if (fixturesOf(backend).takesAnything("native", "yaml", "json"))

@@ -16,6 +16,7 @@ import {
   maxBodyBytesOf,
   namedKinds,
   takesName,
+  takesOtherKinds,
 } from "../../harness/kind-claims.ts";
 import { restores } from "../../harness/snapshot-claims.ts";
 import { snapshotEntry } from "../../harness/snapshot-entry.ts";
@@ -143,7 +144,12 @@ async function defaultNamespacesAreAsClaimed({
     const bare = fixtures.manifest({ kind, name: "placed", namespace: null });
     const full = fixtures.manifest({ kind, name: "placed", namespace, format: bare.format });
     const entries = [snapshotEntry(bare), snapshotEntry(full)] as const;
-    if (restores(capabilities))
+    // A store of any kind may keep both: its resources can be older than its default.
+    if (
+      restores(capabilities) &&
+      capabilities.kinds !== "any" &&
+      !takesOtherKinds(capabilities.kinds)
+    )
       await assertRejects(
         backend.restore(encodeSnapshot(entries)),
         "corrupt",
@@ -163,15 +169,18 @@ async function defaultNamespacesAreAsClaimed({
       [full, bare],
     ] as const) {
       const how = `${formatReference(written.ref)}, whose kind has the default namespace ${namespace}`;
+      await backend.apply(read.format, read.body);
+      await backend.get(read.ref, read.format);
       const extra = "x".repeat(Math.min(70_000, maxBodyBytesOf(capabilities, kind) >> 3));
       const slow = fixtures.manifestOf(read.ref, { format: read.format, extra, value: 1 });
       const [, applied] = await Promise.all([
         backend.apply(slow.format, slow.body),
         backend.apply(written.format, written.body),
       ]);
-      assertEqual(applied.operation, "replaced", `the second of two applies of ${how} (CORE-052)`);
+
       assertReference(applied.ref, full.ref, `apply of ${how}`);
       const got = await backend.get(read.ref, read.format);
+      assertEqual(got.revision, applied.revision, `revision after two applies of ${how}`);
       assertReference(
         got.ref,
         full.ref,

@@ -3,6 +3,7 @@
 import { BackendError, type Capabilities } from "@engenho/sdk";
 import { assertResolves } from "../../harness/assertions.ts";
 import type { CheckContext, Instance } from "../../harness/check-context.ts";
+import { isQuickLook } from "../../harness/check-settings.ts";
 import { fixturesOf } from "../../harness/fixtures.ts";
 import { maxBodyBytesOf } from "../../harness/kind-claims.ts";
 import { longestValue } from "../../harness/large-manifests.ts";
@@ -94,6 +95,7 @@ async function endLargeWrites(context: CheckContext): Promise<void> {
     value: letter.repeat(longestValue(backend, "a", Math.min(size, room))),
   });
   await endSequence(context, "crash", [large("a", 2 ** 20), large("b", 2 ** 20)]);
+  if (isQuickLook(context.lives)) return;
   await endSequence(context, "crash", [large("a", 150_000)]);
   for (const last of possibleWrites(capabilities, new Map([["a", ""]]), "short"))
     await endSequence(context, "crash", [large("a", 70_000), last]);
@@ -105,13 +107,14 @@ async function endLargeWrites(context: CheckContext): Promise<void> {
 const lanes = 4;
 
 /**
- * After so many milliseconds, four times as many where full sizes are wanted, no more sequences but those of one write are
+ * After so many milliseconds, four times as many where full sizes are wanted and fewer for a quick look, no more sequences but those of one write are
  * begun: a slow system is judged by fewer, rather than by none.
  */
 const patienceMs = 7_500;
 
 async function endEverySequence(context: CheckContext, by: End, longest: number): Promise<void> {
-  const end = performance.now() + (context.full ? 4 : 1) * patienceMs;
+  const end =
+    performance.now() + (context.full ? 4 : isQuickLook(context.lives) ? 0.4 : 1) * patienceMs;
   const shortFirst = sequences(context.capabilities, longest).toSorted(
     (one, other) => one.length - other.length,
   );

@@ -193,6 +193,7 @@ export const firstCallsAfterOthers: readonly Act[] = eachVerbAfter(async (life, 
   life.say(`apply and get ${tellReference(ref)}; another client replaces it and creates one more`);
   await life.apply(own);
   await life.get(ref, as);
+  for (const deletes of [0, 1]) await life.write(life.change(random, created, deletes));
   await writeOutside(life, life.change(random, created));
   await writeOutside(life, { ref, entry });
   await life.catchUp();

@@ -123,12 +123,12 @@ export const disconnect: Act = async (life, random, size) => {
   const [place] = population.places;
   const format = drafts.fullest(place.kind);
   life.say(
-    `break the connection amid applies; another client writes ${size} resources, some several times; let it come back`,
+    `break the connection amid writes; another client writes ${size} resources, some several times; let it come back`,
   );
   if (watches.readers.length === 0) await follow(life, random, 1);
   const calls = [];
   for (let i = 0; i < 6; i++) {
-    const write = life.change(random, { ...place, name: `cut-${model.log.length}-${i}` });
+    const write = life.change(random, { ...place, name: `cut-${i}` }, 0.6);
     calls.push({ write, call: life.issue(write) });
     await pause(random, paces[size % paces.length]);
   }
