@@ -180,6 +180,47 @@ export const longLifeMutants: readonly Mutant[] = [
     },
   },
   {
+    id: "watches-share-onabort",
+    title: "ends only the last of the watches that share a signal",
+    breaks: ["WATCH-023"],
+    make: inMemory((sound, reached) => {
+      const last = new WeakMap<AbortSignal, AbortController>();
+      return {
+        watch: async (kind, namespace, format, options) => {
+          const signal = options?.signal;
+          if (!(signal instanceof AbortSignal) || signal.aborted)
+            return sound.watch(kind, namespace, format, options);
+          if (last.has(signal)) reached();
+          const own = new AbortController();
+          last.set(signal, own);
+          signal.addEventListener("abort", () => last.get(signal)?.abort());
+          return sound.watch(kind, namespace, format, { ...options, signal: own.signal });
+        },
+      };
+    }),
+  },
+  {
+    id: "reference-cached-by-prefix",
+    title: "remembers the reference of a large manifest by its length and first 4 KiB",
+    breaks: ["CONC-003"],
+    says: /twin-1/,
+    make: inMemory((sound, reached) => {
+      const known = new Map<string, ApplyResult["ref"]>();
+      return {
+        apply: async (format, body, options) => {
+          if (!(body instanceof Uint8Array) || body.length <= 4_096)
+            return sound.apply(format, body, options);
+          const key = `${body.length} ${body.subarray(0, 4_096).join()}`;
+          const result = await sound.apply(format, body, options);
+          const ref = known.get(key) ?? result.ref;
+          known.set(key, ref);
+          if (ref.name !== result.ref.name) reached();
+          return { ...result, ref };
+        },
+      };
+    }),
+  },
+  {
     id: "watch-idle-timeout",
     title: "ends a watch without a word after five minutes",
     breaks: ["WATCH-038"],

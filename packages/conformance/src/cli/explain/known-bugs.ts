@@ -168,7 +168,8 @@ export const knownBugs: Readonly<Record<string, string>> = {
     "counts the initial state as waiting, and resets; counts the replay towards bufferLimit, and begins with a reset",
   "WATCH-022":
     "delivers once more after a watch was closed; never ends the iteration of a closed watch",
-  "WATCH-023": "watches although the signal is aborted already",
+  "WATCH-023":
+    "watches although the signal is aborted already; ends only the last of the watches that share a signal",
   "WATCH-024": "fails watches when the backend closes",
   "WATCH-025": "gives watches an iterator that cannot be left",
   "WATCH-026":
@@ -217,7 +218,8 @@ export const knownBugs: Readonly<Record<string, string>> = {
   "SNAP-024": "restores the first batch only; puts the first page only into a snapshot",
   "CONC-001": "shares a get that is under way with whoever asks for the same",
   "CONC-002": "reads from two replicas in turn",
-  "CONC-003": "compares the body of a revision instead of the revision",
+  "CONC-003":
+    "compares the body of a revision instead of the revision; remembers the reference of a large manifest by its length and first 4 KiB",
   "CONC-004":
     "checks the revision of a delete before its turn; reads and compares for a conditional delete, and then deletes whatever is there",
   "CONC-005": "carries out a delete long after it was aborted",
