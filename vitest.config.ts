@@ -20,19 +20,28 @@ const env = {
   SEED: seed,
   // etcd and kube-apiserver begin with small heaps, which Go would collect all the time.
   GOGC: "300",
+  // Memory that malloc gives back has to be faulted in again, which is slow in a virtual machine.
+  MALLOC_TRIM_THRESHOLD_: `${2 ** 28}`,
+  MALLOC_MMAP_THRESHOLD_: `${2 ** 25}`,
 };
 
 /** Where etcd is not what is tested, and no power is lost, it need not wait for the disk. */
 const unsynced = { ...env, ETCD_UNSAFE_NO_FSYNC: "true" };
 
+/** Node loads the packages' sources itself: in vite's module runner each use of an import is a getter's call. */
+const native = { deps: { external: [/\/packages\/[^/]+\/src\/(?!vitest\/)/] } };
+
+/** For projects with `vi.mock`, which reaches only what vite loads. */
+const mockable = { server: {} };
+
 const projects: readonly TestProjectInlineConfiguration[] = [
   // They compute and wait for nothing: what takes long has met a busy machine.
   // Loading the SDK takes longer than most of its files, so they share processes: a test undoes what it changes in one.
-  project("packages/sdk", { testTimeout: 120_000, setupFiles, isolate: false }),
+  project("packages/sdk", { ...mockable, testTimeout: 120_000, setupFiles, isolate: false }),
   // Whole suites, several of them in some tests.
   project("packages/conformance", { testTimeout: 120_000, hookTimeout: 120_000 }),
   project("packages/conformance-mutants", { testTimeout: 120_000, setupFiles }),
-  project("packages/backend-fs", { setupFiles }),
+  project("packages/backend-fs", { ...mockable, setupFiles }),
   // Its servers are real, and no test is about how soon they answer.
   project("packages/backend-raft", {
     setupFiles,
@@ -104,6 +113,9 @@ function project(
       // What is waited for is another process as a rule, on a machine that has others to do.
       expect: { poll: { timeout: 10_000 } },
       env,
+      server: native,
+      // The workers fill every core, so that a collector's further threads would only wait for each other.
+      execArgv: ["--single-threaded-gc", "--min-semi-space-size=32"],
       ...options,
     },
   };
