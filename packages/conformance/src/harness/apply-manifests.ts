@@ -4,7 +4,7 @@ import { referenceKey, type StoreBackend } from "@engenho/sdk";
 import { assertEqual, assertReference, assertResolves } from "./assertions.ts";
 import type { CheckContext } from "./check-context.ts";
 import { errorLine } from "./error-line.ts";
-import { Fixtures, type Manifest } from "./fixtures.ts";
+import { Fixtures, fixturesOf, type Manifest } from "./fixtures.ts";
 import { assertKept } from "./kept-fields.ts";
 import type { PreparedSubject } from "./prepare-subject.ts";
 import type { Sample } from "./subject.ts";
@@ -71,4 +71,11 @@ export async function assertSamples(
     assertKept(backend.capabilities, sample, read, what);
   }
   assertEqual(backend.resourceCount(), samples.length, `resources${when}`);
+}
+
+/** Applies a manifest of this name. */
+export async function applyNamed(backend: StoreBackend, name: string): Promise<Sample & Manifest> {
+  const manifest = fixturesOf(backend).manifest({ name });
+  await backend.apply(manifest.format, manifest.body);
+  return { ...manifest, name };
 }

@@ -96,18 +96,9 @@ function showEnvelope({ ref, format, payload }: Envelope): string {
 
 /** Fails unless both name the same resource; a namespace that is undefined is none. */
 export function assertReference(actual: ResourceRef, expected: ResourceRef, what: string): void {
-  if (
-    actual.name === expected.name &&
-    actual.kind === expected.kind &&
-    actual.namespace === expected.namespace
-  )
-    return;
-  const plain = ({ kind, name, namespace }: ResourceRef): unknown[] => [
-    kind,
-    name,
-    namespace ?? null,
-  ];
-  assertEqual(plain(actual), plain(expected), `${what}: reference`);
+  for (const field of ["kind", "namespace", "name"] as const)
+    if ((actual[field] ?? undefined) !== expected[field])
+      assertEqual(actual[field], expected[field], `${what}: ${field} of the reference`);
 }
 
 /** What else an expected error must say. */

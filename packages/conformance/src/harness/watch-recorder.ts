@@ -70,17 +70,9 @@ export class WatchRecorder {
     }
   }
 
-  /** Everything up to and with the first event that is meant. */
-  async until(
-    isMeant: (event: WatchEvent) => boolean,
-    what: string,
-  ): Promise<readonly WatchEvent[]> {
-    const events: WatchEvent[] = [];
-    for (;;) {
-      const event = await this.next(what);
-      events.push(event);
-      if (isMeant(event)) return events;
-    }
+  /** Reads on until the iteration rejects. */
+  async drain(what: string): Promise<never> {
+    for (;;) await this.next(what);
   }
 
   /** Fails unless the iteration ends now, whatever is still waiting. */

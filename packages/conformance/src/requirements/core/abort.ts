@@ -1,12 +1,13 @@
 /** CORE 055 and 056: callers that give up. */
 
-import { assertEqual, assertRejects } from "../../harness/assertions.ts";
+import { applyNamed, assertSamples } from "../../harness/apply-manifests.ts";
+import { assertEqual, rejection } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { fixturesOf } from "../../harness/fixtures.ts";
 import { abortEach, linger, scripted } from "../../harness/lives/index.ts";
+import { assertVerbsReject, isRead, verbCalls } from "../../harness/verb-calls.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
-import { verbCalls } from "./verb-calls.ts";
 
 export const abortRequirements: readonly Requirement[] = [
   coreMust({
@@ -27,17 +28,13 @@ export const abortRequirements: readonly Requirement[] = [
   }),
 ];
 
-async function abortedSignalsReject({ backend, capabilities }: CheckContext): Promise<void> {
-  const fixtures = fixturesOf(backend);
-  const { format, body, ref } = fixtures.manifest({ name: "present" });
-  const { revision } = await backend.apply(format, body);
+async function abortedSignalsReject({ backend }: CheckContext): Promise<void> {
+  const present = await applyNamed(backend, "present");
   const signal = AbortSignal.abort(new Error("given up"));
-  for (const { verb, call } of verbCalls(fixtures.manifest({ name: "present", value: 2 }))) {
-    if (!capabilities.verbs.includes(verb)) continue;
-    await assertRejects(call(backend, { signal }), "aborted", `${verb} with an aborted signal`, {
-      outcome: "none",
-    });
-  }
+  // A cached answer and `unchanged` are shortcuts around the signal.
+  for (const { call } of verbCalls(present).filter(isRead)) await rejection(call(backend));
+  for (const each of [present, fixturesOf(backend).manifest({ name: "present", value: 2 })])
+    await assertVerbsReject(backend, each, "aborted", "with an aborted signal", { signal });
   assertEqual(backend.subscriberCount(), 0, "watches after the refusals");
-  assertEqual((await backend.get(ref, format)).revision, revision, "revision after the refusals");
+  await assertSamples(backend, [present], " after the refusals");
 }

@@ -25,9 +25,9 @@ import {
 import { suiteFormats } from "../../harness/suite-manifest.ts";
 import { assertKept } from "../../harness/kept-fields.ts";
 import { everyFormat, scripted } from "../../harness/lives/index.ts";
+import { verbCalls } from "../../harness/verb-calls.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
-import { verbCalls } from "./verb-calls.ts";
 
 export const capabilityRequirements: readonly Requirement[] = [
   coreMust({

@@ -195,33 +195,12 @@ async function damagedEnvelopesAreRefused({ backend }: CheckContext): Promise<vo
   const good = encodeEnvelope({ ref: { kind: "A", name: "b" }, payload: Uint8Array.of(1) });
   const refItem = good.slice(1, good.length - 10);
   const payloadItem = good.slice(good.length - 10);
-  const key = encoder.encode("payload");
+  const beforePayload = [0xa2, ...refItem, 0x67, ...encoder.encode("payload")];
   const bodies = {
     "a trailing byte": [...good, 0],
     "a duplicate key": [0xa3, ...refItem, ...refItem, ...payloadItem],
-    "a date tag on the payload": [
-      0xa2,
-      ...refItem,
-      0x67,
-      ...key,
-      0xc1,
-      0x1a,
-      0x51,
-      0x4b,
-      0x67,
-      0xb0,
-    ],
-    "an integer over 255 in the payload": [
-      0xa2,
-      ...refItem,
-      0x67,
-      ...key,
-      0x82,
-      0x01,
-      0x19,
-      0x01,
-      0x00,
-    ],
+    "a date tag on the payload": [...beforePayload, 0xc1, 0x1a, 0x51, 0x4b, 0x67, 0xb0],
+    "an integer over 255 in the payload": [...beforePayload, 0x82, 0x01, 0x19, 0x01, 0x00],
     "invalid UTF-8 in a key": [0xa3, ...refItem, 0x62, 0xc3, 0x28, 0x01, ...payloadItem],
     "no payload": [0xa1, ...refItem],
     "no ref": [0xa1, ...payloadItem],

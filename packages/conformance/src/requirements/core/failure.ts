@@ -1,21 +1,15 @@
 /** CORE 114–116: stores that have failed and must be opened anew. */
 
-import type { StoreBackend } from "@engenho/sdk";
-import {
-  assert,
-  assertBytes,
-  assertEqual,
-  assertRejects,
-  assertResolves,
-} from "../../harness/assertions.ts";
+import { applyNamed } from "../../harness/apply-manifests.ts";
+import { assert, assertEqual, assertResolves, rejection } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
-import { fixturesOf, type Manifest } from "../../harness/fixtures.ts";
-import { keepsBytes } from "../../harness/kind-claims.ts";
+import type { Manifest } from "../../harness/fixtures.ts";
+import { assertKept } from "../../harness/kept-fields.ts";
 import { withPatience } from "../../harness/patience.ts";
+import { assertVerbsReject, isRead, verbCalls } from "../../harness/verb-calls.ts";
 import { coreMust } from "../chapters.ts";
 import { canFail, failStore } from "../fail-store.ts";
 import type { Requirement } from "../requirement.ts";
-import { verbCalls } from "./verb-calls.ts";
 import { assertVerbsWork } from "./verbs-work.ts";
 
 export const failureRequirements: readonly Requirement[] = [
@@ -48,54 +42,39 @@ export const failureRequirements: readonly Requirement[] = [
   }),
 ];
 
-/** A store with a resource, failed. */
-async function openFailed(
-  context: CheckContext,
-): Promise<{ readonly backend: StoreBackend; readonly kept: Manifest }> {
-  const { backend } = context;
-  const kept = fixturesOf(backend).manifest({ name: "kept" });
-  await backend.apply(kept.format, kept.body);
-  await failStore(context);
-  return { backend, kept };
-}
-
-async function failedVerbsReject(context: CheckContext): Promise<void> {
-  const { backend, kept } = await openFailed(context);
-  for (const { verb, call } of verbCalls(kept)) {
-    if (!context.capabilities.verbs.includes(verb)) continue;
-    const what = `${verb} of a failed store`;
-    const { retryable } = await assertRejects(call(backend), "unavailable", what, {
-      outcome: "none",
-    });
-    assertEqual(retryable, false, `${what}: retryable`);
-  }
-}
-
 async function failedStoresSaySo(context: CheckContext): Promise<void> {
-  const { backend } = await openFailed(context);
+  const { backend } = context;
+  await failWithResource(context);
   const { state, lastError, counts } = backend.diagnostics();
   assertEqual(state, "failed", "state of a failed store");
-  assert(
-    typeof lastError === "string" && lastError !== "",
-    "lastError of a failed store says nothing",
-  );
+  assert(typeof lastError === "string" && lastError !== "", "a failed store has no lastError");
   assertEqual(backend.resourceCount(), counts.resources, "resourceCount of a failed store");
   assertEqual(backend.subscriberCount(), counts.subscribers, "subscriberCount of a failed store");
 }
 
 async function failedStoresOpenAnew(context: CheckContext): Promise<void> {
-  const { capabilities } = context;
-  const { backend, kept } = await openFailed(context);
+  const { backend, capabilities } = context;
+  const kept = await failWithResource(context);
   await withPatience(backend.close(), "close of a failed store did not resolve");
   assertEqual(backend.diagnostics().state, "closed", "state of a failed store after close");
   const reopened = await context.openAnew();
   if (capabilities.durability !== "none") {
-    const { body } = await assertResolves(
-      reopened.get(kept.ref, kept.format),
-      "get of what was acknowledged before the failure",
-    );
-    if (keepsBytes(capabilities, kept.ref.kind))
-      assertBytes(body, kept.body, "what was acknowledged before the failure");
+    const what = "get of what was acknowledged before the failure";
+    const read = await assertResolves(reopened.get(kept.ref, kept.format), what);
+    assertKept(capabilities, kept, read, what);
   }
-  await assertVerbsWork(reopened, capabilities, "new", "on a store opened anew after a failure");
+  await assertVerbsWork(reopened, "on a store opened anew after a failure");
+}
+
+/** Gives the store a resource, which is read, and has it fail. */
+async function failWithResource(context: CheckContext): Promise<Manifest> {
+  const kept = await applyNamed(context.backend, "kept");
+  for (const { call } of verbCalls(kept).filter(isRead)) await rejection(call(context.backend));
+  await failStore(context);
+  return kept;
+}
+
+async function failedVerbsReject(context: CheckContext): Promise<void> {
+  const kept = await failWithResource(context);
+  await assertVerbsReject(context.backend, kept, "unavailable", "of a failed store");
 }

@@ -1,14 +1,8 @@
 /** CORE 060–063: get, and the formats it translates between. */
 
 import { k8sJson, k8sYaml } from "@engenho/sdk";
-import { applySamples, assertSamples } from "../../harness/apply-manifests.ts";
-import {
-  assert,
-  assertBytes,
-  assertEqual,
-  assertReference,
-  assertRejects,
-} from "../../harness/assertions.ts";
+import { applyNamed, applySamples, assertSamples } from "../../harness/apply-manifests.ts";
+import { assertBytes, assertEqual, assertRejects } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { fixturesOf } from "../../harness/fixtures.ts";
 import { keepsBytes } from "../../harness/kind-claims.ts";
@@ -68,28 +62,6 @@ export const getRequirements: readonly Requirement[] = [
   }),
 ];
 
-async function missingIsNotFound({ backend }: CheckContext): Promise<void> {
-  const fixtures = fixturesOf(backend);
-  const there = fixtures.manifest({ name: "there" });
-  await backend.apply(there.format, there.body);
-  for (const missing of [fixtures.ref("missing"), fixtures.ref("there", "elsewhere")]) {
-    for (const verb of ["get", "delete"] as const) {
-      const call = verb === "get" ? backend.get(missing, there.format) : backend.delete(missing);
-      const error = await assertRejects(call, "not_found", `${verb} of what is not there`, {
-        outcome: "none",
-      });
-      assertEqual(
-        { verb: error.verb, backend: error.backend },
-        { verb, backend: backend.name },
-        "verb and backend of the error",
-      );
-      assert(error.ref !== undefined, "the error carries no reference");
-      assertReference(error.ref, missing, "the error");
-    }
-  }
-  assertEqual(backend.resourceCount(), 1, "resources afterwards");
-}
-
 async function translationIsLossless({ backend, capabilities }: CheckContext): Promise<void> {
   const fixtures = fixturesOf(backend);
   const pairs = [
@@ -140,4 +112,17 @@ async function untranslatableIsUnsupported(context: CheckContext): Promise<void>
       assertBytes(read.body, encoder.encode(body), "get in the applied format");
   }
   await scripted(everyFormat("reads"))(context);
+}
+
+async function missingIsNotFound({ backend }: CheckContext): Promise<void> {
+  const fixtures = fixturesOf(backend);
+  const { format } = await applyNamed(backend, "there");
+  for (const missing of [fixtures.ref("missing"), fixtures.ref("there", "elsewhere")])
+    for (const verb of ["get", "delete"] as const) {
+      const call = verb === "get" ? backend.get(missing, format) : backend.delete(missing);
+      const what = `${verb} of what is not there`;
+      const error = await assertRejects(call, "not_found", what, { outcome: "none", ref: missing });
+      assertEqual([error.verb, error.backend], [verb, backend.name], `${what}: verb and backend`);
+    }
+  assertEqual(backend.resourceCount(), 1, "resources afterwards");
 }

@@ -1,6 +1,7 @@
 /** CORE 001–009: opening, isolation, closing. */
 
-import type { Verb, Watch } from "@engenho/sdk";
+import type { StoreBackend } from "@engenho/sdk";
+import { applyNamed } from "../../harness/apply-manifests.ts";
 import {
   assert,
   assertEqual,
@@ -10,11 +11,11 @@ import {
 } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { fixturesOf } from "../../harness/fixtures.ts";
-import { compare, scripted } from "../../harness/lives/index.ts";
+import { climb, compare, follow, scripted } from "../../harness/lives/index.ts";
 import { withPatience } from "../../harness/patience.ts";
+import { assertVerbsReject, isRead, verbCalls } from "../../harness/verb-calls.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
-import { verbCalls } from "./verb-calls.ts";
 
 export const lifecycleRequirements: readonly Requirement[] = [
   coreMust({
@@ -49,7 +50,7 @@ export const lifecycleRequirements: readonly Requirement[] = [
     title: "After `close` every verb rejects with `closed` and has no effect.",
     why: "A write that slips in after `close` is never flushed, or lands in a store that somebody else has opened meanwhile.",
     fix: "Check the state first in every verb, before anything is awaited; a whole backend must do it itself, `createBackend` does.",
-    check: closedVerbsReject,
+    check: ({ backend }) => closedVerbsReject(backend, () => backend.close()),
   }),
   coreMust({
     id: "CORE-005",
@@ -80,10 +81,8 @@ export const lifecycleRequirements: readonly Requirement[] = [
     why: "`await using` is how most code closes a store; one that it leaves open keeps its lock and its timers.",
     fix: "Let `[Symbol.asyncDispose]` call `close` and return its promise.",
     check: async ({ backend }) => {
-      await backend[Symbol.asyncDispose]();
+      await closedVerbsReject(backend, () => backend[Symbol.asyncDispose]());
       assertEqual(backend.diagnostics().state, "closed", "state after the block");
-      const { ref, format } = fixturesOf(backend).manifest({ name: "late" });
-      await assertRejects(backend.get(ref, format), "closed", "get after the block");
     },
   }),
   coreMust({
@@ -99,39 +98,11 @@ export const lifecycleRequirements: readonly Requirement[] = [
 async function twoStoresShareNothing(context: CheckContext): Promise<void> {
   const { backend } = context;
   const other = (await context.openAnother()).backend;
-  const { ref, format, body } = fixturesOf(backend).manifest({ name: "mine" });
-  await backend.apply(format, body);
+  const { ref, format } = await applyNamed(backend, "mine");
   assertEqual(other.resourceCount(), 0, "resources that another store counts");
   await assertRejects(other.get(ref, format), "not_found", "get in another store");
-  assertEqual(
-    (await other.list(ref.kind, undefined, format)).items.length,
-    0,
-    "resources that another store lists",
-  );
-}
-
-/** The verbs whose answers a backend may keep. */
-const reading: ReadonlySet<Verb> = new Set<Verb>(["get", "list", "watch", "snapshot"]);
-
-async function closedVerbsReject({ backend, capabilities }: CheckContext): Promise<void> {
-  const manifest = fixturesOf(backend).manifest({ name: "late" });
-  // Twice what can be remembered: an answer that is kept must go as well.
-  await backend.apply(manifest.format, manifest.body);
-  const reads = verbCalls(manifest).filter(
-    ({ verb }) => reading.has(verb) && capabilities.verbs.includes(verb),
-  );
-  for (const { verb, call } of [...reads, ...reads]) {
-    const answer = await call(backend);
-    if (verb === "watch") await (answer as Watch).close();
-  }
-  await backend.close();
-  // Reads first: a write that is refused may make a backend forget.
-  for (const { verb, call } of [...reads, ...verbCalls(manifest)]) {
-    await assertRejects(call(backend), "closed", `${verb} after close`, {
-      outcome: "none",
-      retryable: false,
-    });
-  }
+  const { items } = await other.list(ref.kind, undefined, format);
+  assertEqual(items.length, 0, "resources that another store lists");
 }
 
 async function closeAnswersAcceptedWrites(context: CheckContext): Promise<void> {
@@ -153,26 +124,23 @@ async function closeAnswersAcceptedWrites(context: CheckContext): Promise<void> 
     await assertResolves(reopened.get(ref, format), `get of ${ref.name}, which was acknowledged`);
 }
 
-async function diagnosticsAreTrue({ backend, capabilities }: CheckContext): Promise<void> {
-  const { format, body, ref } = fixturesOf(backend).manifest({ name: "counted" });
-  await backend.apply(format, body);
-  const watch = capabilities.verbs.includes("watch")
-    ? await backend.watch(ref.kind, undefined, format)
-    : undefined;
-  const { contract, backend: name, state, counts, lastError } = backend.diagnostics();
-  assertEqual(
-    { contract, name, state },
-    { contract: 1, name: backend.name, state: "open" },
-    "diagnostics",
-  );
-  assertEqual(
-    counts,
-    { resources: 1, subscribers: watch === undefined ? 0 : 1, damaged: 0 },
-    "counts in diagnostics",
-  );
-  assert(
-    lastError === null || typeof lastError === "string",
-    "lastError in diagnostics is neither null nor text",
-  );
-  await watch?.close();
+async function closedVerbsReject(
+  backend: StoreBackend,
+  close: () => PromiseLike<void>,
+): Promise<void> {
+  const manifest = await applyNamed(backend, "late");
+  const reads = verbCalls(manifest).filter(isRead);
+  const read = (): Promise<unknown> => Promise.allSettled(reads.map(({ call }) => call(backend)));
+  // An answer that is kept must go, and so must one that is on its way.
+  await read().then(read);
+  void read();
+  await close();
+  await assertVerbsReject(backend, manifest, "closed", "after close");
+}
+
+async function diagnosticsAreTrue(context: CheckContext): Promise<void> {
+  const { contract, backend, lastError } = context.backend.diagnostics();
+  assertEqual([contract, backend], [1, context.backend.name], "contract and name in diagnostics");
+  assert(lastError === null || typeof lastError === "string", "lastError is neither null nor text");
+  await scripted(climb, follow)(context);
 }

@@ -6,9 +6,9 @@ import type { CheckContext } from "../../harness/check-context.ts";
 import { fixturesOf } from "../../harness/fixtures.ts";
 import { alike, prune, scripted, toggle } from "../../harness/lives/index.ts";
 import { unique } from "../../harness/lives/references.ts";
+import { referenceCalls } from "../../harness/verb-calls.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
-import { referenceCalls } from "./verb-calls.ts";
 import { invalidFields } from "../../harness/weird-names.ts";
 import { bringsOwn, takesAnything } from "../takes-anything.ts";
 

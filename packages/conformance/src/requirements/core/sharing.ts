@@ -77,12 +77,7 @@ async function whatIsKeptIsWhole(context: CheckContext): Promise<void> {
     if (whole === undefined) fail(`${what} was never applied: ${show(body)}`);
     if (keepsBytes(capabilities, ref.kind)) assertBytes(body, whole.body, what);
   }
-  await assertVerbsWork(
-    reopened,
-    capabilities,
-    "new",
-    "on a store without durability, opened anew",
-  );
+  await assertVerbsWork(reopened, "on a store without durability, opened anew");
 }
 
 async function privateStoresAreApart(context: CheckContext): Promise<void> {

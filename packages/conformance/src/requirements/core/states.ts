@@ -1,16 +1,12 @@
 /** CORE 009 and 110–113: every verb in every state of a store that is sound. */
 
 import type { StoreBackend } from "@engenho/sdk";
-import {
-  assert,
-  assertBytes,
-  assertEqual,
-  assertRejects,
-  rejection,
-} from "../../harness/assertions.ts";
+import { applyNamed, assertSamples } from "../../harness/apply-manifests.ts";
+import { assert, assertBytes, assertEqual, rejection } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { fixturesOf } from "../../harness/fixtures.ts";
 import { keepsBytes } from "../../harness/kind-claims.ts";
+import { assertVerbsReject } from "../../harness/verb-calls.ts";
 import { recordWatch } from "../../harness/watch-recorder.ts";
 import {
   agree,
@@ -32,7 +28,6 @@ import {
 } from "../../harness/lives/index.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
-import { verbCalls } from "./verb-calls.ts";
 import { assertVerbsWork } from "./verbs-work.ts";
 
 export const stateRequirements: readonly Requirement[] = [
@@ -92,32 +87,17 @@ export const stateRequirements: readonly Requirement[] = [
 async function closingVerbsReject(context: CheckContext): Promise<void> {
   const { backend, capabilities } = context;
   const fixtures = fixturesOf(backend);
-  const kept = fixtures.manifest({ name: "kept" });
-  await backend.apply(kept.format, kept.body);
+  const kept = await applyNamed(backend, "kept");
   // What close has to wait for.
-  const accepted = Array.from({ length: 8 }, (_, i) =>
-    fixtures.manifest({ name: `accepted-${i}` }),
-  ).map(({ format, body }) => rejection(backend.apply(format, body)));
-
+  const accepted = [..."abcdefgh"].map((name) => rejection(applyNamed(backend, name)));
   let isUnderWay = true;
-  const closing = rejection(backend.close()).finally(() => {
-    isUnderWay = false;
-  });
+  const closing = rejection(backend.close()).finally(() => (isUnderWay = false));
   // The first round is called before close can have resolved.
   for (let round = 0; round < 3 && isUnderWay; round++) {
     const { state } = backend.diagnostics();
-    assert(
-      state === "closing" || state === "closed",
-      `diagnostics while close is under way: the state is "${state}"`,
-    );
-    const calls = verbCalls(fixtures.manifest({ name: "kept", value: "late" }));
-    await Promise.all(
-      calls.map(({ verb, call }) =>
-        assertRejects(call(backend), "closed", `${verb} while close is under way`, {
-          outcome: "none",
-        }),
-      ),
-    );
+    assert(["closing", "closed"].includes(state), `the state is "${state}" during close`);
+    const late = fixtures.manifest({ name: "kept", value: "late" });
+    await assertVerbsReject(backend, late, "closed", "while close is under way");
   }
   await closing;
   await Promise.all(accepted);
@@ -150,19 +130,11 @@ function assertCountsAgree(backend: StoreBackend, when: string): void {
 
 async function closedHandlesStayClosed(context: CheckContext): Promise<void> {
   const { backend: closed, capabilities } = context;
-  const fixtures = fixturesOf(closed);
-  const { ref, format, body } = fixtures.manifest({ name: "kept" });
-  await closed.apply(format, body);
+  const kept = await applyNamed(closed, "kept");
   const reopened = await context.openAnew();
-  for (const { verb, call } of verbCalls(fixtures.manifest({ name: "kept", value: "late" }))) {
-    await assertRejects(call(closed), "closed", `${verb} of a handle closed before`, {
-      outcome: "none",
-    });
-  }
+  const late = fixturesOf(closed).manifest({ name: "kept", value: "late" });
+  await assertVerbsReject(closed, late, "closed", "of a handle closed before");
   assertEqual(closed.diagnostics().state, "closed", "state of a handle closed before");
-  if (capabilities.durability !== "none") {
-    const read = await reopened.get(ref, format);
-    if (keepsBytes(capabilities, ref.kind)) assertBytes(read.body, body, "get after opening anew");
-  }
-  await assertVerbsWork(reopened, capabilities, "new", "on a store opened anew");
+  if (capabilities.durability !== "none") await assertSamples(reopened, [kept], ", opened anew");
+  await assertVerbsWork(reopened, "on a store opened anew");
 }

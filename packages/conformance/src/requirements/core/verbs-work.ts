@@ -1,27 +1,18 @@
 /** Tries every verb that a backend has for what it does, not only for whether it answers. */
 
-import type { Capabilities, StoreBackend } from "@engenho/sdk";
+import type { StoreBackend } from "@engenho/sdk";
 import { assert, assertEqual, assertRejects, assertResolves } from "../../harness/assertions.ts";
 import { fixturesOf } from "../../harness/fixtures.ts";
 import { recordWatch } from "../../harness/watch-recorder.ts";
 import { doesBoth, snapshots } from "../../harness/snapshot-claims.ts";
 
-/** Writes a resource of this name and takes it away again; fails unless each verb does its part. */
-export async function assertVerbsWork(
-  backend: StoreBackend,
-  capabilities: Capabilities,
-  name: string,
-  when: string,
-): Promise<void> {
-  await assertResolves(callEveryVerb(backend, capabilities, name, when), `every verb ${when}`);
+/** Writes a resource and takes it away again; fails unless each verb does its part. */
+export async function assertVerbsWork(backend: StoreBackend, when: string): Promise<void> {
+  await assertResolves(callEveryVerb(backend, "new", when), `every verb ${when}`);
 }
 
-async function callEveryVerb(
-  backend: StoreBackend,
-  capabilities: Capabilities,
-  name: string,
-  when: string,
-): Promise<void> {
+async function callEveryVerb(backend: StoreBackend, name: string, when: string): Promise<void> {
+  const { capabilities } = backend;
   const { ref, format, body } = fixturesOf(backend).manifest({ name });
   const { operation, revision } = await backend.apply(format, body);
   assertEqual(operation, "created", `apply ${when}: operation`);

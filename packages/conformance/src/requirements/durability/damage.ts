@@ -1,8 +1,8 @@
 /** DUR: resources and stores that cannot be read, and what repairs them. */
 
+import { applyNamed } from "../../harness/apply-manifests.ts";
 import { assertRejects } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
-import { fixturesOf } from "../../harness/fixtures.ts";
 import {
   apply,
   createDamaged,
@@ -132,8 +132,7 @@ export const durabilityDamageRequirements: readonly Requirement[] = [
 ];
 
 async function unknownVersionsStayClosed(context: CheckContext): Promise<void> {
-  const { format, body } = fixturesOf(context.backend).manifest({ name: "kept" });
-  await context.backend.apply(format, body);
+  await applyNamed(context.backend, "kept");
   await context.outdate();
   for (const time of ["", " a second time"])
     await assertRejects(

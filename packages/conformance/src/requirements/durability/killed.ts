@@ -69,7 +69,7 @@ async function killedStoresOpen(context: CheckContext): Promise<void> {
   const { open } = await context.killed(script);
   const what = "a store whose process was killed";
   const { backend } = await assertResolves(open(), `opening ${what}`);
-  await assertVerbsWork(backend, context.capabilities, "new", `of ${what}`);
+  await assertVerbsWork(backend, `of ${what}`);
 }
 
 /** What one writer does in a round: applies to two resources of its own, and now and then a delete. */

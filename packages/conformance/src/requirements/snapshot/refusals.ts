@@ -11,7 +11,7 @@ import {
 import { fail } from "../../harness/assertions.ts";
 import { concat, CborSpelling } from "../../harness/cbor-spellings.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
-import { Fixtures, fixturesOf } from "../../harness/fixtures.ts";
+import { Fixtures, fixturesOf, nativeManifest } from "../../harness/fixtures.ts";
 import { maxBodyBytesOf, namedKinds } from "../../harness/kind-claims.ts";
 import { calm, follow, load, mark, scripted } from "../../harness/lives/index.ts";
 import type { Act } from "../../harness/lives/steps/act.ts";
@@ -125,48 +125,32 @@ async function otherBytesAreRefused(context: CheckContext): Promise<void> {
     { length: Math.ceil(valid.length / step) },
     (_, index) => index * step,
   );
-  const shapes: readonly (readonly [string, Uint8Array])[] = [
-    ["text in place of CBOR", new TextEncoder().encode("apiVersion: v1\n")],
-    ["one byte behind the end", concat([valid, Uint8Array.of(0x00)])],
-    ["two snapshots in a row", concat([valid, valid])],
-    ["a map in place of the array", cbor.map([])],
-    ["null", cbor.nothing()],
-    ["an entry that is a reference", cbor.array([ref])],
-    ["an entry without an envelope", cbor.array([cbor.array([ref])])],
-    ["an entry of three parts", cbor.array([cbor.array([ref, envelope, envelope])])],
-    ["an entry in reverse", cbor.array([cbor.array([envelope, ref])])],
-    ["an envelope that is text", cbor.array([cbor.array([ref, cbor.text("envelope")])])],
-    [
-      "an envelope that is no byte string but a map",
-      cbor.array([cbor.array([ref, entry.envelope])]),
-    ],
-    [
-      "a reference without a name",
-      cbor.array([cbor.array([cbor.map([["kind", cbor.text("Pod")]]), envelope])]),
-    ],
-    ["a reference with a name twice", cbor.array([cbor.array([twice(entry.ref), envelope])])],
-    ["a tag on the array", concat([Uint8Array.of(0xd9, 0xd9, 0xf7), valid])],
-    [
-      "another tag than 64 on the bytes",
-      cbor.array([cbor.array([ref, concat([Uint8Array.of(0xd8, 65), envelope])])]),
-    ],
-    [
-      "a text that is not UTF-8",
-      cbor.array([
-        cbor.array([
-          concat([Uint8Array.of(0xa1), cbor.text("kind"), Uint8Array.of(0x61, 0xff)]),
-          envelope,
-        ]),
-      ]),
-    ],
-  ];
+  const only = (...parts: Uint8Array[]): Uint8Array => cbor.array([cbor.array(parts)]);
+  const shapes = {
+    "text in place of CBOR": new TextEncoder().encode("apiVersion: v1\n"),
+    "one byte behind the end": concat([valid, Uint8Array.of(0x00)]),
+    "two snapshots in a row": concat([valid, valid]),
+    "a map in place of the array": cbor.map([]),
+    null: cbor.nothing(),
+    "an entry that is a reference": cbor.array([ref]),
+    "an entry without an envelope": only(ref),
+    "an entry of three parts": only(ref, envelope, envelope),
+    "an entry in reverse": only(envelope, ref),
+    "an envelope that is text": only(ref, cbor.text("envelope")),
+    "an envelope that is no byte string but a map": only(ref, entry.envelope),
+    "a reference without a name": only(cbor.map([["kind", cbor.text("Pod")]]), envelope),
+    "a reference with a name twice": only(twice(entry.ref), envelope),
+    "a tag on the array": concat([Uint8Array.of(0xd9, 0xd9, 0xf7), valid]),
+    "another tag than 64 on the bytes": only(ref, concat([Uint8Array.of(0xd8, 65), envelope])),
+    "a text that is not UTF-8": only(cbor.map([["kind", Uint8Array.of(0x61, 0xff)]]), envelope),
+  };
   await assertAllRefused(context, [
     ...lengths.map((length) => ({
       what: `the first ${length} of a snapshot's ${valid.length} bytes`,
       snapshot: valid.slice(0, length),
       code: "corrupt",
     })),
-    ...shapes.map(([what, snapshot]) => ({ what, snapshot, code: "corrupt" })),
+    ...Object.entries(shapes).map(([what, snapshot]) => ({ what, snapshot, code: "corrupt" })),
   ]);
 }
 
@@ -181,31 +165,17 @@ function twice({ kind, name }: ResourceRef): Uint8Array {
 async function oneBadEntryIsRefused(context: CheckContext): Promise<void> {
   const fixtures = fixturesOf(context.backend);
   const offender = snapshotEntry(fixtures.manifest({ name: "offender" }));
+  const namesake = snapshotEntry(fixtures.manifest({ name: "offender", namespace: "another" }));
   const stranger = snapshotEntry(fixtures.manifest({ name: "stranger" }));
-  const traversal = fixtures.ref("offender/../../x");
+  const ref = fixtures.ref("offender/../../x");
+  const having = (envelope: Uint8Array): readonly SnapshotEntry[] => [{ ...offender, envelope }];
   const bad: readonly (readonly [string, readonly SnapshotEntry[], ErrorCode])[] = [
     ["a reference twice", [offender, offender], "corrupt"],
-    [
-      "an envelope of another resource",
-      [{ ref: offender.ref, envelope: stranger.envelope }],
-      "corrupt",
-    ],
-    [
-      "an envelope that is cut short",
-      [{ ref: offender.ref, envelope: offender.envelope.slice(0, -1) }],
-      "corrupt",
-    ],
-    ["an empty envelope", [{ ref: offender.ref, envelope: new Uint8Array() }], "corrupt"],
-    [
-      "a traversal",
-      [
-        {
-          ref: traversal,
-          envelope: encodeEnvelope({ ref: traversal, payload: new Uint8Array(1) }),
-        },
-      ],
-      "invalid_reference",
-    ],
+    ["an envelope of another resource", having(stranger.envelope), "corrupt"],
+    ["an envelope of another namespace", having(namesake.envelope), "corrupt"],
+    ["an envelope that is cut short", having(offender.envelope.slice(0, -1)), "corrupt"],
+    ["an empty envelope", having(new Uint8Array()), "corrupt"],
+    ["a traversal", [snapshotEntry(nativeManifest(ref))], "invalid_reference"],
   ];
   await assertAllRefused(
     context,

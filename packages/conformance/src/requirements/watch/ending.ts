@@ -162,7 +162,7 @@ async function failureRejectsEveryWatch(context: CheckContext): Promise<void> {
   await failStore(context);
   await assertRejects(next, "unavailable", "next, waiting while the store failed");
   // What was delivered before may still be read; the end must be an error.
-  const rest = unread.until(() => false, "a watch of a failed store that was not read before");
+  const rest = unread.drain("a watch of a failed store that was not read before");
   await assertRejects(rest, "unavailable", "a watch of a failed store that was not read before");
   assertEqual(backend.subscriberCount(), 0, "subscriberCount of a failed store");
 }

@@ -1,10 +1,11 @@
 /** Steps that end a store: closed, cut off, damaged, failed. What was acknowledged is there when it opens again. */
 
-import type { ResourceRef, StoreBackend } from "@engenho/sdk";
 import { assert, assertEqual, rejection } from "../../assertions.ts";
 import type { Instance } from "../../check-context.ts";
+import { fixturesOf } from "../../fixtures.ts";
 import { nextTurn } from "../../next-turn.ts";
 import { restores } from "../../snapshot-claims.ts";
+import { assertVerbsReject } from "../../verb-calls.ts";
 import type { Life } from "../life.ts";
 import { awaitedLater } from "../pause.ts";
 import type { Random } from "../random.ts";
@@ -128,20 +129,11 @@ export const breakDown =
     );
     // A restore that fails while it is staged leaves nothing in doubt.
     if (isMet && made !== undefined) await isRefused(issueAll(life, random, fresh));
-    await assertFailed(life, backend, life.ref(random));
+    const late = fixturesOf(backend).manifestOf(life.ref(random));
+    await assertVerbsReject(backend, late, "unavailable", "on a failed store (CORE-114)");
+    assertEqual(backend.diagnostics().state, "failed", "state of a failed store (CORE-115)");
+    assertEqual(backend.subscriberCount(), 0, "subscriberCount of a failed store (WATCH-036)");
     await life.reopen(true);
     await learnOutcome(life, possible, "the store has failed (CORE-116)");
     await beginAnew(life, random);
   };
-
-async function assertFailed(life: Life, backend: StoreBackend, ref: ResourceRef): Promise<void> {
-  const format = life.drafts.fullest(ref.kind);
-  const calls: readonly (readonly [string, () => Promise<unknown>])[] = [
-    ["get", () => backend.get(ref, format)],
-    ["list", () => backend.list(ref.kind, undefined, format)],
-    ["delete", () => backend.delete(ref)],
-  ];
-  for (const [verb, call] of calls)
-    await life.refused(`${verb} on a failed store (CORE-114)`, call(), ["unavailable"]);
-  assertEqual(backend.diagnostics().state, "failed", "state of a failed store (CORE-115)");
-}

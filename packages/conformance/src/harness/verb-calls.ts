@@ -1,7 +1,8 @@
 /** One call of each verb, for requirements that hold for all of them. */
 
-import type { ReadOptions, ResourceRef, StoreBackend, Verb } from "@engenho/sdk";
-import type { Manifest } from "../../harness/fixtures.ts";
+import type { ErrorCode, ReadOptions, ResourceRef, StoreBackend, Verb } from "@engenho/sdk";
+import { assertRejects } from "./assertions.ts";
+import type { Manifest } from "./fixtures.ts";
 
 /** A verb, ready to be called on a backend. */
 export interface VerbCall {
@@ -36,3 +37,21 @@ export function referenceCalls(
     { verb: "watch", call: (backend, options) => backend.watch(kind, namespace, format, options) },
   ];
 }
+
+/** Fails unless each verb that is claimed is refused without an effect. Reads come first: a refused write may clear a cache. */
+export async function assertVerbsReject(
+  backend: StoreBackend,
+  manifest: Manifest,
+  code: ErrorCode,
+  when: string,
+  options?: ReadOptions,
+): Promise<void> {
+  const calls = verbCalls(manifest).filter(({ verb }) => backend.capabilities.verbs.includes(verb));
+  const due = { outcome: "none", ...(code !== "aborted" && { retryable: false }) } as const;
+  const refused = ({ verb, call }: VerbCall): Promise<unknown> =>
+    assertRejects(call(backend, options), code, `${verb} ${when}`, due);
+  await Promise.all([...calls.filter(isRead), ...calls].map(refused));
+}
+
+/** Whether a backend may keep its answer. */
+export const isRead = ({ verb }: VerbCall): boolean => ["get", "list", "snapshot"].includes(verb);
