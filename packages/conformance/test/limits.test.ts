@@ -105,7 +105,7 @@ describe("a check is given up where", () => {
     const report = await judgeOne(
       async ({ backend }) => {
         const recorder = await recordWatch(backend, "Pod", undefined, "json");
-        await recorder.until(() => false, "a watch");
+        await recorder.drain("a watch");
       },
       backendWith({ watch }),
       // On a slow machine too: it is no matter of time.

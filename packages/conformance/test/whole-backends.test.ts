@@ -118,7 +118,9 @@ test.each([
   "another group in its kind",
   "an apiVersion of three parts",
 ])("CORE-049 finds a backend that takes JSON with %s", async (what) => {
-  const malformed = malformedManifests.find((each) => each.format === "json" && each.what === what);
+  const malformed = malformedManifests().find(
+    (each) => each.format === "json" && each.what === what,
+  );
   const taking: Parts = (sound) => ({
     apply: (format, body, options) => {
       const isTaken = malformed !== undefined && Buffer.compare(body, malformed.body) === 0;

@@ -6,6 +6,7 @@ import type { CheckContext } from "./check-context.ts";
 import { errorLine } from "./error-line.ts";
 import { Fixtures, fixturesOf, type Manifest } from "./fixtures.ts";
 import { assertKept } from "./kept-fields.ts";
+import { largestManifest } from "./large-manifests.ts";
 import type { PreparedSubject } from "./prepare-subject.ts";
 import type { Sample } from "./subject.ts";
 
@@ -25,14 +26,6 @@ export function samplesOf({ subject, capabilities }: PreparedSubject): readonly 
   });
 }
 
-/** Applies manifests one after another. */
-export async function applyAll(
-  backend: StoreBackend,
-  manifests: readonly Manifest[],
-): Promise<void> {
-  for (const { format, body } of manifests) await backend.apply(format, body);
-}
-
 /** Applies manifests of different references, all at once. */
 export async function applyAtOnce(
   backend: StoreBackend,
@@ -42,11 +35,12 @@ export async function applyAtOnce(
 }
 
 /** Applies the samples in the backend's formats; what is wrong with one is said under its name. Of one resource, the last stays. */
-export async function applySamples({
-  backend,
-  capabilities,
-  samples,
-}: CheckContext): Promise<readonly (Sample & Manifest)[]> {
+export async function applySamples(
+  { backend, capabilities, samples: own }: CheckContext,
+  withLargest = false,
+): Promise<readonly (Sample & Manifest)[]> {
+  const samples = [...own];
+  if (withLargest) samples.push({ ...largestManifest(backend), name: "a body of maxBodyBytes" });
   const applied = new Map<string, Sample & Manifest>();
   for (const sample of samples.filter(({ format }) => capabilities.formats.includes(format))) {
     const { ref } = await backend.apply(sample.format, sample.body).catch((cause: unknown) => {

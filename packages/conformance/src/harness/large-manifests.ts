@@ -1,8 +1,8 @@
 /** Manifests as large as a backend claims to take, and larger. */
 
-import type { StoreBackend } from "@engenho/sdk";
+import type { ResourceRef, StoreBackend } from "@engenho/sdk";
 import { fixturesOf, type Manifest, nativeManifest } from "./fixtures.ts";
-import { formatsOf, maxBodyBytesOf } from "./kind-claims.ts";
+import { formatsOf, maxBodyBytesOf, namedKinds } from "./kind-claims.ts";
 
 /** Above this a body at the limit is not worth its memory, and only that much is tried. In bytes. */
 export const largestTriedBody: number = 32 * 1024 * 1024;
@@ -40,4 +40,17 @@ export function longestValue(backend: StoreBackend, name: string, size: number):
   let length = 1 + Math.floor((size - shortest) / bytesEach);
   while (sizeWith(length) > size) length--;
   return length;
+}
+
+/** A reference of each of the first kinds that have a limit of their own. */
+export function limitedKinds(backend: StoreBackend): { ref: ResourceRef; limit: number }[] {
+  const [{ kinds }, fixtures] = [backend.capabilities, fixturesOf(backend)];
+  return (kinds === "any" ? [] : namedKinds(kinds))
+    .filter((domain) => fixtures.canWrite(domain))
+    .map(({ kind, scope, maxBodyBytes: limit = Infinity }) => ({
+      ref: fixtures.ref("offender", scope === "cluster" ? null : "default", kind),
+      limit,
+    }))
+    .filter(({ limit }) => limit <= largestTriedBody)
+    .slice(0, 4);
 }

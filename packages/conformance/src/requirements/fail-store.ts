@@ -14,7 +14,10 @@ export function canFail(_: Capabilities, subject: Subject): boolean {
 /** Has the system fail, and the store learn of it. */
 export async function failStore(context: CheckContext): Promise<void> {
   await context.fail();
-  const { format, body } = fixturesOf(context.backend).manifest({ name: "lost" });
-  const what = "an apply that the failing system cannot vouch for";
-  await assertRejects(context.backend.apply(format, body), "unavailable", what);
+  const { backend } = context;
+  const { ref, format, body } = fixturesOf(backend).manifest({ name: "lost" });
+  await Promise.all([
+    assertRejects(backend.apply(format, body), "unavailable", "an apply that the system fails"),
+    assertRejects(backend.delete(ref), "unavailable", "a delete behind the apply that has failed"),
+  ]);
 }

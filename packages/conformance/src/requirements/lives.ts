@@ -9,6 +9,7 @@ import {
   acknowledge,
   agree,
   alike,
+  anew,
   apply,
   back,
   backlog,
@@ -34,6 +35,7 @@ import {
   firstCallsAfterOthers,
   flood,
   follow,
+  getAll,
   heavy,
   hold,
   join,
@@ -45,10 +47,12 @@ import {
   load,
   longest,
   mark,
+  missRestore,
   move,
   namesakes,
   near,
   outlive,
+  outrun,
   outside,
   overlap,
   parallel,
@@ -143,7 +147,7 @@ export const lifeRequirements: readonly Requirement[] = [
       [
         [
           follow,
-          [triples, 54],
+          [triples, 81],
           ...times(6, [parallel, 30]),
           [parallel, 150],
           [swap, 20],
@@ -158,10 +162,11 @@ export const lifeRequirements: readonly Requirement[] = [
           together,
           ...times(5, abort, [race, 2]),
           [heavy, 300],
-          [load, 10],
+          [load, 18],
           [heavy, 1],
           [beside("snapshot"), 1],
           [beside("list"), 1],
+          [restore, 30],
         ],
         [fill, ...times(2, [beside("list"), 12], [beside("snapshot"), 12], [beside("watch"), 3])],
       ],
@@ -218,7 +223,7 @@ export const lifeRequirements: readonly Requirement[] = [
         [[lag, 2_200], kill, [lag, 12]],
         [
           [heavy, 300],
-          [lag, 32],
+          [lag, 70],
           [backlog(0), 18],
         ],
         [
@@ -271,8 +276,9 @@ export const lifeRequirements: readonly Requirement[] = [
     isBroad: true,
     check: living(
       [
-        [fill, [spoil, 1_100], [restore, 2_100], restart, compare, [restore, 3]],
-        [fill, [endRestoring, 1_100], [restore, 3]],
+        [fill, [spoil, 1_100], [restore, 2_100], restart, outrun, compare, [restore, 3]],
+        [fill, [endRestoring, 1_100], compare, kill, outrun, [restore, 3]],
+        [[restore, 300], getAll, [restore, 200], getAll, shorten, getAll, [unload, 140], getAll],
         [follow, [shuffle, 140], ...paces.map(straddle)],
         [
           [heavy, 140],
@@ -324,6 +330,7 @@ export const lifeRequirements: readonly Requirement[] = [
         ...[restart, kill].flatMap((end): Script[] => [
           [[climb, 12], end, [climb, 3], fall, end, [climb, 3], fall, end, end, [climb, 3]],
           [[climb, 3], end, fall, [climb, 3], end, rollBack, end, [climb, 3]],
+          [climb, rollBack, [climb, 3], end, outrun, [restore, 300], end, outrun],
         ]),
         [
           fill,
@@ -341,12 +348,15 @@ export const lifeRequirements: readonly Requirement[] = [
           ...paces.flatMap((pace) => times(2, [acknowledge(pace), 8])),
           [acknowledge(), 12],
           [acknowledge(), 140],
+          kill,
+          outrun,
         ],
         [
           [load, 6],
           [restore, 2],
           [churn(1), 1_100],
           restart,
+          outrun,
           compare,
           ...times(6, [churn(1), 45], restart, [write, 10], kill),
         ],
@@ -373,6 +383,13 @@ export const lifeRequirements: readonly Requirement[] = [
         ...(["writes", "restore"] as const).map((verb) =>
           [0, 1, 2, 3, 4, 5, 7, 10].flatMap((at) => times(2, recover(verb, at))),
         ),
+        [2, 3, 5].map((at) => [recover("restore", at), 140] as const),
+        [
+          [heavy, 140],
+          damage("apply", [], "alter"),
+          damage("restore", [], "alter"),
+          damage("restore"),
+        ],
       ],
       [
         ...writes,
@@ -459,11 +476,12 @@ export const lifeRequirements: readonly Requirement[] = [
     check: scripted(
       fill,
       follow,
-      ...[6, 7, 8, 10, 1_100, 300].flatMap((size): Script => [
-        [disconnect, size],
-        compare,
-        [write, 4],
-      ]),
+      ...[6, 7, 8, 10, 2_200, 300].flatMap((n): Script => [[disconnect, n], compare, [write, 4]]),
+      anew,
+      [missRestore, 1_100],
+      anew,
+      [heavy, 140],
+      [disconnect, 20],
     ),
   }),
 ];

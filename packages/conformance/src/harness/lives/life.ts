@@ -402,8 +402,11 @@ export class Life {
           await this.list(kind, namespace, this.format(random, kind));
       },
       async () => {
-        for (const ref of [...random.some(present, 10), ...random.some(refs, 5)])
-          await this.get(ref, this.format(random, ref.kind));
+        for (const [i, ref] of [...random.some(present, 10), ...random.some(refs, 5)].entries()) {
+          const format = this.format(random, ref.kind);
+          await this.get(ref, format);
+          if (i < 3) await this.get(ref, format);
+        }
       },
       async () => {
         if (this.isBroad && snapshots(this.claims)) await this.snapshot();

@@ -16,6 +16,8 @@ import {
 import { fail, show } from "../assertions.ts";
 import { withPatience } from "../patience.ts";
 import { noteProgress } from "../requirement-scope.ts";
+import { isSkip } from "../skip-signal.ts";
+import { Random } from "./random.ts";
 import { tellReference } from "./references.ts";
 import type { Life } from "./life.ts";
 import { type Change, refOf } from "./model.ts";
@@ -94,6 +96,7 @@ export class Reader {
   readonly #openedAt: number;
   #lastReplayed: ResourceRef | undefined;
   #hasBookmark = false;
+  #wasProbed = false;
 
   /** Up to where the store's changes were looked at, and of which resources something may be missing. */
   #seen = 0;
@@ -143,12 +146,20 @@ export class Reader {
         );
       const { promise, resolve } = Promise.withResolvers<void>();
       this.#wake = resolve;
-      await withPatience(
-        promise,
-        `${this.name} does not deliver ${missing} (WATCH-034; ${this.#progress()})`,
-        1 / 3,
-      );
+      const what = `${this.name} does not deliver ${missing} (WATCH-034; ${this.#progress()})`;
+      await withPatience(promise, what, 1 / 3).catch((limit: unknown) => this.#probe(limit));
     }
+  }
+
+  /** On a slow machine a late event proves nothing, but the event of a further write that overtakes it does. */
+  async #probe(limit: unknown): Promise<never> {
+    const [key] = this.#open;
+    if (!isSkip(limit) || key === undefined || this.#wasProbed) throw limit;
+    this.#wasProbed = true;
+    this.#life.say(`apply ${tellReference(refOf(key))}, of which ${this.name} has missed a change`);
+    await this.#life.apply(this.#life.drafts.fresh(new Random(1), refOf(key)));
+    await this.settle();
+    throw limit;
   }
 
   /** Waits for the end of the iteration, and gives what it rejected with. */

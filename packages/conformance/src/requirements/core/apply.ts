@@ -124,18 +124,15 @@ export const applyRequirements: readonly Requirement[] = [
   }),
 ];
 
-async function malformedManifestsAreRefused({
-  backend,
-  capabilities,
-}: CheckContext): Promise<void> {
-  for (const { what, format, body } of malformedManifests) {
-    if (!capabilities.formats.includes(format) || body.length > capabilities.maxBodyBytes) continue;
-    await assertRejects(
-      backend.apply(format, body),
-      "invalid_manifest",
-      `apply of ${what} as ${format}`,
-      { outcome: "none" },
-    );
+async function malformedManifestsAreRefused({ backend }: CheckContext): Promise<void> {
+  const { formats, maxBodyBytes, kinds } = backend.capabilities;
+  const limits = kinds === "any" ? [] : kinds.map((kind) => kind.maxBodyBytes ?? maxBodyBytes);
+  for (const { what, format, body } of malformedManifests()) {
+    if (!formats.includes(format) || body.length > Math.min(maxBodyBytes, ...limits)) continue;
+    const applying = `apply of ${what} as ${format}`;
+    await assertRejects(backend.apply(format, body), "invalid_manifest", applying, {
+      outcome: "none",
+    });
   }
   assertEqual(backend.resourceCount(), 0, "resources after the refusals");
 }

@@ -20,6 +20,7 @@ import {
 import {
   largestManifest,
   largestTriedBody,
+  limitedKinds,
   tooLargeManifest,
 } from "../../harness/large-manifests.ts";
 import { suiteFormats } from "../../harness/suite-manifest.ts";
@@ -225,6 +226,11 @@ async function bodySizeIsLimited({ backend, capabilities }: CheckContext): Promi
     { outcome: "none", retryable: false },
   );
   const fixtures = fixturesOf(backend);
+  for (const { ref: own, limit: most } of limitedKinds(backend))
+    for (const as of fixtures.formats.filter((each) => fixtures.takes(each, own.kind))) {
+      const long = fixtures.manifestOf(own, { format: as, value: "a".repeat(most + 1) }).body;
+      await assertRejects(backend.apply(as, long), "too_large", `too large a ${own.kind} in ${as}`);
+    }
   for (const as of ["json", "yaml"].filter((text) => fixtures.takesAnything(text))) {
     const wide = fixtures.manifestOf(ref, { format: as, value: "\u20ac".repeat(limit / 3) });
     await assertRejects(

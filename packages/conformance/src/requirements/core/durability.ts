@@ -3,7 +3,6 @@
 import type { Capabilities } from "@engenho/sdk";
 import { applySamples, assertSamples } from "../../harness/apply-manifests.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
-import { largestManifest } from "../../harness/large-manifests.ts";
 import { coreMust } from "../chapters.ts";
 import { collidingReferences } from "./colliding-references.ts";
 import {
@@ -130,8 +129,7 @@ export const durabilityRequirements: readonly Requirement[] = [
 
 async function stateSurvivesReopen(context: CheckContext): Promise<void> {
   // A system below may have a limit of its own, which shows only once its memory is gone.
-  const large = { ...largestManifest(context.backend), name: "a body of maxBodyBytes" };
-  const samples = await applySamples({ ...context, samples: [...context.samples, large] });
+  const samples = await applySamples(context, true);
   await assertSamples(await context.reopen(), samples, " after opening the store again");
   await scripted(respell, restart)(context);
 }

@@ -15,6 +15,7 @@ import {
   rejection,
   show,
 } from "../../harness/assertions.ts";
+import { concat } from "../../harness/cbor-spellings.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { fixturesOf, type Manifest } from "../../harness/fixtures.ts";
 import { refuse, scripted } from "../../harness/lives/index.ts";
@@ -149,7 +150,8 @@ function messagesOf(error: unknown): readonly string[] {
   return messages;
 }
 
-async function messagesKeepSecrets({ backend }: CheckContext): Promise<void> {
+async function messagesKeepSecrets(context: CheckContext): Promise<void> {
+  const { backend } = context;
   const secret = "c3VwZXJzZWNyZXQ";
   const bodies: Readonly<Record<string, string>> = {
     yaml: `apiVersion: v1\nkind: Secret\nmetadata: {name: a}\ndata:\n  password: ${secret}\n  password: ${secret}\n  broken: [${secret}\n`,
@@ -182,7 +184,17 @@ async function messagesKeepSecrets({ backend }: CheckContext): Promise<void> {
   const entry = snapshotEntry({ ref, format, body });
   await attempt("apply", backend.apply(format, body));
   await attempt("a conflict", backend.apply(format, body, { ifRevision: "absent" }));
-  await attempt("a refused restore", backend.restore(encodeSnapshot([entry, entry])));
+  const cut = { ref, envelope: entry.envelope.subarray(0, -1) };
+  const misplaced = { ...entry, ref: { ...ref, name: "b" } };
+  for (const entries of [[entry, entry], [cut], [misplaced]])
+    await attempt("a refused restore", backend.restore(encodeSnapshot(entries)));
+  await attempt("restore of a part", backend.restore(encodeSnapshot([entry]).subarray(0, -1)));
+  await attempt("apply of a part", backend.apply("native", cut.envelope));
+  const room = Math.min(backend.capabilities.maxBodyBytes, 2 ** 21);
+  await attempt(
+    "a large apply",
+    backend.apply(format, concat([body, new Uint8Array(room).fill(10)])),
+  );
   if (fixturesOf(backend).takesAnything("native", "yaml", "json"))
     for (const [own, text, other] of [
       ["yaml", `{p: ${secret}, q: .inf}`, "json"],
@@ -194,6 +206,9 @@ async function messagesKeepSecrets({ backend }: CheckContext): Promise<void> {
       );
       await attempt(`get of what has no ${other}`, backend.get(ref, other));
     }
+  if (context.subject?.fail !== undefined) await context.fail();
+  const last = fixturesOf(backend).manifest({ name: "last", value: secret });
+  await attempt("an apply that the system fails", backend.apply(format, last.body));
   assert(
     !JSON.stringify(backend.diagnostics(), plain).includes(secret),
     "diagnostics repeat a value of the manifest",

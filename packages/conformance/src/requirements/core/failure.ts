@@ -64,6 +64,12 @@ async function failedStoresOpenAnew(context: CheckContext): Promise<void> {
     assertKept(capabilities, kept, read, what);
   }
   await assertVerbsWork(reopened, "on a store opened anew after a failure");
+  const other = await context.openAnother();
+  await other.fail();
+  const [failing, closing] = [applyNamed(other.backend, "last"), rejection(other.backend.close())];
+  await rejection(failing);
+  await assertVerbsReject(other.backend, kept, "closed", "of a store that fails while it closes");
+  await closing;
 }
 
 /** Gives the store a resource, which is read, and has it fail. */

@@ -7,16 +7,21 @@ import {
   formatReference,
   type KindDomain,
 } from "@engenho/sdk";
-import { assertEqual, assertReference, assertRejects } from "../../harness/assertions.ts";
+import {
+  assertEqual,
+  assertReference,
+  assertRejects,
+  rejection,
+} from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { Fixtures, fixturesOf, type Manifest } from "../../harness/fixtures.ts";
 import {
+  domainOf,
   formatsOf,
   keepsBytes,
   maxBodyBytesOf,
   namedKinds,
   takesName,
-  takesOtherKinds,
 } from "../../harness/kind-claims.ts";
 import { restores } from "../../harness/snapshot-claims.ts";
 import { snapshotEntry } from "../../harness/snapshot-entry.ts";
@@ -144,17 +149,19 @@ async function defaultNamespacesAreAsClaimed({
     const bare = fixtures.manifest({ kind, name: "placed", namespace: null });
     const full = fixtures.manifest({ kind, name: "placed", namespace, format: bare.format });
     const entries = [snapshotEntry(bare), snapshotEntry(full)] as const;
-    // A store of any kind may keep both: its resources can be older than its default.
-    if (
-      restores(capabilities) &&
-      capabilities.kinds !== "any" &&
-      !takesOtherKinds(capabilities.kinds)
-    )
-      await assertRejects(
-        backend.restore(encodeSnapshot(entries)),
-        "corrupt",
-        `restore of one ${kind} with and without its default namespace`,
-      );
+    if (restores(capabilities)) {
+      const restoring = backend.restore(encodeSnapshot(entries));
+      // A store of any kind may keep both: its resources can be older than its default.
+      const mayKeep =
+        domainOf(capabilities.kinds, "*") !== undefined && !(await rejection(restoring));
+      if (!mayKeep || (await backend.list(kind, undefined, bare.format)).items.length < 2)
+        await assertRejects(
+          restoring,
+          "corrupt",
+          `restore of a ${kind} with and without ${namespace}`,
+        );
+      await backend.restore(encodeSnapshot([]));
+    }
     if (keepsBytes(capabilities, kind) && formatsOf(capabilities, kind).includes("native")) {
       await backend.apply("native", entries[0].envelope);
       const kept = decodeEnvelope((await backend.get(full.ref, "native")).body);
@@ -181,30 +188,18 @@ async function defaultNamespacesAreAsClaimed({
       assertReference(applied.ref, full.ref, `apply of ${how}`);
       const got = await backend.get(read.ref, read.format);
       assertEqual(got.revision, applied.revision, `revision after two applies of ${how}`);
-      assertReference(
-        got.ref,
-        full.ref,
-        `get of ${formatReference(read.ref)} after apply of ${how}`,
-      );
+      assertReference(got.ref, full.ref, `get after apply of ${how}`);
+      void rejection(backend.get(read.ref, read.format));
+      const { revision } = await backend.apply(slow.format, slow.body);
+      const next = await backend.get(read.ref, read.format);
+      assertEqual(next.revision, revision, `revision after an apply beside a get of ${how}`);
       const { items } = await backend.list(kind, namespace, read.format);
-      assertEqual(
-        items.map(({ ref }) => ref.name),
-        ["placed"],
-        `names in a list of ${namespace} after apply of ${how}`,
-      );
+      assertEqual(items.map(({ ref }) => ref.name).join(), "placed", `list after apply of ${how}`);
       await backend.get(written.ref, read.format);
       await backend.delete(read.ref);
       for (const { ref, format } of [written, read])
-        await assertRejects(
-          backend.get(ref, format),
-          "not_found",
-          `get after the delete of ${how}`,
-        );
-      assertEqual(
-        backend.resourceCount(),
-        0,
-        `resources after apply of ${how} and delete of ${formatReference(read.ref)}`,
-      );
+        await assertRejects(backend.get(ref, format), "not_found", `get of the deleted ${how}`);
+      assertEqual(backend.resourceCount(), 0, `resources after the delete of ${how}`);
     }
   }
 }

@@ -1,16 +1,18 @@
 /** CORE 001–009: opening, isolation, closing. */
 
-import type { StoreBackend } from "@engenho/sdk";
+import { BackendError, type StoreBackend } from "@engenho/sdk";
 import { applyNamed } from "../../harness/apply-manifests.ts";
 import {
   assert,
   assertEqual,
   assertRejects,
   assertResolves,
+  fail,
   rejection,
 } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
-import { fixturesOf } from "../../harness/fixtures.ts";
+import { isQuickLook } from "../../harness/check-settings.ts";
+import { fixturesOf, type Manifest } from "../../harness/fixtures.ts";
 import { climb, compare, follow, scripted } from "../../harness/lives/index.ts";
 import { withPatience } from "../../harness/patience.ts";
 import { assertVerbsReject, isRead, verbCalls } from "../../harness/verb-calls.ts";
@@ -105,25 +107,6 @@ async function twoStoresShareNothing(context: CheckContext): Promise<void> {
   assertEqual(items.length, 0, "resources that another store lists");
 }
 
-async function closeAnswersAcceptedWrites(context: CheckContext): Promise<void> {
-  const { backend, capabilities } = context;
-  const fixtures = fixturesOf(backend);
-  const manifests = Array.from({ length: 20 }, (_, i) =>
-    fixtures.manifest({ name: `accepted-${i}` }),
-  );
-  const writes = manifests.map(({ format, body }) => rejection(backend.apply(format, body)));
-  await backend.close();
-  const answers = await withPatience(
-    Promise.all(writes),
-    "writes accepted before close were not answered",
-  );
-  const accepted = manifests.filter((_, i) => answers[i] === undefined);
-  if (capabilities.durability === "none") return;
-  const reopened = await context.reopen();
-  for (const { ref, format } of accepted)
-    await assertResolves(reopened.get(ref, format), `get of ${ref.name}, which was acknowledged`);
-}
-
 async function closedVerbsReject(
   backend: StoreBackend,
   close: () => PromiseLike<void>,
@@ -143,4 +126,31 @@ async function diagnosticsAreTrue(context: CheckContext): Promise<void> {
   assertEqual([contract, backend], [1, context.backend.name], "contract and name in diagnostics");
   assert(lastError === null || typeof lastError === "string", "lastError is neither null nor text");
   await scripted(climb, follow)(context);
+}
+
+async function closeAnswersAcceptedWrites(context: CheckContext): Promise<void> {
+  const { backend, capabilities } = context;
+  const accepted: Manifest[] = [];
+  const length = isQuickLook(context.lives) ? 20 : 140;
+  const writes = Array.from({ length }, async (_, i) => {
+    accepted.push(await applyNamed(backend, `accepted-${i}`));
+  }).map(rejection);
+  // The last one in a queue is given up, and those before it are still waited for.
+  const last = new AbortController();
+  void rejection(backend.delete(fixturesOf(backend).ref("none"), { signal: last.signal }));
+  await Promise.race(writes);
+  last.abort();
+  const began = performance.now();
+  await backend.close();
+  const isPrompt = performance.now() - began < 1_000;
+  const answers = await withPatience(Promise.all(writes), "writes before close were not answered");
+  const refusal = answers.find((answer) => answer !== undefined)?.value;
+  if (isPrompt && BackendError.is(refusal, "closed") && refusal.outcome === "none")
+    fail(
+      `close has not waited for ${length - accepted.length} of ${length} applies that were under way: ${refusal.message}`,
+    );
+  if (capabilities.durability === "none") return;
+  const reopened = await context.reopen();
+  for (const { ref, format } of accepted)
+    await assertResolves(reopened.get(ref, format), `get of ${ref.name}, which was acknowledged`);
 }

@@ -1,6 +1,7 @@
 /** Bodies that are no manifests. */
 
 import type { ResourceFormat } from "@engenho/sdk";
+import { concat } from "../../harness/cbor-spellings.ts";
 
 /** A body that apply must refuse as `invalid_manifest`. */
 export interface MalformedManifest {
@@ -101,20 +102,21 @@ const native: Readonly<Record<string, string | Uint8Array>> = {
   "10,000 nested arrays": new Uint8Array(10_000).fill(0x81),
 };
 
-function table(
-  format: ResourceFormat,
-  bodies: Readonly<Record<string, string | Uint8Array>>,
-): MalformedManifest[] {
-  return Object.entries(bodies).map(([what, body]) => ({
-    what,
-    format,
-    body: typeof body === "string" ? encoder.encode(body) : body,
-  }));
-}
-
-export const malformedManifests: readonly MalformedManifest[] = [
+export const malformedManifests = (): readonly MalformedManifest[] => [
   ...table("yaml", yaml),
   ...table("json", json),
   ...table("hcl", hcl),
   ...table("native", native),
 ];
+
+/** Texts come a second time with blank lines behind them: a large body may take a faster parser. */
+function table(format: ResourceFormat, bodies: typeof yaml): MalformedManifest[] {
+  return Object.entries(bodies).flatMap(([what, given]) => {
+    const body = typeof given === "string" ? encoder.encode(given) : given;
+    return (what.includes("duplicate") ? [0, 70_000, 300_000] : [0, 70_000]).map((more) => ({
+      what: more === 0 ? what : `${what} and ${more} blank lines`,
+      format,
+      body: concat([body, new Uint8Array(format === "native" ? 0 : more).fill(0x0a)]),
+    }));
+  });
+}

@@ -2,6 +2,7 @@
 
 import type { CheckContext, Instance } from "../../harness/check-context.ts";
 import { assertResolves } from "../../harness/assertions.ts";
+import { isQuickLook } from "../../harness/check-settings.ts";
 import { awaitedLater } from "../../harness/lives/pause.ts";
 import { restores } from "../../harness/snapshot-claims.ts";
 import { recover, scriptedWith } from "../../harness/lives/index.ts";
@@ -11,6 +12,7 @@ import { type EndingStore, openEnding } from "./moments.ts";
 import {
   afterWrite,
   assertState,
+  assertTakes,
   nameOf,
   perform,
   type State,
@@ -84,7 +86,7 @@ async function newStoresEndAnywhere(context: CheckContext): Promise<void> {
     const end = await assertResolves(opening, `opening ${what}`);
     assertState(await stateOf(end.backend, what), [new Map()], `what is there ${what}`);
     const write: Write = { verb: "apply", name: "a", value: "new" };
-    await assertResolves(perform(end.backend, write), `an apply ${what}`);
+    await assertTakes(end, write, new Map(), what, reopens(context));
     await end.discard();
   }
   await store.discard();
@@ -109,6 +111,8 @@ async function recoveriesEndAnywhere(context: CheckContext): Promise<void> {
       const end = await assertResolves(opening, `opening ${what}`);
       const allowed = [start, afterWrite(start, write)];
       assertState(await stateOf(end.backend, what), allowed, `what is there ${what}`);
+      if (write.verb === "apply" && reopens(context))
+        await assertTakes(end, write, start, what, true);
       await end.discard();
     }
     await store.discard();
@@ -121,3 +125,6 @@ async function openStarted(context: CheckContext): Promise<EndingStore> {
     await perform(ending.store.backend, { verb: "apply", name, value });
   return ending;
 }
+
+const reopens = ({ subject, lives }: CheckContext): boolean =>
+  subject?.reopen !== undefined && !isQuickLook(lives);

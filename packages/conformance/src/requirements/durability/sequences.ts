@@ -1,8 +1,7 @@
 /** DUR: an end at every moment of short sequences of writes, and what sudden ends leave of revisions and cursors. */
 
-import { BackendError, type Capabilities } from "@engenho/sdk";
-import { assertResolves } from "../../harness/assertions.ts";
-import type { CheckContext, Instance } from "../../harness/check-context.ts";
+import type { Capabilities } from "@engenho/sdk";
+import type { CheckContext } from "../../harness/check-context.ts";
 import { isQuickLook } from "../../harness/check-settings.ts";
 import { fixturesOf } from "../../harness/fixtures.ts";
 import { maxBodyBytesOf } from "../../harness/kind-claims.ts";
@@ -25,6 +24,7 @@ import { type End, nameOf as nameOfEnd, openEnding } from "./moments.ts";
 import {
   afterWrite,
   assertState,
+  assertTakes,
   nameOf,
   perform,
   type State,
@@ -97,6 +97,7 @@ async function endLargeWrites(context: CheckContext): Promise<void> {
   await endSequence(context, "crash", [large("a", 2 ** 20), large("b", 2 ** 20)]);
   if (isQuickLook(context.lives)) return;
   await endSequence(context, "crash", [large("a", 150_000)]);
+  await endSequence(context, "crash", [large("a", 150_000)], large("b", 1_000));
   for (const last of possibleWrites(capabilities, new Map([["a", ""]]), "short"))
     await endSequence(context, "crash", [large("a", 70_000), last]);
   if (capabilities.durability === "power-loss" && subject?.cutPower !== undefined)
@@ -127,11 +128,12 @@ async function endEverySequence(context: CheckContext, by: End, longest: number)
   await Promise.all(Array.from({ length: lanes }, lane));
 }
 
-/** Ends the last write at every moment: what comes before it is a sequence itself. */
+/** Ends the last write at every moment: what comes before it is a sequence itself. What is left takes it again, or `next`. */
 async function endSequence(
   context: CheckContext,
   by: End,
   writes: readonly Write[],
+  next?: Write,
 ): Promise<void> {
   const last = writes.at(-1) as Write;
   const { store, lastWrite } = await openEnding(context, by);
@@ -148,32 +150,11 @@ async function endSequence(
     const allowed = isAcknowledged ? [after] : between(before, last, context.capabilities);
     assertState(await stateOf(end.backend, when), allowed, `what is there ${when}`);
     // What stands in the way of a write is there after short sequences too.
-    if (writes.length < 3) await assertRepeatable(end, last, after, when);
-    // A record behind a torn one is lost only at the next opening.
-    if (writes.length === 1 && context.subject?.reopen !== undefined) {
-      const anew = `after the same write once more and another opening, ${when}`;
-      const reopened = await assertResolves(end.reopen(), `opening ${anew}`);
-      assertState(await stateOf(reopened, anew), [after], `what is there ${anew}`);
-    }
+    const reopens = writes.length === 1 && context.subject?.reopen !== undefined;
+    if (writes.length < 3) await assertTakes(end, next ?? last, before, when, reopens);
     await end.discard();
   }
   await store.discard();
-}
-
-async function assertRepeatable(
-  { backend }: Instance,
-  last: Write,
-  after: State,
-  when: string,
-): Promise<void> {
-  try {
-    await perform(backend, last);
-  } catch (error) {
-    const wasDone = last.verb === "delete" && BackendError.is(error, "not_found");
-    if (!wasDone) await assertResolves(Promise.reject(error), `the same write once more ${when}`);
-  }
-  const again = await stateOf(backend, `made again ${when}`);
-  assertState(again, [after], `what is there after the same write once more ${when}`);
 }
 
 /** What may be there while a write is under way. */

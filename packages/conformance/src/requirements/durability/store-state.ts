@@ -1,7 +1,8 @@
 /** What a small store holds, as values by name: what is compared after an end. */
 
-import { encodeSnapshot, type StoreBackend } from "@engenho/sdk";
-import { assertEqual, assertResolves, fail } from "../../harness/assertions.ts";
+import { BackendError, encodeSnapshot, type StoreBackend } from "@engenho/sdk";
+import { assertEqual, assertResolves, fail, rejection } from "../../harness/assertions.ts";
+import type { Instance } from "../../harness/check-context.ts";
 import { fixturesOf, type Manifest } from "../../harness/fixtures.ts";
 import { assertKept } from "../../harness/kept-fields.ts";
 import { snapshotEntry } from "../../harness/snapshot-entry.ts";
@@ -78,4 +79,23 @@ function manifestOf(backend: StoreBackend, name: string, value = "0"): Manifest 
 function snapshotOf(backend: StoreBackend, state: State): Uint8Array {
   const manifests = [...state].map(([name, value]) => manifestOf(backend, name, value));
   return encodeSnapshot(manifests.map(snapshotEntry));
+}
+
+/** Fails unless what a sudden end has left takes this write. A record behind a torn one is lost only at the next opening. */
+export async function assertTakes(
+  end: Instance,
+  write: Write,
+  before: State,
+  when: string,
+  reopens: boolean,
+): Promise<void> {
+  const [what, after] = [`${nameOf(write)} once more ${when}`, afterWrite(before, write)];
+  const writing = perform(end.backend, write);
+  const isGone = BackendError.is((await rejection(writing))?.value, "not_found");
+  if (write.verb !== "delete" || !isGone) await assertResolves(writing, what);
+  assertState(await stateOf(end.backend, what), [after], `what is there after ${what}`);
+  if (!reopens) return;
+  const anew = `at another opening after ${what}`;
+  const reopened = await assertResolves(end.reopen(), `reopen ${anew}`);
+  assertState(await stateOf(reopened, anew), [after], `what is there ${anew}`);
 }

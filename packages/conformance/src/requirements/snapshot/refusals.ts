@@ -12,7 +12,8 @@ import { fail } from "../../harness/assertions.ts";
 import { concat, CborSpelling } from "../../harness/cbor-spellings.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { Fixtures, fixturesOf, nativeManifest } from "../../harness/fixtures.ts";
-import { maxBodyBytesOf, namedKinds } from "../../harness/kind-claims.ts";
+import { maxBodyBytesOf } from "../../harness/kind-claims.ts";
+import { largestTriedBody, limitedKinds } from "../../harness/large-manifests.ts";
 import { calm, follow, load, mark, scripted } from "../../harness/lives/index.ts";
 import type { Act } from "../../harness/lives/steps/act.ts";
 import { snapshotEntry } from "../../harness/snapshot-entry.ts";
@@ -20,8 +21,6 @@ import { snapshotMust } from "../chapters.ts";
 import { hostileSnapshots } from "./hostile-bytes.ts";
 import type { Requirement } from "../requirement.ts";
 import { restores } from "../../harness/snapshot-claims.ts";
-
-const largestTried = 32 * 1024 * 1024;
 
 export const snapshotRefusalRequirements: readonly Requirement[] = [
   snapshotMust({
@@ -65,7 +64,8 @@ export const snapshotRefusalRequirements: readonly Requirement[] = [
     why: "A restore must not be a way around the limit that `apply` keeps.",
     fix: "Check the payload's length of every entry, by its kind's own limit if it has one.",
     appliesTo: (...setup) =>
-      restores(setup[0]) && maxBodyBytesOf(setup[0], new Fixtures(...setup).kind) <= largestTried,
+      restores(setup[0]) &&
+      maxBodyBytesOf(setup[0], new Fixtures(...setup).kind) <= largestTriedBody,
     check: largePayloadsAreRefused,
   }),
   snapshotMust({
@@ -231,14 +231,7 @@ async function hostileBytesAreRefused(context: CheckContext): Promise<void> {
 async function largePayloadsAreRefused(context: CheckContext): Promise<void> {
   const { backend, capabilities } = context;
   const fixtures = fixturesOf(backend);
-  const limited = (capabilities.kinds === "any" ? [] : namedKinds(capabilities.kinds)).filter(
-    (each) => (each.maxBodyBytes ?? Infinity) <= largestTried && fixtures.canWrite(each),
-  );
-  const refs = limited
-    .slice(0, 4)
-    .map(({ kind, scope }) =>
-      fixtures.ref("offender", scope === "cluster" ? null : "default", kind),
-    );
+  const refs = limitedKinds(backend).map(({ ref }) => ref);
   const refusals = [fixtures.ref("offender"), ...refs].map((ref) => {
     const payload = new Uint8Array(maxBodyBytesOf(capabilities, ref.kind) + 1).fill(0x20);
     const snapshot = encodeSnapshot([

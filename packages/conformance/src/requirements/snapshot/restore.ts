@@ -2,6 +2,7 @@
 
 import type { CheckContext } from "../../harness/check-context.ts";
 import { applySamples, assertSamples } from "../../harness/apply-manifests.ts";
+import { isQuickLook } from "../../harness/check-settings.ts";
 import { Fixtures } from "../../harness/fixtures.ts";
 import {
   alike,
@@ -180,7 +181,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
 ];
 
 async function samplesTravel(context: CheckContext): Promise<void> {
-  const samples = await applySamples(context);
+  const samples = await applySamples(context, !isQuickLook(context.lives));
   if (samples.length === 0) context.skip("the subject has no sample in a format of the backend");
   const { backend } = await context.openAnother();
   await backend.restore(await context.backend.snapshot());

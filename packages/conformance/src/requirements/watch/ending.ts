@@ -1,6 +1,7 @@
 /** WATCH: how a watch ends. */
 
 import type { StoreBackend, WatchEvent, WatchOptions } from "@engenho/sdk";
+import { applyNamed } from "../../harness/apply-manifests.ts";
 import { assertEqual, assertRejects, fail } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { fixturesOf } from "../../harness/fixtures.ts";
@@ -69,10 +70,8 @@ export const watchEndingRequirements: readonly Requirement[] = [
 
 /** A watch with an event in its initial state. */
 async function open(backend: StoreBackend, options?: WatchOptions): Promise<WatchRecorder> {
-  const fixtures = fixturesOf(backend);
-  const { format, body } = fixtures.manifest({ name: "present" });
-  await backend.apply(format, body);
-  return recordWatch(backend, fixtures.kind, undefined, fixtures.format, options);
+  const { ref, format } = await applyNamed(backend, "present");
+  return recordWatch(backend, ref.kind, undefined, format, options);
 }
 
 async function openAndRead(backend: StoreBackend, options?: WatchOptions): Promise<WatchRecorder> {
@@ -98,6 +97,9 @@ async function closeEndsTheIteration({ backend }: CheckContext): Promise<void> {
 async function abortEndsTheIteration({ backend }: CheckContext): Promise<void> {
   const controller = new AbortController();
   const { signal } = controller;
+  // A signal outlives its first watch.
+  await (await open(backend, { signal })).watch.close();
+  const behind = await openBehind(backend, { signal });
   const recorder = await openAndRead(backend, { signal });
   const another = await openAndRead(backend, { signal });
   const end = recorder.expectEnd("next, waiting while the signal was aborted");
@@ -105,6 +107,7 @@ async function abortEndsTheIteration({ backend }: CheckContext): Promise<void> {
   await end;
   await another.expectEnd("next of a second watch with that signal");
   await recorder.expectEnd("next after the abort");
+  await behind.expectEnd("next of an aborted watch that was behind");
   const { kind, format } = fixturesOf(backend);
   await assertRejects(
     backend.watch(kind, undefined, format, { signal }),
@@ -114,12 +117,14 @@ async function abortEndsTheIteration({ backend }: CheckContext): Promise<void> {
 }
 
 async function closingTheBackendEndsEveryWatch({ backend }: CheckContext): Promise<void> {
+  await openBehind(backend);
   const recorders = [await openAndRead(backend), await openAndRead(backend)];
   const ends = recorders.map((recorder) =>
     recorder.expectEnd("next, waiting while the backend was closed"),
   );
   await backend.close();
   await Promise.all(ends);
+  assertEqual(backend.subscriberCount(), 0, "subscriberCount after close, with a watch behind");
   for (const recorder of recorders) await recorder.expectEnd("next after the backend was closed");
 }
 
@@ -155,6 +160,7 @@ async function subscribersAreCounted({ backend }: CheckContext): Promise<void> {
 
 async function failureRejectsEveryWatch(context: CheckContext): Promise<void> {
   const { backend } = context;
+  const behind = await openBehind(backend);
   const waiting = await openAndRead(backend);
   const unread = await open(backend);
   const next = waiting.next("a watch, waiting while the store failed");
@@ -162,8 +168,8 @@ async function failureRejectsEveryWatch(context: CheckContext): Promise<void> {
   await failStore(context);
   await assertRejects(next, "unavailable", "next, waiting while the store failed");
   // What was delivered before may still be read; the end must be an error.
-  const rest = unread.drain("a watch of a failed store that was not read before");
-  await assertRejects(rest, "unavailable", "a watch of a failed store that was not read before");
+  const what = "a watch of a failed store with events that were not read";
+  for (const each of [unread, behind]) await assertRejects(each.drain(what), "unavailable", what);
   assertEqual(backend.subscriberCount(), 0, "subscriberCount of a failed store");
 }
 
@@ -181,4 +187,11 @@ async function returnEndsAWaitingNext({ backend }: CheckContext): Promise<void> 
 async function firstOf(watch: AsyncIterable<WatchEvent>): Promise<WatchEvent | undefined> {
   for await (const event of watch) return event;
   return undefined;
+}
+
+/** A watch whose reader is further behind than its limit. */
+async function openBehind(backend: StoreBackend, options?: WatchOptions): Promise<WatchRecorder> {
+  const recorder = await openAndRead(backend, { ...options, bufferLimit: 1 });
+  for (const name of "abcd") await applyNamed(backend, `${name}-${backend.resourceCount()}`);
+  return recorder;
 }

@@ -4,6 +4,7 @@ import type { Capabilities } from "@engenho/sdk";
 import { Fixtures } from "../../harness/fixtures.ts";
 import {
   alike,
+  anew,
   announce,
   back,
   backlog,
@@ -22,6 +23,7 @@ import {
   namesakes,
   overwrite,
   parallel,
+  refill,
   refuse,
   repeat,
   resetOnce,
@@ -263,7 +265,7 @@ export const watchLiveRequirements: readonly Requirement[] = [
     title: "As many as `bufferLimit` events wait for a reader without a `reset`.",
     why: "A reader that is slow for a moment should not have to start over.",
     fix: "Compare with `>` rather than `>=`, and do not count bookmarks or the replay.",
-    check: scripted(calm, bystander, [backlog(0), 5], calm, [backlog(0), 1_024]),
+    check: scripted(calm, bystander, [backlog(0), 5], calm, [backlog(0), 1_024], anew, refill),
   }),
   watchMust({
     id: "WATCH-021",

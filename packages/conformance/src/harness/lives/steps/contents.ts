@@ -137,7 +137,10 @@ export const sizes: Act = async (life, random, size) => {
   for (let i = 0; i < 2; i++) await life.apply(drafts.draft(random, next(), "large"));
   if (drafts.takesText && room > 8_192) {
     const text = "\u20ac\u{1f600}".repeat(Math.min(room >> 4, 30_000));
-    await life.apply(drafts.document(next(), "json", JSON.stringify({ text })));
+    const entry = drafts.document(next(), "json", JSON.stringify({ text }));
+    await life.apply(entry);
+    // The second answer may come from a cache.
+    for (const format of ["json", "json", "yaml", "yaml"]) await life.get(entry.ref, format);
   }
   if (!drafts.takesBytes) return;
   const edges = [256, 1_024, 4_096, 8_192, 16_384, 32_768, 65_536, 262_144].filter(

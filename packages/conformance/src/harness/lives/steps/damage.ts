@@ -82,7 +82,7 @@ export const createDamaged: Probe = async (life, entry) => {
   await getDamaged(life, entry);
 };
 
-/** Two resources are damaged: only those cannot be read, each until something repairs it. A broad life has every probe. */
+/** Some resources are damaged: only those cannot be read, each until something repairs it. A broad life has every probe. */
 export const damage =
   (
     repair: "apply" | "delete" | "restore",
@@ -104,22 +104,25 @@ export const damage =
       life.isBroad && random.chance(0.5) && population.isOdd
         ? { kind }
         : { kind, namespace: "default" };
-    const [first, second] = ["unlucky", "hapless"].map((name) =>
-      drafts.fresh(random, { ...place, name: `${name}-${model.log.length}` }),
-    ) as [Entry, Entry];
+    // More than an error names, and one whose name a store has to escape.
+    const more = size > 1 ? [..."abcdefghijk", population.isOdd ? "a:b c" : "l"] : [];
+    const [first, ...rest] = ["unlucky", "hapless", ...more.map((each) => `ill-${each}`)].map(
+      (name) => drafts.fresh(random, { ...place, name: `${name}-${model.log.length}` }),
+    ) as [Entry, ...Entry[]];
     life.say(
-      `apply ${tellReference(first.ref)} twice and ${second.ref.name}; close the store, ${harm} both, and open it`,
+      `apply ${tellReference(first.ref)} twice and ${rest.length} more; close the store, ${harm} them, and open it`,
     );
-    for (const entry of [drafts.fresh(random, first.ref), first, second]) await life.apply(entry);
+    for (const entry of [drafts.fresh(random, first.ref), first, ...rest]) await life.apply(entry);
     await write(life, random, 1);
     await life.close();
     await life.instance.damage(harm, first.ref);
-    // A subject that reads everything to find its target stumbles over the first.
-    const harmed = (await rejection(life.instance.damage(harm, second.ref)))
-      ? [first]
-      : [first, second];
-    for (const { ref } of harmed) model.write(referenceKey(ref), undefined);
+    // A subject may fail to find a further one: behind the first, or by an odd name.
+    for (const { ref } of rest) await rejection(life.instance.damage(harm, ref));
     await life.openAnew();
+    const harmed = [first];
+    for (const each of rest) if (await rejection(life.get(each.ref, each.as))) harmed.push(each);
+    for (const { ref } of harmed) model.write(referenceKey(ref), undefined);
+    if (life.isBroad) for (const each of harmed) await getDamaged(life, each);
     life.isOriginal = false;
     // What rewrites the store must not drop what it cannot read.
     await write(life, random, size);
@@ -141,12 +144,12 @@ export const damage =
         model.write(referenceKey(entry.ref), entry, { revision: (result as ApplyResult).revision });
     };
     if (repair === "restore") {
-      life.say(`restore a snapshot that has ${first.ref.name} as it was, and lacks the other`);
+      life.say(`restore a snapshot that has ${first.ref.name} as it was, and lacks the others`);
       const entries = model.entries().set(referenceKey(first.ref), first);
       await life.restore({ bytes: snapshotOf(entries.values()), entries, text: "a damaged store" });
     } else {
       if (probes.length === 0) counted(harmed.length);
-      if (harmed.length > 1) await mend(drafts.fresh(random, second.ref));
+      for (const { ref } of harmed.slice(1)) await mend(drafts.fresh(random, ref));
       for (const probe of life.isBroad ? [createDamaged, getDamaged, listDamaged] : probes)
         await probe(life, first);
       counted(1);

@@ -1,6 +1,7 @@
 /** Steps that end a store: closed, cut off, damaged, failed. What was acknowledged is there when it opens again. */
 
-import { assert, assertEqual, rejection } from "../../assertions.ts";
+import { BackendError } from "@engenho/sdk";
+import { assertEqual, fail, rejection } from "../../assertions.ts";
 import type { Instance } from "../../check-context.ts";
 import { fixturesOf } from "../../fixtures.ts";
 import { nextTurn } from "../../next-turn.ts";
@@ -11,6 +12,7 @@ import { awaitedLater } from "../pause.ts";
 import type { Random } from "../random.ts";
 import { assertLeft } from "../states.ts";
 import type { Act } from "./act.ts";
+import { churn } from "./openings.ts";
 import { issueAll, learnOutcome, type Possible } from "./outcome.ts";
 import { load, madeSnapshot, rollBack } from "./snapshots.ts";
 import { apply, remove, write } from "./writes.ts";
@@ -79,11 +81,12 @@ export const crash: Act = crashIn("writes");
 /** A new store ends at one moment of a write and goes on with other writes, which meet its torn tails and temporary files. */
 export const recover =
   (verb: "writes" | "restore", at: number): Act =>
-  async (life, random) => {
+  async (life, random, size) => {
     if (!life.canEnd) return;
     await life.beginAnew();
     await load(life, random, 2);
     await crashIn(verb, at)(life, random, 1);
+    if (size > 1) await churn(1)(life, random, size);
     for (const next of [write, rollBack, load]) {
       await next(life, random, 1);
       await assertLeft(life, "after that (DUR-005)");
@@ -103,7 +106,7 @@ export const breakDown =
     life.say(`the system below the store fails, and ${verb} meets that; close it and open it anew`);
     await life.instance.fail();
     const possible: Possible = new Map();
-    const isRefused = async (calls: ReturnType<typeof issueAll>): Promise<boolean> => {
+    const refusalOf = async (calls: ReturnType<typeof issueAll>): Promise<unknown> => {
       const answers = await life.answer(
         `${verb} on a system that has failed`,
         Promise.all(calls.map(({ call }) => rejection(call))),
@@ -113,22 +116,19 @@ export const breakDown =
           key,
           answers[i] === undefined ? [entry] : [model.present.get(key)?.entry, entry],
         );
-      return answers.some((each) => each !== undefined);
+      return answers.find((each) => each !== undefined)?.value;
     };
     const fresh = [1, 2, 3].map((i) => ({
       ...life.population.places[0],
       name: `late-${model.log.length}-${i}`,
     }));
-    // A subject may fail its puts only.
-    const isMet =
-      verb !== "apply" &&
-      (await isRefused(issueAll(life, random, made ?? model.refs().slice(0, 1), 1)));
-    assert(
-      isMet || (await isRefused(issueAll(life, random, fresh))),
-      "applies on a system that has failed (CORE-114): they resolved",
-    );
-    // A restore that fails while it is staged leaves nothing in doubt.
-    if (isMet && made !== undefined) await isRefused(issueAll(life, random, fresh));
+    const first = verb === "apply" ? [] : (made ?? model.refs().slice(0, 1));
+    const met = await refusalOf(issueAll(life, random, first, 1));
+    // A subject may fail its puts only, and a restore that fails while it is staged leaves nothing in doubt.
+    const isFinal =
+      BackendError.is(met, "unavailable") && met.outcome === "unknown" && !met.retryable;
+    if (!(made ? isFinal : met) && !(await refusalOf(issueAll(life, random, fresh))))
+      fail("applies on a system that has failed (CORE-114): they resolved");
     const late = fixturesOf(backend).manifestOf(life.ref(random));
     await assertVerbsReject(backend, late, "unavailable", "on a failed store (CORE-114)");
     assertEqual(backend.diagnostics().state, "failed", "state of a failed store (CORE-115)");

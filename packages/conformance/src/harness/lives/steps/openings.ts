@@ -236,3 +236,16 @@ export const anew: Act = async (life) => {
   await life.watches.settle();
   await life.beginAnew();
 };
+
+/** As long as the store gives out revisions that others have had, the resource that had the highest is written: it would be next. */
+export const outrun: Act = async (life, random) => {
+  const { model } = life;
+  const changes = [...new Set(model.log)].flatMap((key) => model.history(key));
+  const owners = new Map(changes.map(({ revision = "", entry }) => [revision, entry?.ref]));
+  const order = new Intl.Collator("en", { numeric: true });
+  const ref = owners.get([...owners.keys()].sort(order.compare).at(-1) ?? "");
+  if (ref === undefined) return;
+  life.say(`apply ${tellReference(ref)} until its revision is one that no resource has had`);
+  do await life.apply(life.drafts.fresh(random, ref));
+  while (owners.delete(model.present.get(referenceKey(ref))?.revision ?? ""));
+};

@@ -11,7 +11,7 @@ import type { Act } from "./act.ts";
 import { eachVerbAfter } from "./openings.ts";
 import { manyRefs } from "./snapshots.ts";
 
-const isShared = ({ claims, context }: Life): boolean =>
+export const isShared = ({ claims, context }: Life): boolean =>
   claims.sharing === "shared" && context.subject.reopen !== undefined;
 const hasOutside = (life: Life): boolean =>
   life.claims.externalWrites && (life.context.subject.outside !== undefined || isShared(life));
@@ -177,7 +177,14 @@ export const undo: Act = async (life, random) => {
 export const flood: Act = async (life, random, size) => {
   if (!hasOutside(life)) return;
   life.say(`another client writes and removes ${size} resources without a pause`);
-  await writeAllOutside(life, life.plan(random, manyRefs(life, size)));
+  const queue = manyRefs(life, size).entries();
+  const client = async (): Promise<void> => {
+    // Some several times in a row: a feed may condense what it hands over at once.
+    for (const [i, ref] of queue)
+      for (let left = i < 140 ? i % 4 : 0; left >= 0; left--)
+        await writeOutside(life, life.change(random, ref, 0.5));
+  };
+  await Promise.all(Array.from({ length: 40 }, client));
   await agree(life, random, 1);
 };
 

@@ -62,15 +62,16 @@ export const triples: Act = async (life, random, size) => {
   life.say(`write ${tellReference(ref)} three times without waiting, in ${size} ways`);
   for (let way = 0; way < size; way++) {
     const [first, ...rest] = [
-      way < 27 ? 0 : 2,
+      way % 54 < 27 ? 0 : 2,
       ...[9, 3, 1].map((unit) => Math.floor(way / unit) % 3),
     ];
     await life.write({ ref, entry: entries[first] });
-    const calls = rest.map((i) => ({
-      ref,
-      entry: entries[i],
-      call: life.issue({ ref, entry: entries[i] }),
-    }));
+    const calls = [];
+    for (const i of rest) {
+      // Later rounds call the third when the first has answered, and the second still waits.
+      if (way >= 54 && calls.length === 2) await Promise.allSettled([calls[0]?.call]);
+      calls.push({ ref, entry: entries[i], call: life.issue({ ref, entry: entries[i] }) });
+    }
     const told = `"${rest.map((i) => names[i]).join(", ")}" at once after "${names[first]}"`;
     for (const [i, { call, ...write }] of calls.entries())
       await life.expect(write, call, { holds: true, text: `, call ${i + 1} of ${told}` });
@@ -205,7 +206,7 @@ async function abortWrite(
 }
 
 /** Whatever became of a write, a `get` between two lists that agree shows the same. */
-async function assertOneAnswer(life: Life, { ref, entry }: Write): Promise<void> {
+export async function assertOneAnswer(life: Life, { ref, entry }: Write, times = 3): Promise<void> {
   const { backend } = life;
   const format = life.drafts.fullest(ref.kind);
   const key = referenceKey(ref);
@@ -216,7 +217,7 @@ async function assertOneAnswer(life: Life, { ref, entry }: Write): Promise<void>
     const { items } = await life.answer("list", backend.list(ref.kind, ref.namespace, format));
     return items.find((item) => referenceKey(item.ref) === referenceKey(ref))?.revision;
   };
-  for (let looks = 0; looks < 3; looks++) {
+  for (let looks = 0; looks < times; looks++) {
     await new Promise((resolve) => setTimeout(resolve, looks));
     const before = await listed();
     const read = await life.answer(

@@ -4,7 +4,7 @@ import { BackendError, compareReferences, referenceKey, type ResourceRef } from 
 import { assertBytes } from "../../assertions.ts";
 import { restores, snapshots } from "../../snapshot-claims.ts";
 import type { Life } from "../life.ts";
-import { snapshotOf } from "../model.ts";
+import { refOf, snapshotOf } from "../model.ts";
 import { awaitedLater, paces, pause } from "../pause.ts";
 import type { Reader } from "../reader.ts";
 import { tellReference, unique } from "../references.ts";
@@ -207,4 +207,11 @@ export const listAsGet: Act = async ({ backend, drafts, population }) => {
           (await backend.get(item.ref, item.format)).body,
           `${tellReference(item.ref)} in a list as ${format}, compared with get`,
         );
+};
+
+/** Gets all that is there or ever was: more than the first level of a cache holds. */
+export const getAll: Act = async (life, random) => {
+  life.say("get every resource that was ever written");
+  for (const ref of random.some([...new Set(life.model.log)], Infinity).map(refOf))
+    await life.get(ref, life.drafts.fullest(ref.kind));
 };

@@ -6,7 +6,7 @@ import { errorLine } from "../../error-line.ts";
 import { afterTimeJump } from "../../time-jump.ts";
 import { assertLeft } from "../states.ts";
 import type { Act } from "./act.ts";
-import { load, madeSnapshot } from "./snapshots.ts";
+import { load, madeSnapshot, rollBack } from "./snapshots.ts";
 import { nowhere, resume, retrace } from "./watches.ts";
 
 /** The contract's `bufferLimit`. */
@@ -91,6 +91,7 @@ export const resetOnce: Act = async (life, random) => {
   life.say("restore beside a watch that is read and one that is not; then write");
   const current = await watches.open(request);
   const readers = [current, await watches.open(request, undefined, undefined, "start")];
+  await load(life, random, 2);
   await watches.settle();
   const before = current.received;
   await life.restore(madeSnapshot(life, random, 3));
@@ -137,4 +138,26 @@ export const silence: Act = async (life, random) => {
   await afterTimeJump(1_200, 3_700_000, afterwards, life.claims.sharing !== "shared");
   // Its clock would go backwards.
   await life.beginAnew();
+};
+
+/** After a reset, by a restore or by an overflow, a reader has its whole buffer again. */
+export const refill: Act = async (life, random) => {
+  const [{ kind }] = life.population.places;
+  const request = { kind, namespace: undefined, format: life.format(random, kind) };
+  const reader = await life.watches.open(request, undefined, 8);
+  life.say(`${reader.name} with bufferLimit 8 is not read during each of the next steps`);
+  const unread = async (count: number, then?: Act): Promise<number> => {
+    await reader.settle();
+    const before = reader.resets;
+    reader.hold(true);
+    await load(life, random, count);
+    await then?.(life, random, 1);
+    reader.hold(false);
+    await reader.settle();
+    return reader.resets - before;
+  };
+  for (const [count, then] of [[12], [7, rollBack]] as const) {
+    await unread(count, then);
+    assertEqual(await unread(7), 0, `${reader.name}: resets for 7 events after an earlier reset`);
+  }
 };

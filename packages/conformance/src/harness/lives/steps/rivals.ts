@@ -5,14 +5,17 @@ import { fail, rejection } from "../../assertions.ts";
 import { settleWithin } from "../../deadline.ts";
 import { errorLine } from "../../error-line.ts";
 import { keepsBytes } from "../../kind-claims.ts";
+import { nextTurn } from "../../next-turn.ts";
 import { hitLimit, patienceMs } from "../../patience.ts";
+import { restores } from "../../snapshot-claims.ts";
 import { over } from "../conditions.ts";
+import { Life } from "../life.ts";
 import { paces, pause } from "../pause.ts";
 import { tellReference, unique } from "../references.ts";
 import type { Act } from "./act.ts";
-import { agree, writeAllOutside, writeOutside } from "./others.ts";
+import { agree, isShared, writeAllOutside, writeOutside } from "./others.ts";
 import { learnOutcome, settleWrite } from "./outcome.ts";
-import { madeSnapshot, manyRefs } from "./snapshots.ts";
+import { load, madeSnapshot, manyRefs } from "./snapshots.ts";
 import { follow } from "./watches.ts";
 
 /** Conditions that others have made stale; no read asks for their change first. */
@@ -126,11 +129,14 @@ export const disconnect: Act = async (life, random, size) => {
     `break the connection amid writes; another client writes ${size} resources, some several times; let it come back`,
   );
   if (watches.readers.length === 0) await follow(life, random, 1);
+  const cut = Array.from({ length: 12 }, (_, i) => ({ ...place, name: `cut-${i}` }));
+  await life.writeAll(life.plan(random, cut, 0));
   const calls = [];
-  for (let i = 0; i < 6; i++) {
-    const write = life.change(random, { ...place, name: `cut-${i}` }, 0.6);
+  // An apply and a delete are at each stage of their way.
+  for (const [i, ref] of cut.entries()) {
+    const write = life.change(random, ref, i % 2);
     calls.push({ write, call: life.issue(write) });
-    await pause(random, paces[size % paces.length]);
+    if (i % 2 === 1) await (size % 3 === 1 ? nextTurn() : pause(random, paces[size % 3]));
   }
   const reconnect = await life.instance.disconnect?.();
   const theirs = life.change(random, { ...place, name: `theirs-${model.log.length}` });
@@ -152,13 +158,7 @@ export const disconnect: Act = async (life, random, size) => {
     fail(
       "a get without a connection answers from an old state, though reads are linearizable (EXT-001)",
     );
-  for (const end = performance.now() + patienceMs(); ;) {
-    const refusal = await rejection(backend.list(place.kind, undefined, format));
-    if (refusal === undefined) break;
-    if (!BackendError.is(refusal.value) || !refusal.value.retryable) throw refusal.value;
-    if (performance.now() > end) hitLimit(`it has not come back: ${errorLine(refusal.value)}`);
-    await new Promise((resolve) => setTimeout(resolve, 50));
-  }
+  await comeBack(life);
   await life.catchUp();
   for (const { write, call } of calls) await settleWrite(life, random, write, call);
   for (const reader of watches.readers) {
@@ -168,3 +168,32 @@ export const disconnect: Act = async (life, random, size) => {
     await rejection(watches.shut(reader, ["close"]));
   }
 };
+
+/** A handle that was cut off finds a restore, which is one large transaction, between small ones. */
+export const missRestore: Act = async (life, random, size) => {
+  if (!isShared(life) || !restores(life.claims)) return;
+  const reconnect = await life.instance.disconnect?.();
+  try {
+    life.others.push((life.backend = await life.instance.openAgain()));
+    life.say(`while the first handle is cut off: apply, restore ${size} resources, and apply`);
+    await load(life, random, 2);
+    await life.restore(madeSnapshot(life, random, size));
+    await load(life, random, 2);
+  } finally {
+    await reconnect?.();
+  }
+  life.backend = life.instance.backend;
+  await comeBack(life);
+  await agree(life, random, 1);
+};
+
+async function comeBack({ backend, drafts, population }: Life): Promise<void> {
+  const [{ kind }] = population.places;
+  for (const end = performance.now() + patienceMs(); ;) {
+    const refusal = await rejection(backend.list(kind, undefined, drafts.fullest(kind)));
+    if (refusal === undefined) break;
+    if (!BackendError.is(refusal.value) || !refusal.value.retryable) throw refusal.value;
+    if (performance.now() > end) hitLimit(`it has not come back: ${errorLine(refusal.value)}`);
+    await new Promise((resolve) => setTimeout(resolve, 50));
+  }
+}

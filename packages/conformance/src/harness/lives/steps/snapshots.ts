@@ -13,6 +13,7 @@ import { snapshotOf } from "../model.ts";
 import { awaitedLater, type Pace, pause } from "../pause.ts";
 import type { Random } from "../random.ts";
 import { assertAmong, assertLeft } from "../states.ts";
+import { assertOneAnswer } from "./races.ts";
 import { readMany } from "./reads.ts";
 import type { Act } from "./act.ts";
 import { learnOutcome } from "./outcome.ts";
@@ -72,17 +73,17 @@ export const restore: Act = async (life, random, size) => {
     claims.reads === "linearizable" || (life.others.length === 0 && !claims.externalWrites);
   const states = [model.entries(), made.entries];
   const { kind } = life.population.places[0];
-  await during(life.restore(made), async (moment) => {
+  const look = async (moment: number): Promise<void> => {
     if (claims.restore !== "atomic" || !isAlone) return;
     if (moment === 1 && life.canWatch)
       await life.watches.open({ kind, namespace: undefined, format: life.drafts.fullest(kind) });
-    const verbs =
-      snapshots(claims) && moment < 4 ? (["list", "snapshot"] as const) : (["list"] as const);
-    for (const reading of await Promise.all(
-      verbs.map((verb) => readMany(life, verb, kind, "during a restore (SNAP-018)")),
-    ))
+    const read = async (verb: "list" | "snapshot"): Promise<void> => {
+      const reading = await readMany(life, verb, kind, "during a restore (SNAP-018)");
       assertAmong(life, { ...reading, isInstant: true }, states);
-  });
+    };
+    await Promise.all([read("list"), snapshots(claims) && moment < 4 && read("snapshot")]);
+  };
+  await Promise.all([look(0), during(life.restore(made), look)]);
   await life.compare(random);
 };
 
@@ -133,9 +134,10 @@ export const disturb =
     const [one, two] = [madeSnapshot(life, random, size), madeSnapshot(life, random, 2)];
     const what = `restore ${one.text}, and ${by === "abort" ? "abort it" : `restore ${two.text}`} on its way`;
     life.say(what);
+    for (const ref of model.refs()) await life.get(ref, life.drafts.fullest(ref.kind));
     const controller = new AbortController();
     const answer = rejection(backend.restore(one.bytes, { signal: controller.signal }));
-    await pause(random);
+    for (let i = random.below(4); i >= 0; i--) await pause(random);
     if (by === "abort") controller.abort();
     else await life.longAnswer(what, rejection(backend.restore(two.bytes)), size);
     const refusal = await life.longAnswer(what, answer, size);
@@ -151,8 +153,11 @@ export const disturb =
     } else if (refusal === undefined) model.restore(one.entries);
     else if (!BackendError.is(refusal.value, "aborted"))
       fail(`${what}: it was ${String(refusal.value)}`);
-    else if (refusal.value.outcome === "unknown")
+    else if (refusal.value.outcome === "unknown") {
+      for (const entry of [...one.entries.values()].slice(0, 16))
+        await assertOneAnswer(life, { ref: entry.ref, entry }, 1);
       await learnRestored(life, random, model.entries(), one.entries);
+    }
     await life.compare(random);
   };
 
