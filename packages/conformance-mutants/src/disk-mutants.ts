@@ -94,7 +94,7 @@ export const diskMutants: readonly Mutant[] = [
     id: "disk-leftover-in-the-way",
     title: "cannot write while a file that an earlier write was ended in is there",
     breaks: ["DUR-008", "DUR-009", "DUR-011"],
-    says: /the same write once more/,
+    says: /apply a once more/,
     make: onDisk((disk, reached) => ({
       write: async (path, bytes) => {
         if ((await disk.list("")).includes(path)) {

@@ -18,7 +18,7 @@ export const jobMutants: readonly Mutant[] = [
     id: "job-named-by-label",
     title: "calls a job by its label, whatever its id",
     breaks: ["CORE-038"],
-    says: /apply of .*identified.*"identified", it is "display"/,
+    says: /apply of .*identified.*"identified", got "display"/,
     make: reading((ref, text) => ({ ...ref, name: /^job "(.*?)"/m.exec(text)?.[1] ?? ref.name })),
   },
   {

@@ -188,7 +188,7 @@ export const lifecycleMutants: readonly Mutant[] = [
     id: "failed-recommends-retry",
     title: "asks for retries of what cannot succeed",
     breaks: ["CORE-114"],
-    says: /list of a failed store: retryable: expected false/,
+    says: /list of a failed store: retryable of the error: expected false/,
     make: durable(recommendsRetries),
   },
   {
@@ -209,7 +209,7 @@ export const lifecycleMutants: readonly Mutant[] = [
     id: "failed-says-nothing",
     title: "does not say why it has failed",
     breaks: ["CORE-115"],
-    says: /lastError of a failed store says nothing/,
+    says: /a failed store has no lastError/,
     make: durable((sound, reached) => ({
       diagnostics: () => {
         const diagnostics = sound.diagnostics();

@@ -113,7 +113,7 @@ export const narrowMutants: readonly Mutant[] = [
     id: "unchanged-without-namespace",
     title: "leaves the namespace out of the answer where nothing changed",
     breaks: ["CORE-040"],
-    says: /: reference/,
+    says: /namespace of the reference/,
     make: inMemory((sound, reached) => ({
       apply: async (...args) => {
         const { ref, ...result } = await sound.apply(...args);

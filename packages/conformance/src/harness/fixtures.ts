@@ -138,7 +138,7 @@ export class Fixtures {
   /** Whether there are manifests of this kind that the backend takes. */
   canWrite(domain: KindDomain): boolean {
     return (
-      takesPlainNames(domain) && this.#written.some((format) => this.#canSay(domain.kind, format))
+      takesPlainNames(domain) && this.#written.some((format) => this.canSay(domain.kind, format))
     );
   }
 
@@ -176,12 +176,12 @@ export class Fixtures {
   /** What an envelope of the subject's has inside; `native` is a payload that no format has a name for. */
   #payloadFormat(kind: string): ResourceFormat {
     const isText = (format: ResourceFormat): boolean =>
-      format !== "native" && this.#canSay(kind, format);
+      format !== "native" && this.canSay(kind, format);
     return this.#written.find(isText) ?? "native";
   }
 
   #formatFor(kind: string): ResourceFormat {
-    const isTaken = (format: ResourceFormat): boolean => this.#canSay(kind, format);
+    const isTaken = (format: ResourceFormat): boolean => this.canSay(kind, format);
     if (isTaken(this.format)) return this.format;
     return this.#written.find(isTaken) ?? this.format;
   }
@@ -203,10 +203,10 @@ export class Fixtures {
         : namedKinds(kinds)
             .filter((domain) => takesNamespaces(domain) && takesPlainNames(domain))
             .map(({ kind }) => kind);
-    return names.filter((kind) => this.#canSay(kind, format));
+    return names.filter((kind) => this.canSay(kind, format));
   }
 
-  #canSay(kind: string, format: ResourceFormat): boolean {
+  canSay(kind: string, format: ResourceFormat): boolean {
     const isClaimed = formatsOf(this.#capabilities, kind).includes(format);
     // An adapter may add formats that only a subject's own manifests can be in.
     return isClaimed && this.#written.includes(format) && (format !== "hcl" || kind === "Job");

@@ -155,7 +155,11 @@ export const lifeRequirements: readonly Requirement[] = [
           ...times(20, [race, 2]),
         ],
         [fill, ...times(6, together, ...overlaps, ...overlaps), restart, together],
-        [fill, follow, ...times(30, abort), ...times(2, [abortAll, 140])],
+        [fill, follow, ...times(30, abort), [abortAll("at once"), 160]],
+        [
+          [abortAll("after the first answer"), 270],
+          [abortAll("at once"), 160],
+        ],
         [
           [heavy, 140],
           ...overlaps,
@@ -163,6 +167,7 @@ export const lifeRequirements: readonly Requirement[] = [
           ...times(5, abort, [race, 2]),
           [heavy, 300],
           [load, 18],
+          move,
           [heavy, 1],
           [beside("snapshot"), 1],
           [beside("list"), 1],
@@ -220,7 +225,7 @@ export const lifeRequirements: readonly Requirement[] = [
     isBroad: true,
     check: living(
       [
-        [[lag, 2_200], kill, [lag, 12]],
+        [[lag, 2_200], kill, [lag, 12], follow, [climb, 5], compare, stall, [climb, 270]],
         [
           [heavy, 300],
           [lag, 70],
@@ -347,6 +352,8 @@ export const lifeRequirements: readonly Requirement[] = [
         [
           ...paces.flatMap((pace) => times(2, [acknowledge(pace), 8])),
           [acknowledge(), 12],
+          [acknowledge(), 140],
+          anew,
           [acknowledge(), 140],
           kill,
           outrun,
@@ -477,6 +484,9 @@ export const lifeRequirements: readonly Requirement[] = [
       fill,
       follow,
       ...[6, 7, 8, 10, 2_200, 300].flatMap((n): Script => [[disconnect, n], compare, [write, 4]]),
+      anew,
+      [disconnect, 1_100],
+      compare,
       anew,
       [missRestore, 1_100],
       anew,

@@ -56,9 +56,12 @@ export const words: readonly string[] = [
   ],
 ];
 const pieces = [
-  ..." \n\n\n\t:#-?,[]{}&*!|>%@`'\"\\=.~a0\u00e9\u00a0\u{1f600}",
+  ..." \n\n\n\t:#-?,[]{}&*!|>%@`'\"\\=.~/<$u0\u00e9\u00a0\u{1f600}",
   ...["\r\n", "%{a}", "e\u0301", "---"],
 ];
+
+/** Each piece beside each other one. */
+export const neighbours: readonly string[] = pieces.map((piece) => pieces.join(piece));
 
 /** One of those words, or a few of those pieces. */
 export function trap(random: Random): string {
@@ -92,7 +95,10 @@ export class Drafts {
     const isExact = backend.capabilities.fidelity === "bytes";
     this.takesAnyReference = this.#fixtures.takesAnything("native");
     this.takesBytes = isExact && this.takesAnyReference;
-    this.takesText = isExact && this.#fixtures.takesAnything("json", "yaml");
+    const { kinds, formats } = backend.capabilities;
+    const isUniform = kinds === "any" || kinds.every((kind) => !kind.formats && !kind.fidelity);
+    const hasBoth = formats.includes("json") && formats.includes("yaml");
+    this.takesText = isExact && isUniform && hasBoth && !this.#fixtures.isBrought;
   }
 
   /** The formats that a kind is applied in, and read in. */

@@ -4,8 +4,6 @@ import {
   type ApplyResult,
   type BackendError,
   type Capabilities,
-  decodeSnapshot,
-  encodeSnapshot,
   type ErrorCode,
   referenceKey,
   type Resource,
@@ -36,11 +34,11 @@ import { shows } from "../shows.ts";
 import { snapshots } from "../snapshot-claims.ts";
 import { type Condition, unconditional } from "./conditions.ts";
 import { Drafts, type Entry, tell } from "./drafts.ts";
-import { Model, type Present, refOf, sameBytes, snapshotOf } from "./model.ts";
+import { Model, type Present, refOf, sameBytes } from "./model.ts";
 import type { Random } from "./random.ts";
 import { populate, type Population, tellReference } from "./references.ts";
 import { assertShows, formatShown, showsEntry } from "./shows-entry.ts";
-import { assertAmong, itemsOf } from "./states.ts";
+import { assertListed, assertSnapshot } from "./states.ts";
 import { Watches } from "./watches.ts";
 
 /** A snapshot and what it holds. */
@@ -357,22 +355,9 @@ export class Life {
       model.positions.set(kind + place, BigInt(position));
     }
     const due = model.listed(kind, namespace);
-    for (let i = 0; i < Math.max(items.length, due.length); i++) {
-      const [item, present] = [items[i], due[i]];
-      const [found, wanted] = [item?.ref, present?.entry.ref].map(
-        (ref) => ref && referenceKey(ref),
-      );
-      if (item === undefined || present === undefined || found !== wanted) {
-        const isMissing =
-          present !== undefined && !items.some(({ ref }) => referenceKey(ref) === wanted);
-        const isDue = due.some(({ entry }) => referenceKey(entry.ref) === found);
-        const fault = isMissing
-          ? `${name(present.entry.ref)} is missing`
-          : `${name(item?.ref)} ${isDue ? "is out of order, or there twice" : "should not be there"}`;
-        return fail(
-          `${what} (CORE-070): ${fault}, at item ${i + 1} (${due.length} expected, ${items.length} found)`,
-        );
-      }
+    assertListed(items, due, what);
+    for (const [i, present] of due.entries()) {
+      const item = items[i] as Resource;
       const about = `${what}, ${tellReference(present.entry.ref)}`;
       assertShows(backend, present.entry, format, item, about);
       model.learn(referenceKey(item.ref), present, item.revision);
@@ -420,15 +405,10 @@ export class Life {
 
   /** Takes a snapshot, which must be that of the model. */
   async snapshot(): Promise<Uint8Array> {
-    const bytes = await this.longAnswer("snapshot", this.backend.snapshot());
-    const entries = this.model.entries();
-    const due = snapshotOf(entries.values());
-    if (Buffer.compare(bytes, due) === 0) return bytes;
-    const what = `a snapshot of ${entries.size} resources (SNAP-002)`;
-    if (/^o|overwritten by/.test(Buffer.from(bytes).toString()))
-      fail(`${what} has bytes that a caller has overwritten (SNAP-012)`);
-    assertAmong(this, { what, items: itemsOf(bytes), isInstant: true }, [entries]);
-    assertBytes(bytes, encodeSnapshot(decodeSnapshot(bytes)), `${what}: order and encoding`);
+    const body = await this.longAnswer("snapshot", this.backend.snapshot());
+    const bytes = new Uint8Array(body);
+    this.scribble({ body });
+    assertSnapshot(this, bytes);
     return bytes;
   }
 
@@ -505,8 +485,4 @@ export class Life {
     for (const handle of this.handles) void rejection(handle.close());
     void rejection(this.instance.discard());
   }
-}
-
-function name(ref: ResourceRef | undefined): string {
-  return ref === undefined ? "none" : tellReference(ref);
 }

@@ -13,7 +13,7 @@ import {
   type Watch,
   type WatchEvent,
 } from "@engenho/sdk";
-import { fail, show } from "../assertions.ts";
+import { fail, rejection, show } from "../assertions.ts";
 import { withPatience } from "../patience.ts";
 import { noteProgress } from "../requirement-scope.ts";
 import { isSkip } from "../skip-signal.ts";
@@ -157,8 +157,8 @@ export class Reader {
     if (!isSkip(limit) || key === undefined || this.#wasProbed) throw limit;
     this.#wasProbed = true;
     this.#life.say(`apply ${tellReference(refOf(key))}, of which ${this.name} has missed a change`);
-    await this.#life.apply(this.#life.drafts.fresh(new Random(1), refOf(key)));
-    await this.settle();
+    const entry = this.#life.drafts.fresh(new Random(1), refOf(key));
+    if (!(await rejection(this.#life.apply(entry)))) await this.settle();
     throw limit;
   }
 

@@ -3,14 +3,15 @@
 import {
   type Cursor,
   decodeSnapshot,
+  encodeSnapshot,
   referenceKey,
   type Resource,
   type Revision,
 } from "@engenho/sdk";
-import { fail } from "../assertions.ts";
+import { assertBytes, fail } from "../assertions.ts";
 import type { Entry } from "./drafts.ts";
 import type { Life } from "./life.ts";
-import { refOf } from "./model.ts";
+import { type Present, refOf, snapshotOf } from "./model.ts";
 import { tellReference } from "./references.ts";
 import { showsEntry } from "./shows-entry.ts";
 
@@ -95,4 +96,35 @@ export async function assertLeft(
   }
   await left.discard();
   assertAmong(life, { what, items, isInstant }, states);
+}
+
+/** Fails unless a list has just these resources, in this order. */
+export function assertListed(
+  items: readonly Resource[],
+  due: readonly Present[],
+  what: string,
+): void {
+  const found = items.map(({ ref }) => referenceKey(ref));
+  const wanted = due.map(({ entry }) => referenceKey(entry.ref));
+  const at = [...found, ""].findIndex((key, i) => key !== (wanted[i] ?? ""));
+  if (at < 0) return;
+  const [is = "", should] = [found[at], wanted[at]];
+  const fault =
+    should !== undefined && !found.includes(should)
+      ? `${tellReference(refOf(should))} is missing`
+      : `${tellReference(refOf(is))} ${wanted.includes(is) ? "is out of order, or there twice" : "should not be there"}`;
+  fail(
+    `${what} (CORE-070): ${fault}, at item ${at + 1} (${due.length} expected, ${items.length} found)`,
+  );
+}
+
+/** Fails unless it is the snapshot of the model. */
+export function assertSnapshot(life: Life, bytes: Uint8Array): void {
+  const entries = life.model.entries();
+  if (Buffer.compare(bytes, snapshotOf(entries.values())) === 0) return;
+  const what = `a snapshot of ${entries.size} resources (SNAP-002)`;
+  if (/^o|overwritten by/.test(Buffer.from(bytes).toString()))
+    fail(`${what} has bytes that a caller has overwritten (SNAP-012)`);
+  assertAmong(life, { what, items: itemsOf(bytes), isInstant: true }, [entries]);
+  assertBytes(bytes, encodeSnapshot(decodeSnapshot(bytes)), `${what}: order and encoding`);
 }

@@ -1,7 +1,7 @@
 /** CORE 055 and 056: callers that give up. */
 
-import { applyNamed, assertSamples } from "../../harness/apply-manifests.ts";
-import { assertEqual, rejection } from "../../harness/assertions.ts";
+import { applyNamed } from "../../harness/apply-manifests.ts";
+import { assertEqual, assertResolves, rejection } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { fixturesOf } from "../../harness/fixtures.ts";
 import { abortEach, linger, scripted } from "../../harness/lives/index.ts";
@@ -30,11 +30,13 @@ export const abortRequirements: readonly Requirement[] = [
 
 async function abortedSignalsReject({ backend }: CheckContext): Promise<void> {
   const present = await applyNamed(backend, "present");
+  const read = () => assertResolves(backend.get(present.ref, present.format), "get");
+  const { revision } = await read();
   const signal = AbortSignal.abort(new Error("given up"));
   // A cached answer and `unchanged` are shortcuts around the signal.
   for (const { call } of verbCalls(present).filter(isRead)) await rejection(call(backend));
   for (const each of [present, fixturesOf(backend).manifest({ name: "present", value: 2 })])
     await assertVerbsReject(backend, each, "aborted", "with an aborted signal", { signal });
   assertEqual(backend.subscriberCount(), 0, "watches after the refusals");
-  await assertSamples(backend, [present], " after the refusals");
+  assertEqual((await read()).revision, revision, "revision after the refusals");
 }

@@ -2,6 +2,7 @@
 
 import { assertEqual, assertRejects } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
+import { maxBodyBytesOf } from "../../harness/kind-claims.ts";
 import { coreMust } from "../chapters.ts";
 import { takesConditions } from "../takes-anything.ts";
 import { malformedManifests } from "./malformed-manifests.ts";
@@ -125,10 +126,11 @@ export const applyRequirements: readonly Requirement[] = [
 ];
 
 async function malformedManifestsAreRefused({ backend }: CheckContext): Promise<void> {
-  const { formats, maxBodyBytes, kinds } = backend.capabilities;
-  const limits = kinds === "any" ? [] : kinds.map((kind) => kind.maxBodyBytes ?? maxBodyBytes);
+  const { capabilities } = backend;
   for (const { what, format, body } of malformedManifests()) {
-    if (!formats.includes(format) || body.length > Math.min(maxBodyBytes, ...limits)) continue;
+    const own = maxBodyBytesOf(capabilities, format === "hcl" ? "Job" : "ConfigMap");
+    const limit = Math.min(own, capabilities.maxBodyBytes);
+    if (!capabilities.formats.includes(format) || body.length > limit) continue;
     const applying = `apply of ${what} as ${format}`;
     await assertRejects(backend.apply(format, body), "invalid_manifest", applying, {
       outcome: "none",

@@ -26,7 +26,7 @@ import {
 import { suiteFormats } from "../../harness/suite-manifest.ts";
 import { assertKept } from "../../harness/kept-fields.ts";
 import { everyFormat, scripted } from "../../harness/lives/index.ts";
-import { verbCalls } from "../../harness/verb-calls.ts";
+import { referenceCalls, verbCalls } from "../../harness/verb-calls.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 
@@ -152,11 +152,8 @@ async function claimsAreComplete({ backend, capabilities }: CheckContext): Promi
 
 function assertSubset(claim: string, values: readonly string[], known: readonly string[]): void {
   assert(Array.isArray(values), `capabilities.${claim} is not a list`);
-  for (const value of values)
-    assert(
-      known.includes(value),
-      `capabilities.${claim} has "${value}", not one of ${known.join(", ")}`,
-    );
+  const odd = values.filter((value) => !known.includes(value));
+  assert(odd.length === 0, `capabilities.${claim} has "${odd[0]}", not one of ${known.join(", ")}`);
 }
 
 async function unclaimedVerbsAreUnsupported({
@@ -227,7 +224,7 @@ async function bodySizeIsLimited({ backend, capabilities }: CheckContext): Promi
   );
   const fixtures = fixturesOf(backend);
   for (const { ref: own, limit: most } of limitedKinds(backend))
-    for (const as of fixtures.formats.filter((each) => fixtures.takes(each, own.kind))) {
+    for (const as of fixtures.formats.filter((each) => fixtures.canSay(own.kind, each))) {
       const long = fixtures.manifestOf(own, { format: as, value: "a".repeat(most + 1) }).body;
       await assertRejects(backend.apply(as, long), "too_large", `too large a ${own.kind} in ${as}`);
     }
@@ -248,11 +245,7 @@ async function kindsAreAsClaimed({ backend, capabilities }: CheckContext): Promi
   if (kinds === "any" || takesOtherKinds(kinds)) {
     const { ref, format, body } = fixtures.manifest({ kind: "NeverHeardOf", name: "one" });
     await assertResolves(backend.apply(format, body), "apply of a kind that nobody has heard of");
-    assertEqual(
-      (await backend.get(ref, format)).ref.kind,
-      "NeverHeardOf",
-      "kind of what was applied",
-    );
+    assertEqual((await backend.get(ref, format)).ref.kind, ref.kind, "kind of what was applied");
   }
   if (kinds === "any") return;
   for (const { kind, scope } of namedKinds(kinds).filter((domain) => fixtures.canWrite(domain))) {
@@ -273,15 +266,11 @@ async function kindsAreAsClaimed({ backend, capabilities }: CheckContext): Promi
     const applying = backend.apply(another.format, another.body);
     await assertRejects(applying, "invalid_reference", "apply of another kind", { field: "kind" });
   }
-  await assertRejects(backend.get(ref, format), "invalid_reference", "get of another kind", {
-    field: "kind",
-  });
-  await assertRejects(
-    backend.list(ref.kind, undefined, format),
-    "invalid_reference",
-    "list of another kind",
-    { field: "kind" },
-  );
+  for (const { verb, call } of referenceCalls(ref, format))
+    if (capabilities.verbs.includes(verb))
+      await assertRejects(call(backend), "invalid_reference", `${verb} of another kind`, {
+        field: "kind",
+      });
 }
 
 async function unclaimedPreconditionsAreUnsupported({

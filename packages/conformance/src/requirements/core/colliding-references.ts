@@ -42,6 +42,8 @@ export const collidingReferences: readonly Group[] = [
     ...standIns.map((namespace) => ({ kind: "Absent", namespace, name: "x" })),
   ],
   ...["x", "\u{1f600}", "%"].map(longAlike),
+  // A hash may be of a folded name.
+  [folded("e"), ...["E", "\u00e9", "e\u0301", "e "].map(folded)],
 ];
 
 /** References that are the same when their fields are cut to any length, whichever end is left. */
@@ -72,4 +74,8 @@ function joinedAlike(
     refOf(start, `b${between}c`, end),
     refOf(start, "b", `c${between}${end}`),
   ];
+}
+
+function folded(end: string): ResourceRef {
+  return { kind: "Folded", name: "n".repeat(250) + end };
 }

@@ -7,7 +7,6 @@ import {
   assertReference,
   assertRejects,
   assertResolves,
-  show,
 } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { Fixtures, fixturesOf, type Manifest } from "../../harness/fixtures.ts";
@@ -124,17 +123,6 @@ function alsoNative(capabilities: Capabilities, fixtures: Fixtures): readonly Ma
     .filter(({ ref: { kind } }) => formatsOf(capabilities, kind).includes("native"));
 }
 
-async function nativeIsKeptAsSpelled({ backend }: CheckContext): Promise<void> {
-  const { ref, body } = unusualEnvelope(backend);
-  const { ref: applied } = await backend.apply("native", body);
-  assertReference(applied, ref, "apply of an unusual spelling");
-  assertBytes(
-    (await backend.get(applied, "native")).body,
-    body,
-    "an envelope in an unusual spelling, read back",
-  );
-}
-
 async function unlabelledPayloadIsRecognised({
   backend,
   capabilities,
@@ -154,13 +142,8 @@ async function unlabelledPayloadIsRecognised({
     // What a subject writes as YAML may be JSON too, and is recognised as that.
     if (fixtures.isBrought) assertEqual(fixtures.valueOf(read), value, `${what}: value`);
     else assertKept(capabilities, { format, body: payload }, read, what);
-    for (const other of formats) {
-      assertEqual(
-        (await backend.get(ref, other)).format,
-        other,
-        `format of an unlabelled ${format} payload read as ${other}`,
-      );
-    }
+    for (const other of formats)
+      assertEqual((await backend.get(ref, other)).format, other, `${what}, then as ${other}`);
   }
 }
 
@@ -176,18 +159,10 @@ async function otherPayloadsAreOpaque({ backend, capabilities }: CheckContext): 
   for (const [what, payload] of Object.entries(payloads)) {
     const body = encodeEnvelope({ ref, payload });
     await backend.apply("native", body);
-    for (const format of textFormatsOf(capabilities, ref.kind)) {
-      await assertRejects(
-        backend.get(ref, format),
-        "unsupported_format",
-        `get as ${format} of an envelope with ${what}`,
-      );
-    }
-    assertBytes(
-      (await backend.get(ref, "native")).body,
-      body,
-      `get as native of an envelope with ${what}`,
-    );
+    const about = `get of an envelope with ${what}`;
+    for (const format of textFormatsOf(capabilities, ref.kind))
+      await assertRejects(backend.get(ref, format), "unsupported_format", `${about} as ${format}`);
+    assertBytes((await backend.get(ref, "native")).body, body, about);
   }
 }
 
@@ -206,11 +181,8 @@ async function damagedEnvelopesAreRefused({ backend }: CheckContext): Promise<vo
     "no ref": [0xa1, ...payloadItem],
   };
   for (const [what, bytes] of Object.entries(bodies)) {
-    await assertRejects(
-      backend.apply("native", Uint8Array.from(bytes)),
-      "invalid_manifest",
-      `apply of an envelope with ${what}: ${show(bytes.length)} bytes`,
-    );
+    const applying = backend.apply("native", Uint8Array.from(bytes));
+    await assertRejects(applying, "invalid_manifest", `apply of an envelope with ${what}`);
   }
   assertEqual(backend.resourceCount(), 0, "resources after the refusals");
 }
@@ -221,9 +193,11 @@ async function emptyPayloadIsAResource({ backend }: CheckContext): Promise<void>
   assertEqual((await backend.apply("native", body)).operation, "created", "operation");
   const read = await assertResolves(backend.get(ref, "native"), "get of an empty payload");
   assertBytes(read.body, body, "get");
-  assertEqual(
-    (await backend.apply("native", body)).operation,
-    "unchanged",
-    "operation of the second apply",
-  );
+  assertEqual((await backend.apply("native", body)).operation, "unchanged", "second operation");
+}
+
+async function nativeIsKeptAsSpelled({ backend }: CheckContext): Promise<void> {
+  const { ref, body } = unusualEnvelope(backend);
+  assertReference((await backend.apply("native", body)).ref, ref, "apply of an unusual spelling");
+  assertBytes((await backend.get(ref, "native")).body, body, "get of an unusual spelling");
 }

@@ -66,8 +66,9 @@ async function failedStoresOpenAnew(context: CheckContext): Promise<void> {
   await assertVerbsWork(reopened, "on a store opened anew after a failure");
   const other = await context.openAnother();
   await other.fail();
-  const [failing, closing] = [applyNamed(other.backend, "last"), rejection(other.backend.close())];
-  await rejection(failing);
+  const failing = [..."abcd"].map((name) => rejection(applyNamed(other.backend, name)));
+  const closing = rejection(other.backend.close());
+  await Promise.race(failing);
   await assertVerbsReject(other.backend, kept, "closed", "of a store that fails while it closes");
   await closing;
 }

@@ -95,10 +95,7 @@ async function translationIsLossless({ backend, capabilities }: CheckContext): P
 
 async function untranslatableIsUnsupported(context: CheckContext): Promise<void> {
   const { backend, capabilities } = context;
-  for (const [name, value] of [
-    ["infinity", ".inf"],
-    ["nan", ".nan"],
-  ] as const) {
+  for (const [name, value] of Object.entries({ infinity: ".inf", nan: ".nan" })) {
     const body = `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}, namespace: default}\ndata: ${value}\n`;
     const { ref: applied } = await backend.apply("yaml", encoder.encode(body));
     await assertRejects(

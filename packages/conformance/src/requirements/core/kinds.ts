@@ -23,8 +23,10 @@ import {
   namedKinds,
   takesName,
 } from "../../harness/kind-claims.ts";
+import { nextTurn } from "../../harness/next-turn.ts";
 import { restores } from "../../harness/snapshot-claims.ts";
 import { snapshotEntry } from "../../harness/snapshot-entry.ts";
+import { verbCalls } from "../../harness/verb-calls.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 
@@ -86,15 +88,7 @@ function defaultNamespaceOf({ defaultNamespace }: KindDomain): string | undefine
 
 /** A legal name that a kind does not take; undefined if it takes every one that is tried. */
 function refusedName(domain: KindDomain): string | undefined {
-  const tried = [
-    "Upper",
-    "under_score",
-    "two words",
-    "a/b",
-    "\u00fcml\u00e4ut",
-    "-",
-    "n".repeat(200),
-  ];
+  const tried = ["Upper", "under_score", "a b", "a/b", "\u00fcml\u00e4ut", "-", "n".repeat(200)];
   return tried.find((name) => !takesName(domain, name));
 }
 
@@ -110,9 +104,7 @@ async function namesAreAsClaimed(context: CheckContext): Promise<void> {
   const { capabilities } = context;
   const fixtures = fixturesOf(context.backend);
   for (const { kind, claimed } of narrowed(capabilities, fixtures, refusedName)) {
-    const isCluster = narrowed(capabilities, fixtures, misplaced).some(
-      (one) => one.kind === kind && one.claimed !== null,
-    );
+    const isCluster = domainOf(capabilities.kinds, kind)?.scope === "cluster";
     const place = isCluster ? { namespace: null } : {};
     await assertRefused(context, fixtures.manifest({ kind, name: claimed, ...place }), "name");
   }
@@ -126,14 +118,9 @@ async function assertRefused(
 ): Promise<void> {
   const what = `${formatReference(ref)}, which its kind does not take`;
   const refused = { field, outcome: "none" } as const;
-  await assertRejects(
-    backend.apply(format, body),
-    "invalid_reference",
-    `apply of ${what}`,
-    refused,
-  );
-  await assertRejects(backend.get(ref, format), "invalid_reference", `get of ${what}`, { field });
-  await assertRejects(backend.delete(ref), "invalid_reference", `delete of ${what}`, refused);
+  for (const { verb, call } of verbCalls({ ref, format, body }))
+    if (["apply", "get", "delete"].includes(verb))
+      await assertRejects(call(backend), "invalid_reference", `${verb} of ${what}`, refused);
   const snapshot = encodeSnapshot([snapshotEntry({ ref, format, body })]);
   if (restores(backend.capabilities))
     await assertRejects(backend.restore(snapshot), "invalid_reference", `restore of ${what}`);
@@ -197,6 +184,7 @@ async function defaultNamespacesAreAsClaimed({
       assertEqual(items.map(({ ref }) => ref.name).join(), "placed", `list after apply of ${how}`);
       await backend.get(written.ref, read.format);
       await backend.delete(read.ref);
+      await nextTurn(); // some cache only while nothing is written
       for (const { ref, format } of [written, read])
         await assertRejects(backend.get(ref, format), "not_found", `get of the deleted ${how}`);
       assertEqual(backend.resourceCount(), 0, `resources after the delete of ${how}`);

@@ -1,20 +1,21 @@
 /** CORE 001–009: opening, isolation, closing. */
 
-import { BackendError, type StoreBackend } from "@engenho/sdk";
+import { type BackendError, encodeSnapshot, type StoreBackend } from "@engenho/sdk";
 import { applyNamed } from "../../harness/apply-manifests.ts";
 import {
   assert,
   assertEqual,
   assertRejects,
   assertResolves,
-  fail,
   rejection,
 } from "../../harness/assertions.ts";
-import type { CheckContext } from "../../harness/check-context.ts";
+import type { CheckContext, Instance } from "../../harness/check-context.ts";
 import { isQuickLook } from "../../harness/check-settings.ts";
 import { fixturesOf, type Manifest } from "../../harness/fixtures.ts";
 import { climb, compare, follow, scripted } from "../../harness/lives/index.ts";
 import { withPatience } from "../../harness/patience.ts";
+import { restores } from "../../harness/snapshot-claims.ts";
+import { snapshotEntry } from "../../harness/snapshot-entry.ts";
 import { assertVerbsReject, isRead, verbCalls } from "../../harness/verb-calls.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
@@ -75,7 +76,7 @@ export const lifecycleRequirements: readonly Requirement[] = [
       "`close` waits for the writes that were accepted before it; none of them is left without an answer.",
     why: "A caller whose promise never settles hangs, and one whose write was dropped silently believes that it is stored.",
     fix: "Count the writes that were accepted, let `close` wait for them, and reject what is left after a bound with `closed` and outcome `unknown`.",
-    check: closeAnswersAcceptedWrites,
+    check: closeWaitsForWrites,
   }),
   coreMust({
     id: "CORE-007",
@@ -83,8 +84,10 @@ export const lifecycleRequirements: readonly Requirement[] = [
     why: "`await using` is how most code closes a store; one that it leaves open keeps its lock and its timers.",
     fix: "Let `[Symbol.asyncDispose]` call `close` and return its promise.",
     check: async ({ backend }) => {
-      await closedVerbsReject(backend, () => backend[Symbol.asyncDispose]());
-      assertEqual(backend.diagnostics().state, "closed", "state after the block");
+      await closedVerbsReject(backend, async () => {
+        await backend[Symbol.asyncDispose]();
+        assertEqual(backend.diagnostics().state, "closed", "state after the block");
+      });
     },
   }),
   coreMust({
@@ -128,29 +131,49 @@ async function diagnosticsAreTrue(context: CheckContext): Promise<void> {
   await scripted(climb, follow)(context);
 }
 
-async function closeAnswersAcceptedWrites(context: CheckContext): Promise<void> {
-  const { backend, capabilities } = context;
-  const accepted: Manifest[] = [];
+async function closeWaitsForWrites(context: CheckContext): Promise<void> {
   const length = isQuickLook(context.lives) ? 20 : 140;
-  const writes = Array.from({ length }, async (_, i) => {
-    accepted.push(await applyNamed(backend, `accepted-${i}`));
-  }).map(rejection);
+  const names = Array.from({ length }, (_, i) => `accepted-${i}`);
+  for (const store of [context, await context.openAnother()]) {
+    const writes = names.map((name) => applyNamed(store.backend, name));
+    await closeAmid(store, writes, store === context);
+  }
+  if (!restores(context.capabilities)) return;
+  const other = await context.openAnother();
+  const manifests = names.map((name) => fixturesOf(other.backend).manifest({ name }));
+  const first = applyNamed(other.backend, "accepted-0");
+  const restoring = other.backend.restore(encodeSnapshot(manifests.map(snapshotEntry)));
+  await closeAmid(other, [first, restoring.then(() => manifests.at(-1) ?? first)]);
+}
+
+/** Closes at once, or when the first of these writes has answered: by then the others are not new. */
+async function closeAmid(
+  store: Instance,
+  writes: readonly Promise<Manifest>[],
+  isAtOnce = false,
+): Promise<void> {
+  const { backend } = store;
   // The last one in a queue is given up, and those before it are still waited for.
   const last = new AbortController();
-  void rejection(backend.delete(fixturesOf(backend).ref("none"), { signal: last.signal }));
-  await Promise.race(writes);
+  if (writes.length > 2)
+    void rejection(backend.delete(fixturesOf(backend).ref("none"), { signal: last.signal }));
+  if (!isAtOnce) await Promise.race(writes);
   last.abort();
-  const began = performance.now();
+
   await backend.close();
-  const isPrompt = performance.now() - began < 1_000;
-  const answers = await withPatience(Promise.all(writes), "writes before close were not answered");
-  const refusal = answers.find((answer) => answer !== undefined)?.value;
-  if (isPrompt && BackendError.is(refusal, "closed") && refusal.outcome === "none")
-    fail(
-      `close has not waited for ${length - accepted.length} of ${length} applies that were under way: ${refusal.message}`,
-    );
-  if (capabilities.durability === "none") return;
-  const reopened = await context.reopen();
-  for (const { ref, format } of accepted)
-    await assertResolves(reopened.get(ref, format), `get of ${ref.name}, which was acknowledged`);
+  const count = backend.resourceCount();
+  const answers = await withPatience(Promise.allSettled(writes), "a write has not answered");
+  const errors = answers.flatMap((each) => ("reason" in each ? [each.reason as BackendError] : []));
+  // At its bound close gives up, and what was on its way then is unknown.
+  if (!isAtOnce && errors.every(({ outcome }) => outcome === "none")) {
+    assert(backend.resourceCount() <= count, "a write has landed after close resolved");
+    const dropped = errors.filter(({ code }) => code === "closed").length;
+    assertEqual(dropped, 0, `of ${writes.length} earlier writes, those that close has refused`);
+  }
+  const reopened = backend.capabilities.durability === "none" ? undefined : await store.reopen();
+  for (const answer of answers)
+    if (answer.status === "fulfilled" && reopened !== undefined) {
+      const { ref, format } = answer.value;
+      await assertResolves(reopened.get(ref, format), `get of ${ref.name}, which was acknowledged`);
+    }
 }

@@ -1,7 +1,6 @@
 /** Bodies that are no manifests. */
 
 import type { ResourceFormat } from "@engenho/sdk";
-import { concat } from "../../harness/cbor-spellings.ts";
 
 /** A body that apply must refuse as `invalid_manifest`. */
 export interface MalformedManifest {
@@ -11,7 +10,7 @@ export interface MalformedManifest {
 }
 
 const encoder = new TextEncoder();
-const head = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: default}\n";
+const head = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: default}\nspec: {}\n";
 const aliases = Array.from(
   { length: 12 },
   (_, i) => `l${i + 1}: &l${i + 1} [${"*l0, ".repeat(10).replaceAll("l0", `l${i}`)}]`,
@@ -109,14 +108,14 @@ export const malformedManifests = (): readonly MalformedManifest[] => [
   ...table("native", native),
 ];
 
-/** Texts come a second time with blank lines behind them: a large body may take a faster parser. */
+/** Texts come again with blank lines before the fault: a large body may be parsed less strictly, or in part. */
 function table(format: ResourceFormat, bodies: typeof yaml): MalformedManifest[] {
-  return Object.entries(bodies).flatMap(([what, given]) => {
-    const body = typeof given === "string" ? encoder.encode(given) : given;
-    return (what.includes("duplicate") ? [0, 70_000, 300_000] : [0, 70_000]).map((more) => ({
-      what: more === 0 ? what : `${what} and ${more} blank lines`,
-      format,
-      body: concat([body, new Uint8Array(format === "native" ? 0 : more).fill(0x0a)]),
-    }));
+  return Object.entries(bodies).flatMap(([what, text]) => {
+    if (typeof text !== "string") return { what, format, body: text };
+    const at = text.startsWith(head) ? head.length : 0;
+    return [0, 70, ...(what.includes("duplicate") ? [300] : [])].map((kB) => {
+      const padded = text.slice(0, at) + `${" ".repeat(999)}\n`.repeat(kB) + text.slice(at);
+      return { what: kB ? `${what} behind ${kB} kB` : what, format, body: encoder.encode(padded) };
+    });
   });
 }

@@ -164,21 +164,14 @@ async function invalidReferencesAreRefused({ backend, capabilities }: CheckConte
 }
 
 async function emptyNamespaceIsNone({ backend }: CheckContext): Promise<void> {
-  for (const [name, namespace] of [
-    ["empty", ""],
-    ["null", null],
-  ] as const) {
+  for (const [name, namespace] of Object.entries({ empty: "", null: null })) {
     const body = JSON.stringify({
       apiVersion: "v1",
       kind: "ConfigMap",
       metadata: { name, namespace },
     });
     const { ref } = await backend.apply("json", new TextEncoder().encode(body));
-    assertReference(
-      ref,
-      { kind: "ConfigMap", name },
-      `reference of a manifest whose namespace is ${name}`,
-    );
+    assertReference(ref, { kind: "ConfigMap", name }, `a manifest whose namespace is ${name}`);
     await backend.get({ kind: "ConfigMap", name }, "json");
   }
 }
@@ -201,9 +194,5 @@ async function groupsAreKeptApart({ backend }: CheckContext): Promise<void> {
     if (ref.kind !== kind)
       fail(`a Service of ${apiVersion} should have the kind ${kind}, it has ${ref.kind}`);
   }
-  assertEqual(
-    backend.resourceCount(),
-    3,
-    "resources: one core Service and one of each other group",
-  );
+  assertEqual(backend.resourceCount(), 3, "Services of the core and of two other groups");
 }

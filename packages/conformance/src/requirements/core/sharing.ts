@@ -1,7 +1,6 @@
 /** CORE 016–018, 020 and 021: what a store keeps, and who else may open it. */
 
 import { BackendError, type StoreBackend } from "@engenho/sdk";
-import { applyAtOnce } from "../../harness/apply-manifests.ts";
 import { assertBytes, assertEqual, fail, rejection, show } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { fixturesOf } from "../../harness/fixtures.ts";
@@ -66,7 +65,7 @@ async function whatIsKeptIsWhole(context: CheckContext): Promise<void> {
   const { backend, capabilities } = context;
   const fixtures = fixturesOf(backend);
   const applied = [1, 2].map((value) => fixtures.manifest({ name: "forgotten", value }));
-  await applyAtOnce(backend, applied);
+  for (const each of applied) await backend.apply(each.format, each.body);
   const reopened = await context.openAnew();
   const { items } = await reopened.list(fixtures.kind, undefined, fixtures.format);
   for (const { ref, format, body } of items) {

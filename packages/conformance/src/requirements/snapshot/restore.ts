@@ -181,8 +181,9 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
 ];
 
 async function samplesTravel(context: CheckContext): Promise<void> {
+  if (!context.samples.some(({ format }) => context.capabilities.formats.includes(format)))
+    context.skip("the subject has no sample in a format of the backend");
   const samples = await applySamples(context, !isQuickLook(context.lives));
-  if (samples.length === 0) context.skip("the subject has no sample in a format of the backend");
   const { backend } = await context.openAnother();
   await backend.restore(await context.backend.snapshot());
   await assertSamples(backend, samples, " in the other store");

@@ -141,11 +141,7 @@ async function everySpellingIsRead({ backend, capabilities }: CheckContext): Pro
       (manifest) => [reference(manifest.ref), envelope(manifest)] as const,
     );
     await backend.restore(snapshot(entries));
-    assertEqual(
-      backend.resourceCount(),
-      manifests.length,
-      `resources after the restore of a snapshot in ${name}`,
-    );
+    assertEqual(backend.resourceCount(), manifests.length, `resources restored from ${name}`);
     for (const manifest of manifests) {
       const what = `${formatReference(manifest.ref)}, restored from ${name}`;
       const there = await backend.get(manifest.ref, manifest.format);

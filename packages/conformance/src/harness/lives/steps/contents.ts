@@ -1,12 +1,13 @@
 /** Steps about what is written: names that are alike, bodies at the edges of blocks, texts that formats trip over. */
 
 import { referenceKey, type ResourceRef } from "@engenho/sdk";
+import { fixturesOf } from "../../fixtures.ts";
 import { maxBodyBytesOf } from "../../kind-claims.ts";
 import { snapshots } from "../../snapshot-claims.ts";
 import { weirdNames } from "../../weird-names.ts";
 import { assertLeft } from "../states.ts";
 import { over } from "../conditions.ts";
-import { type Entry, tell, trap, words } from "../drafts.ts";
+import { type Entry, neighbours, tell, trap, words } from "../drafts.ts";
 import { longestRefs, tellReference } from "../references.ts";
 import type { Act } from "./act.ts";
 import { reopen } from "./ends.ts";
@@ -136,8 +137,8 @@ export const sizes: Act = async (life, random, size) => {
   life.say(`apply bodies of many lengths, up to ${room} bytes`);
   for (let i = 0; i < 2; i++) await life.apply(drafts.draft(random, next(), "large"));
   if (drafts.takesText && room > 8_192) {
-    const text = "\u20ac\u{1f600}".repeat(Math.min(room >> 4, 30_000));
-    const entry = drafts.document(next(), "json", JSON.stringify({ text }));
+    const text = "\u20ac\u{1f600}".repeat(Math.min(room >> 4, 42_000));
+    const entry = drafts.document(next(), "json", `["${text}",9007199254740993,"no"]`);
     await life.apply(entry);
     // The second answer may come from a cache.
     for (const format of ["json", "json", "yaml", "yaml"]) await life.get(entry.ref, format);
@@ -220,8 +221,9 @@ export const respell: Act = async (life, random) => {
 
 export const translate: Act = async (life, random) => {
   const { drafts } = life;
-  if (!drafts.takesText || !life.population.isOdd) return;
-  const texts = [...words, ...Array.from({ length: 40 }, () => trap(random))];
+  const { kind } = fixturesOf(life.backend);
+  if (!drafts.takesText || maxBodyBytesOf(life.claims, kind) < 8_192) return;
+  const texts = [...words, ...neighbours, ...Array.from({ length: 40 }, () => trap(random))];
   const others =
     '[[],{},null,[[1],[]],[{"a":[]}],true,-1,9007199254740993,18446744073709551615,{"2":0,"1":0}]';
   const documents = [
@@ -238,7 +240,7 @@ export const translate: Act = async (life, random) => {
     documents.push(["json", data], ["yaml", data]);
   }
   life.say("apply texts that look like something else, and get them in the other format");
-  const ref = { kind: "ConfigMap", namespace: "no", name: "1e3" };
+  const ref = { kind, namespace: "no", name: life.population.isOdd ? "1e3" : "on" };
   if (life.watches.readers.length > 0)
     for (const format of ["json", "yaml"]) await life.watches.open({ ...ref, format });
   await life.watches.settle();

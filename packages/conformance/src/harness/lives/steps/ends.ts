@@ -36,7 +36,8 @@ async function beginAnew(life: Life, random: Random): Promise<void> {
 export const crashIn =
   (verb: "writes" | "restore", given?: number): Act =>
   async (life, random, size) => {
-    const by = life.nextEnd();
+    // A long recovery is about temporary files, which a loss of power may take away.
+    const by = given !== undefined && size > 1 ? "crash" : life.nextEnd();
     if (by === undefined) return;
     const made =
       verb === "restore" && restores(life.claims) ? madeSnapshot(life, random, size) : undefined;
@@ -85,7 +86,7 @@ export const recover =
     if (!life.canEnd) return;
     await life.beginAnew();
     await load(life, random, 2);
-    await crashIn(verb, at)(life, random, 1);
+    await crashIn(verb, at)(life, random, Math.min(size, 50));
     if (size > 1) await churn(1)(life, random, size);
     for (const next of [write, rollBack, load]) {
       await next(life, random, 1);

@@ -178,10 +178,12 @@ export const flood: Act = async (life, random, size) => {
   if (!hasOutside(life)) return;
   life.say(`another client writes and removes ${size} resources without a pause`);
   const queue = manyRefs(life, size).entries();
+  // Where reads may lag, what came and went could still be to come.
+  const repeated = life.claims.reads === "linearizable" ? 140 : 0;
   const client = async (): Promise<void> => {
     // Some several times in a row: a feed may condense what it hands over at once.
     for (const [i, ref] of queue)
-      for (let left = i < 140 ? i % 4 : 0; left >= 0; left--)
+      for (let left = i < repeated ? i % 4 : 0; left >= 0; left--)
         await writeOutside(life, life.change(random, ref, 0.5));
   };
   await Promise.all(Array.from({ length: 40 }, client));

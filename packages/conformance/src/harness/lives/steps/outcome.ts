@@ -1,14 +1,15 @@
 /** What became of writes whose callers had no answer. */
 
 import { type ApplyResult, BackendError, referenceKey, type ResourceRef } from "@engenho/sdk";
-import { fail, rejection } from "../../assertions.ts";
+import { assertEqual, fail, rejection } from "../../assertions.ts";
 import type { Entry } from "../drafts.ts";
 import type { Life, TakenSnapshot, Write } from "../life.ts";
 import { awaitedLater } from "../pause.ts";
 import type { Random } from "../random.ts";
 import { refOf, sameBytes } from "../model.ts";
 import { tellReference } from "../references.ts";
-import { showsEntry } from "../shows-entry.ts";
+import { formatShown, showsEntry } from "../shows-entry.ts";
+import { assertAmong } from "../states.ts";
 
 /** What may be there of each resource, by key; undefined stands for nothing. */
 export type Possible = Map<string, readonly (Entry | undefined)[]>;
@@ -51,10 +52,7 @@ export async function learnOutcome(
     const ref = refOf(key);
     const format = life.drafts.fullest(ref.kind);
     const what = `get ${tellReference(ref)} after ${after}`;
-    const read = await life.answer(
-      what,
-      backend.get(ref, format).catch((error: unknown) => missing(error)),
-    );
+    const read = await life.answer(what, backend.get(ref, format).catch(missing));
     const index = entries.findIndex((entry) =>
       entry === undefined || read === undefined
         ? entry === read
@@ -113,4 +111,36 @@ export async function settleWrite(
       ]),
       `a write that was "${error.code}" with outcome none (CONC-005)`,
     );
+}
+
+/** Whatever became of a write, a `get` between two lists that agree shows the same. */
+export async function assertOneAnswer(life: Life, { ref, entry }: Write, times = 3): Promise<void> {
+  const { backend } = life;
+  const format = life.drafts.fullest(ref.kind);
+  const key = referenceKey(ref);
+  const possible = [life.model.present.get(key)?.entry, entry];
+  // Without `native`, a get may be refused for its format.
+  if (possible.some((each) => each && formatShown(each, format) !== format)) return;
+  const listed = async (): Promise<string | undefined> => {
+    const { items } = await life.answer("list", backend.list(ref.kind, ref.namespace, format));
+    return items.find((item) => referenceKey(item.ref) === referenceKey(ref))?.revision;
+  };
+  for (let looks = 0; looks < times; looks++) {
+    await new Promise((resolve) => setTimeout(resolve, looks));
+    const before = await listed();
+    const read = await life.answer("get", backend.get(ref, format).catch(missing));
+    const states = possible.map((each) => new Map(each && [[key, each]]));
+    assertAmong(
+      life,
+      { what: "get after an aborted write (CORE-056)", items: read ? [read] : [], isInstant: true },
+      states,
+    );
+
+    if (before === (await listed()))
+      assertEqual(
+        read?.revision,
+        before,
+        `get ${tellReference(ref)} after an aborted write, compared with a list (CORE-073): revision`,
+      );
+  }
 }

@@ -7,10 +7,9 @@ import type { Life, Write } from "../life.ts";
 import type { Random } from "../random.ts";
 import { awaitedLater, pause } from "../pause.ts";
 import { tellReference } from "../references.ts";
-import { formatShown } from "../shows-entry.ts";
-import { assertAmong, assertLeft } from "../states.ts";
+import { assertLeft } from "../states.ts";
 import type { Act } from "./act.ts";
-import { decide, settleWrite } from "./outcome.ts";
+import { assertOneAnswer, decide, settleWrite } from "./outcome.ts";
 import { manyRefs } from "./snapshots.ts";
 
 /** Writes of a few resources that are issued without waiting: they take effect in the order of the calls. */
@@ -205,55 +204,23 @@ async function abortWrite(
   if (outcome !== "done" && life.isBroad) await assertLeft(life, "after that");
 }
 
-/** Whatever became of a write, a `get` between two lists that agree shows the same. */
-export async function assertOneAnswer(life: Life, { ref, entry }: Write, times = 3): Promise<void> {
-  const { backend } = life;
-  const format = life.drafts.fullest(ref.kind);
-  const key = referenceKey(ref);
-  const possible = [life.model.present.get(key)?.entry, entry];
-  // Without `native`, a get may be refused for its format.
-  if (possible.some((each) => each && formatShown(each, format) !== format)) return;
-  const listed = async (): Promise<string | undefined> => {
-    const { items } = await life.answer("list", backend.list(ref.kind, ref.namespace, format));
-    return items.find((item) => referenceKey(item.ref) === referenceKey(ref))?.revision;
+/** More writes than a pool or a batch holds share a signal: aborted while they wait, or when some have just got their turn. */
+export const abortAll =
+  (when: "at once" | "after the first answer"): Act =>
+  async (life, random, size) => {
+    life.say(`${size} writes at once, most with one signal; abort it ${when}; write each again`);
+    const controller = new AbortController();
+    const calls = life.plan(random, manyRefs(life, size)).map((write, i) => {
+      const options = (size - i) % 8 === 1 ? undefined : { signal: controller.signal };
+      return { write, call: life.issue(write, options) };
+    });
+    if (when !== "at once") await Promise.race(calls.map(({ call }) => call));
+    await pause(random, "callbacks");
+    controller.abort();
+    await life.answer(
+      "writes beside aborted ones",
+      Promise.allSettled(calls.map(({ call }) => call)),
+    );
+    for (const { write, call } of calls) await settleWrite(life, random, write, call);
+    await life.writeAll(life.plan(random, manyRefs(life, size)));
   };
-  for (let looks = 0; looks < times; looks++) {
-    await new Promise((resolve) => setTimeout(resolve, looks));
-    const before = await listed();
-    const read = await life.answer(
-      "get",
-      backend
-        .get(ref, format)
-        .catch((error: unknown) =>
-          BackendError.is(error, "not_found") ? undefined : Promise.reject(error),
-        ),
-    );
-    const states = possible.map((each) => new Map(each && [[key, each]]));
-    assertAmong(
-      life,
-      { what: "get after an aborted write (CORE-056)", items: read ? [read] : [], isInstant: true },
-      states,
-    );
-
-    if (before === (await listed()))
-      assertEqual(
-        read?.revision,
-        before,
-        `get ${tellReference(ref)} after an aborted write, compared with a list (CORE-073): revision`,
-      );
-  }
-}
-
-/** More writes than a pool or a batch holds share a signal: those that wait give their places back. */
-export const abortAll: Act = async (life, random, size) => {
-  life.say(`${size} writes at once with one signal; abort it, and write each resource again`);
-  const controller = new AbortController();
-  const { signal } = controller;
-  const calls = life
-    .plan(random, manyRefs(life, size))
-    .map((write) => ({ write, call: life.issue(write, { signal }) }));
-  await pause(random, "callbacks");
-  controller.abort();
-  for (const { write, call } of calls) await settleWrite(life, random, write, call);
-  await life.writeAll(life.plan(random, manyRefs(life, size)));
-};

@@ -129,7 +129,7 @@ export const together: Act = async (life, random) => {
       life.get({ ...place, name: ref.name }, as),
       life.list(ref.kind, place.namespace, as),
     );
-  if (hasSnapshots) reads.push(...[1, 2].map(async () => void (await life.snapshot()).fill(0)));
+  if (hasSnapshots) reads.push(...[1, 2, 3].map(async () => void (await life.snapshot())));
   if (random.chance(0.5)) controller.abort();
   else reads.push(pause(random).then(() => controller.abort()));
   await Promise.all([life.answer("aborted reads", aborted), ...reads]);

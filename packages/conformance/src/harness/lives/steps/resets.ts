@@ -17,12 +17,8 @@ export const backlog =
   (excess: number): Act =>
   async (life, random, size) => {
     if (!life.canWatch) return;
-    const {
-      watches,
-      population: {
-        places: [{ kind }],
-      },
-    } = life;
+    const { watches } = life;
+    const [{ kind }] = life.population.places;
     const place = { kind, namespace: `waiting-${size}` };
     const request = { ...place, format: life.format(random, kind) };
     const write = (length: number): Promise<void> =>
@@ -158,6 +154,7 @@ export const refill: Act = async (life, random) => {
   };
   for (const [count, then] of [[12], [7, rollBack]] as const) {
     await unread(count, then);
+    await unread(1);
     assertEqual(await unread(7), 0, `${reader.name}: resets for 7 events after an earlier reset`);
   }
 };

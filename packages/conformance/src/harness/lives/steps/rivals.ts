@@ -9,7 +9,7 @@ import { nextTurn } from "../../next-turn.ts";
 import { hitLimit, patienceMs } from "../../patience.ts";
 import { restores } from "../../snapshot-claims.ts";
 import { over } from "../conditions.ts";
-import { Life } from "../life.ts";
+import type { Life } from "../life.ts";
 import { paces, pause } from "../pause.ts";
 import { tellReference, unique } from "../references.ts";
 import type { Act } from "./act.ts";
@@ -129,7 +129,9 @@ export const disconnect: Act = async (life, random, size) => {
     `break the connection amid writes; another client writes ${size} resources, some several times; let it come back`,
   );
   if (watches.readers.length === 0) await follow(life, random, 1);
-  const cut = Array.from({ length: 12 }, (_, i) => ({ ...place, name: `cut-${i}` }));
+  // An empty store stays so: its handle has no position yet.
+  const length = model.log.length === 0 ? 0 : 12;
+  const cut = Array.from({ length }, (_, i) => ({ ...place, name: `cut-${i}` }));
   await life.writeAll(life.plan(random, cut, 0));
   const calls = [];
   // An apply and a delete are at each stage of their way.
@@ -187,9 +189,9 @@ export const missRestore: Act = async (life, random, size) => {
   await agree(life, random, 1);
 };
 
-async function comeBack({ backend, drafts, population }: Life): Promise<void> {
+async function comeBack({ backend, drafts, model, population }: Life): Promise<void> {
   const [{ kind }] = population.places;
-  for (const end = performance.now() + patienceMs(); ;) {
+  for (const end = performance.now() + patienceMs() + 10 * model.log.length; ;) {
     const refusal = await rejection(backend.list(kind, undefined, drafts.fullest(kind)));
     if (refusal === undefined) break;
     if (!BackendError.is(refusal.value) || !refusal.value.retryable) throw refusal.value;

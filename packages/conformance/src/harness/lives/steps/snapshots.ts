@@ -13,10 +13,9 @@ import { snapshotOf } from "../model.ts";
 import { awaitedLater, type Pace, pause } from "../pause.ts";
 import type { Random } from "../random.ts";
 import { assertAmong, assertLeft } from "../states.ts";
-import { assertOneAnswer } from "./races.ts";
 import { readMany } from "./reads.ts";
 import type { Act } from "./act.ts";
-import { learnOutcome } from "./outcome.ts";
+import { assertOneAnswer, learnOutcome } from "./outcome.ts";
 
 /** All in one namespace, and more at once than a pool or a batch holds. */
 export const load: Act = async (life, random, size) => {
@@ -27,7 +26,7 @@ export const load: Act = async (life, random, size) => {
   await life.list(place.kind, place.namespace, life.drafts.fullest(place.kind));
 };
 
-const atOnce = 70;
+const atOnce = 270;
 
 export const unload: Act = async (life, random, size) => {
   const refs = random.some(life.model.refs(), size);
@@ -38,27 +37,22 @@ export const unload: Act = async (life, random, size) => {
 export const snapshot: Act = async (life) => {
   if (!snapshots(life.claims)) return;
   life.say("take a snapshot, and keep it");
-  const body = await life.snapshot();
-  const bytes = new Uint8Array(body);
-  life.scribble({ body });
-  life.snapshots.push({
-    bytes,
-    entries: life.model.entries(),
-    text: `snapshot ${life.snapshots.length + 1}`,
-  });
+  const text = `snapshot ${life.snapshots.length + 1}`;
+  life.snapshots.push({ bytes: await life.snapshot(), entries: life.model.entries(), text });
 };
 
 /** Looks at each of the first turns of a call, then ever more seldom, until it has answered. */
 async function during(
   call: Promise<unknown>,
   look: (moment: number) => Promise<unknown>,
+  turns = 5,
 ): Promise<void> {
   let isOver = false;
   const over = rejection(call).finally(() => (isOver = true));
   const looks = [];
-  for (let moment = 0; !isOver && moment < 16; moment++) {
+  for (let moment = 0; !isOver && moment < turns + 11; moment++) {
     looks.push(awaitedLater(look(moment)));
-    await (moment < 5 ? nextTurn() : settleWithin(over, 3 ** (moment - 5)));
+    await (moment < turns ? nextTurn() : settleWithin(over, 3 ** (moment - turns)));
   }
   await Promise.all([call, ...looks]);
 }
@@ -114,7 +108,7 @@ export const endRestoring: Act = async (life, random, size) => {
   if (hasSteps)
     life.steps.listener = () =>
       void ((++steps < 8 || [16, 140, 600, 1_050].includes(steps)) && looks.push(look()));
-  await during(life.restore(made), async () => hasSteps || look());
+  await during(life.restore(made), async () => hasSteps || look(), size > 100 ? 24 : 5);
   life.steps.listener = undefined;
   await Promise.all(looks);
 };

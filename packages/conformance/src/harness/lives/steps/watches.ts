@@ -231,6 +231,10 @@ export const crowd: Act = async (life, random, size) => {
     await life.watches.settle();
     await life.assertCounts();
   }
+  life.say("open one more; close and abort those that have ended again, and write");
+  await (await life.watches.open(request)).settle();
+  for (const reader of readers) await life.watches.shut(reader, ["close", "abort"]);
+  await life.write(life.change(random, ref));
 };
 
 /** The process ends when an event is read, which may be before its write has resolved. */

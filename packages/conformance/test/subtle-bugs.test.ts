@@ -1,0 +1,93 @@
+/** Bugs that the suite once missed, each with the requirement that finds it. */
+
+import { BackendError, createInMemoryBackend, type StoreBackend } from "@engenho/sdk";
+import { expect, test } from "vitest";
+import { type CheckOptions, requirements } from "../src/index.ts";
+import { delegate } from "./support/delegate.ts";
+import { judge } from "./support/fake-backend.ts";
+
+type Bug = (inner: StoreBackend) => Partial<StoreBackend>;
+
+async function judged(id: string, bug: Bug, options: CheckOptions = {}) {
+  const open = async () => {
+    const inner = await createInMemoryBackend({ capabilities: { maxBodyBytes: 2 ** 19 } });
+    return delegate(inner, bug(inner));
+  };
+  const suite = requirements.filter((each) => each.id === id);
+  const settings = { full: false, timeoutMs: 120_000, ...options };
+  return (await judge(suite, { name: "buggy", open }, settings)).requirements[0];
+}
+
+const reparsesLargeJson: Bug = (inner) => ({
+  apply(format, body, options) {
+    const text = Buffer.from(body).toString();
+    const isFast = format === "json" && body.length > 65_536 && text.includes("Secret");
+    return inner.apply(
+      format,
+      isFast ? Buffer.from(JSON.stringify(JSON.parse(text))) : body,
+      options,
+    );
+  },
+});
+
+const closesAheadOfItsQueue: Bug = (inner) => {
+  let tail: Promise<unknown> = Promise.resolve();
+  return {
+    apply(...given) {
+      const applying = tail.then(() => inner.apply(...given));
+      tail = applying.catch(() => {});
+      return applying;
+    },
+  };
+};
+
+const sharesSnapshots: Bug = (inner) => {
+  let running: Promise<Uint8Array> | undefined;
+  return {
+    snapshot(options) {
+      queueMicrotask(() => (running = undefined));
+      return options?.signal ? inner.snapshot(options) : (running ??= inner.snapshot());
+    },
+  };
+};
+
+const quotesSnapshots: Bug = (inner) => ({
+  restore: (snapshot) =>
+    inner.restore(snapshot).catch((error: BackendError) => {
+      if (error.message.includes("twice")) throw error;
+      throw new BackendError("corrupt", "unreadable", { cause: Buffer.from(snapshot).toString() });
+    }),
+});
+
+test.for([
+  ["CORE-049", "a duplicate key behind 70 kB", reparsesLargeJson],
+  ["CORE-006", "those that close has refused", closesAheadOfItsQueue],
+  ["CONC-011", "bytes that a caller has overwritten", sharesSnapshots],
+  ["CORE-092", "a refused restore: the message of cause 1", quotesSnapshots],
+] as const)("%s finds: %s", async ([id, message, bug]) => {
+  expect(await judged(id, bug)).toMatchObject({
+    status: "failed",
+    message: expect.stringContaining(message),
+  });
+});
+
+test("a lost last event is a failure on a slow machine too", async () => {
+  const losesDeletions: Bug = (inner) => ({
+    async watch(...given) {
+      const watch = await inner.watch(...given);
+      const close = () => watch.close();
+      return {
+        close,
+        [Symbol.asyncDispose]: close,
+        async *[Symbol.asyncIterator]() {
+          for await (const event of watch) if (event.type !== "deleted") yield event;
+        },
+      };
+    },
+  });
+  const options = { timeoutMs: 15_000, measureSlowness: () => "a slow machine" };
+  expect(await judged("WATCH-004", losesDeletions, options)).toMatchObject({
+    status: "failed",
+    message: expect.stringContaining("comes where its reader has that resource"),
+  });
+});
