@@ -72,7 +72,9 @@ function fsSubject(name: string, options: Options): Subject {
         : await createFsBackend({ root: rootOf(context), ...options });
     },
     async crash(context, survivor) {
-      copyInstant(rootOf(context), rootOf(survivor));
+      // A recorded disk is written by this thread alone.
+      const copy = disks.has(context.directory) ? copyTree : copyInstant;
+      if (existsSync(rootOf(context))) copy(rootOf(context), rootOf(survivor));
       copies.add(survivor.directory);
       return await openObserved(survivor, options, directOperations);
     },
@@ -180,7 +182,6 @@ const readAsAnybody: typeof readRegularFile = async (path, limit) => {
  * nothing new, but what its threads have begun goes on: copy until nothing has moved.
  */
 function copyInstant(from: string, to: string): void {
-  if (!existsSync(from)) return; // before there is anything
   for (let before = fingerprint(from), settled = false; !settled;) {
     rmSync(to, { recursive: true, force: true });
     try {

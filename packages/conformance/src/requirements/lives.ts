@@ -283,7 +283,7 @@ export const lifeRequirements: readonly Requirement[] = [
       [
         [fill, [spoil, 1_100], [restore, 2_100], restart, outrun, compare, [restore, 3]],
         [fill, [endRestoring, 1_100], compare, kill, outrun, [restore, 3]],
-        [[restore, 300], getAll, [restore, 200], getAll, shorten, getAll, [unload, 140], getAll],
+        [[restore, 512], getAll, [restore, 250], getAll, shorten, getAll, [unload, 140], getAll],
         [follow, [shuffle, 140], ...paces.map(straddle)],
         [
           [heavy, 140],
@@ -377,7 +377,7 @@ export const lifeRequirements: readonly Requirement[] = [
           damage("apply"),
           [crash, 3],
         ],
-        [[load, 6], rollBack, [write, 140], reopen, [closeBusy, 600]],
+        [[load, 6], rollBack, [write, 140], reopen, [closeBusy, 90], [closeBusy, 600]],
         ...verbs.map((verb): Script => [
           fill,
           follow,
@@ -392,6 +392,7 @@ export const lifeRequirements: readonly Requirement[] = [
         ),
         [2, 3, 5].map((at) => [recover("restore", at), 140] as const),
         [
+          [damage("restore"), 2],
           [heavy, 140],
           damage("apply", [], "alter"),
           damage("restore", [], "alter"),
@@ -438,7 +439,7 @@ export const lifeRequirements: readonly Requirement[] = [
           agree,
         ],
         [fill, ...firstCallsAfterOthers, follow, undo],
-        [join(), follow, join(), follow, outlive],
+        [join(), follow, join(), follow, [restore, 500], agree, outlive],
         [
           [heavy, 140],
           join(),

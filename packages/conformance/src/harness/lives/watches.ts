@@ -98,16 +98,8 @@ export class Watches {
       name,
       backend.watch(kind, namespace, format, options),
     );
-    const reader = new Reader(this.#life, {
-      backend,
-      watch,
-      request,
-      name,
-      abort,
-      since,
-      at,
-      stop,
-    });
+    const opened = { backend, watch, request, name, abort, since, at, stop };
+    const reader = new Reader(this.#life, opened);
     this.#readers.add(reader);
     return reader;
   }

@@ -5,10 +5,11 @@ import {
   assertEqual,
   assertReference,
   assertRejects,
+  show,
 } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { Fixtures } from "../../harness/fixtures.ts";
-import { keepsBytes, takesClusterScope } from "../../harness/kind-claims.ts";
+import { keepsBytes, maxBodyBytesOf, takesClusterScope } from "../../harness/kind-claims.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 
@@ -81,15 +82,18 @@ const jobs: readonly (readonly [body: string, name: string, namespace: string | 
   ['job "escaped" {\r\n  namespace = "d\\u0065fault"\r\n}\r\n', "escaped", "default"],
   ['job "nowhere" {\n  vault {\n    namespace = "wrong"\n  }\n}\n', "nowhere", null],
   ['job "before" {\n}\nlocals {\n  namespace = "wrong"\n  id = "wrong"\n}\n', "before", null],
+  [`job "long" {\n  # ${"x".repeat(9_000)}\n  id = "late"\n}\n`, "late", null],
+  [`job "long" {\n  # ${"x".repeat(9_000)}\n  id = "last"\n}\n`, "last", null],
   ['job "empty" {\n  namespace = ""\n}\n', "empty", null],
 ];
 
 async function jobsAreFound({ backend, capabilities }: CheckContext): Promise<void> {
   for (const [body, name, namespace] of jobs) {
     if (namespace === null && !takesClusterScope(capabilities, "Job")) continue;
+    if (body.length > maxBodyBytesOf(capabilities, "Job")) continue;
     const expected = { kind: "Job", name, ...(namespace === null ? {} : { namespace }) };
     const { ref } = await backend.apply("hcl", encoder.encode(body));
-    assertReference(ref, expected, `apply of ${JSON.stringify(body)}`);
+    assertReference(ref, expected, `apply of ${show(body)}`);
     assertReference((await backend.get(expected, "hcl")).ref, expected, `get of ${name}`);
   }
 }
@@ -121,18 +125,9 @@ async function expressionsAreRefused({ backend }: CheckContext): Promise<void> {
 }
 
 async function jobsComeBackExactly({ backend }: CheckContext): Promise<void> {
-  const lines = [
-    "# ü",
-    'job   "exact"{ /* a */',
-    '\tnamespace="default"  ',
-    "",
-    "  b = <<-EOF",
-    "  c\t",
-    "EOF",
-    "}",
-    "//",
-  ];
-  for (const text of [lines.join("\n"), lines.join("\r\n"), `\ufeff${lines.join("\n")}\n\n`]) {
+  const job =
+    '# ü\njob   "exact"{ /* a */\n\tnamespace="default"  \n\n  b = <<-EOF\n  c\t\nEOF\n}\n//';
+  for (const text of [job, job.replaceAll("\n", "\r\n"), `\ufeff${job}\n\n`]) {
     const body = encoder.encode(text);
     const { ref } = await backend.apply("hcl", body);
     assertBytes((await backend.get(ref, "hcl")).body, body, "get of a job in HCL");

@@ -187,7 +187,8 @@ async function defaultNamespacesAreAsClaimed({
       await nextTurn(); // some cache only while nothing is written
       for (const { ref, format } of [written, read])
         await assertRejects(backend.get(ref, format), "not_found", `get of the deleted ${how}`);
-      assertEqual(backend.resourceCount(), 0, `resources after the delete of ${how}`);
+      const left = (await backend.list(kind, namespace, read.format)).items.length;
+      assertEqual(left + backend.resourceCount(), 0, `resources after the delete of ${how}`);
     }
   }
 }

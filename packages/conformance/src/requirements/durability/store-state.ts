@@ -67,9 +67,12 @@ function showState(state: State): string {
 
 /** Fails unless it is one of these. */
 export function assertState(actual: State, expected: readonly State[], what: string): void {
+  const isIt = (state: State): boolean =>
+    state.size === actual.size && [...state].every(([name, value]) => actual.get(name) === value);
+  if (expected.some(isIt)) return;
   const wanted = [...new Set(expected.map(showState))];
-  if (!wanted.includes(showState(actual)))
-    fail(`${what}: expected ${wanted.join(" or ")}, got ${showState(actual)}`);
+
+  fail(`${what}: expected ${wanted.join(" or ")}, got ${showState(actual)}`);
 }
 
 function manifestOf(backend: StoreBackend, name: string, value = "0"): Manifest {

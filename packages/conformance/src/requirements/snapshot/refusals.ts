@@ -12,7 +12,7 @@ import { fail } from "../../harness/assertions.ts";
 import { concat, CborSpelling } from "../../harness/cbor-spellings.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
 import { Fixtures, fixturesOf, nativeManifest } from "../../harness/fixtures.ts";
-import { maxBodyBytesOf } from "../../harness/kind-claims.ts";
+import { maxBodyBytesOf, takesClusterScope } from "../../harness/kind-claims.ts";
 import { largestTriedBody, limitedKinds } from "../../harness/large-manifests.ts";
 import { calm, follow, load, mark, scripted } from "../../harness/lives/index.ts";
 import type { Act } from "../../harness/lives/steps/act.ts";
@@ -168,11 +168,14 @@ async function oneBadEntryIsRefused(context: CheckContext): Promise<void> {
   const namesake = snapshotEntry(fixtures.manifest({ name: "offender", namespace: "another" }));
   const stranger = snapshotEntry(fixtures.manifest({ name: "stranger" }));
   const ref = fixtures.ref("offender/../../x");
+  const { kind, name } = offender.ref;
+  const bare = takesClusterScope(context.capabilities, kind) ? { kind, name } : offender.ref;
   const having = (envelope: Uint8Array): readonly SnapshotEntry[] => [{ ...offender, envelope }];
   const bad: readonly (readonly [string, readonly SnapshotEntry[], ErrorCode])[] = [
     ["a reference twice", [offender, offender], "corrupt"],
     ["an envelope of another resource", having(stranger.envelope), "corrupt"],
     ["an envelope of another namespace", having(namesake.envelope), "corrupt"],
+    ["no namespace beside its envelope", [{ ...namesake, ref: bare }], "corrupt"],
     ["an envelope that is cut short", having(offender.envelope.slice(0, -1)), "corrupt"],
     ["an empty envelope", having(new Uint8Array()), "corrupt"],
     ["a traversal", [snapshotEntry(nativeManifest(ref))], "invalid_reference"],

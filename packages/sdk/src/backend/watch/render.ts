@@ -44,6 +44,9 @@ export class Renderer {
 
   /** The entry in this format, or if it has no rendering in it, in the one it is in. */
   leniently(entry: Entry, format: ResourceFormat): Resource {
+    // An error for each opaque item of a list would cost more than the item.
+    if (format !== "native" && this.#ownFormat(entry) === undefined)
+      return this.strictly(entry, "native");
     try {
       return this.strictly(entry, format);
     } catch (error) {

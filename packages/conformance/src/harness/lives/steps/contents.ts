@@ -1,6 +1,7 @@
 /** Steps about what is written: names that are alike, bodies at the edges of blocks, texts that formats trip over. */
 
-import { referenceKey, type ResourceRef } from "@engenho/sdk";
+import { BackendError, referenceKey, type ResourceRef } from "@engenho/sdk";
+import { rejection } from "../../assertions.ts";
 import { fixturesOf } from "../../fixtures.ts";
 import { maxBodyBytesOf } from "../../kind-claims.ts";
 import { snapshots } from "../../snapshot-claims.ts";
@@ -138,10 +139,12 @@ export const sizes: Act = async (life, random, size) => {
   for (let i = 0; i < 2; i++) await life.apply(drafts.draft(random, next(), "large"));
   if (drafts.takesText && room > 8_192) {
     const text = "\u20ac\u{1f600}".repeat(Math.min(room >> 4, 42_000));
-    const entry = drafts.document(next(), "json", `["${text}",9007199254740993,"no"]`);
-    await life.apply(entry);
-    // The second answer may come from a cache.
-    for (const format of ["json", "json", "yaml", "yaml"]) await life.get(entry.ref, format);
+    for (const as of ["json", "yaml"]) {
+      const entry = drafts.document(next(), as, `["${text}",9007199254740993,"no"]`);
+      await life.apply(entry);
+      // Later answers may come from a cache.
+      for (let i = 0; i < 6; i++) await life.get(entry.ref, i < 3 ? "json" : "yaml");
+    }
   }
   if (!drafts.takesBytes) return;
   const edges = [256, 1_024, 4_096, 8_192, 16_384, 32_768, 65_536, 262_144].filter(
@@ -155,6 +158,13 @@ export const sizes: Act = async (life, random, size) => {
     const excess = drafts.opaque(other, shorter).body.length - length;
     await life.apply(drafts.opaque(other, shorter.subarray(excess)));
   }
+  // As an array of integers, a payload takes twice its bytes. A system that cannot keep that many may say so.
+  const plain = drafts.opaque(next(), Buffer.alloc(room, 0xff));
+  const head = drafts.opaque(plain.ref, new Uint8Array()).body.fill(0x9f, -1);
+  const body = Buffer.concat([head, Buffer.alloc(2 * room, "18ff", "hex"), Uint8Array.of(0xff)]);
+  const write = { ref: plain.ref, entry: { ...plain, body, envelope: body, text: "as integers" } };
+  const call = life.issue(write);
+  if (!BackendError.is((await rejection(call))?.value, "too_large")) await life.expect(write, call);
   // Nothing, padding, line ends, and the beginnings of gzip, zlib and a text with a byte order mark.
   for (const hex of ["", "0000", "ff0d0a0a20", "1f8b0800", "789c01", "efbbbfff"])
     await life.apply(drafts.opaque(next(), Buffer.from(hex, "hex")));

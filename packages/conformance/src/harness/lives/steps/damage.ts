@@ -15,6 +15,7 @@ import { assertLeft } from "../states.ts";
 import type { Act } from "./act.ts";
 import { reopen } from "./ends.ts";
 import { restart } from "./openings.ts";
+import { rollBack, unload } from "./snapshots.ts";
 import { follow } from "./watches.ts";
 import { write } from "./writes.ts";
 
@@ -143,7 +144,10 @@ export const damage =
       if (repair === "apply")
         model.write(referenceKey(entry.ref), entry, { revision: (result as ApplyResult).revision });
     };
-    if (repair === "restore") {
+    if (repair === "restore" && size > 1) {
+      await unload(life, random, Infinity);
+      await rollBack(life, random, 1);
+    } else if (repair === "restore") {
       life.say(`restore a snapshot that has ${first.ref.name} as it was, and lacks the others`);
       const entries = model.entries().set(referenceKey(first.ref), first);
       await life.restore({ bytes: snapshotOf(entries.values()), entries, text: "a damaged store" });

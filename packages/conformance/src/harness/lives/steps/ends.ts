@@ -119,7 +119,7 @@ export const breakDown =
         );
       return answers.find((each) => each !== undefined)?.value;
     };
-    const fresh = [1, 2, 3].map((i) => ({
+    const fresh = Array.from({ length: verb === "apply" ? 70 : 3 }, (_, i) => ({
       ...life.population.places[0],
       name: `late-${model.log.length}-${i}`,
     }));

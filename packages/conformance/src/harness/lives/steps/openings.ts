@@ -129,15 +129,8 @@ function endingAtRareSteps(life: Life, first: number): (write: Write) => Promise
     life.steps.listener = () => {
       if (++steps <= usual || count < first || left-- <= 0) return;
       const states = [life.model.entries(), written(life.model.entries(), write)];
-      looks.push(
-        awaitedLater(
-          assertLeft(
-            life,
-            `at step ${steps} of write ${count + 1}, where others had ${usual}`,
-            states,
-          ),
-        ),
-      );
+      const when = `at step ${steps} of write ${count + 1}, where others had ${usual}`;
+      looks.push(awaitedLater(assertLeft(life, when, states)));
     };
     await life.write(write).finally(() => (life.steps.listener = undefined));
     if (count++ < first) usual = Math.max(usual, steps);
@@ -176,14 +169,8 @@ export const acknowledge =
         const when = `as the write of ${tellReference(ref)} is acknowledged (${count} of ${size})`;
         await assertLeft(life, when, [new Map(acknowledged), all]);
       });
-      calls.push(
-        awaitedLater(
-          Promise.all([
-            life.expect(write, call),
-            life.longAnswer("a write among others", Promise.all([twin, ended])),
-          ]),
-        ),
-      );
+      const rest = life.longAnswer("a write among others", Promise.all([twin, ended]));
+      calls.push(awaitedLater(Promise.all([life.expect(write, call), rest])));
       if (pace !== undefined) await pause(random, pace);
     }
     await Promise.all(calls);

@@ -21,13 +21,9 @@ export const backlog =
     const [{ kind }] = life.population.places;
     const place = { kind, namespace: `waiting-${size}` };
     const request = { ...place, format: life.format(random, kind) };
-    const write = (length: number): Promise<void> =>
-      life.writeAll(
-        life.plan(
-          random,
-          Array.from({ length }, (_, i) => ({ ...place, name: `r-${i}` })),
-        ),
-      );
+    const refs = (length: number) =>
+      Array.from({ length }, (_, i) => ({ ...place, name: `r-${i}` }));
+    const write = (length: number): Promise<void> => life.writeAll(life.plan(random, refs(length)));
     const limit = size === defaultLimit ? undefined : size;
     life.say(
       `watch 6 resources with bufferLimit ${limit}; write ${size + excess} times before reading on`,

@@ -77,7 +77,10 @@ export const restore: Act = async (life, random, size) => {
     };
     await Promise.all([read("list"), snapshots(claims) && moment < 4 && read("snapshot")]);
   };
-  await Promise.all([look(0), during(life.restore(made), look)]);
+  const calls = Promise.all([look(0), during(life.restore(made), look)]);
+  // Its own handle may hide what another one sees.
+  if (isAlone) life.backend = life.handles.find((each) => each !== life.backend) ?? life.backend;
+  await calls;
   await life.compare(random);
 };
 
@@ -216,11 +219,10 @@ export function madeSnapshot(life: Life, random: Random, size: number): TakenSna
     ),
   ];
   const entries = new Map(all.map((entry) => [referenceKey(entry.ref), entry]));
-  return {
-    bytes: snapshotOf(entries.values()),
-    entries,
-    text: `a snapshot of ${entries.size} resources`,
-  };
+  // A large one has just that many, so that it can fill its last batch.
+  if (size > 100) for (const key of [...entries.keys()].slice(size)) entries.delete(key);
+  const text = `a snapshot of ${entries.size} resources`;
+  return { bytes: snapshotOf(entries.values()), entries, text };
 }
 
 /**
