@@ -110,6 +110,8 @@ function project(
       include: ["**/*.test.ts"],
       exclude: ["**/node_modules/**", "**/dist/**", ...leftToCi(root)],
       testTimeout: 20_000,
+      // Hooks do the same kind of work as their tests.
+      hookTimeout: options.testTimeout ?? 20_000,
       // What is waited for is another process as a rule, on a machine that has others to do.
       expect: { poll: { timeout: 10_000 } },
       env,

@@ -1,7 +1,7 @@
 /** A project of the first release's users, with the packages as they are packed now. */
 
-import { globSync, realpathSync } from "node:fs";
-import { cp, mkdir, symlink } from "node:fs/promises";
+import { cpSync, globSync, realpathSync } from "node:fs";
+import { mkdir, symlink } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import type { PackedPackage } from "../../tools/workspace/pack-packages.ts";
 
@@ -17,14 +17,14 @@ export async function makeReleasedProject(
 ): Promise<void> {
   const modules = join(directory, "node_modules");
   for (const { name, contents } of packages)
-    await cp(contents, join(modules, name), { recursive: true });
+    cpSync(contents, join(modules, name), { recursive: true });
   for (const [name, path] of othersPackages()) {
     const link = join(modules, name);
     await mkdir(dirname(link), { recursive: true });
     await symlink(path, link);
   }
   for (const folder of ["examples", "exports"])
-    await cp(join(firstRelease, folder), join(directory, folder), { recursive: true });
+    cpSync(join(firstRelease, folder), join(directory, folder), { recursive: true });
 }
 
 /** All that packages and examples depend on, by name. */

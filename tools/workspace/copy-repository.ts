@@ -1,8 +1,7 @@
 /** Copies a checkout, for what changes it or must not lean on what is built there. */
 
-import { existsSync } from "node:fs";
-import { cp, mkdir } from "node:fs/promises";
-import { dirname, join } from "node:path";
+import { cpSync, existsSync } from "node:fs";
+import { join } from "node:path";
 import { demand } from "./demand.ts";
 
 /** Copies what git would commit, and no history. */
@@ -10,8 +9,8 @@ export async function copyRepository(repository: string, target: string): Promis
   const files = await demand("git", ["ls-files", "-co", "--exclude-standard"], repository);
   for (const path of files.trim().split("\n")) {
     if (!existsSync(join(repository, path))) continue; // removed, and not yet committed
-    await mkdir(dirname(join(target, path)), { recursive: true });
-    await cp(join(repository, path), join(target, path));
+    // `cp` hands each file to a thread several times, and on a busy machine each of those waits for a core.
+    cpSync(join(repository, path), join(target, path));
   }
 }
 
