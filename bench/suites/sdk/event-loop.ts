@@ -19,7 +19,7 @@ const verbs: Readonly<Record<string, Task>> = {
 
 const copy: Contestant = {
   ...contestant("a copy of the snapshot", async (_, snapshot) => snapshot.slice()),
-  note: "is what a restore must make before it returns, since its caller may overwrite the bytes.",
+  note: "is what a restore must make before it returns, since its caller may overwrite the bytes",
 };
 
 export const loopCases: readonly BenchCase[] = Object.entries(verbs).map(([verb, task]) => ({

@@ -38,7 +38,7 @@ export function referenceCalls(
   ];
 }
 
-/** Fails unless each verb that is claimed is refused without an effect. Reads come first: a refused write may clear a cache. */
+/** Fails unless each verb is refused without an effect. Reads come first: a refused write may clear a cache. */
 export async function assertVerbsReject(
   backend: StoreBackend,
   manifest: Manifest,
@@ -46,7 +46,8 @@ export async function assertVerbsReject(
   when: string,
   options?: ReadOptions,
 ): Promise<void> {
-  const calls = verbCalls(manifest).filter(({ verb }) => backend.capabilities.verbs.includes(verb));
+  const { verbs } = backend.capabilities;
+  const calls = verbCalls(manifest).filter(({ verb }) => code === "closed" || verbs.includes(verb));
   const due = { outcome: "none", ...(code !== "aborted" && { retryable: false }) } as const;
   const refused = ({ verb, call }: VerbCall): Promise<unknown> =>
     assertRejects(call(backend, options), code, `${verb} ${when}`, due);

@@ -95,10 +95,7 @@ export class Drafts {
     const isExact = backend.capabilities.fidelity === "bytes";
     this.takesAnyReference = this.#fixtures.takesAnything("native");
     this.takesBytes = isExact && this.takesAnyReference;
-    const { kinds, formats } = backend.capabilities;
-    const isUniform = kinds === "any" || kinds.every((kind) => !kind.formats && !kind.fidelity);
-    const hasBoth = formats.includes("json") && formats.includes("yaml");
-    this.takesText = isExact && isUniform && hasBoth && !this.#fixtures.isBrought;
+    this.takesText = isExact && this.#fixtures.takesAnything("json", "yaml");
   }
 
   /** The formats that a kind is applied in, and read in. */

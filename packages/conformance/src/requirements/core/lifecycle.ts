@@ -114,7 +114,8 @@ async function closedVerbsReject(
   backend: StoreBackend,
   close: () => PromiseLike<void>,
 ): Promise<void> {
-  const manifest = await applyNamed(backend, "late");
+  const manifest = fixturesOf(backend).manifest({ name: "late" });
+  await rejection(backend.apply(manifest.format, manifest.body));
   const reads = verbCalls(manifest).filter(isRead);
   const read = (): Promise<unknown> => Promise.allSettled(reads.map(({ call }) => call(backend)));
   // An answer that is kept must go, and so must one that is on its way.
@@ -153,16 +154,18 @@ async function closeAmid(
   isAtOnce = false,
 ): Promise<void> {
   const { backend } = store;
+  const settled = Promise.allSettled(writes);
   // The last one in a queue is given up, and those before it are still waited for.
   const last = new AbortController();
+
   if (writes.length > 2)
     void rejection(backend.delete(fixturesOf(backend).ref("none"), { signal: last.signal }));
-  if (!isAtOnce) await Promise.race(writes);
+  if (!isAtOnce) await rejection(Promise.race(writes));
   last.abort();
 
   await backend.close();
   const count = backend.resourceCount();
-  const answers = await withPatience(Promise.allSettled(writes), "a write has not answered");
+  const answers = await withPatience(settled, "a write has not answered");
   const errors = answers.flatMap((each) => ("reason" in each ? [each.reason as BackendError] : []));
   // At its bound close gives up, and what was on its way then is unknown.
   if (!isAtOnce && errors.every(({ outcome }) => outcome === "none")) {

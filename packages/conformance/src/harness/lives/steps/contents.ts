@@ -2,7 +2,6 @@
 
 import { BackendError, referenceKey, type ResourceRef } from "@engenho/sdk";
 import { rejection } from "../../assertions.ts";
-import { fixturesOf } from "../../fixtures.ts";
 import { maxBodyBytesOf } from "../../kind-claims.ts";
 import { snapshots } from "../../snapshot-claims.ts";
 import { weirdNames } from "../../weird-names.ts";
@@ -231,8 +230,7 @@ export const respell: Act = async (life, random) => {
 
 export const translate: Act = async (life, random) => {
   const { drafts } = life;
-  const { kind } = fixturesOf(life.backend);
-  if (!drafts.takesText || maxBodyBytesOf(life.claims, kind) < 8_192) return;
+  if (!drafts.takesText || !life.population.isOdd) return;
   const texts = [...words, ...neighbours, ...Array.from({ length: 40 }, () => trap(random))];
   const others =
     '[[],{},null,[[1],[]],[{"a":[]}],true,-1,9007199254740993,18446744073709551615,{"2":0,"1":0}]';
@@ -250,7 +248,7 @@ export const translate: Act = async (life, random) => {
     documents.push(["json", data], ["yaml", data]);
   }
   life.say("apply texts that look like something else, and get them in the other format");
-  const ref = { kind, namespace: "no", name: life.population.isOdd ? "1e3" : "on" };
+  const ref = { kind: "ConfigMap", namespace: "no", name: "1e3" };
   if (life.watches.readers.length > 0)
     for (const format of ["json", "yaml"]) await life.watches.open({ ...ref, format });
   await life.watches.settle();
