@@ -225,7 +225,8 @@ export const lifeRequirements: readonly Requirement[] = [
     isBroad: true,
     check: living(
       [
-        [[lag, 2_200], kill, [lag, 12], follow, [climb, 5], compare, stall, [climb, 270]],
+        // At its second stall a reader takes one event, so that a ring buffer wraps before it grows.
+        [[lag, 2_200], kill, [lag, 12], follow, stall, [climb, 5], stall, [climb, 270]],
         [
           [heavy, 300],
           [lag, 70],
@@ -484,12 +485,18 @@ export const lifeRequirements: readonly Requirement[] = [
     check: scripted(
       fill,
       follow,
-      ...[6, 7, 8, 10, 2_200, 300].flatMap((n): Script => [[disconnect, n], compare, [write, 4]]),
+      ...[6, 7, 8, 10, 2_200, 300, 140].flatMap((n): Script => [
+        [disconnect, n],
+        compare,
+        [write, 4],
+      ]),
       anew,
       [disconnect, 1_100],
       compare,
       anew,
-      [missRestore, 1_100],
+      [missRestore(2), 300],
+      anew,
+      [missRestore(0), 1_100],
       anew,
       [heavy, 140],
       [disconnect, 20],

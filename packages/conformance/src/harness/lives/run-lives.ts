@@ -71,7 +71,7 @@ export function scriptedWith(
 
 /**
  * A check of every script, and then of lives that are dealt from a deck. By default neither the clock nor the seed decides which
- * scripts run, or how large. With a budget that goes on in rounds: with bodies of 5 KiB, with larger steps, and as at first.
+ * scripts run, or how large. With a budget that goes on in rounds: with larger steps, with bodies of 5 KiB, and as at first.
  */
 export function living(scripts: readonly Script[], deck: Script): Check {
   return async (context) => {
@@ -84,8 +84,8 @@ export function living(scripts: readonly Script[], deck: Script): Check {
       const random = new Random(context.seed + number);
       const script = scripts[number % round] ?? random.some([...deck, ...deck], 30);
       const pass = isHurried ? 0 : Math.floor(number / round);
-      const growth = pass % 3 === 2 ? 5 : 1;
-      const start: Script = pass % 3 === 1 ? [[heavy, 5]] : [];
+      const growth = pass % 3 === 1 ? 5 : 1;
+      const start: Script = pass % 3 === 2 ? [[heavy, 5]] : [];
       const sized = (size: number): number =>
         isHurried ? Math.min(size, hurriedSize) : size > 100 ? size * growth : size;
       return judgeLife(

@@ -171,23 +171,27 @@ export const disconnect: Act = async (life, random, size) => {
   }
 };
 
-/** A handle that was cut off finds a restore, which is one large transaction, between small ones. */
-export const missRestore: Act = async (life, random, size) => {
-  if (!isShared(life) || !restores(life.claims)) return;
-  const reconnect = await life.instance.disconnect?.();
-  try {
-    life.others.push((life.backend = await life.instance.openAgain()));
-    life.say(`while the first handle is cut off: apply, restore ${size} resources, and apply`);
-    await load(life, random, 2);
-    await life.restore(madeSnapshot(life, random, size));
-    await load(life, random, 2);
-  } finally {
-    await reconnect?.();
-  }
-  life.backend = life.instance.backend;
-  await comeBack(life);
-  await agree(life, random, 1);
-};
+/** A handle that was cut off finds a restore, which is one large transaction, behind so many small ones. */
+export const missRestore =
+  (before: number): Act =>
+  async (life, random, size) => {
+    if (!isShared(life) || !restores(life.claims)) return;
+    const reconnect = await life.instance.disconnect?.();
+    try {
+      life.others.push((life.backend = await life.instance.openAgain()));
+      life.say(
+        `while the first handle is cut off: restore ${size} resources between these applies`,
+      );
+      await load(life, random, before);
+      await life.restore(madeSnapshot(life, random, size));
+      await load(life, random, 2);
+    } finally {
+      await reconnect?.();
+    }
+    life.backend = life.instance.backend;
+    await comeBack(life);
+    await agree(life, random, 1);
+  };
 
 async function comeBack({ backend, drafts, model, population }: Life): Promise<void> {
   const [{ kind }] = population.places;
