@@ -203,7 +203,7 @@ export const longLifeMutants: readonly Mutant[] = [
     id: "reference-cached-by-prefix",
     title: "remembers the reference of a large manifest by its length and first 4 KiB",
     breaks: ["CONC-003"],
-    says: /twin-1/,
+    says: /name of the reference/,
     make: inMemory((sound, reached) => {
       const known = new Map<string, ApplyResult["ref"]>();
       return {
