@@ -14,6 +14,9 @@ import { removeKeys } from "./src/remove-keys.ts";
 /** A cluster that is there already, for processes that this one starts. */
 const variable = "ENGENHO_RAFT_ENDPOINTS";
 
+/** A busy machine may take its time: it is not what is judged here. */
+const timeoutMs = 30_000;
+
 // Before any requirement runs: the cluster is nobody's leak, and ends with this process.
 const endpoints = (process.env[variable] ??= await startCluster()).split(",");
 
@@ -39,7 +42,7 @@ async function startCluster(): Promise<string> {
 }
 
 function open(context: StoreContext): Promise<StoreBackend> {
-  return createRaftBackend({ endpoints, prefix: prefixOf(context) });
+  return createRaftBackend({ endpoints, prefix: prefixOf(context), timeoutMs });
 }
 
 /** A directory stands for a store. */
@@ -72,8 +75,7 @@ function truncate(context: StoreContext, ref: ResourceRef): Promise<void> {
 }
 
 async function withClient(act: (client: EtcdClient) => Promise<void>): Promise<void> {
-  // A busy machine may take its time: it is not what is judged here.
-  const client = new EtcdClient({ endpoints, timeoutMs: 30_000 });
+  const client = new EtcdClient({ endpoints, timeoutMs });
   try {
     await act(client);
   } finally {

@@ -2,7 +2,10 @@
 
 import { conformance } from "@engenho/conformance/vitest";
 import { etcd, serverForTests } from "@engenho/testbed";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
+
+// No member is ended here, and the suite's hundreds of copies would wait for a disk that other tests keep busy.
+vi.stubEnv("ETCD_UNSAFE_NO_FSYNC", "true");
 
 const server = await serverForTests(etcd);
 
