@@ -15,6 +15,7 @@ const verbs: Readonly<Record<string, Task>> = {
   },
   snapshot: (store) => store.snapshot(),
   restore: (store, snapshot) => store.restore(snapshot),
+  "restore with `copy: false`": (store, snapshot) => store.restore(snapshot, { copy: false }),
 };
 
 const copy: Contestant = {

@@ -23,6 +23,7 @@ import {
   type ResourceFormat,
   type ResourceList,
   type ResourceRef,
+  type RestoreOptions,
   type StoreBackend,
   type Verb,
   type Watch,
@@ -191,13 +192,13 @@ export class MixedBackend implements StoreBackend {
     });
   }
 
-  restore(snapshot: Uint8Array, options: ReadOptions = {}): Promise<void> {
+  restore(snapshot: Uint8Array, options: RestoreOptions = {}): Promise<void> {
     return this.#perform("restore", undefined, async () => {
       checkBytes("snapshot", snapshot);
       checkReadOptions(options);
       this.#admit("restore", options);
       // Queued at once, so that no later write, close or reopened watch overtakes it.
-      const bytes = new Uint8Array(snapshot);
+      const bytes = options.copy === false ? snapshot : new Uint8Array(snapshot);
       const restore = (): Promise<void> => this.#restore(bytes, options);
       const restoring = this.#gate.run("restore", restore, options.signal);
       // Without a value: each would hold the one before it.

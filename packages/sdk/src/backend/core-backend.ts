@@ -12,6 +12,7 @@ import {
   type ResourceFormat,
   type ResourceList,
   type ResourceRef,
+  type RestoreOptions,
   type StoreBackend,
   type Verb,
   type Watch,
@@ -204,12 +205,12 @@ export class CoreBackend implements StoreBackend {
     });
   }
 
-  restore(snapshot: Uint8Array, options: ReadOptions = {}): Promise<void> {
+  restore(snapshot: Uint8Array, options: RestoreOptions = {}): Promise<void> {
     return this.#perform("restore", undefined, async () => {
       checkBytes("snapshot", snapshot);
       checkReadOptions(options);
       this.#admit("restore", options);
-      const entries = checkSnapshot(snapshot, this.#domain, this.#state.mintRevision);
+      const entries = checkSnapshot(snapshot, this.#domain, this.#state.mintRevision, options);
       return this.#writer.restore(entries, options.signal);
     });
   }
@@ -322,13 +323,20 @@ export class CoreBackend implements StoreBackend {
   ): BackendError {
     // Programs may know all verbs that an error can have.
     const verb = about.verb === "live" ? undefined : about.verb;
-    const known = BackendError.from(error, { backend: this.name, ref: about.ref, verb });
-    const subject = known.ref === undefined ? "" : ` ${formatReference(known.ref)}`;
-    const reported = new BackendError(
-      known.code,
-      `${this.name}: ${about.verb}${subject}: ${known.reason}`,
-      known,
-    );
+    // `from` would copy a known error and print its stack, which is most of what a `not_found` costs.
+    const known = BackendError.is(error) ? error : BackendError.from(error);
+    const ref = known.ref ?? about.ref;
+    const subject = ref === undefined ? "" : ` ${formatReference(ref)}`;
+    const reason = `${this.name}: ${about.verb}${subject}: ${known.reason}`;
+    const reported = new BackendError(known.code, reason, {
+      backend: known.backend ?? this.name,
+      verb: known.verb ?? verb,
+      ref,
+      field: known.field,
+      outcome: known.outcome,
+      retryable: known.retryable,
+      ...("cause" in known && { cause: known.cause }),
+    });
     this.#lifecycle.lastError = reported.message;
     return reported;
   }

@@ -14,10 +14,10 @@ const partBytes = 64 * 1024;
 const [byteString, textString, array] = [2, 3, 4];
 
 /**
- * Looks at lengths only. Undefined for any other spelling than the one that is written, and where the lengths do not add up: the
- * reader takes the one and says what is wrong with the other.
+ * Looks at lengths only; each part is copied when its function is called. Undefined for any other spelling than the one that is
+ * written, and where the lengths do not add up: the reader takes the one and says what is wrong with the other.
  */
-export function splitSnapshot(whole: Uint8Array): SnapshotPart[] | undefined {
+export function splitSnapshot(whole: Uint8Array): (() => SnapshotPart)[] | undefined {
   let at = 0;
 
   /** Steps over a head of this type and gives its length; NaN for any other, which makes every later offset NaN. */
@@ -43,7 +43,7 @@ export function splitSnapshot(whole: Uint8Array): SnapshotPart[] | undefined {
     if (at - begin >= partBytes || index === count - 1) cuts.push((begin = at));
   }
   if (Number.isNaN(count) || at !== whole.length) return undefined;
-  return cuts.slice(1).map((end, index) => partOf(whole, cuts[index] as number, end));
+  return cuts.slice(1).map((end, index) => () => partOf(whole, cuts[index] as number, end));
 }
 
 /** These entries in an array of indefinite length, whose head and break take the places of the bytes around them. */

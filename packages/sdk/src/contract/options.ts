@@ -2,10 +2,19 @@
 
 import type { Cursor, ResourceRef, Revision } from "./resource.ts";
 
-/** Options of every verb that only reads, and of restore. */
+/** Options of every verb that only reads. */
 export interface ReadOptions {
   /** Once aborted, the verb rejects with code `aborted`. */
   readonly signal?: AbortSignal;
+}
+
+/** Options of restore. */
+export interface RestoreOptions extends ReadOptions {
+  /**
+   * False promises that the snapshot's bytes stay as they are until the restore has resolved or rejected. The backend then need
+   * not copy them before it returns, which holds the event loop for as long as a copy takes. Default true.
+   */
+  readonly copy?: boolean;
 }
 
 /** Options of list. All but `signal` need the claim `selection`. */

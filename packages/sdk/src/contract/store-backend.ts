@@ -4,7 +4,13 @@
 
 import type { Capabilities } from "./capabilities.ts";
 import type { LiveState } from "./live-state.ts";
-import type { ListOptions, ReadOptions, WatchOptions, WriteOptions } from "./options.ts";
+import type {
+  ListOptions,
+  ReadOptions,
+  RestoreOptions,
+  WatchOptions,
+  WriteOptions,
+} from "./options.ts";
 import type {
   ApplyResult,
   Resource,
@@ -97,7 +103,7 @@ export interface StoreBackend extends AsyncDisposable {
   snapshot(options?: ReadOptions): Promise<Uint8Array>;
 
   /** Replaces everything managed with a snapshot's content. A snapshot that fails a check changes nothing. */
-  restore(snapshot: Uint8Array, options?: ReadOptions): Promise<void>;
+  restore(snapshot: Uint8Array, options?: RestoreOptions): Promise<void>;
 
   /**
    * What the system itself shows of a resource: whether it runs, and why not. Backends whose system shows nothing do not have

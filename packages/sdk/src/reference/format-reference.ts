@@ -11,6 +11,7 @@ export function formatReference(ref: ResourceRef): string {
 
 /** Text on one line of a message: at most 80 characters, line breaks and control characters escaped. */
 export function printable(text: string): string {
+  if (/^[\w ./:-]{0,80}$/.test(text)) return text;
   const cut = text.length > 80 ? `${text.slice(0, 77).toWellFormed()}…` : text;
   const escaped = JSON.stringify(cut).slice(1, -1).replaceAll('\\"', '"').replaceAll("\\\\", "\\");
   return escaped.replace(

@@ -1,6 +1,11 @@
 /** Looks at every entry of a snapshot before anything is restored from it. */
 
-import { BackendError, type ResourceRef, type Revision } from "../../contract/index.ts";
+import {
+  BackendError,
+  type ResourceRef,
+  type RestoreOptions,
+  type Revision,
+} from "../../contract/index.ts";
 import { type ReadEntry, readSnapshot } from "../../codec/snapshot-reader.ts";
 import { splitSnapshot } from "../../codec/split-snapshot.ts";
 import { atOnce, type Steps } from "../../codec/steps.ts";
@@ -15,6 +20,7 @@ export const refusal = "the snapshot cannot be restored";
 
 /**
  * The snapshot's entries, in snapshot order. Its bytes are copied at once, since the caller may overwrite them; the steps do the rest.
+ * With `copy: false` the steps copy too.
  *
  * @throws BackendError `corrupt` for bytes that are not a snapshot; the first offender's code for one
  * whose entries this backend cannot hold, naming each.
@@ -23,18 +29,21 @@ export function checkSnapshot(
   bytes: Uint8Array,
   domain: Domain,
   mint: (envelope: Uint8Array) => Revision,
+  { copy }: RestoreOptions = {},
 ): Steps<Entry[]> {
-  return checkCopy(copyOf(bytes), domain, mint);
+  return checkCopy(copyOf(bytes, copy !== false), domain, mint);
 }
 
 /** Visits each entry of a snapshot, whose envelope the store may keep. */
 type ReadCopy = (visit: (item: ReadEntry) => void) => Steps<void>;
 
-function copyOf(snapshot: Uint8Array): ReadCopy {
+function copyOf(snapshot: Uint8Array, isAtOnce: boolean): ReadCopy {
   const split = splitSnapshot(snapshot);
-  const parts = split ?? [{ bytes: copyBytes(snapshot), origin: 0 }];
+  const parts = split ?? [() => ({ bytes: copyBytes(snapshot), origin: 0 })];
+  const copies = isAtOnce ? parts.map((copy) => copy()) : [];
   return function* (visit) {
-    for (const { bytes, origin } of parts) {
+    for (const [index, copy] of parts.entries()) {
+      const { bytes, origin } = copies[index] ?? copy();
       // A view would keep all of a snapshot that is in one piece.
       const take = (start: number, end: number): Uint8Array =>
         split === undefined ? bytes.slice(start, end) : bytes.subarray(start, end);

@@ -22,9 +22,9 @@ test("a restore has the bytes of its call, in buffers of bounded size", async ()
         const snapshot = encodeSnapshot(entriesOf(sizes));
         // A view that begins somewhere in its buffer, as a snapshot may.
         const given = Buffer.concat([new Uint8Array(offset), snapshot]).subarray(offset);
-        expect(splitSnapshot(given)?.every(({ bytes }) => bytes.buffer.byteLength < 140_000)).toBe(
-          true,
-        );
+        expect(
+          splitSnapshot(given)?.every((part) => part().bytes.buffer.byteLength < 140_000),
+        ).toBe(true);
         await using backend = await createInMemoryBackend();
         const restoring = backend.restore(given);
         given.fill(7);
@@ -34,6 +34,19 @@ test("a restore has the bytes of its call, in buffers of bounded size", async ()
     ),
     { numRuns: 30 },
   );
+});
+
+test("with `copy: false` the bytes are read later, and are the caller's again once it has resolved", async () => {
+  const [early, late] = [entriesOf([70_000, 70_000]), entriesOf([70_000, 70_000])];
+  late[1]?.envelope.fill(9, 1_000, 2_000);
+  const given = encodeSnapshot(early);
+  await using backend = await createInMemoryBackend();
+  const restoring = backend.restore(given, { copy: false });
+  // What a caller has promised not to do shows when the bytes are read.
+  given.set(encodeSnapshot(late));
+  await restoring;
+  given.fill(7);
+  expect(Buffer.compare(await backend.snapshot(), encodeSnapshot(late))).toBe(0);
 });
 
 test("damage far into a snapshot is named by its offset in the whole", async () => {
