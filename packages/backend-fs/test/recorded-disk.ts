@@ -154,7 +154,9 @@ export class RecordedDisk {
 
   #find(path: string): Node | undefined {
     let node: Node | undefined = this.#top;
-    for (const name of relative(this.#directory, path).split("/")) {
+    const isBelow = path.startsWith(`${this.#directory}/`);
+    const below = isBelow ? path.slice(this.#directory.length) : relative(this.#directory, path);
+    for (const name of below.split("/")) {
       if (name === "") continue;
       node = node !== undefined && "names" in node ? node.names.get(name) : undefined;
     }

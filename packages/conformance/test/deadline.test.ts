@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { waitUntil, settleWithinTicks } from "../src/harness/deadline.ts";
+import { waitUntil, settleUnlessIdle } from "../src/harness/deadline.ts";
 
 test("a condition is looked at many times, however soon the time is up: the event loop may have been held", async () => {
   let looks = 0;
@@ -15,5 +15,5 @@ test("what takes a few turns is not late because others make each turn long", as
     }
     return "done";
   };
-  expect(await settleWithinTicks(work(), 20)).toBe("done");
+  expect(await settleUnlessIdle(work(), 20)).toBe("done");
 });

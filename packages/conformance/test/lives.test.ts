@@ -3,6 +3,7 @@
 import { BackendError, referenceKey, type StoreBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { climb, compare, fall, living, load } from "../src/harness/lives/index.ts";
+import { variation, withSize } from "../src/harness/lives/scripts.ts";
 import { afterTimeJump } from "../src/harness/time-jump.ts";
 import { Life } from "../src/harness/lives/life.ts";
 import { snapshotOf } from "../src/harness/lives/model.ts";
@@ -91,6 +92,17 @@ test("a failure names the least size that goes wrong, and the writes of its reso
     expect.stringMatching(/^apply 6 resources/),
     expect.stringMatching(/r-5: in step 1 revision/),
   ]);
+});
+
+test("later rounds put other steps between those of a script, or make its large ones larger", () => {
+  const script = [climb, [load, 1_100], fall, climb, fall, compare] as const;
+  const round = (number: number) => variation(script, number, new Random(number)).map(withSize);
+  const own = new Set([climb, load, fall, compare]);
+  expect(round(0)).toEqual(script.map(withSize));
+  expect(round(1).filter(([act]) => own.has(act))).toEqual(round(0).with(1, [load, 300]));
+  expect(round(1).length).toBeGreaterThan(script.length);
+  expect(round(2)).toEqual(round(0).with(1, [load, 5_500]));
+  expect(variation([climb, fall], 2, new Random(2))).toEqual([]);
 });
 
 test("a jump of the clocks fires the timers of its own requirement, and no other's", async () => {

@@ -2,9 +2,10 @@
 
 import { BackendError, createInMemoryBackend, type StoreBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
-import { type CheckOptions, requirements } from "../src/index.ts";
+import { type CheckOptions, requirements, wrapSubject } from "../src/index.ts";
 import { delegate } from "./support/delegate.ts";
 import { judge } from "./support/fake-backend.ts";
+import { laggingHandles } from "./support/unusual/lagging-handles.ts";
 
 type Bug = (inner: StoreBackend) => Partial<StoreBackend>;
 
@@ -41,6 +42,30 @@ const closesAheadOfItsQueue: Bug = (inner) => {
   };
 };
 
+const flushesOneBatchAtClose: Bug = (inner) => {
+  const queue: (() => void)[] = [];
+  const flush = (count: number) => queue.splice(0, count).forEach((write) => write());
+  return {
+    apply: (...given) =>
+      new Promise((resolve) => {
+        if (queue.push(() => resolve(inner.apply(...given))) === 1) setImmediate(flush, Infinity);
+      }),
+    close: () => (flush(64), inner.close()),
+  };
+};
+
+const sharesListsByJoinedKey: Bug = (inner) => {
+  const running = new Map<string, readonly [string, string | undefined]>();
+  return {
+    list(kind, namespace, ...rest) {
+      const key = `${kind}|${namespace}`;
+      const place = running.get(key) ?? [kind, namespace];
+      running.set(key, place);
+      return inner.list(...place, ...rest).finally(() => running.delete(key));
+    },
+  };
+};
+
 const sharesSnapshots: Bug = (inner) => {
   let running: Promise<Uint8Array> | undefined;
   return {
@@ -62,6 +87,8 @@ const quotesSnapshots: Bug = (inner) => ({
 test.for([
   ["CORE-049", "a duplicate key behind 70 kB", reparsesLargeJson],
   ["CORE-006", "those that close has refused", closesAheadOfItsQueue],
+  ["CORE-006", "those that close has refused", flushesOneBatchAtClose],
+  ["CONC-003", "(CORE-070): A", sharesListsByJoinedKey],
   ["CONC-011", "bytes that a caller has overwritten", sharesSnapshots],
   ["CORE-092", "a refused restore: the message of cause 1", quotesSnapshots],
 ] as const)("%s finds: %s", async ([id, message, bug]) => {
@@ -90,4 +117,36 @@ test("a lost last event is a failure on a slow machine too", async () => {
     status: "failed",
     message: expect.stringContaining("comes where its reader has that resource"),
   });
+});
+
+test("a handle that stops following its system when it is left alone is found", async () => {
+  const sleepsWhenIdle: Bug = (inner) => {
+    let called = Promise.withResolvers<void>();
+    let lastApply = 0;
+    return {
+      apply(...given) {
+        called.resolve();
+        [called, lastApply] = [Promise.withResolvers(), performance.now()];
+        return inner.apply(...given);
+      },
+      async watch(...given) {
+        const watch = await inner.watch(...given);
+        const close = () => watch.close();
+        async function* events() {
+          for await (const event of watch) {
+            const isTheirs = "resource" in event && event.resource.ref.name === "theirs";
+            if (isTheirs && performance.now() - lastApply > 3_000) await called.promise;
+            yield event;
+          }
+        }
+        return { close, [Symbol.asyncDispose]: close, [Symbol.asyncIterator]: events };
+      },
+    };
+  };
+  const subject = wrapSubject(laggingHandles(), (inner) => delegate(inner, sleepsWhenIdle(inner)));
+  const suite = requirements.filter(({ id }) => id === "WATCH-038");
+  const options = { timeoutMs: 15_000, measureSlowness: () => undefined };
+  expect((await judge(suite, subject, options)).requirements).toMatchObject([
+    { status: "failed", message: expect.stringMatching(/does not deliver that .*theirs is there/) },
+  ]);
 });

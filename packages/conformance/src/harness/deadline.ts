@@ -1,5 +1,6 @@
 /** Bounds how long the engine waits for code that may never settle. */
 
+import { nextTurn } from "./next-turn.ts";
 import { runOutsideScopes } from "./requirement-scope.ts";
 
 /** What {@link settleWithin} and its like yield once the time is up. */
@@ -32,20 +33,13 @@ export const mostProgress = 100_000;
 
 /**
  * The promise's outcome, or {@link timedOut} once `milliseconds` have gone by, counted in ticks: one that comes late counts
- * once, so that a machine that slept and code that held the event loop take nothing away.
+ * once, so that a machine that slept and code that held the event loop take nothing away. They are counted anew from each
+ * progress that is noted in the scope, unless that does not end.
  */
-export function settleWithinTicks<T>(
-  promise: Promise<T>,
-  milliseconds: number,
-): Promise<T | typeof timedOut> {
-  return settleUnlessIdle(promise, milliseconds, { progress: 0 });
-}
-
-/** The same, counted anew from each progress that is noted in the scope; also once that does not end. */
 export async function settleUnlessIdle<T>(
   promise: Promise<T>,
   milliseconds: number,
-  scope: { readonly progress: number; readonly excused?: number },
+  scope: { readonly progress: number; readonly excused?: number } = { progress: 0 },
 ): Promise<T | typeof timedOut> {
   let timer: NodeJS.Timeout | undefined;
   const limit = new Promise<typeof timedOut>((resolve) => {
@@ -58,7 +52,7 @@ export async function settleUnlessIdle<T>(
       else if (idle === ticksOfALimit) void giveUp(seen);
     };
     const giveUp = async (progress: number): Promise<void> => {
-      for (let turn = 0; turn < turnsOfALimit; turn++) await turnOfTheLoop();
+      for (let turn = 0; turn < turnsOfALimit; turn++) await nextTurn();
       if (scope.progress === progress) resolve(timedOut);
     };
     timer = runOutsideScopes(() => setInterval(tick, milliseconds / ticksOfALimit));
@@ -76,15 +70,11 @@ const leastLooks = 100;
 /** Waits until a condition holds, for at least two turns of the event loop and about `milliseconds`, longer on a busy loop. */
 export async function waitUntil(condition: () => boolean, milliseconds: number): Promise<void> {
   const end = performance.now() + milliseconds;
-  await turnOfTheLoop();
-  await turnOfTheLoop();
+  await nextTurn();
+  await nextTurn();
   for (let looks = 0; !condition() && (looks < leastLooks || performance.now() < end); looks++) {
     await new Promise((resolve) => runOutsideScopes(() => setTimeout(resolve, 2)));
   }
-}
-
-function turnOfTheLoop(): Promise<void> {
-  return new Promise((resolve) => runOutsideScopes(() => setImmediate(resolve)));
 }
 
 /** `10 s`, `250 ms`. */

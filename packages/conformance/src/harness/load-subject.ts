@@ -78,6 +78,8 @@ const subjectKeys: ReadonlySet<string> = new Set(
   } satisfies Record<keyof Subject, true>),
 );
 
+const hooks = ["reopen", "crash", "cutPower", "fail", "outside", "disconnect", "cleanup"] as const;
+
 function subjectFault(exported: unknown): string | undefined {
   if (exported === undefined) {
     return "has no default export; write: export default defineSubject({ name, open })";
@@ -85,38 +87,16 @@ function subjectFault(exported: unknown): string | undefined {
   if (typeof exported !== "object" || exported === null) {
     return `the default export is ${inspect(exported, { depth: 0 })}, not a subject`;
   }
-  const {
-    name,
-    open,
-    reopen,
-    crash,
-    cutPower,
-    fail,
-    outside,
-    disconnect,
-    cleanup,
-    samples,
-    knownFailures,
-  } = exported as Record<keyof Subject, unknown>;
+  const members = exported as Record<keyof Subject, unknown>;
+  const { name, open, samples, knownFailures, damage, manifest, module, steps } = members;
   const stranger = Object.keys(exported).find((key) => !subjectKeys.has(key));
   if (stranger !== undefined) {
     return `a subject has no "${stranger}"; it may have ${[...subjectKeys].join(", ")}`;
   }
   if (typeof name !== "string" || name === "") return "the subject has no name";
   if (typeof open !== "function") return "the subject has no open(): expected a function";
-  for (const [key, value] of Object.entries({
-    reopen,
-    crash,
-    cutPower,
-    fail,
-    outside,
-    disconnect,
-    cleanup,
-  })) {
-    if (value !== undefined && typeof value !== "function")
-      return `the subject's ${key} is no function`;
-  }
-  const { damage, manifest, module, steps } = exported as Record<keyof Subject, unknown>;
+  const hook = hooks.find((key) => !["undefined", "function"].includes(typeof members[key]));
+  if (hook !== undefined) return `the subject's ${hook} is no function`;
   if (steps !== undefined && steps !== true) return "the subject's steps are not true";
   if (module !== undefined && !(typeof module === "string" && URL.canParse(module)))
     return "the subject's module is no URL; write: module: import.meta.url";

@@ -70,7 +70,7 @@ export class OpenStores {
   async close(boundMs: number): Promise<Closing> {
     this.#ended = true;
     this.#ending.abort();
-    const scope = currentScope() ?? { progress: 0 };
+    const scope = currentScope();
     const problems: string[] = [];
     const late: string[] = [];
     if ((await settleUnlessIdle(Promise.allSettled(this.#underWay), boundMs, scope)) === timedOut)

@@ -21,7 +21,7 @@ export function patienceMs(): number {
 export async function withPatience<T>(promise: Promise<T>, what: string, share = 0): Promise<T> {
   const scope = share > 0 ? currentScope() : undefined;
   const patience = Math.max(patienceMs(), share * (scope?.timeoutMs ?? 0));
-  const result = await settleUnlessIdle(promise, patience, scope ?? { progress: 0 });
+  const result = await settleUnlessIdle(promise, patience, scope);
   if (result !== timedOut) return result;
   return hitLimit(`${what} within ${formatDuration(patience)}`);
 }

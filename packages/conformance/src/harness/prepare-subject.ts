@@ -5,7 +5,7 @@ import { cannotJudge } from "./cannot-judge.ts";
 import { CannotRunError } from "./cannot-run-error.ts";
 import { capabilitiesFault } from "./capabilities-fault.ts";
 import type { CheckSettings } from "./check-settings.ts";
-import { formatDuration, settleWithinTicks, timedOut } from "./deadline.ts";
+import { formatDuration, settleUnlessIdle, timedOut } from "./deadline.ts";
 import { errorLine } from "./error-line.ts";
 import { manifestFault } from "./manifest-fault.ts";
 import { OpenStores } from "./open-stores.ts";
@@ -29,7 +29,7 @@ export async function prepareSubject(
 ): Promise<PreparedSubject> {
   const stores = new OpenStores(subject, seed);
   try {
-    const instance = await settleWithinTicks(stores.openFresh(), timeoutMs);
+    const instance = await settleUnlessIdle(stores.openFresh(), timeoutMs);
     if (instance === timedOut) {
       const slowness = measureSlowness();
       const why = slowness === undefined ? "" : `; ${slowness}`;

@@ -5,6 +5,7 @@ import type { SubjectReport } from "../report/report.ts";
 import type { Requirement } from "../requirements/requirement.ts";
 import type { CheckSettings } from "./check-settings.ts";
 import { waitUntil } from "./deadline.ts";
+import { mapConcurrently } from "./map-concurrently.ts";
 import { notJudged } from "./not-judged.ts";
 import type { PreparedSubject } from "./prepare-subject.ts";
 import { type RequirementOutcome, runRequirement } from "./run-requirement.ts";
@@ -110,19 +111,4 @@ export async function judgeSubject(
   };
   observe({ type: "subject-end", subject: name, report });
   return report;
-}
-
-async function mapConcurrently<T, R>(
-  items: readonly T[],
-  concurrency: number,
-  work: (item: T) => Promise<R>,
-): Promise<R[]> {
-  const results: R[] = [];
-  const queue = items.entries();
-  const lane = async (): Promise<void> => {
-    // The lanes share one iterator: each takes the next item that nobody has taken.
-    for (const [index, item] of queue) results[index] = await work(item);
-  };
-  await Promise.all(Array.from({ length: Math.min(concurrency, items.length) }, lane));
-  return results;
 }

@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { pendingTimers } from "./handle-tracker.ts";
-import { currentScope, type RequirementScope } from "./requirement-scope.ts";
+import { currentScope, noteProgress, type RequirementScope } from "./requirement-scope.ts";
 
 /** How far ahead the clocks are for each scope. */
 const jumps = new Map<RequirementScope | undefined, number>();
@@ -31,7 +31,7 @@ export async function afterTimeJump(
 ): Promise<void> {
   const scope = currentScope();
   const timers = scope === undefined ? [] : pendingTimers(scope);
-  await sleep(realMs);
+  for (let left = realMs; left > 0; left -= 100) await sleep(100).then(() => noteProgress(scope));
   if (jumps.set(scope, shiftsClocks ? jumpMs : 0).size === 1) restoreClocks = shiftClocks();
   const dueOf = (timer: object): number =>
     Number(Reflect.get(timer, "_idleStart")) + Number(Reflect.get(timer, "_idleTimeout"));

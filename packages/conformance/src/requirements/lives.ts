@@ -67,6 +67,7 @@ import {
   resume,
   retrace,
   rollBack,
+  scopes,
   type Script,
   scripted,
   shorten,
@@ -119,7 +120,7 @@ export const lifeRequirements: readonly Requirement[] = [
         [[longest, 8], everyFormat("watches"), compare, reopen, move],
         [follow, [sizes, 1_100], compare, reopen, move, restart, follow, shorten, compare],
         [mark, follow, near, [resume, 2], kill, compare, shorten, translate, respell],
-        [follow, namesakes, [refuse, 130], [climb, 12], back],
+        [follow, namesakes, [refuse, 130], [climb, 12], back, scopes],
         [
           twins,
           [heavy, 70],
@@ -385,6 +386,7 @@ export const lifeRequirements: readonly Requirement[] = [
           hold,
           shorten,
           breakDown(verb),
+          [heavy, 3],
           [damage(verb), verb === "apply" ? 300 : 1],
         ]),
         // Twice, for each way to end.

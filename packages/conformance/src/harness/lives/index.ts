@@ -1,6 +1,7 @@
 /** What requirements write the lives of a store with. */
 
 export * from "./run-lives.ts";
+export { type Script, times } from "./scripts.ts";
 export * from "./steps/contents.ts";
 export * from "./steps/ends.ts";
 export * from "./steps/openings.ts";

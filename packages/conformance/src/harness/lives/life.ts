@@ -26,6 +26,7 @@ import type { Instance, LivingContext } from "../check-context.ts";
 import { settleWithin, timedOut } from "../deadline.ts";
 import { fixturesOf } from "../fixtures.ts";
 import { preconditionsOf } from "../kind-claims.ts";
+import { mapConcurrently } from "../map-concurrently.ts";
 import { withPatience } from "../patience.ts";
 import { noteProgress } from "../requirement-scope.ts";
 import type { OutsideWriter } from "../subject.ts";
@@ -256,14 +257,10 @@ export class Life {
 
   /** Writes of different resources by so many clients; with `random` these get out of step. */
   async writeAll(writes: readonly Write[], clients = 40, random?: Random): Promise<void> {
-    const queue = writes.values();
-    const client = async (): Promise<void> => {
-      for (const write of queue) {
-        if (random !== undefined) await pause(random, random.pick(["callbacks", "turns"]));
-        await this.write(write);
-      }
-    };
-    await Promise.all(Array.from({ length: clients }, client));
+    await mapConcurrently(writes, clients, async (write) => {
+      if (random !== undefined) await pause(random, random.pick(["callbacks", "turns"]));
+      await this.write(write);
+    });
   }
 
   /** Makes the call, and judges nothing. */

@@ -153,6 +153,11 @@ export function sameBytes(there: Entry | undefined, next: Entry): boolean {
   return there !== undefined && Buffer.compare(there.envelope, next.envelope) === 0;
 }
 
+/** What the keys of a kind begin with, or those in one of its namespaces. */
+export function keyPrefix(kind: string, namespace?: string): string {
+  return namespace === undefined ? `${kind}\0` : `${kind}\0${namespace}\0`;
+}
+
 /** What a key is made of. */
 export function refOf(key: string): ResourceRef {
   const [kind = "", namespace = "", name = ""] = key.split("\0");

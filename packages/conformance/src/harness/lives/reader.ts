@@ -20,7 +20,7 @@ import { isSkip } from "../skip-signal.ts";
 import { Random } from "./random.ts";
 import { tellReference } from "./references.ts";
 import type { Life } from "./life.ts";
-import { type Change, refOf } from "./model.ts";
+import { type Change, keyPrefix, refOf } from "./model.ts";
 import { assertShows, showsEntry } from "./shows-entry.ts";
 
 /** What a watch is opened for. */
@@ -74,6 +74,7 @@ export class Reader {
   readonly name: string;
   readonly abort: AbortController;
   readonly #life: Life;
+  readonly #keyPrefix: string;
   #inbox: Received[] = [];
   /** Of each resource, the place of the last change that it knows. */
   #known: Map<string, number>;
@@ -110,6 +111,7 @@ export class Reader {
     this.#openedAt = at;
     [this.#life, this.backend, this.watch, this.request] = [life, backend, watch, request];
     [this.name, this.abort] = [name, abort];
+    this.#keyPrefix = keyPrefix(request.kind, request.namespace);
     this.#isReplay = since === undefined;
     this.#owedFrom = since?.at ?? Infinity;
     this.#known = new Map(since?.known());
@@ -404,10 +406,6 @@ export class Reader {
   }
 
   #isMine(key: string): boolean {
-    const { kind, namespace } = refOf(key);
-    return (
-      kind === this.request.kind &&
-      (this.request.namespace === undefined || namespace === this.request.namespace)
-    );
+    return key.startsWith(this.#keyPrefix);
   }
 }

@@ -129,18 +129,11 @@ function cross(places: readonly Place[], names: readonly string[]): ResourceRef[
   return places.flatMap((place) => names.map((name) => ({ ...place, name })));
 }
 
-const told = new WeakMap<ResourceRef, string>();
-
 /** A reference as stories have it: of long fields the beginning and the end, where they differ. */
-export function tellReference(ref: ResourceRef): string {
-  const text = told.get(ref) ?? shortened(ref);
-  told.set(ref, text);
-  return text;
+export function tellReference({ kind, name, namespace }: ResourceRef): string {
+  const ref = { kind: short(kind), name: short(name) };
+  return formatReference(namespace === undefined ? ref : { ...ref, namespace: short(namespace) });
 }
 
-function shortened({ kind, name, namespace }: ResourceRef): string {
-  const short = (text: string): string =>
-    text.length > 40 ? `${text.slice(0, 4)}…${text.slice(-1)} (${[...text].length} letters)` : text;
-  const place = namespace === undefined ? {} : { namespace: short(namespace) };
-  return formatReference({ kind: short(kind), name: short(name), ...place });
-}
+const short = (text: string): string =>
+  text.length > 40 ? `${text.slice(0, 4)}…${text.slice(-1)} (${[...text].length} letters)` : text;

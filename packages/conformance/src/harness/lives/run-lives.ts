@@ -11,13 +11,10 @@ import { Life, type LifeContext } from "./life.ts";
 import { refOf } from "./model.ts";
 import { Random } from "./random.ts";
 import { tellReference } from "./references.ts";
+import { resized, type Script, variation, withSize } from "./scripts.ts";
 import type { Act } from "./steps/act.ts";
-import { heavy } from "./steps/contents.ts";
 import { reopen } from "./steps/ends.ts";
 import { compare } from "./steps/writes.ts";
-
-/** Steps, each with its size where that is not 1. */
-export type Script = readonly (Act | readonly [act: Act, size: number])[];
 
 type Check = (context: CheckContext) => Promise<void>;
 
@@ -40,18 +37,13 @@ interface Failure {
 /** A quick look has no room for every script, nor for larger steps than this. */
 const hurriedSize = 24;
 
-/** The same steps several times; each makes choices of its own. */
-export function times(count: number, ...script: Script): Script {
-  return Array.from({ length: count }, () => script).flat();
-}
-
 /** A check of one short life. */
 export function scripted(...script: Script): Check {
   return async (context) => {
     assertLiving(context);
-    await judgeLife(context, 0, [...script, compare], (size) =>
-      size > 1_000 && isQuickLook(context.lives) ? hurriedSize : size,
-    );
+    const isHurried = isQuickLook(context.lives);
+    const sized = resized(script, (size) => (isHurried && size > 1_000 ? hurriedSize : size));
+    await judgeLife(context, 0, [...sized, compare]);
   };
 }
 
@@ -71,7 +63,7 @@ export function scriptedWith(
 
 /**
  * A check of every script, and then of lives that are dealt from a deck. By default neither the clock nor the seed decides which
- * scripts run, or how large. With a budget that goes on in rounds: with larger steps, with bodies of 5 KiB, and as at first.
+ * scripts run, or how large. With a budget that goes on in rounds, each a variation of the first.
  */
 export function living(scripts: readonly Script[], deck: Script): Check {
   return async (context) => {
@@ -83,17 +75,10 @@ export function living(scripts: readonly Script[], deck: Script): Check {
     const judge = (number: number): Promise<void> => {
       const random = new Random(context.seed + number);
       const script = scripts[number % round] ?? random.some([...deck, ...deck], 30);
-      const pass = isHurried ? 0 : Math.floor(number / round);
-      const growth = pass % 3 === 1 ? 5 : 1;
-      const start: Script = pass % 3 === 2 ? [[heavy, 5]] : [];
-      const sized = (size: number): number =>
-        isHurried ? Math.min(size, hurriedSize) : size > 100 ? size * growth : size;
-      return judgeLife(
-        { ...context, isBroad: true },
-        number,
-        [...start, ...script, compare, reopen],
-        sized,
-      );
+      const varied = isHurried
+        ? resized(script, (size) => Math.min(size, hurriedSize))
+        : variation(script, Math.floor(number / round), random);
+      return judgeLife({ ...context, isBroad: true }, number, [...varied, compare, reopen]);
     };
     if (only !== undefined) return await judge(Number.parseInt(only, 10));
     // In a hurry a random life comes first, as it has some of everything. Three seconds count as one life, on every machine.
@@ -103,18 +88,12 @@ export function living(scripts: readonly Script[], deck: Script): Check {
 }
 
 /** Fails if the life goes wrong, with the shortest form of it that is found. */
-async function judgeLife(
-  context: LifeContext,
-  number: number,
-  script: Script,
-  sized: (size: number) => number,
-): Promise<void> {
+async function judgeLife(context: LifeContext, number: number, script: Script): Promise<void> {
   const seed = context.seed + number;
   const random = new Random(seed);
-  const all = script.map((each, place) => {
-    const [act, size] = typeof each === "function" ? [each, 1] : each;
-    return { act, size: sized(size), seed: random.below(2 ** 31), place };
-  });
+  const all = script
+    .map(withSize)
+    .map(([act, size], place) => ({ act, size, seed: random.below(2 ** 31), place }));
   const { only } = context.lives;
   const failure = await live(context, seed, only === undefined ? all : chosen(all, only));
   if (failure === undefined) return;

@@ -11,7 +11,7 @@ import {
 import { assertBytes, fail } from "../assertions.ts";
 import type { Entry } from "./drafts.ts";
 import type { Life } from "./life.ts";
-import { type Present, refOf, snapshotOf } from "./model.ts";
+import { keyPrefix, type Present, refOf, snapshotOf } from "./model.ts";
 import { tellReference } from "./references.ts";
 import { showsEntry } from "./shows-entry.ts";
 
@@ -38,10 +38,14 @@ export function assertAmong(
   const found = new Map(items.map((item) => [referenceKey(item.ref), item]));
   if (found.size < items.length) fail(`${what}: a resource is in it twice`);
   const misfits = states.map((): string[] => []);
-  for (const key of new Set([found, ...states].flatMap((each) => [...each.keys()]))) {
-    if (kind !== undefined && !key.startsWith(`${kind}\0`)) continue;
+  const keys = new Set(found.keys());
+  for (const state of states) for (const key of state.keys()) keys.add(key);
+  const prefix = kind === undefined ? "" : keyPrefix(kind);
+  for (const key of keys) {
+    if (!key.startsWith(prefix)) continue;
     const item = found.get(key);
-    const possible = [...new Set(states.map((state) => state.get(key)))];
+    const entries = states.map((state) => state.get(key));
+    const possible = entries.filter((entry, i) => entries.indexOf(entry) === i);
     const shown = possible.filter((entry) =>
       entry && item ? showsEntry(life.backend, entry, item.format, item, what) : entry === item,
     );
@@ -50,10 +54,10 @@ export function assertAmong(
       const is = item === undefined ? "is missing" : `has ${life.origin(item)}`;
       fail(`${what}: ${tellReference(refOf(key))} ${is}, and should be ${due}`);
     }
-    for (const [i, state] of states.entries())
-      if (!shown.includes(state.get(key))) misfits[i]?.push(key);
+    if (shown.length === possible.length) continue;
+    for (const [i, entry] of entries.entries()) if (!shown.includes(entry)) misfits[i]?.push(key);
   }
-  const index = misfits.findIndex((keys) => keys.length === 0);
+  const index = misfits.findIndex(({ length }) => length === 0);
   if (index < 0 && isInstant)
     fail(
       `${what} mixes moments: the store never held these ${found.size} resources together (${misfits[0]?.length} differ from the state before, ${misfits.at(-1)?.length} from the state after)`,

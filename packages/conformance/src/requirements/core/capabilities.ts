@@ -1,6 +1,6 @@
 /** CORE 010–015 and 019: claims, and the same claims denied. */
 
-import { type Capabilities, formatReference, type Verb } from "@engenho/sdk";
+import { defaultCapabilities, formatReference } from "@engenho/sdk";
 import {
   assert,
   assertEqual,
@@ -92,9 +92,7 @@ export const capabilityRequirements: readonly Requirement[] = [
   }),
 ];
 
-const allowed: Readonly<
-  Partial<Record<keyof Capabilities, readonly (string | number | boolean)[]>>
-> = {
+const allowed: Readonly<Record<string, readonly (string | number | boolean)[]>> = {
   contract: [1],
   durability: ["none", "process", "power-loss"],
   fidelity: ["bytes", "semantic"],
@@ -105,15 +103,7 @@ const allowed: Readonly<
   sharing: ["private", "exclusive", "shared"],
   reads: ["linearizable", "read-your-writes"],
 };
-const knownVerbs: readonly Verb[] = [
-  "apply",
-  "get",
-  "list",
-  "delete",
-  "watch",
-  "snapshot",
-  "restore",
-];
+const knownVerbs = defaultCapabilities.verbs;
 
 async function claimsAreComplete({ backend, capabilities }: CheckContext): Promise<void> {
   for (const [claim, values] of Object.entries(allowed)) {
@@ -166,16 +156,10 @@ async function unclaimedVerbsAreUnsupported({
   if (restore === "none") denied.add("restore");
   for (const { verb, call } of verbCalls(fixturesOf(backend).manifest({ name: "any" }))) {
     if (denied.has(verb)) {
-      const error = await assertRejects(
-        call(backend),
-        "unsupported",
-        `${verb}, which is not claimed`,
-        { outcome: "none", retryable: false, mentions: verb },
-      );
-      assert(
-        error.message.includes(backend.name),
-        `the message should name the backend ${backend.name}: ${error.message}`,
-      );
+      const what = `${verb}, which is not claimed`;
+      const expected = { outcome: "none", retryable: false, mentions: verb } as const;
+      const { message } = await assertRejects(call(backend), "unsupported", what, expected);
+      assert(message.includes(backend.name), `${what}: no "${backend.name}" in ${message}`);
     } else {
       const error = await rejection(call(backend));
       if (error !== undefined) fail(`${verb} is claimed, and rejected: ${String(error.value)}`);
@@ -216,12 +200,8 @@ async function bodySizeIsLimited({ backend, capabilities }: CheckContext): Promi
   assertKept(capabilities, largest, read, `get of ${what}`);
   if (limit > largestTriedBody) return;
   const { body } = tooLargeManifest(backend);
-  await assertRejects(
-    backend.apply(format, body),
-    "too_large",
-    "a body of one byte more than maxBodyBytes",
-    { outcome: "none", retryable: false },
-  );
+  const refused = { outcome: "none", retryable: false } as const;
+  await assertRejects(backend.apply(format, body), "too_large", `${what} and one byte`, refused);
   const fixtures = fixturesOf(backend);
   for (const { ref: own, limit: most } of limitedKinds(backend))
     for (const as of fixtures.formats.filter((each) => fixtures.canSay(own.kind, each))) {

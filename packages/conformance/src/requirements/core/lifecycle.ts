@@ -167,8 +167,11 @@ async function closeAmid(
   const count = backend.resourceCount();
   const answers = await withPatience(settled, "a write has not answered");
   const errors = answers.flatMap((each) => ("reason" in each ? [each.reason as BackendError] : []));
-  // At its bound close gives up, and what was on its way then is unknown.
-  if (!isAtOnce && errors.every(({ outcome }) => outcome === "none")) {
+  // Calls just before close may all be too late. At its bound it gives up, and what was on its way then is unknown.
+  if (
+    (!isAtOnce || errors.length < writes.length) &&
+    errors.every(({ outcome }) => outcome === "none")
+  ) {
     assert(backend.resourceCount() <= count, "a write has landed after close resolved");
     const dropped = errors.filter(({ code }) => code === "closed").length;
     assertEqual(dropped, 0, `of ${writes.length} earlier writes, those that close has refused`);

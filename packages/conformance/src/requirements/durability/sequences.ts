@@ -17,6 +17,7 @@ import {
   scriptedWith,
   spoil,
 } from "../../harness/lives/index.ts";
+import { mapConcurrently } from "../../harness/map-concurrently.ts";
 import { restores } from "../../harness/snapshot-claims.ts";
 import { durabilityMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
@@ -119,13 +120,9 @@ async function endEverySequence(context: CheckContext, by: End, longest: number)
   const shortFirst = sequences(context.capabilities, longest).toSorted(
     (one, other) => one.length - other.length,
   );
-  const queue = shortFirst.values();
-  const lane = async (): Promise<void> => {
-    // The lanes share one iterator: each takes the next sequence that nobody has taken.
-    for (const writes of queue)
-      if (writes.length === 1 || performance.now() < end) await endSequence(context, by, writes);
-  };
-  await Promise.all(Array.from({ length: lanes }, lane));
+  await mapConcurrently(shortFirst, lanes, async (writes) => {
+    if (writes.length === 1 || performance.now() < end) await endSequence(context, by, writes);
+  });
 }
 
 /** Ends the last write at every moment: what comes before it is a sequence itself. What is left takes it again, or `next`. */

@@ -45,6 +45,29 @@ export const alike =
     await watches.settle();
   };
 
+/** Places that make one key when their fields are joined, read at once: a store may share one answer, or one feed, by such a key. */
+export const scopes: Act = async (life, random) => {
+  if (!life.drafts.takesAnyReference) return;
+  const refs: readonly ResourceRef[] = [
+    { kind: "A", name: "x" },
+    ...["*", "all", "undefined", "null"].map((namespace) => ({ kind: "A", namespace, name: "x" })),
+    ...[..."/:| "].flatMap((mark) => [
+      { kind: `A${mark}b`, namespace: "c", name: "x" },
+      { kind: "A", namespace: `b${mark}c`, name: "x" },
+    ]),
+  ];
+  life.say(`watch, write, and at once get and list ${refs.map(tellReference).join(", ")}`);
+  for (const { kind, namespace } of life.canWatch ? refs : [])
+    await (await life.watches.open({ kind, namespace, format: "native" })).settle();
+  await life.writeAll(
+    refs.map((ref) => ({ ref, entry: life.drafts.fresh(random, ref, "native") })),
+  );
+  await Promise.all(
+    refs.flatMap((ref) => [life.get(ref, "native"), life.list(ref.kind, ref.namespace, "native")]),
+  );
+  await life.watches.settle();
+};
+
 /** Applies resources that the requirement brings, or deletes those that are there. */
 export const toggle =
   (what: string, refs: readonly ResourceRef[]): Act =>

@@ -2,6 +2,7 @@
 
 import { referenceKey, type StoreBackend } from "@engenho/sdk";
 import { rejection } from "../../assertions.ts";
+import { mapConcurrently } from "../../map-concurrently.ts";
 import { noteProgress } from "../../requirement-scope.ts";
 import type { Life, Write } from "../life.ts";
 import { sameBytes } from "../model.ts";
@@ -13,7 +14,7 @@ import { manyRefs } from "./snapshots.ts";
 
 export const isShared = ({ claims, context }: Life): boolean =>
   claims.sharing === "shared" && context.subject.reopen !== undefined;
-const hasOutside = (life: Life): boolean =>
+export const hasOutside = (life: Life): boolean =>
   life.claims.externalWrites && (life.context.subject.outside !== undefined || isShared(life));
 
 /** Opens the store once more while it is written to all the time. Each resource is written once: what is missed stays missed. */
@@ -128,11 +129,7 @@ export async function writeAllOutside(
   writes: readonly Write[],
   clients = 40,
 ): Promise<void> {
-  const queue = writes.values();
-  const client = async (): Promise<void> => {
-    for (const write of queue) await writeOutside(life, write);
-  };
-  await Promise.all(Array.from({ length: clients }, client));
+  await mapConcurrently(writes, clients, (write) => writeOutside(life, write));
 }
 
 /** Others write to the system, and remove what is there. */
@@ -177,16 +174,13 @@ export const undo: Act = async (life, random) => {
 export const flood: Act = async (life, random, size) => {
   if (!hasOutside(life)) return;
   life.say(`another client writes and removes ${size} resources without a pause`);
-  const queue = manyRefs(life, size).entries();
   // Where reads may lag, what came and went could still be to come.
   const repeated = life.claims.reads === "linearizable" ? 140 : 0;
-  const client = async (): Promise<void> => {
+  await mapConcurrently(manyRefs(life, size), 40, async (ref, i) => {
     // Some several times in a row: a feed may condense what it hands over at once.
-    for (const [i, ref] of queue)
-      for (let left = i < repeated ? i % 4 : 0; left >= 0; left--)
-        await writeOutside(life, life.change(random, ref, 0.5));
-  };
-  await Promise.all(Array.from({ length: 40 }, client));
+    for (let left = i < repeated ? i % 4 : 0; left >= 0; left--)
+      await writeOutside(life, life.change(random, ref, 0.5));
+  });
   await agree(life, random, 1);
 };
 

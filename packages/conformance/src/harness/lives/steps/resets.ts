@@ -2,10 +2,12 @@
 
 import type { Cursor } from "@engenho/sdk";
 import { assert, assertEqual, rejection, show } from "../../assertions.ts";
+import { isQuickLook } from "../../check-settings.ts";
 import { errorLine } from "../../error-line.ts";
 import { afterTimeJump } from "../../time-jump.ts";
 import { assertLeft } from "../states.ts";
 import type { Act } from "./act.ts";
+import { hasOutside, writeOutside } from "./others.ts";
 import { load, madeSnapshot, rollBack } from "./snapshots.ts";
 import { nowhere, resume, retrace } from "./watches.ts";
 
@@ -100,7 +102,7 @@ export const resetOnce: Act = async (life, random) => {
     assertEqual((await watches.finish(reader)).resets, 1, `${reader.name}: resets for one restore`);
 };
 
-/** Nothing happens for a second, and then the clocks say that it was an hour. */
+/** Nothing happens for some seconds, for over a minute with `--thorough`, and then the clocks say that it was an hour. */
 export const silence: Act = async (life, random) => {
   await life.watches.settle();
   // A periodic bookmark must not overtake the events that wait for this reader.
@@ -109,6 +111,10 @@ export const silence: Act = async (life, random) => {
   life.say("nothing happens for an hour (timers fire early); then write again");
   const afterwards = async (): Promise<void> => {
     const goOn = async (): Promise<void> => {
+      // A handle that is not called must go on following its system.
+      const theirs = life.change(random, { ...life.population.places[0], name: "theirs" });
+      if (hasOutside(life)) await writeOutside(life, theirs).then(() => life.watches.settle());
+      await life.catchUp();
       // Before anything is counted: a watch that has rejected is no subscriber any more.
       await life.writeAll(life.plan(random, life.population.refs), 1);
       life.watches.release();
@@ -127,7 +133,9 @@ export const silence: Act = async (life, random) => {
       await rejection(life.watches.shut(reader, ["close"]));
     await life.close();
   };
-  await afterTimeJump(1_200, 3_700_000, afterwards, life.claims.sharing !== "shared");
+  const { lives } = life.context;
+  const realMs = isQuickLook(lives) ? 1_200 : Math.max(5_500, 550 * (lives.seconds ?? 0));
+  await afterTimeJump(realMs, 3_700_000, afterwards, life.claims.sharing !== "shared");
   // Its clock would go backwards.
   await life.beginAnew();
 };

@@ -53,6 +53,8 @@ async function during(
   for (let moment = 0; !isOver && moment < turns + 11; moment++) {
     looks.push(awaitedLater(look(moment)));
     await (moment < turns ? nextTurn() : settleWithin(over, 3 ** (moment - turns)));
+    // No more at once than a server has connections for.
+    await looks.at(-25);
   }
   await Promise.all([call, ...looks]);
 }
@@ -111,7 +113,8 @@ export const endRestoring: Act = async (life, random, size) => {
   if (hasSteps)
     life.steps.listener = () =>
       void ((++steps < 8 || [16, 140, 600, 1_050].includes(steps)) && looks.push(look()));
-  await during(life.restore(made), async () => hasSteps || look(), size > 100 ? 24 : 5);
+  // Stores in one process share its turns, so that many may pass before a large restore writes.
+  await during(life.restore(made), async () => hasSteps || look(), size > 100 ? 200 : 5);
   life.steps.listener = undefined;
   await Promise.all(looks);
 };
