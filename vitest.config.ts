@@ -34,13 +34,16 @@ const native = { deps: { external: [/\/packages\/[^/]+\/src\/(?!vitest\/)/] } };
 /** For projects with `vi.mock`, which reaches only what vite loads. */
 const mockable = { server: {} };
 
+/** For tests of whole programs, which have no progress to show: only one that hangs gets this far. */
+const hangsMs = 600_000;
+
 const projects: readonly TestProjectInlineConfiguration[] = [
   // They compute and wait for nothing: what takes long has met a busy machine.
   // Loading the SDK takes longer than most of its files, so they share processes: a test undoes what it changes in one.
   project("packages/sdk", { ...mockable, testTimeout: 120_000, setupFiles, isolate: false }),
   // Whole suites, several of them in some tests.
-  project("packages/conformance", { testTimeout: 120_000, hookTimeout: 120_000 }),
-  project("packages/conformance-mutants", { testTimeout: 120_000, setupFiles }),
+  project("packages/conformance", { testTimeout: hangsMs }),
+  project("packages/conformance-mutants", { testTimeout: hangsMs, setupFiles }),
   project("packages/backend-fs", { ...mockable, setupFiles }),
   // Its servers are real, and no test is about how soon they answer.
   project("packages/backend-raft", {
@@ -74,13 +77,13 @@ const projects: readonly TestProjectInlineConfiguration[] = [
   project("examples/opentelemetry"),
   project("examples/raft-cluster"),
   project("examples/systemd-host"),
-  project("bench", { testTimeout: 120_000 }),
+  project("bench", { testTimeout: hangsMs }),
   project("tests/house"),
-  project("tests/docs", { testTimeout: 120_000 }),
+  project("tests/docs", { testTimeout: hangsMs }),
   project("tests/released", { include: ["*.test.ts"], testTimeout: 120_000 }),
   project("tests/packaging", {
     globalSetup: `${import.meta.dirname}/tests/packaging/pack-packages.ts`,
-    testTimeout: 120_000,
+    testTimeout: hangsMs,
   }),
 ];
 

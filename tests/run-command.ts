@@ -9,8 +9,11 @@ export interface CommandResult {
   readonly output: string;
 }
 
-/** Longer than any of them takes; below the tests' own timeout, so that the output is seen. */
-const TIMEOUT_MS = 100_000;
+/**
+ * For a program that hangs, and below the tests' own timeout, so that the output is seen. Compilers and installations take a
+ * minute of the processor and share it with other tests: a limit near their usual time would measure the machine.
+ */
+const TIMEOUT_MS = 540_000;
 
 /** Without a shell; rejects if the program can't be started. What takes longer than `timeout` milliseconds is ended. */
 export function runCommand(

@@ -6,7 +6,7 @@ import { type CaseResult, isMet, type Row } from "./results.ts";
 import { type Spread, spreadOf } from "./statistics.ts";
 
 /** Odd, so that the median is a round that was. */
-const defaultRounds: Readonly<Record<Size, number>> = { full: 7, small: 5, tiny: 5 };
+const defaultRounds: Readonly<Record<Size, number>> = { full: 7, small: 5, tiny: 1 };
 
 /** One measurement of one contestant. */
 interface Sample {
@@ -89,7 +89,7 @@ async function measureInProcess(
       return { figure: measures === "rate" ? operations[size] / seconds : seconds };
     });
     // Rounds that do not count: code gets optimised, memory gets its size. A process warms up by itself.
-    const warmUp = measures === "seconds" || isWarm === true ? [] : [-2, -1];
+    const warmUp = measures === "seconds" || isWarm === true || size === "tiny" ? [] : [-2, -1];
     for (const round of warmUp) for (const turn of turns) await turn(round);
     await takeTurns(turns, entrants, rounds);
   } finally {

@@ -90,7 +90,7 @@ test("contestants take turns, in an order that changes, after rounds that do not
     open: () => ({ before: (round) => turns.push(`${name}${round}`), run: () => {} }),
   });
   const [subject, floor] = [noting("a"), noting("b")];
-  await runCase("none", { name: "x", measures: "rate", operations: ten, subject, floor }, "tiny");
+  await runCase("none", { name: "x", measures: "rate", operations: ten, subject, floor }, "small");
   const warmUp = "a-2 b-2 a-1 b-1";
   expect(turns.join(" ")).toBe(`${warmUp} a0 b0 b1 a1 a2 b2 b3 a3 a4 b4`);
 });

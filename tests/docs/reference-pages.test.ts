@@ -1,4 +1,4 @@
-/** The reference pages are made without a warning, and not at all where something is undescribed. */
+/** The reference pages are all made, and making them fails where something is undescribed. */
 
 import { globSync } from "node:fs";
 import { appendFile, mkdtemp, readFile, rm } from "node:fs/promises";
@@ -9,24 +9,27 @@ import { copyRepository, installCopy } from "../../tools/workspace/copy-reposito
 import { type CommandResult, runCommand } from "../run-command.ts";
 
 let copy: string;
+let made: CommandResult;
 
+// One run, as it takes long: the pages are made beside what is wrong with them.
 beforeAll(async () => {
   copy = await mkdtemp(join(tmpdir(), "engenho-docs-"));
   await copyRepository(join(import.meta.dirname, "../.."), copy);
   await installCopy(copy);
-}, 120_000);
+  await appendFile(
+    join(copy, "packages/sdk/src/stub/index.ts"),
+    `export const undescribed = 1;
+    /** Described, with a link to {@link Nowhere}. */
+    export interface Described { readonly undescribedMember: Unexported; }
+    interface Unexported { readonly a: 1; }\n`,
+  );
+  await appendFile(join(copy, "packages/sdk/README.md"), "\n[gone](../no-such-file.md)\n");
+  made = await runCommand(process.execPath, ["tools/docs/main.ts"], copy);
+});
 
 afterAll(() => rm(copy, { recursive: true, force: true }));
 
-function makeDocs(...args: readonly string[]): Promise<CommandResult> {
-  return runCommand(process.execPath, ["tools/docs/main.ts", ...args], copy);
-}
-
-test("every import path and every text has a page, and no warning is left", async () => {
-  const { code, output } = await makeDocs();
-  expect(code, output).toBe(0);
-  expect(output).not.toContain("warning");
-
+test("every import path and every text has a page", async () => {
   const pages = new Set(globSync("**/*.html", { cwd: join(copy, "reports/docs") }));
   for (const path of globSync("packages/*/package.json", { cwd: copy })) {
     const manifest = JSON.parse(await readFile(join(copy, path), "utf8"));
@@ -50,18 +53,8 @@ test("every import path and every text has a page, and no warning is left", asyn
   expect(front).toContain("Write a backend");
 });
 
-test("what is not described and what links nowhere is named, and fails", async () => {
-  await appendFile(
-    join(copy, "packages/sdk/src/stub/index.ts"),
-    `export const undescribed = 1;
-    /** Described, with a link to {@link Nowhere}. */
-    export interface Described { readonly undescribedMember: Unexported; }
-    interface Unexported { readonly a: 1; }\n`,
-  );
-  await appendFile(join(copy, "packages/sdk/README.md"), "\n[gone](../no-such-file.md)\n");
-
-  const { code, output } = await makeDocs("--check");
-  expect(code).not.toBe(0);
+test("what is not described and what links nowhere is named and fails, and nothing else is", () => {
+  expect(made.code).not.toBe(0);
   const problems = [
     /stub\.undescribed \(Variable\).* not have any documentation/,
     /stub\.Described\.undescribedMember \(Property\).* not have any documentation/,
@@ -69,7 +62,9 @@ test("what is not described and what links nowhere is named, and fails", async (
     /Unexported.* is referenced by .* but not included in the documentation/,
     /no-such-file\.md/,
   ];
-  for (const problem of problems) expect(output).toMatch(problem);
+  for (const problem of problems) expect(made.output).toMatch(problem);
+  const complaints = made.output.split("\n").filter((line) => /\[(?:warning|error)\]/.test(line));
+  expect(complaints.filter((line) => !problems.some((one) => one.test(line)))).toEqual([]);
 });
 
 /** A title without what differs between a heading and a file's name. */

@@ -31,7 +31,7 @@ beforeAll(async () => {
   await expectToRun("npm", [...npmInstall, ...tarballs], project);
   await expectToRun("npx", ["conformance", "init", "my-backend"], project);
   await expectToRun("npm", npmInstall, made);
-}, 240_000);
+});
 
 afterAll(() => rm(project, { recursive: true, force: true }));
 

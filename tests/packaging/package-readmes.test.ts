@@ -64,7 +64,7 @@ beforeAll(async () => {
   if (apiserver === undefined) return;
   plane = await startControlPlane({ server: apiserver, etcd: server });
   environment["KUBECONFIG"] = plane.kubeconfig;
-}, 240_000);
+});
 
 afterAll(async () => {
   await nomad.close();
@@ -72,7 +72,7 @@ afterAll(async () => {
   await cluster?.close();
   await machine?.close();
   await rm(place, { recursive: true, force: true });
-}, 120_000);
+});
 
 describe.each(readmes("packages"))("$path", ({ path, blocks }) => {
   let reader: Reader;
@@ -110,7 +110,7 @@ describe("examples", () => {
       await cp(join(repository, built), join(copy, built), { recursive: true });
     }
     await installCopy(copy);
-  }, 120_000);
+  });
 
   describe.each(readmes("examples").filter(({ blocks }) => blocks.length > 0))(
     "$path",

@@ -11,15 +11,15 @@ import { runCommand } from "../run-command.ts";
 import { codeBlocks } from "./code-blocks.ts";
 import { newcomersEnvironment } from "./newcomers-environment.ts";
 import { oldestNode } from "./oldest-node.ts";
+import { partVerdict, withPart } from "./suite-part.ts";
 
 const repository = join(import.meta.dirname, "../..");
 const readme = await readFile(join(repository, "README.md"), "utf8");
 const [serve = "", install = "", ...later] = blocks("sh");
 const [usage = "", driver = ""] = blocks("ts");
 
-// An installation and whole suites take the processor for over a minute, and other tests run beside them.
-const timeout = 600_000;
-const commandTimeout = 500_000;
+// No limit of wall time, which would measure the machine: the suite gives up by itself where a store makes no progress.
+const timeout = 0;
 
 let place: string;
 let environment: NodeJS.ProcessEnv;
@@ -89,9 +89,9 @@ test(
   { timeout },
   async () => {
     await writeFile(join(place, "my-backend/my-backend.ts"), driver);
-    const { code, output } = await shell(later.join("\n"), "my-backend");
+    const { code, output } = await shell(withPart(later.join("\n")), "my-backend");
     expect(code, output).toBe(0);
-    expect(output).toContain("Conformant: my-backend.");
+    expect(output).toContain(`${partVerdict}: my-backend.`);
   },
 );
 
@@ -111,5 +111,5 @@ function blocks(language: string): string[] {
 }
 
 function shell(script: string, directory: string): ReturnType<typeof runCommand> {
-  return runCommand("bash", ["-euc", script], join(place, directory), environment, commandTimeout);
+  return runCommand("bash", ["-euc", script], join(place, directory), environment, timeout);
 }

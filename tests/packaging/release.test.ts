@@ -35,7 +35,7 @@ beforeAll(async () => {
   copy = join(place, "copy");
   publications = await rehearseRelease(repository, copy);
   packed = await packCopy("first");
-}, 120_000);
+});
 
 afterAll(() => rm(place, { recursive: true, force: true }));
 

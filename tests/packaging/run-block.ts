@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { type CommandResult, runCommand } from "../run-command.ts";
 import type { CodeBlock } from "./code-blocks.ts";
 import { oldestNode } from "./oldest-node.ts";
-import { commandPart, vitestPart } from "./suite-part.ts";
+import { commandPart, vitestPart, withPart } from "./suite-part.ts";
 
 const modules = join(import.meta.dirname, "../../node_modules");
 
@@ -30,12 +30,8 @@ function fileName({ code, line }: CodeBlock): string {
 export async function runBlock(block: CodeBlock, reader: Reader): Promise<CommandResult> {
   const code = reader.rewrite(block.code);
   const { directory, environment } = reader;
-  if (block.language === "sh") {
-    const script = code.replace(/^npx conformance \.\/\S+(?!.*--profile)/gm, (command) =>
-      [command, ...commandPart].join(" "),
-    );
-    return runCommand("bash", ["-euc", script], directory, environment);
-  }
+  if (block.language === "sh")
+    return runCommand("bash", ["-euc", withPart(code)], directory, environment);
 
   const name = fileName(block);
   await writeFile(join(directory, name), code);

@@ -85,7 +85,7 @@ function applies(name: string, isNew: boolean, operations: BenchCase["operations
     name,
     measures: "seconds",
     operations,
-    rounds: { full: 3, small: 2, tiny: 2 },
+    rounds: { full: 3, small: 2, tiny: 1 },
     isWarm: true,
     subject: contestant("face in memory", openFace),
     floor: contestant("kube-apiserver 1.35", openCluster),

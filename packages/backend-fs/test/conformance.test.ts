@@ -13,13 +13,17 @@ const isSoak = process.env["SOAK"] === "true";
 /** Of the variants only the soak asks it: DUR-011 ends the journal at every step too, and the others take the first subject's steps. */
 const everySequence = "DUR-008";
 
+/** Most of core is answered by the SDK, whatever is below it. Closing, references, order, aborts and positions are not. */
+const ofSdk = /^CORE-0(?!79)[46-9]/;
+
 /** The first subject is judged by everything, and lives longer; of the others, what differs from it is. */
 const of = (...profiles: readonly Profile[]): object => ({
   seed,
   thoroughSeconds: 1,
   timeoutMs: 120_000,
   requirements: requirements.filter(
-    ({ id, profile }) => profiles.includes(profile) && (isSoak || id !== everySequence),
+    ({ id, profile }) =>
+      profiles.includes(profile) && (isSoak || (id !== everySequence && !ofSdk.test(id))),
   ),
 });
 

@@ -70,6 +70,10 @@ const bearsOn: Readonly<Record<string, string>> = {
   "preconditions for the second kind only": "/^(CORE|CONC)-/",
   "no preconditions for the first kind": "/^(CORE|CONC)-/",
   "read-your-writes": "CONC-",
+  // sound-backends.test.ts judges a backend with each of these by all.
+  "native only": "CORE-01",
+  "json only": "CORE-01",
+  "small bodies": "CORE-01",
 };
 
 describe("claiming less is conformant", () => {

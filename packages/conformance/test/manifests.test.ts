@@ -16,7 +16,7 @@ test("a store with a schema conforms in every profile, and nothing is skipped", 
   expect(report.requirements.filter(({ status }) => status !== "passed")).toEqual([]);
   const results = Object.values(report.profiles).map(({ result }) => result);
   expect(results).toEqual(Array(6).fill("conformant"));
-}, 480_000);
+});
 
 test("without them it refuses what the suite makes up", async () => {
   const { manifest: _, ...without } = subject;

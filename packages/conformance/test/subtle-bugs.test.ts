@@ -2,9 +2,11 @@
 
 import { BackendError, createInMemoryBackend, type StoreBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
+import { scripted, times, together } from "../src/harness/lives/index.ts";
 import { type CheckOptions, requirements, wrapSubject } from "../src/index.ts";
+import inMemory from "../subjects/in-memory.ts";
 import { delegate } from "./support/delegate.ts";
-import { judge } from "./support/fake-backend.ts";
+import { judge, requirement } from "./support/fake-backend.ts";
 import { laggingHandles } from "./support/unusual/lagging-handles.ts";
 
 type Bug = (inner: StoreBackend) => Partial<StoreBackend>;
@@ -66,6 +68,15 @@ const sharesListsByJoinedKey: Bug = (inner) => {
   };
 };
 
+const missesAnAbortWhileItOpens: Bug = (inner) => ({
+  async watch(kind, namespace, format, { signal, ...rest } = {}) {
+    if (signal?.aborted) return await inner.watch(kind, namespace, format, { signal });
+    const watch = await inner.watch(kind, namespace, format, rest);
+    signal?.addEventListener("abort", () => void watch.close());
+    return watch;
+  },
+});
+
 const sharesSnapshots: Bug = (inner) => {
   let running: Promise<Uint8Array> | undefined;
   return {
@@ -96,6 +107,15 @@ test.for([
     status: "failed",
     message: expect.stringContaining(message),
   });
+});
+
+test("a watch that misses an abort while it opens is found", async () => {
+  const script = scripted(...times(6, together));
+  const subject = wrapSubject(inMemory, (one) => delegate(one, missesAnAbortWhileItOpens(one)));
+  const options = { timeoutMs: 15_000, measureSlowness: () => undefined };
+  expect((await judge([requirement("T-1", script)], subject, options)).requirements).toMatchObject([
+    { status: "failed", message: expect.stringContaining("aborted while it opened") },
+  ]);
 });
 
 test("a lost last event is a failure on a slow machine too", async () => {

@@ -1,5 +1,6 @@
 /** The suite, over a mix of memory, a directory and an etcd cluster. */
 
+import { requirements } from "@engenho/conformance";
 import { conformance } from "@engenho/conformance/vitest";
 import { etcd, serverForTests } from "@engenho/testbed";
 import { expect, test } from "vitest";
@@ -11,6 +12,11 @@ test("there is an etcd to mix in", ({ skip }) => {
   expect(server?.name).toBe("etcd");
 });
 
+const isSoak = process.env["SOAK"] === "true";
+
+/** Single calls and their refusals, which scattered.test.ts asks of two mixes. */
+const judgedInMemory = /^CORE-0[346-9]/;
+
 // Its parts have their own tests, with full sizes: what is asked here is whether they are one store.
 if (server !== undefined)
   conformance((await import("../conformance.ts")).default, {
@@ -18,4 +24,5 @@ if (server !== undefined)
     full: false,
     thoroughSeconds: 1,
     timeoutMs: 120_000,
+    requirements: requirements.filter(({ id }) => isSoak || !judgedInMemory.test(id)),
   });

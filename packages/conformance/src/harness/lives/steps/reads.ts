@@ -101,6 +101,10 @@ export const beside =
     }
   };
 
+async function readToEnd(watch: AsyncIterable<unknown>): Promise<void> {
+  for await (const _ of watch);
+}
+
 /** Reads at once, behind one of each verb that is aborted: no answer, signal or buffer of one is another's. */
 export const together: Act = async (life, random) => {
   const { backend, population } = life;
@@ -117,8 +121,7 @@ export const together: Act = async (life, random) => {
     backend.get(ref, as, { signal }),
     backend.list(ref.kind, undefined, as, { signal }),
     hasSnapshots && backend.snapshot({ signal }),
-    life.canWatch &&
-      backend.watch(ref.kind, undefined, as, { signal }).then((watch) => watch.close()),
+    life.canWatch && backend.watch(ref.kind, undefined, as, { signal }).then(readToEnd),
   ]);
   const reads = [as, ...life.drafts.formats(ref.kind)].flatMap((format) => [
     life.get(ref, format),
@@ -132,7 +135,8 @@ export const together: Act = async (life, random) => {
   if (hasSnapshots) reads.push(...[1, 2, 3].map(async () => void (await life.snapshot())));
   if (random.chance(0.5)) controller.abort();
   else reads.push(pause(random).then(() => controller.abort()));
-  await Promise.all([life.answer("aborted reads", aborted), ...reads]);
+  const what = "an aborted read, or the iteration of a watch aborted while it opened (WATCH-023),";
+  await Promise.all([life.answer(what, aborted), ...reads]);
   await life.assertCounts();
 };
 
