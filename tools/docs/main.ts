@@ -23,6 +23,8 @@ const app = await Application.bootstrap({
   readme: join(repository, "README.md"),
   projectDocuments: documents(repository),
   excludeExternals: true,
+  // `tsc -b` checks the types, several times as fast.
+  skipErrorChecking: true,
   // Without these two, typedoc would ask git where the sources are published.
   disableGit: true,
   sourceLinkTemplate: "{path}",
