@@ -18,8 +18,8 @@ const readme = await readFile(join(repository, "README.md"), "utf8");
 const [serve = "", install = "", ...later] = blocks("sh");
 const [usage = "", driver = ""] = blocks("ts");
 
-// No limit of wall time, which would measure the machine: the suite gives up by itself where a store makes no progress.
-const timeout = 0;
+// For an installation that hangs. The suite, which takes minutes of the processor, gives up by itself where a store makes no progress.
+const timeout = 1_800_000;
 
 let place: string;
 let environment: NodeJS.ProcessEnv;

@@ -13,8 +13,8 @@ const isSoak = process.env["SOAK"] === "true";
 /** Of the variants only the soak asks it: DUR-011 ends the journal at every step too, and the others take the first subject's steps. */
 const everySequence = "DUR-008";
 
-/** Most of core is answered by the SDK, whatever is below it. Closing, references, order, aborts and positions are not. */
-const ofSdk = /^CORE-0(?!79)[46-9]/;
+/** Most of core is answered by the SDK, whatever is below it. Closing, references, order, buffers, aborts and positions are not. */
+const ofSdk = /^CORE-0(?!4[78]|79)[46-9]/;
 
 /** The first subject is judged by everything, and lives longer; of the others, what differs from it is. */
 const of = (...profiles: readonly Profile[]): object => ({

@@ -2,17 +2,28 @@
 
 import { BackendError, referenceKey, type StoreBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
-import { climb, compare, fall, living, load } from "../src/harness/lives/index.ts";
+import {
+  climb,
+  compare,
+  damage,
+  fall,
+  kill,
+  living,
+  load,
+  outside,
+  scripted,
+} from "../src/harness/lives/index.ts";
 import { variation, withSize } from "../src/harness/lives/scripts.ts";
 import { afterTimeJump } from "../src/harness/time-jump.ts";
 import { Life } from "../src/harness/lives/life.ts";
 import { snapshotOf } from "../src/harness/lives/model.ts";
 import { Random } from "../src/harness/lives/random.ts";
 import { assertLiving } from "../src/harness/check-context.ts";
-import { requirements, wrapSubject } from "../src/index.ts";
+import { requirements, type StoreContext, wrapSubject } from "../src/index.ts";
 import inMemory from "../subjects/in-memory.ts";
 import { delegate } from "./support/delegate.ts";
 import { judge, requirement } from "./support/fake-backend.ts";
+import { laggingHandles } from "./support/unusual/lagging-handles.ts";
 
 /** Loses the last byte of what was deleted and created again. */
 function forgetful(backend: StoreBackend): StoreBackend {
@@ -153,5 +164,22 @@ test("watches may reject after a long silence while reads go on", async () => {
     requirements.filter(({ id }) => id === "WATCH-038"),
     subject,
   );
+  expect(found.map(({ status, message }) => message ?? status)).toEqual(["passed"]);
+});
+
+test("no power is cut over what another client wrote, and nothing is damaged under its handle", async () => {
+  const refuse = () => Promise.reject(new Error("it was called"));
+  const shared = laggingHandles();
+  const claiming = wrapSubject(shared, (backend) =>
+    delegate(backend, { capabilities: { ...backend.capabilities, durability: "power-loss" } }),
+  );
+  const subject = {
+    ...claiming,
+    crash: (context: StoreContext) => claiming.open(context),
+    cutPower: refuse,
+    damage: { truncate: refuse },
+  };
+  const check = requirement("T-1", scripted(outside, damage("apply"), kill));
+  const { requirements: found } = await judge([check], subject);
   expect(found.map(({ status, message }) => message ?? status)).toEqual(["passed"]);
 });

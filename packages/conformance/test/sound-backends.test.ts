@@ -2,8 +2,11 @@
 
 import { globSync } from "node:fs";
 import { expect, test } from "vitest";
+import { fill, flood, follow, living, outside, times, write } from "../src/harness/lives/index.ts";
+import { Random } from "../src/harness/lives/random.ts";
+import { variation } from "../src/harness/lives/scripts.ts";
 import { requirements, type Subject } from "../src/index.ts";
-import { judge } from "./support/fake-backend.ts";
+import { judge, requirement } from "./support/fake-backend.ts";
 
 const files = globSync("[0-9]*.ts", { cwd: `${import.meta.dirname}/sound` }).toSorted();
 
@@ -15,11 +18,23 @@ test.for(files)("%s", async (file) => {
   const module = (await import(`${import.meta.dirname}/sound/${file}`)) as {
     readonly default: Subject;
   };
-  const thoroughSeconds = process.env["SOAK"] === "true" ? undefined : 0.3;
+  const thoroughSeconds = process.env["SOAK"] === "true" ? 60 : 0.3;
   const lives = { seed: Number(process.env["SEED"]), thoroughSeconds, full: false };
   const options = { ...lives, timeoutMs: 120_000 };
   const { errors, requirements: judged } = await judge(requirements, module.default, options);
   const failures = judged.filter(({ status }) => status === "failed");
   expect([...errors, ...failures.map(({ id, message }) => `${id} ${message}`)]).toEqual([]);
   expect(judged.filter(({ status }) => status === "passed").length).toBeGreaterThan(50);
+});
+
+test.for(files.filter((file) => /^1[256]/.test(file)))("%s, with interludes", async (file) => {
+  const module = (await import(`${import.meta.dirname}/sound/${file}`)) as {
+    readonly default: Subject;
+  };
+  const script = [fill, follow, ...times(2, [flood, 4], [write, 4], outside)] as const;
+  const seed = Number(process.env["SEED"]);
+  const scripts = [1, 2, 3, 4].map((i) => variation(script, 1, new Random(seed + i)));
+  const check = requirement("T-1", living(scripts, []));
+  const { requirements: judged } = await judge([check], module.default, { timeoutMs: 120_000 });
+  expect(judged, `seed ${seed}`).toMatchObject([{ status: "passed" }]);
 });

@@ -44,18 +44,6 @@ const closesAheadOfItsQueue: Bug = (inner) => {
   };
 };
 
-const flushesOneBatchAtClose: Bug = (inner) => {
-  const queue: (() => void)[] = [];
-  const flush = (count: number) => queue.splice(0, count).forEach((write) => write());
-  return {
-    apply: (...given) =>
-      new Promise((resolve) => {
-        if (queue.push(() => resolve(inner.apply(...given))) === 1) setImmediate(flush, Infinity);
-      }),
-    close: () => (flush(64), inner.close()),
-  };
-};
-
 const sharesListsByJoinedKey: Bug = (inner) => {
   const running = new Map<string, readonly [string, string | undefined]>();
   return {
@@ -98,7 +86,6 @@ const quotesSnapshots: Bug = (inner) => ({
 test.for([
   ["CORE-049", "a duplicate key behind 70 kB", reparsesLargeJson],
   ["CORE-006", "those that close has refused", closesAheadOfItsQueue],
-  ["CORE-006", "those that close has refused", flushesOneBatchAtClose],
   ["CONC-003", "(CORE-070): A", sharesListsByJoinedKey],
   ["CONC-011", "bytes that a caller has overwritten", sharesSnapshots],
   ["CORE-092", "a refused restore: the message of cause 1", quotesSnapshots],

@@ -3,6 +3,7 @@
  * the usual pages, batches and logs of 128, 1,024 and 2,048. The deck behind them is dealt at random.
  */
 
+import { isQuickLook } from "../harness/check-settings.ts";
 import {
   abort,
   abortAll,
@@ -215,7 +216,11 @@ export const lifeRequirements: readonly Requirement[] = [
       "After a long silence a watch delivers the next change, or rejects with `unavailable` or `timeout`; it never ends or falls behind without a word.",
     why: "Most watches are silent for most of their time, and their readers take silence for no change.",
     fix: "Look at idle timeouts and at what expires by age. A connection that is made anew goes on from the last position.",
-    check: scripted(fill, mark, follow, [load, 3], silence),
+    check: (context) => {
+      const isThorough = (context.lives?.seconds ?? 0) >= 120;
+      const seconds = isQuickLook(context.lives) ? 1 : isThorough ? 65 : 5;
+      return scripted(fill, mark, follow, [load, 3], [silence, seconds])(context);
+    },
   }),
   watchMust({
     id: "WATCH-034",

@@ -144,6 +144,12 @@ export class Life {
     return (this.#outside ??= this.instance.outside());
   }
 
+  /** Whether `close` leaves no handle open: the other client of a shared store may be one. */
+  get isAlone(): boolean {
+    const hasWriter = this.#outside !== undefined && this.context.subject.outside === undefined;
+    return this.others.length === 0 && !hasWriter;
+  }
+
   get #hasOthers(): boolean {
     return this.others.length > 0 || this.claims.externalWrites;
   }

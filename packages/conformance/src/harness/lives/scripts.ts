@@ -33,8 +33,8 @@ const interludes: Script = [
 ];
 
 /**
- * The script of a round. Most bugs that the first one misses need two things that no script has together, so that the next rounds
- * put interludes between its steps, and are small to be many. Every third has only the large scripts, five times as large.
+ * The script of a round. A bug may need two things that no script has together, so that later rounds put interludes
+ * between the steps, and are small to be many. Every third has only the large scripts, five times as large.
  */
 export function variation(script: Script, round: number, random: Random): Script {
   if (round === 0) return script;

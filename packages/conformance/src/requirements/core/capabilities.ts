@@ -279,10 +279,7 @@ async function unclaimedPreconditionsAreUnsupported({
       if (!preconditionsOf(capabilities, kind).includes(verb))
         await assertRejects(writes[verb](), "unsupported", `a conditional ${verb} of a ${kind}`);
     const { items } = await backend.list(kind, undefined, format);
-    assertEqual(
-      items.map((item) => item.revision),
-      [revision],
-      "revisions after refused conditional writes",
-    );
+    const revisions = items.map((item) => item.revision);
+    assertEqual(revisions, [revision], "revisions after refused conditional writes");
   }
 }

@@ -6,9 +6,10 @@ import {
   assertEqual,
   assertReference,
   assertRejects,
+  assertResolves,
 } from "../../harness/assertions.ts";
 import type { CheckContext } from "../../harness/check-context.ts";
-import { Fixtures, fixturesOf } from "../../harness/fixtures.ts";
+import { Fixtures, fixturesOf, type Manifest } from "../../harness/fixtures.ts";
 import { formatsOf, textFormatsOf } from "../../harness/kind-claims.ts";
 import { assertKept } from "../../harness/kept-fields.ts";
 import {
@@ -16,7 +17,6 @@ import {
   everyFormat,
   fill,
   overwrite,
-  repeat,
   scripted,
   sizes,
 } from "../../harness/lives/index.ts";
@@ -36,7 +36,7 @@ export const envelopeRequirements: readonly Requirement[] = [
     why: "The envelope is how resources travel between backends, and it must say by itself what it is.",
     fix: "Store the envelope, or build it from the full reference, the format and the bytes as they were applied.",
     appliesTo: (...setup) =>
-      setup[0].fidelity === "bytes" && hasTextAsNative(new Fixtures(...setup), setup[0]),
+      setup[0].fidelity === "bytes" && alsoNative(setup[0], new Fixtures(...setup)).length > 0,
     check: scripted(everyFormat("reads")),
   }),
   coreMust({
@@ -103,7 +103,7 @@ export const envelopeRequirements: readonly Requirement[] = [
     why: "An empty payload is legal, and a truth test on its length makes the resource disappear.",
     fix: "Compare with `undefined` rather than by truth, and mind systems that read an empty value as a missing one.",
     appliesTo: (...setup) => takesAnything(setup, "native"),
-    check: scripted(sizes, repeat),
+    check: emptyPayloadIsAResource,
   }),
   coreMust({
     id: "CORE-058",
@@ -115,12 +115,12 @@ export const envelopeRequirements: readonly Requirement[] = [
   }),
 ];
 
-/** Whether a kind that is applied in a text format can be read as native too. */
-function hasTextAsNative(fixtures: Fixtures, claims: Capabilities): boolean {
+/** A manifest in each text format, of kinds that can be read as native too. */
+function alsoNative(capabilities: Capabilities, fixtures: Fixtures): readonly Manifest[] {
   return fixtures.formats
     .filter((format) => format !== "native")
-    .map((format) => fixtures.manifest({ name: "a", format }).ref.kind)
-    .some((kind) => formatsOf(claims, kind).includes("native"));
+    .map((format) => fixtures.manifest({ name: `as-${format}`, format }))
+    .filter(({ ref: { kind } }) => formatsOf(capabilities, kind).includes("native"));
 }
 
 async function unlabelledPayloadIsRecognised({
@@ -185,6 +185,15 @@ async function damagedEnvelopesAreRefused({ backend }: CheckContext): Promise<vo
     await assertRejects(applying, "invalid_manifest", `apply of an envelope with ${what}`);
   }
   assertEqual(backend.resourceCount(), 0, "resources after the refusals");
+}
+
+async function emptyPayloadIsAResource({ backend }: CheckContext): Promise<void> {
+  const ref = { kind: "Blob", name: "empty", namespace: "default" };
+  const body = encodeEnvelope({ ref, payload: new Uint8Array(0) });
+  assertEqual((await backend.apply("native", body)).operation, "created", "operation");
+  const read = await assertResolves(backend.get(ref, "native"), "get of an empty payload");
+  assertBytes(read.body, body, "get");
+  assertEqual((await backend.apply("native", body)).operation, "unchanged", "second operation");
 }
 
 async function nativeIsKeptAsSpelled({ backend }: CheckContext): Promise<void> {

@@ -105,11 +105,8 @@ async function wrongTypesReject({ backend, capabilities }: CheckContext): Promis
       fail(`${what} should reject with a TypeError, it got ${String(error?.value)}`);
   }
   const { items } = await backend.list(there.ref.kind, undefined, there.format);
-  assertEqual(
-    items.map((item) => [item.ref.name, item.revision]),
-    [["there", revision]],
-    "what is there afterwards",
-  );
+  const found = items.map((item) => [item.ref.name, item.revision]);
+  assertEqual(found, [["there", revision]], "what is there afterwards");
 }
 
 async function errorsAreComplete({ backend }: CheckContext): Promise<void> {

@@ -98,12 +98,9 @@ async function untranslatableIsUnsupported(context: CheckContext): Promise<void>
   for (const [name, value] of Object.entries({ infinity: ".inf", nan: ".nan" })) {
     const body = `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}, namespace: default}\ndata: ${value}\n`;
     const { ref: applied } = await backend.apply("yaml", encoder.encode(body));
-    await assertRejects(
-      backend.get(applied, "json"),
-      "unsupported_format",
-      `get as json of a YAML with ${value}`,
-      { outcome: "none" },
-    );
+    const what = `get as json of a YAML with ${value}`;
+    const getting = backend.get(applied, "json");
+    await assertRejects(getting, "unsupported_format", what, { outcome: "none" });
     const read = await backend.get(applied, "yaml");
     if (keepsBytes(capabilities, applied.kind))
       assertBytes(read.body, encoder.encode(body), "get in the applied format");

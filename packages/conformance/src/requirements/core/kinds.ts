@@ -171,7 +171,6 @@ async function defaultNamespacesAreAsClaimed({
         backend.apply(slow.format, slow.body),
         backend.apply(written.format, written.body),
       ]);
-
       assertReference(applied.ref, full.ref, `apply of ${how}`);
       const got = await backend.get(read.ref, read.format);
       assertEqual(got.revision, applied.revision, `revision after two applies of ${how}`);

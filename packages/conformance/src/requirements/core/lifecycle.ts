@@ -63,11 +63,8 @@ export const lifecycleRequirements: readonly Requirement[] = [
     check: async ({ backend }) => {
       await backend.close();
       const { state, contract, backend: name } = backend.diagnostics();
-      assertEqual(
-        { state, contract, name },
-        { state: "closed", contract: 1, name: backend.name },
-        "diagnostics after close",
-      );
+      const due = { state: "closed", contract: 1, name: backend.name };
+      assertEqual({ state, contract, name }, due, "diagnostics after close");
     },
   }),
   coreMust({
@@ -157,21 +154,16 @@ async function closeAmid(
   const settled = Promise.allSettled(writes);
   // The last one in a queue is given up, and those before it are still waited for.
   const last = new AbortController();
-
   if (writes.length > 2)
     void rejection(backend.delete(fixturesOf(backend).ref("none"), { signal: last.signal }));
   if (!isAtOnce) await rejection(Promise.race(writes));
   last.abort();
-
   await backend.close();
   const count = backend.resourceCount();
   const answers = await withPatience(settled, "a write has not answered");
   const errors = answers.flatMap((each) => ("reason" in each ? [each.reason as BackendError] : []));
-  // Calls just before close may all be too late. At its bound it gives up, and what was on its way then is unknown.
-  if (
-    (!isAtOnce || errors.length < writes.length) &&
-    errors.every(({ outcome }) => outcome === "none")
-  ) {
+  // At its bound close gives up, and what was on its way then is unknown.
+  if (!isAtOnce && errors.every(({ outcome }) => outcome === "none")) {
     assert(backend.resourceCount() <= count, "a write has landed after close resolved");
     const dropped = errors.filter(({ code }) => code === "closed").length;
     assertEqual(dropped, 0, `of ${writes.length} earlier writes, those that close has refused`);

@@ -71,7 +71,6 @@ export function assertState(actual: State, expected: readonly State[], what: str
     state.size === actual.size && [...state].every(([name, value]) => actual.get(name) === value);
   if (expected.some(isIt)) return;
   const wanted = [...new Set(expected.map(showState))];
-
   fail(`${what}: expected ${wanted.join(" or ")}, got ${showState(actual)}`);
 }
 

@@ -149,11 +149,8 @@ async function everySpellingIsRead({ backend, capabilities }: CheckContext): Pro
       // As native it is the envelope, which is looked at below.
       if (format !== "native") assertBytes(there.body, manifest.body, what);
       if (!formats.includes("native")) continue;
-      assertBytes(
-        (await backend.get(manifest.ref, "native")).body,
-        envelope(manifest),
-        `envelope of ${what}`,
-      );
+      const { body } = await backend.get(manifest.ref, "native");
+      assertBytes(body, envelope(manifest), `envelope of ${what}`);
     }
   }
   assert(!("polluted" in {}), "a key of an envelope got into Object.prototype");

@@ -109,11 +109,8 @@ async function abortEndsTheIteration({ backend }: CheckContext): Promise<void> {
   await recorder.expectEnd("next after the abort");
   await behind.expectEnd("next of an aborted watch that was behind");
   const { kind, format } = fixturesOf(backend);
-  await assertRejects(
-    backend.watch(kind, undefined, format, { signal }),
-    "aborted",
-    "watch with an aborted signal",
-  );
+  const late = backend.watch(kind, undefined, format, { signal });
+  await assertRejects(late, "aborted", "watch with an aborted signal");
 }
 
 async function closingTheBackendEndsEveryWatch({ backend }: CheckContext): Promise<void> {

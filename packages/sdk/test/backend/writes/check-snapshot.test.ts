@@ -49,6 +49,18 @@ test("with `copy: false` the bytes are read later, and are the caller's again on
   expect(Buffer.compare(await backend.snapshot(), encodeSnapshot(late))).toBe(0);
 });
 
+test("with `copy: false` nothing is stored of bytes that change after an abort", async () => {
+  await using backend = await createInMemoryBackend();
+  const given = encodeSnapshot(entriesOf([70_000, 70_000]));
+  const controller = new AbortController();
+  const restoring = backend.restore(given, { copy: false, signal: controller.signal });
+  controller.abort();
+  expect(await failure(restoring)).toMatchObject({ code: "aborted", outcome: "none" });
+  given.fill(7, 1_000, 2_000);
+  await backend.close();
+  expect(backend.resourceCount()).toBe(0);
+});
+
 test("damage far into a snapshot is named by its offset in the whole", async () => {
   const snapshot = Buffer.from(encodeSnapshot(entriesOf([70_000, 70_000, 70_000])));
   const at = snapshot.indexOf("job-2");

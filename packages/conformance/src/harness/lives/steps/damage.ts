@@ -92,12 +92,7 @@ export const damage =
   ): Act =>
   async (life, random, size) => {
     const { model, drafts, population } = life;
-    if (
-      !life.isDurable ||
-      life.context.subject.damage?.[harm] === undefined ||
-      life.others.length > 0
-    )
-      return;
+    if (!life.isDurable || !life.isAlone || !life.context.subject.damage?.[harm]) return;
     if (repair === "restore" && !restores(life.claims)) return;
     // Names of their own, as a subject may damage everything of a name; and a plain place, which a path can tell.
     const { kind } = fixturesOf(life.backend);

@@ -118,6 +118,8 @@ export async function writeOutside(life: Life, { ref, entry }: Write): Promise<v
   const writer = await life.outside();
   await (entry === undefined ? writer.remove(ref) : writer.put(entry.envelope));
   noteProgress();
+  // What another client wrote need not survive a loss of power.
+  life.isOriginal = false;
   // The change before it may come as one with this, like one of theirs.
   const last = life.model.history(referenceKey(ref)).at(-1);
   if (last !== undefined) last.by = undefined;
@@ -142,7 +144,6 @@ export const outside: Act = async (life, random, size) => {
       .some(({ entry }) => entry?.value === odd.value || sameBytes(entry, odd));
     const write = isNew && random.chance(0.3) ? { ref, entry: odd } : life.change(random, ref);
     const { entry } = write;
-
     life.say(`another client ${entry === undefined ? "removes" : "writes"} ${tellReference(ref)}`);
     await writeOutside(life, write);
   }

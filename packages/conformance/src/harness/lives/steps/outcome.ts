@@ -135,7 +135,6 @@ export async function assertOneAnswer(life: Life, { ref, entry }: Write, times =
       { what: "get after an aborted write (CORE-056)", items: read ? [read] : [], isInstant: true },
       states,
     );
-
     if (before === (await listed()))
       assertEqual(
         read?.revision,

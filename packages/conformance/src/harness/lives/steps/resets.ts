@@ -2,7 +2,6 @@
 
 import type { Cursor } from "@engenho/sdk";
 import { assert, assertEqual, rejection, show } from "../../assertions.ts";
-import { isQuickLook } from "../../check-settings.ts";
 import { errorLine } from "../../error-line.ts";
 import { afterTimeJump } from "../../time-jump.ts";
 import { assertLeft } from "../states.ts";
@@ -102,8 +101,8 @@ export const resetOnce: Act = async (life, random) => {
     assertEqual((await watches.finish(reader)).resets, 1, `${reader.name}: resets for one restore`);
 };
 
-/** Nothing happens for some seconds, for over a minute with `--thorough`, and then the clocks say that it was an hour. */
-export const silence: Act = async (life, random) => {
+/** Nothing happens for so many seconds, and then the clocks say that it was an hour. */
+export const silence: Act = async (life, random, seconds) => {
   await life.watches.settle();
   // A periodic bookmark must not overtake the events that wait for this reader.
   life.watches.readers[0]?.hold(true);
@@ -133,9 +132,12 @@ export const silence: Act = async (life, random) => {
       await rejection(life.watches.shut(reader, ["close"]));
     await life.close();
   };
-  const { lives } = life.context;
-  const realMs = isQuickLook(lives) ? 1_200 : Math.max(5_500, 550 * (lives.seconds ?? 0));
-  await afterTimeJump(realMs, 3_700_000, afterwards, life.claims.sharing !== "shared");
+  await afterTimeJump(
+    1_000 * seconds + 200,
+    3_700_000,
+    afterwards,
+    life.claims.sharing !== "shared",
+  );
   // Its clock would go backwards.
   await life.beginAnew();
 };
