@@ -38,9 +38,8 @@ const mockable = { server: {} };
 const hangsMs = 600_000;
 
 const projects: readonly TestProjectInlineConfiguration[] = [
-  // They compute and wait for nothing: what takes long has met a busy machine.
   // Loading the SDK takes longer than most of its files, so they share processes: a test undoes what it changes in one.
-  project("packages/sdk", { ...mockable, testTimeout: 120_000, setupFiles, isolate: false }),
+  project("packages/sdk", { ...mockable, setupFiles, isolate: false }),
   // Whole suites, several of them in some tests.
   project("packages/conformance", { testTimeout: hangsMs }),
   project("packages/conformance-mutants", { testTimeout: hangsMs, setupFiles }),
@@ -53,9 +52,9 @@ const projects: readonly TestProjectInlineConfiguration[] = [
     expect: { poll: { timeout: 200_000 } },
   }),
   // Real servers and many runs of kubectl.
-  project("packages/kube-face", { env: unsynced, testTimeout: 120_000, hookTimeout: 240_000 }),
+  project("packages/kube-face", { env: unsynced, hookTimeout: 240_000 }),
   // A real etcd is among what is mixed.
-  project("packages/faces", { env: unsynced, testTimeout: 120_000, hookTimeout: 240_000 }),
+  project("packages/faces", { env: unsynced, hookTimeout: 240_000 }),
   // A real systemd, shared by the stores of each file.
   project("packages/backend-systemd", {
     setupFiles,
@@ -63,15 +62,14 @@ const projects: readonly TestProjectInlineConfiguration[] = [
     hookTimeout: 240_000,
     expect: { poll: { timeout: 60_000 } },
   }),
-  project("packages/cli", { testTimeout: 120_000 }),
+  project("packages/cli"),
   project("packages/backend-kube", {
     env: unsynced,
-    testTimeout: 120_000,
     hookTimeout: 1_200_000,
     expect: { poll: { timeout: 60_000 } },
   }),
-  project("packages/backend-nomad", { testTimeout: 120_000, setupFiles }),
-  project("packages/testbed", { testTimeout: 120_000, hookTimeout: 1_200_000 }),
+  project("packages/backend-nomad", { setupFiles }),
+  project("packages/testbed", { hookTimeout: 1_200_000 }),
   project("examples/custom-backend"),
   project("examples/plain-backend"),
   project("examples/opentelemetry"),
@@ -80,7 +78,7 @@ const projects: readonly TestProjectInlineConfiguration[] = [
   project("bench", { testTimeout: hangsMs }),
   project("tests/house"),
   project("tests/docs", { testTimeout: hangsMs }),
-  project("tests/released", { include: ["*.test.ts"], testTimeout: 120_000 }),
+  project("tests/released", { include: ["*.test.ts"] }),
   project("tests/packaging", {
     globalSetup: `${import.meta.dirname}/tests/packaging/pack-packages.ts`,
     testTimeout: hangsMs,
@@ -112,9 +110,10 @@ function project(
       name: root,
       include: ["**/*.test.ts"],
       exclude: ["**/node_modules/**", "**/dist/**", ...leftToCi(root)],
-      testTimeout: 20_000,
+      // No test is about how soon it ends: thousands of synced files take half a minute on a busy disk.
+      testTimeout: 120_000,
       // Hooks do the same kind of work as their tests.
-      hookTimeout: options.testTimeout ?? 20_000,
+      hookTimeout: options.testTimeout ?? 120_000,
       // What is waited for is another process as a rule, on a machine that has others to do.
       expect: { poll: { timeout: 10_000 } },
       env,

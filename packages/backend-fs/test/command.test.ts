@@ -70,9 +70,6 @@ vi.mock("../src/cli/probe-root.ts", async (importOriginal) => {
   return { ...original, probeRoot };
 });
 
-// Each command is a process of its own.
-vi.setConfig({ testTimeout: 120_000 });
-
 /** What can be promised wherever tests run: temporary directories may lie in memory. */
 const anywhere = ["--durability", "process"];
 
