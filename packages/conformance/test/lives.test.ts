@@ -1,6 +1,6 @@
 /** Random lives of a store: what goes wrong in one is told shortly, and can be repeated. */
 
-import { BackendError, referenceKey, type StoreBackend } from "@engenho/sdk";
+import { BackendError, createBackend, referenceKey, type StoreBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import {
   climb,
@@ -15,6 +15,10 @@ import {
 } from "../src/harness/lives/index.ts";
 import { variation, withSize } from "../src/harness/lives/scripts.ts";
 import { afterTimeJump } from "../src/harness/time-jump.ts";
+import { applyNamed } from "../src/harness/apply-manifests.ts";
+import { rejection } from "../src/harness/assertions.ts";
+import { nextTurn } from "../src/harness/next-turn.ts";
+import { tellReference } from "../src/harness/lives/references.ts";
 import { Life } from "../src/harness/lives/life.ts";
 import { snapshotOf } from "../src/harness/lives/model.ts";
 import { Random } from "../src/harness/lives/random.ts";
@@ -182,4 +186,37 @@ test("no power is cut over what another client wrote, and nothing is damaged und
   const check = requirement("T-1", scripted(outside, damage("apply"), kill));
   const { requirements: found } = await judge([check], subject);
   expect(found.map(({ status, message }) => message ?? status)).toEqual(["passed"]);
+});
+
+test("a store may stay locked until a write has ended that its close has given up on", async () => {
+  const locked = new Set<string>();
+  async function open({ directory }: StoreContext): Promise<StoreBackend> {
+    if (locked.has(directory)) throw new BackendError("locked", "a write is under way");
+    locked.add(directory);
+    const ending = Promise.withResolvers<void>();
+    const driver = {
+      load: async () => ({ entries: [] }),
+      put: () => ending.promise,
+      remove: async () => {},
+      close: async () => void release(),
+    };
+    const release = () => setImmediate(() => (ending.resolve(), locked.delete(directory)));
+    return await createBackend(driver, { name: "slow", closeTimeoutMs: 1 });
+  }
+  const reopening = (id: string, writes: boolean) =>
+    requirement(id, async (context) => {
+      const writing = writes && rejection(applyNamed(context.backend, "slow"));
+      await nextTurn();
+      await Promise.all([writing, context.reopen()]);
+    });
+  const suite = [reopening("T-1", true), reopening("T-2", false)];
+  expect((await judge(suite, { name: "slow", open, reopen: open })).requirements).toMatchObject([
+    { status: "passed" },
+    { status: "failed", message: expect.stringContaining("[locked]") },
+  ]);
+});
+
+test("a long name is shortened between its letters", () => {
+  const name = `a${"\u{1f600}".repeat(30)}`;
+  expect(tellReference({ kind: "A", name })).toBe("A a😀😀😀…😀 (31 letters)");
 });

@@ -1,6 +1,7 @@
 /** Which calls of a backend are under way, and how long the others took: what a timeout is explained by. */
 
 import {
+  BackendError,
   decodeEnvelope,
   formatReference,
   k8sJson,
@@ -27,6 +28,8 @@ interface Call {
 export class CallLog {
   readonly #pending = new Set<Call>();
   readonly #settled = new Map<Verb, { count: number; milliseconds: number }>();
+  /** Whether a `close` has given up on a write, which may still be under way. */
+  hasGivenUp = false;
 
   /** The same backend, with its calls noted here. */
   observe(backend: StoreBackend): StoreBackend {
@@ -83,7 +86,8 @@ export class CallLog {
     const call: Call = { verb, args, since: performance.now() };
     this.#pending.add(call);
     noteLastCall(verb);
-    const end = (): void => {
+    const end = (result: unknown): void => {
+      this.hasGivenUp ||= BackendError.is(result, "closed") && result.outcome === "unknown";
       this.#pending.delete(call);
       if (!this.#hasOvertaken(call)) noteProgress();
       const sum = this.#settled.get(verb) ?? { count: 0, milliseconds: 0 };
@@ -97,7 +101,7 @@ export class CallLog {
       Promise.resolve(answer).then(end, end);
       return answer;
     } catch (error) {
-      end();
+      end(error);
       throw error;
     }
   }

@@ -40,6 +40,7 @@ export class OpenStores {
     this.#seed = seed;
     this.#keeper = {
       subject,
+      calls,
       track: (open) => this.#track(open),
       forget: (backend) => this.#forget(backend),
       whileOpen: (act) => this.#whileOpen(act),

@@ -82,13 +82,8 @@ export async function runRequirement(
   const provisional = isProvisional(requirement) ? ({ provisional: true } as const) : {};
   const base = { id, level, ...provisional, profile, title, durationMs };
   const details = findings.details.length === 0 ? undefined : findings.details.join("\n");
-  const report = judge(
-    base,
-    findings,
-    message || summary(findings.problems),
-    seed,
-    known(subject.knownFailures, id),
-  );
+  const reason = known(subject.knownFailures, id);
+  const report = judge(base, findings, message || summary(findings.problems), seed, reason);
   return { report, details, failures: findings.kinds };
 }
 

@@ -1,6 +1,8 @@
 /** One store of a subject: its open backend, and every other way in and out of it. */
 
-import type { ResourceRef, StoreBackend } from "@engenho/sdk";
+import { setTimeout as sleep } from "node:timers/promises";
+import { BackendError, type ResourceRef, type StoreBackend } from "@engenho/sdk";
+import { rejection } from "./assertions.ts";
 import { CannotRunError } from "./cannot-run-error.ts";
 import type { Instance, Killed, StepListener } from "./check-context.ts";
 import { errorLine } from "./error-line.ts";
@@ -15,6 +17,7 @@ import { throughHandle } from "./through-handle.ts";
 /** What an instance asks of those who keep track of everything that is open. */
 export interface InstanceKeeper {
   readonly subject: Subject;
+  readonly calls: { readonly hasGivenUp: boolean };
   /** Opens a backend that is closed when the requirement ends. */
   track(open: () => Promise<StoreBackend>): Promise<StoreBackend>;
   /** Leaves the closing of a backend to others. */
@@ -145,9 +148,12 @@ export class StoreInstance implements Instance {
     const open = way === "open" ? subject.open.bind(subject) : this.#reopening();
     await this.backend.close();
     this.#keeper.forget(this.backend);
-    const opening = this.#keeper.track(() => open(this.#context));
-    this.#backend = await named(way, opening);
-    return this.#backend;
+    // A write that `close` has given up on may keep the lock: it gets a minute to end.
+    for (let left = this.#keeper.calls.hasGivenUp ? 600 : 0; ; left--, await sleep(100)) {
+      const opening = this.#keeper.track(() => open(this.#context));
+      if (left > 0 && BackendError.is((await rejection(opening))?.value, "locked")) continue;
+      return (this.#backend = await named(way, opening));
+    }
   }
 
   /** A sudden end of this process, as far as the subject can show it. */

@@ -135,5 +135,8 @@ export function tellReference({ kind, name, namespace }: ResourceRef): string {
   return formatReference(namespace === undefined ? ref : { ...ref, namespace: short(namespace) });
 }
 
-const short = (text: string): string =>
-  text.length > 40 ? `${text.slice(0, 4)}…${text.slice(-1)} (${[...text].length} letters)` : text;
+function short(text: string): string {
+  if (text.length <= 40) return text;
+  const letters = [...text];
+  return `${letters.slice(0, 4).join("")}…${letters.at(-1)} (${letters.length} letters)`;
+}
