@@ -14,12 +14,14 @@ const MOST_BODY_BYTES = 1024 * 1024;
 /** Closes the driver if it can't. */
 export function openDriver(
   driver: RaftDriver | MemberDriver,
-  { reads = "linearizable", adapters = [], defaultNamespace }: RaftStoreOptions,
+  { reads = "linearizable", adapters = [], defaultNamespace, timeoutMs = 0 }: RaftStoreOptions,
 ): Promise<StoreBackend> {
   return createBackend(driver, {
     name: backendName,
     adapters,
     defaultNamespace,
+    // Verbs wait for the change stream too, so that it gets no less time than they have.
+    feedTimeoutMs: Math.max(timeoutMs, 10_000),
     positions: { of: (revision) => BigInt(revision) },
     capabilities: {
       durability: "process",

@@ -1,0 +1,27 @@
+/** What the options of a store mean for the SDK around its driver. */
+
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Driver, FeedEvent } from "@engenho/sdk";
+import { expect, test } from "vitest";
+import { openDriver } from "../src/open-driver.ts";
+import type { RaftDriver } from "../src/raft-driver.ts";
+
+// The SDK's own limit for a silent stream is 10 s, and a store has no option for a clock.
+async function* lateChanges(signal: AbortSignal): AsyncGenerator<FeedEvent> {
+  await sleep(10_500, undefined, { signal });
+  yield { type: "changes", position: 1n, changes: [] };
+  await sleep(3_600_000, undefined, { signal });
+}
+
+test("a verb waits for a late change stream as long as `timeoutMs` says", async () => {
+  const driver: Driver = {
+    load: async () => ({ entries: [], position: 0n }),
+    put: async () => {},
+    remove: async () => {},
+    changes: async (_, signal) => lateChanges(signal),
+    sync: async () => 1n,
+    close: async () => {},
+  };
+  await using store = await openDriver(driver as RaftDriver, { timeoutMs: 100_000 });
+  expect((await store.list("Pod", undefined, "yaml")).items).toEqual([]);
+});
