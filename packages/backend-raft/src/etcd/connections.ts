@@ -37,7 +37,8 @@ function lookAt(message: unknown): void {
 /** The credentials of channels, and every socket that is made with them. */
 export class Connections {
   readonly credentials: ChannelCredentials;
-  readonly #sockets = new Set<Socket>();
+  /** Each with the `host:port` that it was made for. */
+  readonly #sockets = new Map<Socket, string>();
   readonly #connecting = new Set<Socket>();
   #isClosed = false;
 
@@ -50,7 +51,7 @@ export class Connections {
       const port = Number(/\d+$/.exec(target.path)?.[0]);
       return {
         connect: (socket) => {
-          this.#add(socket);
+          this.#add(socket, target.path);
           return connector.connect(socket);
         },
         waitForReady: async () => {
@@ -63,10 +64,17 @@ export class Connections {
     };
   }
 
+  /** How many bytes have come over the open sockets to this `host:port`. */
+  bytesFrom(target: string): number {
+    let bytes = 0;
+    for (const [socket, to] of this.#sockets) if (to === target) bytes += socket.bytesRead;
+    return bytes;
+  }
+
   /** Closes every socket, also one that is connecting, and each that is connected later. */
   async close(): Promise<void> {
     this.#isClosed = true;
-    await Promise.all([...this.#sockets, ...this.#connecting].map(end));
+    await Promise.all([...this.#sockets.keys(), ...this.#connecting].map(end));
   }
 
   /**
@@ -91,8 +99,8 @@ export class Connections {
     if (this.#isClosed) socket.destroy();
   }
 
-  #add(socket: Socket): void {
-    this.#sockets.add(socket);
+  #add(socket: Socket, target: string): void {
+    this.#sockets.set(socket, target);
     socket.once("close", () => this.#sockets.delete(socket));
     if (this.#isClosed) socket.destroy();
   }

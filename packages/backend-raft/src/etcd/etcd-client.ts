@@ -63,6 +63,8 @@ const tokenShare = 1 / 2;
 
 const channelOptions = {
   "grpc.max_receive_message_length": -1,
+  // With HTTP/2's 64 KiB, a body of 1 MiB takes some 30 round trips, and as many turns of the event loop: more than a member has.
+  "grpc-node.flow_control_window": 16 * 2 ** 20,
   // Proxies of the environment's variables are for the web: a member may be on the loopback address.
   "grpc.enable_http_proxy": 0,
   // Nor may a TXT record of the host's decide how members are asked, and be waited for.
@@ -88,7 +90,8 @@ export class EtcdClient {
   /** What stands before every call. */
   readonly #plain = withLeader();
   readonly #insecure = new Connections(credentials.createInsecure());
-  readonly #secure: Connections;
+  /** Made for the first `https` endpoint: reading the authorities of a machine holds the event loop for 30 ms. */
+  #secure: Connections | undefined;
   #endpoint = "";
   /** The same with a token, where etcd asks for one. */
   #withToken: Promise<Metadata> | undefined;
@@ -99,7 +102,6 @@ export class EtcdClient {
   constructor(options: EtcdClientOptions) {
     this.#options = options;
     this.clock = options.clock ?? systemClock;
-    this.#secure = new Connections(tlsCredentials(options.tls));
     this.reach(options.endpoints);
   }
 
@@ -179,6 +181,12 @@ export class EtcdClient {
     );
   }
 
+  /** How many bytes this member has sent over its present connection: of answers that are not whole yet too. */
+  bytesFrom(endpoint: string): number {
+    const { connections, target } = this.#route(endpoint);
+    return connections.bytesFrom(target);
+  }
+
   /** Asks another member from now on; `endpoint` is the one that failed. */
   leave(endpoint: string): void {
     if (endpoint !== this.#endpoint) return; // Somebody else has left it already.
@@ -205,7 +213,7 @@ export class EtcdClient {
     this.#isClosed = true;
     for (const call of this.#calls) call.cancel();
     for (const client of this.#clients.values()) client.close();
-    await Promise.all([this.#insecure.close(), this.#secure.close()]);
+    await Promise.all([this.#insecure.close(), this.#secure?.close()]);
   }
 
   async #until<Response>(
@@ -314,12 +322,18 @@ export class EtcdClient {
   }
 
   #connect(endpoint: string): Client {
+    const { connections, target } = this.#route(endpoint);
+    return new Client(target, connections.credentials, channelOptions);
+  }
+
+  #route(endpoint: string): { readonly connections: Connections; readonly target: string } {
     const { protocol, hostname, port } = new URL(endpoint);
     const isSecure = protocol === "https:";
-    const { credentials: own } = isSecure ? this.#secure : this.#insecure;
     // Always with a port: grpc-js takes 443 for none, and a URL has none where it is its protocol's own.
     const target = `${hostname}:${port === "" ? (isSecure ? 443 : 80) : port}`;
-    return new Client(target, own, channelOptions);
+    if (!isSecure) return { connections: this.#insecure, target };
+    this.#secure ??= new Connections(tlsCredentials(this.#options.tls));
+    return { connections: this.#secure, target };
   }
 
   #channel(endpoint: string): ChannelInterface {

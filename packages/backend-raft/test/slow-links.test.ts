@@ -1,0 +1,86 @@
+/** Large bodies from a member that is far away, or behind a narrow link. */
+
+import { once } from "node:events";
+import { type AddressInfo, connect, createServer, type Socket } from "node:net";
+import { etcd, ManualClock, serverForTests, startEtcd } from "@engenho/testbed";
+import { afterAll, describe, expect, onTestFinished, test } from "vitest";
+import { EtcdClient } from "../src/etcd/etcd-client.ts";
+import { rangeCall } from "../src/etcd/messages.ts";
+import { WatchFeed } from "../src/watch-feed.ts";
+import { silentMs } from "./by-clock.ts";
+import { gateway, patientMs } from "./support.ts";
+
+const server = await serverForTests(etcd);
+const cluster = server && (await startEtcd({ server }));
+afterAll(() => cluster?.close());
+
+const member = new URL(cluster?.endpoints[0] ?? "http://127.0.0.1");
+const size = 1_000_000;
+
+/** A watch of one key, over a connection whose two directions the test can stop. */
+async function watchOverLink(name: string) {
+  const link = Promise.withResolvers<{ near: Socket; far: Socket }>();
+  const proxy = createServer({ noDelay: true }, (near) => {
+    const far = connect({ port: Number(member.port), host: member.hostname, noDelay: true });
+    near.on("error", () => {}).pipe(far.on("error", () => {}));
+    far.pipe(near);
+    link.resolve({ near, far });
+  });
+  await once(proxy.listen(0, "127.0.0.1"), "listening");
+  const endpoint = `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
+  const clock = new ManualClock();
+  const client = new EtcdClient({ endpoints: [endpoint], timeoutMs: patientMs, clock });
+  const key = Buffer.from(name);
+  const { header } = await client.ask(rangeCall, { key });
+  const { near, far } = await link.promise;
+  const ending = new AbortController();
+  onTestFinished(async () => {
+    ending.abort();
+    await client.close();
+    for (const socket of [near, far]) socket.destroy();
+    await once(proxy.close(), "close");
+  });
+  const range = { key, rangeEnd: Buffer.from(`${name}\0`) };
+  const feed = new WatchFeed(client);
+  const { responses } = await feed.follow(range, header?.revision ?? 0n, ending.signal);
+  return {
+    near,
+    far,
+    clock,
+    bytesRead: () => client.bytesFrom(endpoint),
+    putLarge: () =>
+      gateway(member.origin, "kv/put", { key: btoa(name), value: btoa("x".repeat(size)) }),
+    nextSize: async () => (await responses.next()).value?.events[0]?.kv?.value.length,
+  };
+}
+
+describe.skipIf(cluster === undefined)("a change of a megabyte", () => {
+  test("comes without a round trip", async () => {
+    const { near, putLarge, nextSize } = await watchOverLink("far");
+    near.unpipe();
+    let told: number | undefined;
+    void nextSize().then((length) => (told = length));
+    await putLarge();
+    await expect.poll(() => told).toBe(size);
+  });
+
+  test("may take longer than a member may be silent", async () => {
+    const { near, far, clock, bytesRead, putLarge, nextSize } = await watchOverLink("narrow");
+    const held: Buffer[] = [];
+    far.unpipe().on("data", (chunk: Buffer) => held.push(chunk));
+    far.resume();
+    const told = nextSize();
+    told.catch(() => {}); // Awaited below.
+    await putLarge();
+    await expect.poll(() => Buffer.concat(held).length).toBeGreaterThan(size);
+    const all = Buffer.concat(held);
+    const [begun, part] = [bytesRead(), size / 20];
+    for (let sent = part; sent < size; sent += part) {
+      near.write(all.subarray(sent - part, sent));
+      await expect.poll(bytesRead, { interval: 1 }).toBeGreaterThanOrEqual(begun + sent);
+      await clock.move(silentMs);
+    }
+    near.write(Buffer.concat(held).subarray(size - part));
+    expect(await told).toBe(size);
+  });
+});
