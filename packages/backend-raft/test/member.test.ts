@@ -166,7 +166,8 @@ describe.skipIf(server === undefined)("a node", () => {
     expect(await contentOf(replaced)).toEqual({ one: "1" });
     const known = (): unknown => store?.diagnostics()["endpoints"];
     await expect.poll(known).toContain(fourth?.clientUrl);
-    expect(known()).not.toContain(lost.clientUrl);
+    const urls = [first, second, fourth].map((node) => node?.clientUrl);
+    expect(new Set(known() as readonly string[])).toEqual(new Set(urls));
   });
 
   test("is started with compaction on, and with flags after ours", async () => {
