@@ -32,6 +32,9 @@ const handleTypes: ReadonlyMap<string, string> = new Map([
   ["SIGNALWRAP", "a signal listener"],
 ]);
 
+/** How much of a stack is kept. Clients set a timer for each call, and whoever sets one stands right behind Node's own frames. */
+const [timerFrames, mostFrames] = [10, 32];
+
 const owners = new Map<number, RequirementScope>();
 
 const hook = createHook({
@@ -42,7 +45,11 @@ const hook = createHook({
     const scope = what === undefined ? undefined : currentScope();
     if (what === undefined || scope === undefined || scope.ended) return;
     const timer = type === "Timeout" && { timer: resource as NodeJS.Timeout };
-    scope.handles.set(asyncId, { what, origin: captureOrigin(), ...timer });
+    scope.handles.set(asyncId, {
+      what,
+      origin: captureOrigin(timer ? timerFrames : mostFrames),
+      ...timer,
+    });
     owners.set(asyncId, scope);
   },
   destroy(asyncId) {
@@ -58,7 +65,7 @@ function onWorker(message: unknown): void {
   const { worker } = message as { worker: Worker };
   scope.handles.set(worker, {
     what: "a worker thread",
-    origin: captureOrigin(),
+    origin: captureOrigin(mostFrames),
     isAlive: () => worker.threadId !== -1,
   });
 }
@@ -110,10 +117,10 @@ export function forgetHandles(scope: RequirementScope): void {
   scope.handles.clear();
 }
 
-function captureOrigin(): { readonly stack?: string } {
+function captureOrigin(frames: number): { readonly stack?: string } {
   const origin: { stack?: string } = {};
   const limit = Error.stackTraceLimit;
-  Error.stackTraceLimit = 32;
+  Error.stackTraceLimit = frames;
   Error.captureStackTrace(origin, captureOrigin);
   Error.stackTraceLimit = limit;
   return origin;
