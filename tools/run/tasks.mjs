@@ -27,19 +27,22 @@ const TESTBED = "packages/testbed/src/cli/main.ts";
 
 const SPEC = ["node", "--conditions=@engenho/source", "tools/spec/main.ts"];
 
+/** The compiler and the linter's types are Go programs, which by default spend a sixth of their time collecting garbage. */
+const lessCollecting = { GOGC: "400" };
+
 /** Two tools at a time is what two cores bear; the slow ones come first. @type {readonly Step[]} */
 const checks = [
-  { name: "types", command: ["tsc", "-b"] },
-  { name: "unused files, exports and dependencies", command: ["knip"] },
-  { name: "lint", command: ["oxlint", "--deny-warnings"] },
-  { name: "format", command: ["oxfmt", "--check"] },
+  { name: "types", command: ["tsc", "-b"], environment: lessCollecting },
+  { name: "lint", command: ["oxlint", "--deny-warnings"], environment: lessCollecting },
+  { name: "descriptions", command: ["node", "tools/docs/main.ts", "--check"] },
+  { name: "unused files, exports and dependencies", command: ["knip", "--cache"] },
   { name: "house rules", command: ["node", "tools/check/main.ts"] },
   { name: "lists of SPEC.md", command: [...SPEC, "--check"] },
-  { name: "descriptions", command: ["node", "tools/docs/main.ts", "--check"] },
+  { name: "format", command: ["oxfmt", "--check"] },
 ];
 
 /** @type {Step} */
-const build = { name: "build", command: ["node", "tools/build.ts"] };
+const build = { name: "build", command: ["node", "tools/build.ts"], environment: lessCollecting };
 
 /**
  * The figures beside their floors and peers; --expose-gc lets each run begin with no garbage.
