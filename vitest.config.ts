@@ -40,9 +40,9 @@ const hangsMs = 600_000;
 const projects: readonly TestProjectInlineConfiguration[] = [
   // Loading the SDK takes longer than most of its files, so they share processes: a test undoes what it changes in one.
   project("packages/sdk", { ...mockable, setupFiles, isolate: false }),
-  // Whole suites, several of them in some tests.
-  project("packages/conformance", { testTimeout: hangsMs }),
-  project("packages/conformance-mutants", { testTimeout: hangsMs, setupFiles }),
+  // Whole suites, several of them in some tests: in a shared process the suite's code is compiled once.
+  project("packages/conformance", { testTimeout: hangsMs, isolate: false }),
+  project("packages/conformance-mutants", { testTimeout: hangsMs, setupFiles, isolate: false }),
   project("packages/backend-fs", { ...mockable, setupFiles }),
   // Its servers are real, and no test is about how soon they answer.
   project("packages/backend-raft", {
@@ -52,7 +52,7 @@ const projects: readonly TestProjectInlineConfiguration[] = [
     expect: { poll: { timeout: 200_000 } },
   }),
   // Real servers and many runs of kubectl.
-  project("packages/kube-face", { env: unsynced, hookTimeout: 240_000 }),
+  project("packages/kube-face", { env: unsynced, hookTimeout: 240_000, isolate: false }),
   // A real etcd is among what is mixed.
   project("packages/faces", { env: unsynced, hookTimeout: 240_000 }),
   // A real systemd, shared by the stores of each file.
@@ -62,7 +62,7 @@ const projects: readonly TestProjectInlineConfiguration[] = [
     hookTimeout: 240_000,
     expect: { poll: { timeout: 60_000 } },
   }),
-  project("packages/cli"),
+  project("packages/cli", { isolate: false }),
   project("packages/backend-kube", {
     env: unsynced,
     hookTimeout: 1_200_000,
@@ -76,7 +76,7 @@ const projects: readonly TestProjectInlineConfiguration[] = [
   project("examples/raft-cluster"),
   project("examples/systemd-host"),
   project("bench", { testTimeout: hangsMs }),
-  project("tests/house"),
+  project("tests/house", { isolate: false }),
   project("tests/docs", { testTimeout: hangsMs }),
   project("tests/released", { include: ["*.test.ts"] }),
   project("tests/packaging", {

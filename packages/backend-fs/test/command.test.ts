@@ -32,7 +32,8 @@ interface Run {
   readonly complaint: string;
 }
 
-function run(
+/** In a process of its own. */
+function spawned(
   args: readonly string[],
   environment: NodeJS.ProcessEnv = {},
   options: SpawnSyncOptions = {},
@@ -45,6 +46,17 @@ function run(
     encoding: "utf8",
   });
   return { status, output: stdout, complaint: stderr };
+}
+
+/** In this process, which spares most tests the start of several. */
+async function run(args: readonly string[]): Promise<Run> {
+  let [output, complaint] = ["", ""];
+  const status = await main(args, {
+    print: (line) => void (output += `${line}\n`),
+    complain: (line) => void (complaint += `${line}\n`),
+    paint: (_, text) => text,
+  });
+  return { status, output, complaint };
 }
 
 /** A closed store with a resource, a damaged one and a foreign file. */
@@ -79,21 +91,21 @@ test("bless writes a profile that the store opens by and verify finds true", asy
   const root = makeDirectory();
   const profile = profileIn(makeDirectory());
   const asked = [root, "--profile", profile];
-  expect(run(["bless", ...asked, ...anywhere])).toMatchObject({ status: 0, complaint: "" });
-  expect(run(["verify", ...asked]).status).toBe(0);
+  expect(spawned(["bless", ...asked, ...anywhere])).toMatchObject({ status: 0, complaint: "" });
+  expect(spawned(["verify", ...asked]).status).toBe(0);
   const backend = await open(root, { platformProfile: profile, durability: "process" });
   expect(backend.diagnostics()).toMatchObject({ platform: { profile } });
   expect(readdirSync(root).sort()).toEqual(["_lock", "_meta.json"]);
   await backend.close();
   // The profile says which durability.
-  expect(run(["doctor", ...asked]).status).toBe(0);
+  expect(spawned(["doctor", ...asked]).status).toBe(0);
 });
 
-test("bless leaves a profile that is there alone, unless it is forced", () => {
+test("bless leaves a profile that is there alone, unless it is forced", async () => {
   const root = makeDirectory();
   const profile = profileIn(makeDirectory());
   writeFileSync(profile, "mine");
-  const refused = run(["bless", root, "--profile", profile, ...anywhere]);
+  const refused = await run(["bless", root, "--profile", profile, ...anywhere]);
   expect(refused.status).toBe(2);
   expect(refused.complaint).toBe(`engenho-fs: ${profile} is there already; --force replaces it\n`);
   expect(readFileSync(profile, "utf8")).toBe("mine");
@@ -114,31 +126,33 @@ test("force replaces no file that appears meanwhile", async () => {
   const [root, profile] = [makeDirectory(), profileIn(makeDirectory())];
   probing.meanwhile = () => writeFileSync(profile, "mine");
   onTestFinished(() => void (probing.meanwhile = () => {}));
-  const complaints: string[] = [];
-  const status = await main(["bless", root, "--profile", profile, "--force", ...anywhere], {
-    print: () => {},
-    complain: (line) => void complaints.push(line),
-    paint: (_, text) => text,
-  });
+  const { status, complaint } = await run([
+    "bless",
+    root,
+    "--profile",
+    profile,
+    "--force",
+    ...anywhere,
+  ]);
   expect(status).toBe(2);
-  expect(complaints).toEqual([expect.stringContaining(`${profile} is there already`)]);
+  expect(complaint).toContain(`${profile} is there already`);
   expect(readFileSync(profile, "utf8")).toBe("mine");
 });
 
-test("force replaces a profile, through a link too, and nothing else", () => {
+test("force replaces a profile, through a link too, and nothing else", async () => {
   const [root, directory] = [makeDirectory(), makeDirectory()];
-  const bless = (name: string): Run =>
+  const bless = (name: string): Promise<Run> =>
     run(["bless", root, "--profile", join(directory, name), "--force", ...anywhere]);
-  expect(bless("profile.json").status).toBe(0);
+  expect((await bless("profile.json")).status).toBe(0);
   const before = lstatSync(profileIn(directory)).ino;
   symlinkSync("profile.json", join(directory, "link.json"));
-  expect(bless("link.json").status).toBe(0);
+  expect((await bless("link.json")).status).toBe(0);
   expect(lstatSync(join(directory, "link.json")).isSymbolicLink()).toBe(true);
   expect(lstatSync(profileIn(directory)).ino).not.toBe(before);
   writeFileSync(join(directory, "mine"), "mine");
   mkdirSync(join(directory, "directory"));
   for (const name of ["mine", "directory"]) {
-    const { status, complaint } = bless(name);
+    const { status, complaint } = await bless(name);
     expect(status).toBe(2);
     expect(complaint).toContain(`${join(directory, name)} is no profile that could be replaced`);
   }
@@ -154,7 +168,7 @@ test.each(["profile.json", "_meta.json", "new/../_lock"])(
     mkdirSync(join(root, "new"));
     const before = readFileSync(join(root, "_meta.json"), "utf8");
     const path = `${root}/${name}`;
-    const { status } = run(["bless", root, "--profile", path, "--force", ...anywhere]);
+    const { status } = await run(["bless", root, "--profile", path, "--force", ...anywhere]);
     expect(status).toBe(2);
     expect(readFileSync(join(root, "_meta.json"), "utf8")).toBe(before);
     expect(readdirSync(root).sort()).toEqual(["_lock", "_meta.json", "new"]);
@@ -166,12 +180,12 @@ test("a full disk can be compared in part only, which is 2", async ({ skip }) =>
   await (await open(root, { durability: "process" })).close();
   const directory = makeDirectory();
   const asked = [root, "--profile", profileIn(directory)];
-  expect(run(["bless", ...asked, ...anywhere]).status).toBe(0);
+  expect((await run(["bless", ...asked, ...anywhere])).status).toBe(0);
   fillUp(root);
-  const verified = run(["verify", ...asked]);
+  const verified = await run(["verify", ...asked]);
   expect(verified.status).toBe(2);
   expect(verified.output).toMatch(/store_path\.file_sync +! not tried\n/);
-  const looked = run(["doctor", ...asked, "--json"]);
+  const looked = await run(["doctor", ...asked, "--json"]);
   expect(looked.status).toBe(2);
   expect(JSON.parse(looked.output)).toMatchObject({
     healthy: false,
@@ -179,17 +193,17 @@ test("a full disk can be compared in part only, which is 2", async ({ skip }) =>
     unknown: expect.arrayContaining(["store_path.file_sync could not be tried: the disk is full"]),
   });
   const other = join(directory, "other.json");
-  const blessed = run(["bless", root, "--profile", other, ...anywhere]);
+  const blessed = await run(["bless", root, "--profile", other, ...anywhere]);
   expect(blessed.status).toBe(2);
   expect(blessed.complaint).toContain("no profile can be made of a full disk");
   expect(readdirSync(directory)).toEqual(["profile.json"]);
 });
 
-test("verify says which facts differ, and 1", () => {
+test("verify says which facts differ, and 1", async () => {
   const root = makeDirectory();
   const profile = profileIn(makeDirectory());
-  run(["bless", root, "--profile", profile, ...anywhere]);
-  const other = run(["verify", root, "--profile", profile, "--json"]);
+  await run(["bless", root, "--profile", profile, ...anywhere]);
+  const other = await run(["verify", root, "--profile", profile, "--json"]);
   expect(JSON.parse(other.output)).toEqual({
     root,
     profile,
@@ -198,7 +212,7 @@ test("verify says which facts differ, and 1", () => {
     untried: [],
   });
   writeFileSync(profile, readFileSync(profile, "utf8").replace('"made"', '"refused"'));
-  const invalid = run(["verify", root, "--profile", profile]);
+  const invalid = await run(["verify", root, "--profile", profile]);
   expect(invalid).toMatchObject({ status: 1, output: "" });
   expect(invalid.complaint).toContain("fingerprint_crc32");
 });
@@ -206,9 +220,9 @@ test("verify says which facts differ, and 1", () => {
 test("a filesystem in memory keeps nothing through a loss of power", async ({ skip }) => {
   const disk = makeDirectory();
   const profile = profileIn(makeDirectory());
-  run(["bless", disk, "--profile", profile, ...anywhere]);
+  await run(["bless", disk, "--profile", profile, ...anywhere]);
   const root = await mountFilesystem("tmpfs", skip);
-  const refused = run(["probe", root, "--json"]);
+  const refused = await run(["probe", root, "--json"]);
   expect(refused.status).toBe(1);
   expect(JSON.parse(refused.output)).toMatchObject({
     durability: "power-loss",
@@ -216,23 +230,25 @@ test("a filesystem in memory keeps nothing through a loss of power", async ({ sk
     obstacles: ["lies in memory, of which a loss of power leaves nothing"],
     evidence: { storePath: { filesystem: "tmpfs" } },
   });
-  expect(run(["probe", root, "--durability", "process"]).status).toBe(0);
-  expect(run(["bless", root, "--profile", profileIn(makeDirectory())]).status).toBe(1);
-  const differs = run(["verify", root, "--profile", profile]);
+  expect((await run(["probe", root, "--durability", "process"])).status).toBe(0);
+  expect((await run(["bless", root, "--profile", profileIn(makeDirectory())])).status).toBe(1);
+  const differs = await run(["verify", root, "--profile", profile]);
   expect(differs.status).toBe(1);
   expect(differs.output).toMatch(/store_path\.filesystem +✗ "tmpfs", not "/);
 });
 
 test("doctor looks at the store too, and 1 says that something is damaged", async () => {
   const root = await usedRoot();
-  const { status, output } = run(["doctor", root, ...anywhere]);
+  const { status, output } = await run(["doctor", root, ...anywhere]);
   expect(status).toBe(1);
   const damaged = join(root, "Pod/default/b.envelope");
   expect(output).toMatch(/resources +1\n/);
   expect(output).toContain(`✗ ${damaged}: `);
   expect(output).toContain("! README: not a resource");
   expect(output.trimEnd().split("\n").at(-1)).toBe("✗ 1 problem");
-  const { problems, store } = JSON.parse(run(["doctor", root, "--json", ...anywhere]).output) as {
+  const { problems, store } = JSON.parse(
+    (await run(["doctor", root, "--json", ...anywhere])).output,
+  ) as {
     problems: string[];
     store: object;
   };
@@ -250,7 +266,7 @@ test.each([
   mkdirSync(join(root, dirname(path)));
   writeFileSync(join(root, path), "torn");
   writeFileSync(join(root, dirname(path), "2"), "");
-  const { status, output } = run(["doctor", root, ...anywhere]);
+  const { status, output } = await run(["doctor", root, ...anywhere]);
   expect(output).toMatch(new RegExp(`does not open +✗ ${join(root, path)} .*${why}`));
   expect(status).toBe(1);
   expect((await failureOf(open(root))).message).toContain(why);
@@ -267,7 +283,7 @@ test("doctor finds that a restore that was decided would be refused", async () =
   chmodSync(join(root, "Pod/default"), 0o555);
   onTestFinished(() => chmodSync(join(root, "Pod/default"), 0o755));
   const asked = ["doctor", root, ...anywhere, "--json"];
-  const refused = run(asked, {}, { ...other, cwd: "/" });
+  const refused = spawned(asked, {}, { ...other, cwd: "/" });
   expect(refused.status).toBe(1);
   const why = `cannot write in the directory ${join(root, "Pod/default")}: permission denied`;
   const { problems } = JSON.parse(refused.output) as { readonly problems: readonly string[] };
@@ -275,15 +291,15 @@ test("doctor finds that a restore that was decided would be refused", async () =
   // To one who may not write at all, nothing of the kind is said.
   chmodSync(root, 0o555);
   onTestFinished(() => chmodSync(root, 0o755));
-  expect(run(asked, {}, { ...other, cwd: "/" }).output).not.toContain(why);
+  expect(spawned(asked, {}, { ...other, cwd: "/" }).output).not.toContain(why);
 });
 
 test("names of files cannot write on the terminal", async () => {
   const root = await usedRoot();
   writeFileSync(join(root, "x\n\u001b[32m✓ healthy\u202e"), "");
-  const { output } = run(["doctor", root, ...anywhere]);
+  const { output } = await run(["doctor", root, ...anywhere]);
   expect(output).toContain("! x\\u000a\\u001b[32m✓ healthy\\u202e: not a resource\n");
-  const { complaint } = run(["probe", "/nowhere\u001b[2J", ...anywhere]);
+  const { complaint } = await run(["probe", "/nowhere\u001b[2J", ...anywhere]);
   expect(complaint).toBe("engenho-fs: there is no directory /nowhere\\u001b[2J\n");
 });
 
@@ -291,12 +307,12 @@ test("doctor works while the store is open; probe says who has it, and 2", async
   const root = makeDirectory();
   const backend = await open(root);
   await backend.apply("yaml", podManifest("a"));
-  const looked = run(["doctor", root]);
+  const looked = spawned(["doctor", root]);
   expect(looked.status).toBe(0);
   expect(looked.output).toMatch(/not tried +! the store /);
   expect(looked.output).toContain(`${root} is open in process ${process.pid}`);
   expect(looked.output).toMatch(/resources +1\n/);
-  const probed = run(["probe", root, "--json"]);
+  const probed = spawned(["probe", root, "--json"]);
   expect(probed.status).toBe(2);
   expect(JSON.parse(probed.output)).toMatchObject({ error: { code: "locked" } });
 });
@@ -304,15 +320,15 @@ test("doctor works while the store is open; probe says who has it, and 2", async
 test("doctor reads the profile while the store is open, and says that it was not compared", async () => {
   const root = makeDirectory();
   const profile = profileIn(makeDirectory());
-  run(["bless", root, "--profile", profile, ...anywhere]);
+  spawned(["bless", root, "--profile", profile, ...anywhere]);
   await open(root);
-  const looked = run(["doctor", root, "--profile", profile, "--json"]);
+  const looked = spawned(["doctor", root, "--profile", profile, "--json"]);
   expect(looked.status).toBe(2);
   const { healthy, problems, unknown } = JSON.parse(looked.output) as Record<string, unknown>;
   expect({ healthy, problems }).toEqual({ healthy: false, problems: [] });
   expect(unknown).toEqual([expect.stringContaining(`${profile} was not compared: the store `)]);
   writeFileSync(profile, "garbage");
-  const invalid = run(["doctor", root, "--profile", profile]);
+  const invalid = spawned(["doctor", root, "--profile", profile]);
   expect(invalid.status).toBe(1);
   expect(invalid.output).toContain(`✗ the profile ${profile} is invalid: it is not JSON`);
 });
@@ -324,7 +340,7 @@ test("doctor looks at a store that it may only read", async () => {
   onTestFinished(() => chmodSync(root, 0o755));
   const other = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : {};
   const asked = ["doctor", root, ...anywhere, "--json"];
-  const { status, output } = run(asked, {}, { ...other, cwd: "/" });
+  const { status, output } = spawned(asked, {}, { ...other, cwd: "/" });
   expect(status).toBe(1);
   expect(JSON.parse(output)).toMatchObject({
     problems: [expect.stringContaining("b.envelope")],
@@ -335,7 +351,7 @@ test("doctor looks at a store that it may only read", async () => {
 
 test("an answer that cannot be written is 2, in one line", () => {
   const full = openSync("/dev/full", "w");
-  const { status, complaint } = run(["--help"], {}, { stdio: ["ignore", full, "pipe"] });
+  const { status, complaint } = spawned(["--help"], {}, { stdio: ["ignore", full, "pipe"] });
   closeSync(full);
   expect(status).toBe(2);
   expect(complaint).toMatch(/^engenho-fs: cannot write the answer: ENOSPC.*\n$/);
@@ -360,13 +376,15 @@ test("a filesystem that folds Unicode holds stores: that is no fault", async () 
   expect(markOf("upper and lower case")).toBe("bad");
 });
 
-test("doctor of a directory that is no store says so, and 1: the disk may not be mounted", () => {
+test("doctor of a directory that is no store says so, and 1: the disk may not be mounted", async () => {
   const root = makeDirectory();
-  const { status, output } = run(["doctor", root, ...anywhere]);
+  const { status, output } = await run(["doctor", root, ...anywhere]);
   expect(status).toBe(1);
   expect(output).toContain(`there is no store in ${root}`);
   expect(output).not.toContain("healthy");
-  const { healthy, problems } = JSON.parse(run(["doctor", root, "--json", ...anywhere]).output) as {
+  const { healthy, problems } = JSON.parse(
+    (await run(["doctor", root, "--json", ...anywhere])).output,
+  ) as {
     healthy: boolean;
     problems: string[];
   };
@@ -378,16 +396,16 @@ test("doctor of a directory that is no store says so, and 1: the disk may not be
 test("colours are for terminals, and change nothing but colour", () => {
   const root = makeDirectory();
   const asked = ["probe", root, ...anywhere];
-  const plain = run(asked).output;
+  const plain = spawned(asked).output;
   expect(plain).toBe(stripVTControlCharacters(plain));
-  const coloured = run(asked, { FORCE_COLOR: "1" }).output;
+  const coloured = spawned(asked, { FORCE_COLOR: "1" }).output;
   expect(coloured).not.toBe(plain);
   expect(stripVTControlCharacters(coloured)).toBe(plain);
-  expect(run(asked, { NO_COLOR: "1" }).output).toBe(plain);
+  expect(spawned(asked, { NO_COLOR: "1" }).output).toBe(plain);
 });
 
-test("facts stand in columns", () => {
-  const { output } = run(["probe", makeDirectory(), ...anywhere]);
+test("facts stand in columns", async () => {
+  const { output } = await run(["probe", makeDirectory(), ...anywhere]);
   const lines = output
     .split("\n")
     .filter((line) => /^(host|directory|durability| {10,})/.test(line));
@@ -411,8 +429,8 @@ test.each([
   [["doctor", "/tmp", "--force"], "doctor has no option --force"],
   [["doctor", "/tmp", "--profile", ""], "doctor needs --profile FILE"],
   [["doctor", "/tmp", "--profile", "p", ...anywhere], "leave out --durability"],
-])("the command line %j is refused with 2", (args, reason) => {
-  const { status, output, complaint } = run(args);
+])("the command line %j is refused with 2", async (args, reason) => {
+  const { status, output, complaint } = await run(args);
   expect({ status, output }).toEqual({ status: 2, output: "" });
   expect(complaint).toContain(reason);
   expect(complaint).toContain("engenho-fs --help");
@@ -422,21 +440,21 @@ test.each([
 test("what cannot be looked at is 2, in one line, and nothing is made", () => {
   const directory = makeDirectory();
   const missing = join(directory, "missing");
-  expect(run(["probe", missing])).toEqual({
+  expect(spawned(["probe", missing])).toEqual({
     status: 2,
     output: "",
     complaint: `engenho-fs: there is no directory ${missing}\n`,
   });
   writeFileSync(join(directory, "file"), "");
-  expect(run(["doctor", join(directory, "file")]).status).toBe(2);
+  expect(spawned(["doctor", join(directory, "file")]).status).toBe(2);
   mkdirSync(join(directory, "store"));
   const nowhere = join(directory, "no/profile.json");
-  expect(run(["bless", join(directory, "store"), "--profile", nowhere]).status).toBe(2);
+  expect(spawned(["bless", join(directory, "store"), "--profile", nowhere]).status).toBe(2);
   expect(readdirSync(directory).sort()).toEqual(["file", "store"]);
 });
 
-test("--help names every command and what exit statuses mean", () => {
-  const { status, output } = run(["--help"]);
+test("--help names every command and what exit statuses mean", async () => {
+  const { status, output } = await run(["--help"]);
   expect(status).toBe(0);
   for (const word of ["doctor", "probe", "verify", "bless", "Exit status: 0"]) {
     expect(output).toContain(word);

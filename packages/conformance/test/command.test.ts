@@ -6,9 +6,15 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test, onTestFinished } from "vitest";
 import manifest from "../package.json" with { type: "json" };
 import { requirements } from "../src/requirements/index.ts";
-import { runCommand } from "./support/run-command.ts";
+import { type CommandRun, runCommand, runHere } from "./support/run-command.ts";
 
 const firstId = requirements[0]?.id ?? "";
+
+function expectRefusal({ status, stderr }: CommandRun, message: string | RegExp): void {
+  expect(stderr).toMatch(message);
+  expect(stderr).toMatch(/^conformance: [^\n]*\n$/);
+  expect(status).toBe(2);
+}
 
 describe("exit status 2: the suite cannot run", () => {
   test.each([
@@ -66,6 +72,11 @@ describe("exit status 2: the suite cannot run", () => {
     ],
     ["JSON for a subject", ["package.json"], "package.json: is JSON, not a subject module"],
     ["a mistyped subcommand", ["lst"], "lst: there is no such file; did you mean `list`?"],
+  ])("%s, in one line", async (_, args, message) => {
+    expectRefusal(await runCommand(args), message);
+  });
+
+  test.each([
     [
       "a format that there is not, and no place",
       ["x.ts", "--format", "pdf"],
@@ -95,10 +106,7 @@ describe("exit status 2: the suite cannot run", () => {
       "--timeout soon is no number of seconds",
     ],
   ])("%s, in one line", async (_, args, message) => {
-    const { status, stderr } = await runCommand(args);
-    expect(stderr).toMatch(message);
-    expect(stderr).toMatch(/^conformance: [^\n]*\n$/);
-    expect(status).toBe(2);
+    expectRefusal(await runHere(args), message);
   });
 
   test("--verbose adds the stack", async () => {
@@ -244,7 +252,7 @@ test.each([
 
 describe("what needs no subject", () => {
   test("--list prints every requirement, aligned", async () => {
-    const { status, stdout } = await runCommand(["--list"]);
+    const { status, stdout } = await runHere(["--list"]);
     expect(status).toBe(0);
     const lines = stdout.trimEnd().split("\n");
     expect(lines.map((line) => line.split(" ")[0])).toEqual(requirements.map(({ id }) => id));
@@ -253,24 +261,18 @@ describe("what needs no subject", () => {
   });
 
   test("--list --profile --filter narrows it", async () => {
-    const { stdout } = await runCommand([
-      "--list",
-      "--profile",
-      "core",
-      "--filter",
-      `/^${firstId}$/`,
-    ]);
+    const { stdout } = await runHere(["--list", "--profile", "core", "--filter", `/^${firstId}$/`]);
     expect(stdout.split("\n")).toHaveLength(2);
     expect(stdout.startsWith(firstId)).toBe(true);
   });
 
   test("--version and --help", async () => {
-    expect(await runCommand(["--version"])).toEqual({
+    expect(await runHere(["--version"])).toEqual({
       status: 0,
       stdout: `${manifest.version}\n`,
       stderr: "",
     });
-    const help = await runCommand(["--help"]);
+    const help = await runHere(["--help"]);
     for (const option of [
       "profile",
       "filter",

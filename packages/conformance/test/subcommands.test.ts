@@ -10,7 +10,7 @@ import { wrap } from "../src/cli/wrap.ts";
 import { kitVersion } from "../src/report/kit-version.ts";
 import { requirements } from "../src/requirements/index.ts";
 import { requirement } from "./support/fake-backend.ts";
-import { runCommand } from "./support/run-command.ts";
+import { runCommand, runHere } from "./support/run-command.ts";
 
 const flowing = (text: string): string => text.replaceAll(/\s+/g, " ");
 
@@ -34,7 +34,7 @@ describe("explain", () => {
   });
 
   test("an id that there is not suggests the nearest, and nothing else is printed", async () => {
-    const { status, stdout, stderr } = await runCommand(["explain", "WATCH-007", "WATCH-077"]);
+    const { status, stdout, stderr } = await runHere(["explain", "WATCH-007", "WATCH-077"]);
     expect(stdout).toBe("");
     expect(stderr).toBe(
       "conformance: WATCH-077 is no requirement; the nearest are WATCH-007, WATCH-017, WATCH-027 " +
@@ -55,16 +55,16 @@ describe("explain", () => {
 });
 
 test.each(["WATCH", "watch"])("explain %s lists the profile", async (word) => {
-  const { status, stdout } = await runCommand(["explain", word]);
+  const { status, stdout } = await runHere(["explain", word]);
   expect(status).toBe(0);
-  expect(stdout).toBe((await runCommand(["list", "--profile", "watch"])).stdout);
+  expect(stdout).toBe((await runHere(["list", "--profile", "watch"])).stdout);
 });
 
 describe("list", () => {
   test("prints every requirement, and what is selected with --profile and --filter", async () => {
-    const all = await runCommand(["list"]);
-    expect(all.stdout).toBe((await runCommand(["--list"])).stdout);
-    const some = await runCommand(["list", "--profile", "core", "--filter", "/^CORE-00[12]$/"]);
+    const all = await runHere(["list"]);
+    expect(all.stdout).toBe((await runHere(["--list"])).stdout);
+    const some = await runHere(["list", "--profile", "core", "--filter", "/^CORE-00[12]$/"]);
     expect(some.stdout.trimEnd().split("\n")).toHaveLength(2);
     expect(some.status).toBe(0);
   });
@@ -84,7 +84,7 @@ describe("list", () => {
 
   test("--json has what explain says", async () => {
     const { title, why, fix } = requirements.find(({ id }) => id === "CORE-100") ?? {};
-    const { stdout } = await runCommand(["list", "--json", "--filter", "CORE-100"]);
+    const { stdout } = await runHere(["list", "--json", "--filter", "CORE-100"]);
     expect(JSON.parse(stdout)).toEqual([
       {
         id: "CORE-100",
@@ -105,7 +105,7 @@ test.each([
   [["list", "./subject.ts"], 'list takes no "./subject.ts"; --filter narrows it', "list"],
   [["list", "--profile", "none"], "--profile none is none of core, watch, ", "list"],
 ])("%j is status 2, in one line", async (args, message, name) => {
-  const { status, stdout, stderr } = await runCommand(args);
+  const { status, stdout, stderr } = await runHere(args);
   expect(stdout).toBe("");
   expect(stderr).toContain(message);
   expect(stderr).toMatch(/^conformance: [^\n]*\n$/);
@@ -114,11 +114,11 @@ test.each([
 });
 
 test("each subcommand is in the help, and has its own", async () => {
-  const { stdout } = await runCommand(["--help"]);
+  const { stdout } = await runHere(["--help"]);
   const { subcommands } = await import("../src/cli/subcommands.ts");
   for (const { name, parameters, summary } of subcommands) {
     expect(flowing(stdout)).toContain(`${name} ${parameters} ${summary}`.replace("  ", " "));
-    const help = await runCommand([name, "--help"]);
+    const help = await runHere([name, "--help"]);
     expect(help.stdout).toContain(`Usage: conformance ${name}`);
     expect(help.status).toBe(0);
   }

@@ -1,7 +1,10 @@
 /** Runs the command from source, as a process of its own. */
 
 import { type ChildProcess, spawn } from "node:child_process";
+import { PassThrough } from "node:stream";
 import { fileURLToPath } from "node:url";
+import { main } from "../../src/cli/main.ts";
+import { createTerminal } from "../../src/cli/terminal.ts";
 
 /** How a run of the command ended. */
 export interface CommandRun {
@@ -33,6 +36,16 @@ export async function runCommand(
     }),
   ]);
   return { status, stdout, stderr };
+}
+
+/** The same in this process, for what loads no subject: starting one would take far longer than the command. */
+export async function runHere(args: readonly string[]): Promise<CommandRun> {
+  const output = new PassThrough();
+  const stdout = text(output);
+  let stderr = "";
+  const status = await main(args, createTerminal(output, {}), (line) => (stderr += `${line}\n`));
+  output.end();
+  return { status, stdout: await stdout, stderr };
 }
 
 async function text(stream: NodeJS.ReadableStream): Promise<string> {
