@@ -30,7 +30,7 @@ async function bench(...args: readonly string[]) {
 test.each([
   [["--write", "--only", "get"], "--write takes the place of a suite's results"],
   [["--write", "--small"], "--write takes the place of a suite's results"],
-  [["--tiny", "--only", "no such case"], 'No case has "no such case" in its name.'],
+  [["sdk", "--tiny", "--only", "no such case"], 'No case has "no such case" in its name.'],
   [["nonsense"], 'There is no suite "nonsense".'],
 ])("%j runs nothing and says why", async (args, why) => {
   const refusal: unknown = await bench(...args).catch((error: unknown) => error);
@@ -42,8 +42,11 @@ const suites = (await Promise.all(suiteNames().map(loadSuite))).filter(
   (one) => one.cases.length > 0,
 );
 
-test.each(suites)("$name runs whole and gives every figure", async ({ name, cases }) => {
-  const { stdout, report } = await bench(name, "--tiny");
+test.each(suites)("$name runs and gives every figure", async ({ name, cases: all }) => {
+  // The SDK's suite has every kind of figure. The others start servers for case after case, which is left to the soak.
+  const only = name === "sdk" || process.env["SOAK"] === "true" ? "" : (all[0]?.name ?? "");
+  const cases = all.filter((each) => each.name.includes(only));
+  const { stdout, report } = await bench(name, "--tiny", "--only", only);
   const results = report.suites[0]?.cases ?? [];
   expect(results.map((result) => result.name)).toEqual(cases.map((each) => each.name));
   for (const [index, result] of results.entries()) {

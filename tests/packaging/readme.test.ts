@@ -11,7 +11,7 @@ import { runCommand } from "../run-command.ts";
 import { codeBlocks } from "./code-blocks.ts";
 import { newcomersEnvironment } from "./newcomers-environment.ts";
 import { oldestNode } from "./oldest-node.ts";
-import { partVerdict, withPart } from "./suite-part.ts";
+import { partVerdict, quickLook, withPart } from "./suite-part.ts";
 
 const repository = join(import.meta.dirname, "../..");
 const readme = await readFile(join(repository, "README.md"), "utf8");
@@ -47,7 +47,7 @@ test("the driver in README is the one that is judged under every Node", async ()
 
 // `npm test` is what runs this.
 test("npm start installs, judges both backends and ends as README shows", { timeout }, async () => {
-  const { code, output } = await shell("npm start", "engenho-backends");
+  const { code, output } = await shell(`npm start -- ${quickLook.join(" ")}`, "engenho-backends");
   expect(code, output).toBe(0);
   const [, shown = ""] = blocks("text");
   expect(output.split("\n")).toContain(shown.trim());

@@ -11,6 +11,9 @@ const part = "CORE-(00[1-5]|04[0-2]|061|10[02])";
 /** For the `conformance` command. */
 export const commandPart: readonly string[] = isSoak ? [] : ["--filter", `/${part}/`];
 
+/** For the `conformance` command where every requirement is to be asked: small stores only. */
+export const quickLook: readonly string[] = isSoak ? [] : ["--lives=1"];
+
 /** For vitest. */
 export const vitestPart: readonly string[] = isSoak ? [] : ["--testNamePattern", part];
 

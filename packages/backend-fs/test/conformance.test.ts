@@ -10,27 +10,26 @@ import { createFsBackend } from "../src/index.ts";
 const seed = Number(process.env["SEED"]);
 const isSoak = process.env["SOAK"] === "true";
 
-/** Of the variants only the soak asks it: DUR-011 ends the journal at every step too, and the others take the first subject's steps. */
-const everySequence = "DUR-008";
+/** Closing, references, order, buffers, aborts and positions. The rest of core is answered by the SDK, whatever is below it. */
+const ofCore = /^CORE-(0[0-35]|04[78]|079|1)/;
 
-/** Most of core is answered by the SDK, whatever is below it. Closing, references, order, buffers, aborts and positions are not. */
-const ofSdk = /^CORE-0(?!4[78]|79)[46-9]/;
+/** Sudden ends and damage, but for ends at each step of sequences and of openings, which take the first subject's steps. */
+const ofDurability = /^DUR-0(?!08|09|10)/;
 
-/** The first subject is judged by everything, and lives longer; of the others, what differs from it is. */
-const of = (...profiles: readonly Profile[]): object => ({
+/** The first subject is judged by everything; of the others, what differs from it is. The soak asks them all of these profiles. */
+const of = (asked: readonly RegExp[], ...profiles: readonly Profile[]): object => ({
   seed,
   thoroughSeconds: 1,
   timeoutMs: 120_000,
-  requirements: requirements.filter(
-    ({ id, profile }) =>
-      profiles.includes(profile) && (isSoak || (id !== everySequence && !ofSdk.test(id))),
+  requirements: requirements.filter(({ id, profile }) =>
+    isSoak ? profiles.includes(profile) : asked.some((ids) => ids.test(id)),
   ),
 });
 
-// `npm start` judges it by everything, in tests/packaging/readme.test.ts. This adds other seeds and full sizes.
+// `npm start` judges it by everything, in tests/packaging/readme.test.ts. This adds large stores and other seeds.
 if (isSoak) conformance(subject, { seed, timeoutMs: 120_000, thoroughSeconds: 3, full: true });
-// Writes take another way to the disk.
-conformance(journalSubject, of("core", "durability", "snapshot"));
+// Writes take another way to the disk. journal-replay.test.ts ends its openings at every step.
+conformance(journalSubject, of([ofCore, ofDurability, /^SNAP-/], "core", "durability", "snapshot"));
 
 const { crash, outside, samples } = subject;
 // Where threads read, root reads everything: nothing can be kept from them.
@@ -48,7 +47,7 @@ conformance(
     ...(samples && { samples }),
   }),
   // Threads write and read, and nothing is synced.
-  of("core", "concurrency", "durability"),
+  of([/^CORE-(00|1)/, /^CONC-/, /^DUR-0(04|06|07|12)/], "core", "concurrency", "durability"),
 );
 
 conformance(
@@ -62,7 +61,7 @@ conformance(
     ...(samples && { samples }),
   }),
   // Others tell readers of changes.
-  of("watch", "external"),
+  of([/^WATCH-00/, /^EXT-/], "watch", "external"),
 );
 
 function openWithOthers({ directory }: StoreContext): Promise<StoreBackend> {

@@ -161,20 +161,26 @@ async function stateOnDisk(root: string): Promise<string> {
   return state;
 }
 
-describe.each(Object.entries(scenarios))("%s", (_name, scenario) => {
+/** Every scenario meets EIO, after which a store must look what was done. The others are plain refusals, which take one way. */
+function errorsOf(scenario: string): readonly (readonly [errno: string, code: string])[] {
+  const meetsAll = process.env["SOAK"] === "true" || scenario === "apply over a resource";
+  return Object.entries(codes).filter(([errno]) => meetsAll || errno === "EIO");
+}
+
+describe.each(Object.entries(scenarios))("%s", (name, scenario) => {
   test("dying at any step leaves the old state or the new one", slow, async () => {
     for await (const attempt of attempts(scenario, (at) => ({ at, die: true }))) {
       const about = JSON.stringify(attempt.step);
       await attempt.backend.close();
       const reopened = await open(attempt.root);
       expectOldOrNew(await stateOf(reopened), attempt, about);
-      const left = readdirSync(attempt.root).filter((name) => ["_restore", "_tmp"].includes(name));
+      const left = readdirSync(attempt.root).filter((each) => ["_restore", "_tmp"].includes(each));
       expect(left, about).toEqual([]);
       await reopened.close();
     }
   });
 
-  test.each(Object.entries(codes))("%s at any step is told truly", slow, async (errno, code) => {
+  test.each(errorsOf(name))("%s at any step is told truly", slow, async (errno, code) => {
     for await (const attempt of attempts(scenario, (at) => ({ at, errno }))) {
       const { backend, failure, root, step, again, states } = attempt;
       const about = JSON.stringify(step);

@@ -12,8 +12,10 @@ import { makeDirectory, open, podManifest } from "./support.ts";
 
 const slow = { timeout: 1_800_000 };
 
+const isSoak = process.env["SOAK"] === "true";
+
 /** Every call fails once in `npm run soak`, and every twenty-fifth elsewhere. */
-const stride = process.env["SOAK"] === "true" ? 1 : 25;
+const stride = isSoak ? 1 : 25;
 
 const faults = { EIO: "error=EIO", ENOSPC: "error=ENOSPC", SIGKILL: "signal=KILL" } as const;
 
@@ -126,9 +128,16 @@ function acknowledgedAfterFailure(log: readonly LogLine[]): readonly LogLine[] {
   return failure < 0 ? [] : log.slice(failure).filter((line) => "done" in line);
 }
 
-// Appends to the journal alone are followed by an fdatasync(2).
-describe.each(["fsync", "fdatasync", "rename", "openat", "write"])("%s", slow, (call) => {
-  test.for(Object.entries(faults))(
+// Each with the fault that it is likely to meet; the soak has each meet all.
+describe.each([
+  ["fsync", "EIO"],
+  // Appends to the journal alone are followed by it.
+  ["fdatasync", "EIO"],
+  ["rename", "SIGKILL"],
+  ["openat", "ENOSPC"],
+  ["write", "ENOSPC"],
+])("%s", slow, (call, likely) => {
+  test.for(Object.entries(faults).filter(([name]) => isSoak || name === likely))(
     "%s at any call is told truly",
     slow,
     async ([name, fault], { skip, annotate }) => {

@@ -43,10 +43,12 @@ const faults: readonly Fault<{ readonly nomad: Nomad }>[] = [
   },
 ];
 
+const isSoak = process.env["SOAK"] === "true";
+
 test.each([
-  ["likely", everyReading[0]],
-  ["other", everyReading.at(-1)],
-] as const)(
+  ["likely", everyReading[0]] as const,
+  ...(isSoak ? [["other", everyReading.at(-1)] as const] : []),
+])(
   "what clients and watches are told is true through all faults, under the %s readings",
   { timeout: 900_000 },
   async (_, readings) => {
@@ -61,7 +63,7 @@ test.each([
       { system: { nomad }, healthy: async () => {}, handles, manifest },
       {
         seed,
-        minutes: process.env["SOAK"] === "true" ? 5 : 0,
+        minutes: isSoak ? 5 : 0,
         progress: (round) => console.log(roundLine(round)),
       },
     );

@@ -15,7 +15,7 @@ const server = await serverForTests(etcd);
  */
 const suddenEnds: ReadonlySet<string> = new Set(["CORE-102", "CORE-103"]);
 /** Each store starts an etcd. A member differs from the cluster in how it opens and closes; the soak asks the rest too. */
-const asked = process.env["SOAK"] === "true" ? /^CORE-/ : /^CORE-(0[01]|1)/;
+const asked = process.env["SOAK"] === "true" ? /^CORE-/ : /^CORE-(0[01]|1(?!01))/;
 /** Where each store's member listens for clients. */
 const clientUrls = new Map<string, string>();
 

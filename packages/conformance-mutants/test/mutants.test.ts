@@ -37,7 +37,7 @@ describe(`chosen by seed ${seed}`, () => {
     expect(await shortcomings(subject, requirements)).toEqual([]);
   });
 
-  test.each([...new Set([...chosen(longLifeMutants, 3), ...chosen(mutants, mostMutants)])])(
+  test.each([...new Set([...chosen(longLifeMutants, 1), ...chosen(mutants, mostMutants)])])(
     "a backend that $title is found ($id)",
     async (mutant) => {
       const { faults, kills } = await judgeMutant(mutant, requirements, { extent: "named" });

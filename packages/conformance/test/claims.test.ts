@@ -63,10 +63,16 @@ const failuresOf = async (subject: Subject, filter?: string): Promise<string[]> 
 const bearsOn: Readonly<Record<string, string>> = {
   "a restore that is resumable": "SNAP-",
   "a snapshot per kind": "SNAP-",
+  "no snapshot, no restore": "/^(CORE|CONC)-/",
+  "no watch": "/^(CORE|CONC|SNAP)-/",
   "creates only": "/^(CORE|CONC)-/",
   "no resume": "/^(WATCH|CONC)-/",
   "everything but hcl": "CORE-",
   "two kinds": "CORE-",
+  "one kind": "/^(CORE|SNAP)-/",
+  "no preconditions": "/^(CORE|CONC)-/",
+  "jobs in hcl and native": "/^(CORE|SNAP)-/",
+  "hcl, and no kind that it can say": "CORE-",
   "preconditions for the second kind only": "/^(CORE|CONC)-/",
   "no preconditions for the first kind": "/^(CORE|CONC)-/",
   "read-your-writes": "CONC-",
@@ -80,10 +86,6 @@ describe("claiming less is conformant", () => {
   test.each(Object.entries(denials))("%s", async (name, claims) => {
     const filter = process.env["SOAK"] === "true" ? undefined : bearsOn[name];
     expect(await failuresOf(memory(claims), filter)).toEqual([]);
-  });
-
-  test("a store that keeps its state", async () => {
-    expect(await failuresOf(durableMemory({}))).toEqual([]);
   });
 });
 

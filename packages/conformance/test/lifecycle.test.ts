@@ -8,13 +8,14 @@ import { judge } from "./support/fake-backend.ts";
 test("a subject that cannot fail is not judged by what follows a failure, and is conformant", async () => {
   const subject = durableMemory();
   expect(subject.fail).toBeUndefined();
+  const asked = requirements.filter(({ id }) => /^CORE-11|^WATCH-036/.test(id));
   const {
     profiles,
     requirements: judged,
     notApplicable,
-  } = await judge(requirements, subject, { thoroughSeconds: 0.3 });
+  } = await judge(asked, subject, { thoroughSeconds: 0.3 });
   const ids = new Set(judged.map(({ id }) => id));
   for (const id of ["CORE-114", "CORE-115", "CORE-116", "WATCH-036"]) expect(ids).not.toContain(id);
-  expect(notApplicable).toBe(requirements.length - judged.length);
+  expect(notApplicable).toBe(asked.length - judged.length);
   expect(profiles).toMatchObject({ core: { result: "conformant", skipped: 0 } });
 });

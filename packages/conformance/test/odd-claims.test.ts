@@ -6,12 +6,17 @@ import { defineSubject, requirements, runSuite, type SubjectReport } from "../sr
 
 type Claims = NonNullable<BackendOptions["capabilities"]>;
 
+/** These claims decide which manifests the suite makes up: core has every sort, and the other profiles' lives have some of everything. */
+const asked = requirements.filter(
+  ({ profile, isBroad }) => process.env["SOAK"] === "true" || profile === "core" || isBroad,
+);
+
 async function judged(capabilities: Claims): Promise<SubjectReport | undefined> {
   const open = (): ReturnType<typeof createInMemoryBackend> =>
     createInMemoryBackend({ capabilities });
   const subject = defineSubject({ name: "odd", open });
   const options = { seed: 1, full: false, thoroughSeconds: 0.3 };
-  const report = await runSuite([subject], requirements, options);
+  const report = await runSuite([subject], asked, options);
   return report.subjects[0];
 }
 
@@ -73,7 +78,7 @@ test.each<[string, Claims]>([
 ])("%s: conformant", async (_, claims) => {
   const report = await judged(claims);
   expect(report?.errors).toEqual([]);
-  expect(report?.requirements.length).toBeGreaterThan(80);
+  expect(report?.requirements.length).toBeGreaterThan(50);
   expect(
     report?.requirements
       .filter(({ status }) => status !== "passed")

@@ -5,26 +5,44 @@ import { expect, test } from "vitest";
 import { fill, flood, follow, living, outside, times, write } from "../src/harness/lives/index.ts";
 import { Random } from "../src/harness/lives/random.ts";
 import { variation } from "../src/harness/lives/scripts.ts";
-import { requirements, type Subject } from "../src/index.ts";
+import { type Profile, requirements, type Subject } from "../src/index.ts";
 import { judge, requirement } from "./support/fake-backend.ts";
 
 const files = globSync("[0-9]*.ts", { cwd: `${import.meta.dirname}/sound` }).toSorted();
 
-test("there are twenty", () => {
+const isSoak = process.env["SOAK"] === "true";
+
+/** By their numbers: the profiles that each one's oddity bears on. The soak judges each by all. */
+const oddIn: Readonly<Record<Profile, readonly number[]>> = {
+  core: [1, 2, 3, 4, 5, 6, 8, 9, 19, 20],
+  watch: [4, 5, 13, 14, 18],
+  snapshot: [2, 7, 10, 18],
+  concurrency: [7, 10, 11, 17],
+  durability: [12],
+  external: [15, 16],
+};
+
+test("there are twenty, and each is judged", () => {
   expect(files).toHaveLength(20);
+  expect(new Set(Object.values(oddIn).flat()).size).toBe(20);
 });
 
 test.for(files)("%s", async (file) => {
   const module = (await import(`${import.meta.dirname}/sound/${file}`)) as {
     readonly default: Subject;
   };
-  const thoroughSeconds = process.env["SOAK"] === "true" ? 60 : 0.3;
+  const thoroughSeconds = isSoak ? 60 : 0.3;
+  const asked = requirements.filter(
+    ({ profile }) => isSoak || oddIn[profile].includes(Number.parseInt(file, 10)),
+  );
   const lives = { seed: Number(process.env["SEED"]), thoroughSeconds, full: false };
   const options = { ...lives, timeoutMs: 120_000 };
-  const { errors, requirements: judged } = await judge(requirements, module.default, options);
+  const { errors, requirements: judged } = await judge(asked, module.default, options);
   const failures = judged.filter(({ status }) => status === "failed");
   expect([...errors, ...failures.map(({ id, message }) => `${id} ${message}`)]).toEqual([]);
-  expect(judged.filter(({ status }) => status === "passed").length).toBeGreaterThan(50);
+  expect(judged.filter(({ status }) => status === "passed").length).toBeGreaterThan(
+    isSoak ? 50 : 5,
+  );
 });
 
 test.for(files.filter((file) => /^1[256]/.test(file)))("%s, with interludes", async (file) => {

@@ -10,29 +10,37 @@ import { judge } from "./support/fake-backend.ts";
 import { laggingHandles } from "./support/unusual/lagging-handles.ts";
 import { unorderedWatches } from "./support/unusual/unordered-watches.ts";
 
-async function failuresOf(subject: Subject): Promise<readonly string[]> {
+/** @param bearsOn The requirements that what is unusual bears on; the soak asks all. */
+async function failuresOf(subject: Subject, bearsOn: string): Promise<readonly string[]> {
   const { errors, requirements: judged } = await judge(requirements, subject, {
     thoroughSeconds: 0.3,
+    filter: process.env["SOAK"] === "true" ? undefined : bearsOn,
   });
-  expect(judged.length).toBeGreaterThan(100);
+  expect(judged.length).toBeGreaterThan(10);
   const failures = judged.filter(({ status }) => status !== "passed");
   return [...errors, ...failures.map(({ id, message }) => `${id} ${message}`)];
 }
 
 test("events of different resources come in any order", async () => {
-  expect(await failuresOf(wrapSubject(inMemory, unorderedWatches))).toEqual([]);
+  expect(
+    await failuresOf(wrapSubject(inMemory, unorderedWatches), "/^(WATCH|SNAP|CONC)-/"),
+  ).toEqual([]);
 });
 
 test("handles of one store hear of each other late, and in any order", async () => {
-  expect(await failuresOf(wrapSubject(laggingHandles(), unorderedWatches))).toEqual([]);
+  expect(
+    await failuresOf(wrapSubject(laggingHandles(), unorderedWatches), "/^(CONC|EXT)-/"),
+  ).toEqual([]);
 });
 
 test("what is returned is a Buffer, in the middle of more memory", async () => {
-  expect(await failuresOf(wrapSubject(inMemory, returningBuffers))).toEqual([]);
+  expect(
+    await failuresOf(wrapSubject(inMemory, returningBuffers), "/^CORE-0[4-7]|^SNAP-/"),
+  ).toEqual([]);
 });
 
 test("a store that promises no durability keeps its content all the same", async () => {
-  expect(await failuresOf(durableMemory({ durability: "none" }))).toEqual([]);
+  expect(await failuresOf(durableMemory({ durability: "none" }), "CORE-")).toEqual([]);
 });
 
 test("a store claims one kind more narrowly than every other one", async () => {
@@ -44,7 +52,7 @@ test("a store claims one kind more narrowly than every other one", async () => {
     name: "others",
     open: () => createInMemoryBackend({ capabilities: { kinds } }),
   };
-  expect(await failuresOf(subject)).toEqual([]);
+  expect(await failuresOf(subject, "CORE-")).toEqual([]);
 });
 
 function returningBuffers(backend: StoreBackend): StoreBackend {

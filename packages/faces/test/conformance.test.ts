@@ -15,7 +15,7 @@ test("there is an etcd to mix in", ({ skip }) => {
 const isSoak = process.env["SOAK"] === "true";
 
 /** Single calls and their refusals, which scattered.test.ts asks of two mixes. */
-const judgedInMemory = /^CORE-0[346-9]/;
+const judgedInMemory = /^CORE-0[3-9]/;
 
 // Its parts have their own tests, with full sizes: what is asked here is whether they are one store.
 if (server !== undefined)

@@ -12,6 +12,7 @@ const full = process.env["SOAK"] === "true";
 conformance(defineSubject({ name: "scattered in memory", open: () => scatterInMemory(3) }), {
   seed,
   full,
+  thoroughSeconds: full ? undefined : 1,
 });
 
 // What differs is what it takes.
@@ -24,5 +25,10 @@ conformance(
         otherwise: await memory("rest"),
       }),
   }),
-  { seed, full, requirements: requirements.filter(({ profile }) => profile === "core") },
+  {
+    seed,
+    full,
+    thoroughSeconds: full ? undefined : 1,
+    requirements: requirements.filter(({ profile }) => profile === "core"),
+  },
 );

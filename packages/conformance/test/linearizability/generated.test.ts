@@ -124,7 +124,8 @@ describe("16 clients with 1,000 operations each over 20 resources", () => {
   );
 
   test("are found illegal where a violation is planted, and little of them is shown", () => {
-    const sound = simulate(new Random(8), { ...size, unknown: 0, uniqueBodies: true });
+    const calls = process.env["SOAK"] === "true" ? size.calls : size.calls / 5;
+    const sound = simulate(new Random(8), { ...size, calls, unknown: 0, uniqueBodies: true });
     for (const [name, plant] of Object.entries(plants)) {
       const history = plant(sound, new Random(8));
       if (history === undefined) continue;

@@ -39,9 +39,12 @@ const everyStore: OpenStores = async (endpoints) => {
     createFsBackend({ root: join(place, name), defaultNamespace });
   const cluster = (prefix: string) => createRaftBackend({ endpoints, prefix, defaultNamespace });
   return {
-    memory: await createInMemoryBackend({ defaultNamespace }),
-    // The mix has both as parts.
-    ...(isSoak && { directory: await directory("alone"), etcd: await cluster("alone") }),
+    // The mix has all three as parts.
+    ...(isSoak && {
+      memory: await createInMemoryBackend({ defaultNamespace }),
+      directory: await directory("alone"),
+      etcd: await cluster("alone"),
+    }),
     mix: await mix({
       routes: [
         { kinds: ["ConfigMap"], backend: await createInMemoryBackend({ defaultNamespace }) },

@@ -19,7 +19,7 @@ test.for(readers)("no family is slow: %s", { timeout: 1_800_000 }, async (reader
 });
 
 test("an input costs the same twice", { timeout: 1_800_000 }, async ({ signal }) => {
-  const size = 65_536;
+  const size = isFull ? 65_536 : 6_000;
   const measure = async () => runCost({ sizes: [size], reader: "hcl", signal });
   const [first, again] = [await measure(), await measure()];
   const steps = ({ family, stepsPerByte }: CostVerdict) => [family, stepsPerByte];
