@@ -12,7 +12,7 @@ const SILENT_MS = 500;
 const MOST_UNANSWERED = 5;
 /** Fewer, where nobody has written anything to the cluster since it began: etcd may not be able to answer. */
 const MOST_UNANSWERABLE = 3;
-/** So many bytes between two looks are a part of a large answer, and more than pings and the answers to small calls. */
+/** So many bytes between two looks are a part of a large answer, and more than pings are. */
 const SENDING_BYTES = 16_384;
 /** Between two questions how far the watch has come: at first, and at most. */
 const [FIRST_PAUSE_MS, LONGEST_PAUSE_MS] = [5, 200];
@@ -156,11 +156,11 @@ export class WatchFeed {
     let unanswered = 0;
     let isUnanswerable = isToCome;
     let guard: object | number;
-    let bytes = this.#client.bytesFrom(endpoint);
+    let bytes = this.#client.streamedBytes(endpoint);
     const look = (): void => {
       guard = this.#clock.setTimeout(look, SILENT_MS);
       const before = bytes;
-      bytes = this.#client.bytesFrom(endpoint);
+      bytes = this.#client.streamedBytes(endpoint);
       // A new watch would be sent the same answer from its beginning, and be left in its turn.
       if (bytes - before >= SENDING_BYTES) return;
       if (++unanswered > MOST_UNANSWERED) stream.cancel();

@@ -17,6 +17,10 @@ afterAll(() => cluster?.close());
 const member = new URL(cluster?.endpoints[0] ?? "http://127.0.0.1");
 const size = 1_000_000;
 
+function putLarge(name: string): Promise<unknown> {
+  return gateway(member.origin, "kv/put", { key: btoa(name), value: btoa("x".repeat(size)) });
+}
+
 /** A watch of one key, over a connection whose two directions the test can stop. */
 async function watchOverLink(name: string) {
   const link = Promise.withResolvers<{ near: Socket; far: Socket }>();
@@ -47,31 +51,29 @@ async function watchOverLink(name: string) {
     near,
     far,
     clock,
-    bytesRead: () => client.bytesFrom(endpoint),
-    putLarge: () =>
-      gateway(member.origin, "kv/put", { key: btoa(name), value: btoa("x".repeat(size)) }),
+    bytesRead: () => client.streamedBytes(endpoint),
+    get: (other: string) => client.ask(rangeCall, { key: Buffer.from(other) }),
+    isWatching: () => feed.endpoint !== undefined,
     nextSize: async () => (await responses.next()).value?.events[0]?.kv?.value.length,
   };
 }
 
 describe.skipIf(cluster === undefined)("a change of a megabyte", () => {
   test("comes without a round trip", async () => {
-    const { near, putLarge, nextSize } = await watchOverLink("far");
+    const { near, nextSize } = await watchOverLink("far");
     near.unpipe();
-    let told: number | undefined;
-    void nextSize().then((length) => (told = length));
-    await putLarge();
-    await expect.poll(() => told).toBe(size);
+    await putLarge("far");
+    expect(await nextSize()).toBe(size);
   });
 
   test("may take longer than a member may be silent", async () => {
-    const { near, far, clock, bytesRead, putLarge, nextSize } = await watchOverLink("narrow");
+    const { near, far, clock, bytesRead, nextSize } = await watchOverLink("narrow");
     const held: Buffer[] = [];
     far.unpipe().on("data", (chunk: Buffer) => held.push(chunk));
     far.resume();
     const told = nextSize();
     told.catch(() => {}); // Awaited below.
-    await putLarge();
+    await putLarge("narrow");
     await expect.poll(() => Buffer.concat(held).length).toBeGreaterThan(size);
     const all = Buffer.concat(held);
     const [begun, part] = [bytesRead(), size / 20];
@@ -82,5 +84,18 @@ describe.skipIf(cluster === undefined)("a change of a megabyte", () => {
     }
     near.write(Buffer.concat(held).subarray(size - part));
     expect(await told).toBe(size);
+  });
+
+  test("that is read by calls keeps no silent watch alive", async () => {
+    await putLarge("read");
+    // etcd tells nothing to a watch from a revision that is still to come.
+    const { clock, get, isWatching, nextSize } = await watchOverLink("silent");
+    const told = nextSize();
+    for (let look = 0; look < 4; look++) {
+      await get("read");
+      await clock.move(silentMs);
+    }
+    await expect.poll(isWatching).toBe(false);
+    expect(await told).toBeUndefined();
   });
 });

@@ -61,10 +61,14 @@ export const questionShare: number = 1 / 3;
 /** How much of the time that an order has left is for getting a token for it. */
 const tokenShare = 1 / 2;
 
+/** About what HTTP/2 adds to an answer, in bytes: three frames, with headers and trailers. */
+const FRAMING_BYTES = 64;
+
 const channelOptions = {
   "grpc.max_receive_message_length": -1,
   // With HTTP/2's 64 KiB, a body of 1 MiB takes some 30 round trips, and as many turns of the event loop: more than a member has.
-  "grpc-node.flow_control_window": 16 * 2 ** 20,
+  // With much more than etcd's largest value, the answer to a ping would wait too long behind what is on its way.
+  "grpc-node.flow_control_window": 2 * 2 ** 20,
   // Proxies of the environment's variables are for the web: a member may be on the loopback address.
   "grpc.enable_http_proxy": 0,
   // Nor may a TXT record of the host's decide how members are asked, and be waited for.
@@ -96,6 +100,8 @@ export class EtcdClient {
   /** The same with a token, where etcd asks for one. */
   #withToken: Promise<Metadata> | undefined;
   #isClosed = false;
+  /** By endpoint: the bytes of whole answers to calls. */
+  readonly #answered = new Map<string, number>();
   /** Those under way. */
   readonly #calls = new Set<UnaryCall<unknown>>();
 
@@ -181,10 +187,10 @@ export class EtcdClient {
     );
   }
 
-  /** How many bytes this member has sent over its present connection: of answers that are not whole yet too. */
-  bytesFrom(endpoint: string): number {
+  /** Grows by the bytes that this member sends to watches, whole messages or not, and not by calls that it has answered. */
+  streamedBytes(endpoint: string): number {
     const { connections, target } = this.#route(endpoint);
-    return connections.bytesFrom(target);
+    return connections.bytesFrom(target) - (this.#answered.get(endpoint) ?? 0);
   }
 
   /** Asks another member from now on; `endpoint` is the one that failed. */
@@ -280,6 +286,8 @@ export class EtcdClient {
     const sent = startCall(this.#channel(endpoint), call, request, {
       ...context,
       clock: this.clock,
+      onAnswer: (bytes) =>
+        this.#answered.set(endpoint, (this.#answered.get(endpoint) ?? 0) + bytes + FRAMING_BYTES),
     });
     this.#calls.add(sent);
     try {

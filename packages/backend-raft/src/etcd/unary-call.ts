@@ -21,6 +21,8 @@ export interface CallContext {
   readonly clock: Clock;
   /** By that clock. */
   readonly deadline: number;
+  /** Is told the size of the answer when that is whole. */
+  readonly onAnswer?: (bytes: number) => void;
 }
 
 /** A call under way. */
@@ -36,7 +38,7 @@ export function startCall<Request, Response>(
   channel: ChannelInterface,
   { path, request: type, response }: Call<Request, Response>,
   request: Draft<Request>,
-  { metadata, clock, deadline }: CallContext,
+  { metadata, clock, deadline, onAnswer }: CallContext,
 ): UnaryCall<Response> {
   const message = asBuffer(type.encode(request));
   const limit = deadlineAt(clock, deadline, () => {
@@ -51,6 +53,7 @@ export function startCall<Request, Response>(
     call.start(metadata, {
       onReceiveMetadata() {},
       onReceiveMessage(encoded: Buffer) {
+        onAnswer?.(encoded.length);
         try {
           found = response.decode(encoded);
         } catch (error) {
