@@ -26,8 +26,8 @@ const of = (asked: readonly RegExp[], ...profiles: readonly Profile[]): object =
   ),
 });
 
-// `npm start` judges it by everything, in tests/packaging/readme.test.ts. This adds large stores and other seeds.
-if (isSoak) conformance(subject, { seed, timeoutMs: 120_000, thoroughSeconds: 3, full: true });
+// `npm start` takes a quick look at every requirement, in tests/packaging/readme.test.ts. This adds large stores and other seeds.
+if (isSoak) conformance(subject, { seed, timeoutMs: 120_000, full: true });
 // Writes take another way to the disk. journal-replay.test.ts ends its openings at every step.
 conformance(journalSubject, of([ofCore, ofDurability, /^SNAP-/], "core", "durability", "snapshot"));
 

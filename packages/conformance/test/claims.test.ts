@@ -76,7 +76,7 @@ const bearsOn: Readonly<Record<string, string>> = {
   "preconditions for the second kind only": "/^(CORE|CONC)-/",
   "no preconditions for the first kind": "/^(CORE|CONC)-/",
   "read-your-writes": "CONC-",
-  // sound-backends.test.ts judges a backend with each of these by all.
+  // sound-backends.test.ts judges backends with these.
   "native only": "CORE-01",
   "json only": "CORE-01",
   "small bodies": "CORE-01",

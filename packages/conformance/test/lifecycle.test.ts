@@ -8,7 +8,9 @@ import { judge } from "./support/fake-backend.ts";
 test("a subject that cannot fail is not judged by what follows a failure, and is conformant", async () => {
   const subject = durableMemory();
   expect(subject.fail).toBeUndefined();
-  const asked = requirements.filter(({ id }) => /^CORE-11|^WATCH-036/.test(id));
+  const asked = requirements.filter(
+    ({ id }) => process.env["SOAK"] === "true" || /^CORE-11|^WATCH-036/.test(id),
+  );
   const {
     profiles,
     requirements: judged,

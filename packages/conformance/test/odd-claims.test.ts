@@ -6,9 +6,11 @@ import { defineSubject, requirements, runSuite, type SubjectReport } from "../sr
 
 type Claims = NonNullable<BackendOptions["capabilities"]>;
 
+const isSoak = process.env["SOAK"] === "true";
+
 /** These claims decide which manifests the suite makes up: core has every sort, and the other profiles' lives have some of everything. */
 const asked = requirements.filter(
-  ({ profile, isBroad }) => process.env["SOAK"] === "true" || profile === "core" || isBroad,
+  ({ profile, isBroad }) => isSoak || profile === "core" || isBroad,
 );
 
 async function judged(capabilities: Claims): Promise<SubjectReport | undefined> {
@@ -78,7 +80,7 @@ test.each<[string, Claims]>([
 ])("%s: conformant", async (_, claims) => {
   const report = await judged(claims);
   expect(report?.errors).toEqual([]);
-  expect(report?.requirements.length).toBeGreaterThan(50);
+  expect(report?.requirements.length).toBeGreaterThan(isSoak ? 80 : 50);
   expect(
     report?.requirements
       .filter(({ status }) => status !== "passed")

@@ -15,9 +15,9 @@ const isSoak = process.env["SOAK"] === "true";
 /** By their numbers: the profiles that each one's oddity bears on. The soak judges each by all. */
 const oddIn: Readonly<Record<Profile, readonly number[]>> = {
   core: [1, 2, 3, 4, 5, 6, 8, 9, 19, 20],
-  watch: [4, 5, 13, 14, 18],
-  snapshot: [2, 7, 10, 18],
-  concurrency: [7, 10, 11, 17],
+  watch: [1, 2, 4, 5, 13, 14, 18],
+  snapshot: [1, 2, 7, 10, 18],
+  concurrency: [1, 2, 7, 10, 11, 17],
   durability: [12],
   external: [15, 16],
 };

@@ -10,13 +10,15 @@ import { judge } from "./support/fake-backend.ts";
 import { laggingHandles } from "./support/unusual/lagging-handles.ts";
 import { unorderedWatches } from "./support/unusual/unordered-watches.ts";
 
+const isSoak = process.env["SOAK"] === "true";
+
 /** @param bearsOn The requirements that what is unusual bears on; the soak asks all. */
 async function failuresOf(subject: Subject, bearsOn: string): Promise<readonly string[]> {
   const { errors, requirements: judged } = await judge(requirements, subject, {
     thoroughSeconds: 0.3,
-    filter: process.env["SOAK"] === "true" ? undefined : bearsOn,
+    filter: isSoak ? undefined : bearsOn,
   });
-  expect(judged.length).toBeGreaterThan(10);
+  expect(judged.length).toBeGreaterThan(isSoak ? 100 : 10);
   const failures = judged.filter(({ status }) => status !== "passed");
   return [...errors, ...failures.map(({ id, message }) => `${id} ${message}`)];
 }

@@ -10,7 +10,7 @@ import { createServer } from "node:net";
  */
 const RANGE = { from: 15_000, to: 32_000 };
 
-/** Each of vitest's workers looks in a part of its own, so that no other test's server takes that port either. */
+/** Up to so many of vitest's workers look in a part of their own each, so that no other test's server takes that port either. */
 const PARTS = 8;
 
 /** What this process has given out: a port that is free may be that of one of its servers that is down. */
