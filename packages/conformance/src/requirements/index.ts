@@ -63,6 +63,5 @@ export const requirements: readonly Requirement[] = [
   ...externalWriteRequirements,
   ...lifeRequirements,
 ].sort(
-  (a, b) =>
-    chapters.indexOf(a.profile) - chapters.indexOf(b.profile) || a.id.localeCompare(b.id, "en"),
+  (a, b) => chapters.indexOf(a.profile) - chapters.indexOf(b.profile) || (a.id < b.id ? -1 : 1),
 );

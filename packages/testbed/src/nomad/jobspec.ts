@@ -5,10 +5,12 @@ import type { Job, TaskGroup } from "./job.ts";
 
 const require = createRequire(import.meta.url);
 
-// Its own types would have every file of the repository know a browser's globals.
-const { parse } = require("@cdktf/hcl2json") as {
-  parse: (fileName: string, text: string) => Promise<Readonly<Record<string, unknown>>>;
-};
+/** Its own types would have every file of the repository know a browser's globals. */
+type Parse = (fileName: string, text: string) => Promise<Readonly<Record<string, unknown>>>;
+
+/** Loaded when it is first needed: it compiles a Go program, which would cost every user of the testbed half a second. */
+const parse: Parse = (fileName, text) =>
+  (require("@cdktf/hcl2json") as { readonly parse: Parse }).parse(fileName, text);
 
 /** A block's content: nested blocks are lists, those with labels by label. */
 type Block = Readonly<Record<string, unknown>>;
