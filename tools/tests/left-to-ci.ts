@@ -4,6 +4,7 @@ const longest: Readonly<Record<string, readonly string[]>> = {
   bench: ["test/bench.test.ts"],
   "examples/custom-backend": ["test/conformance.test.ts"],
   "examples/plain-backend": ["test/conformance.test.ts"],
+  "examples/raft-cluster": ["test/cluster.test.ts"],
   "packages/backend-fs": [
     "test/command.test.ts",
     "test/conformance.test.ts",
@@ -11,13 +12,16 @@ const longest: Readonly<Record<string, readonly string[]>> = {
     "test/faults.test.ts",
     "test/journal-replay.test.ts",
     "test/lock.test.ts",
+    "test/permissions.test.ts",
     "test/power-loss.test.ts",
     "test/system-faults.test.ts",
   ],
   "packages/backend-kube": [
     "test/conformance.test.ts",
+    "test/definitions.test.ts",
     "test/faults.test.ts",
     "test/manifests.test.ts",
+    "test/others.test.ts",
   ],
   "packages/backend-nomad": [
     "test/conformance.test.ts",
@@ -28,6 +32,7 @@ const longest: Readonly<Record<string, readonly string[]>> = {
   "packages/backend-raft": [
     "test/auth.test.ts",
     "test/conformance.test.ts",
+    "test/disconnect.test.ts",
     "test/faults/faults.test.ts",
     "test/load.test.ts",
     "test/member-conformance.test.ts",
@@ -45,6 +50,7 @@ const longest: Readonly<Record<string, readonly string[]>> = {
   "packages/conformance": [
     "test/claims.test.ts",
     "test/command.test.ts",
+    "test/init.test.ts",
     "test/interop.test.ts",
     "test/killed.test.ts",
     "test/limits.test.ts",
@@ -52,11 +58,12 @@ const longest: Readonly<Record<string, readonly string[]>> = {
     "test/odd-claims.test.ts",
     "test/report-page.test.ts",
     "test/sound-backends.test.ts",
+    "test/subtle-bugs.test.ts",
     "test/unusual-backends.test.ts",
     "test/wrapped.test.ts",
   ],
   "packages/conformance-mutants": ["test/mutants.test.ts"],
-  "packages/faces": ["test/conformance.test.ts", "test/interop.test.ts"],
+  "packages/faces": ["test/conformance.test.ts", "test/interop.test.ts", "test/scattered.test.ts"],
   "packages/kube-face": ["test/alike/alike.test.ts"],
   "packages/sdk": ["test/hostile/cost.test.ts"],
   "packages/testbed": ["test/etcd-cluster.test.ts", "test/leaves-nothing.test.ts"],
@@ -68,6 +75,7 @@ const longest: Readonly<Record<string, readonly string[]>> = {
     "outside-project.test.ts",
     "package-readmes.test.ts",
     "readme.test.ts",
+    "release.test.ts",
     "released-programs.test.ts",
   ],
 };
