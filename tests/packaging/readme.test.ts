@@ -1,6 +1,7 @@
 /** What README tells a newcomer to type works as it stands there, in a fresh copy of the repository. */
 
 import { spawn } from "node:child_process";
+import { existsSync } from "node:fs";
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -71,7 +72,8 @@ test("the first command serves manifests to kubectl, until Ctrl-C", async () => 
     stdio: ["ignore", "pipe", "ignore"],
   });
   const interrupt = () => process.kill(-(child.pid ?? 0), "SIGINT");
-  const ended = new Promise((resolve) => child.once("exit", resolve));
+  // Not "exit": npm may end before the command does, which holds the pipe too.
+  const ended = new Promise((resolve) => child.once("close", resolve));
   let kubeconfig: string | undefined;
   for await (const line of createInterface(child.stdout)) {
     kubeconfig = /^export KUBECONFIG=(.*)$/.exec(line)?.[1];
@@ -80,8 +82,10 @@ test("the first command serves manifests to kubectl, until Ctrl-C", async () => 
   const { clusters } = JSON.parse(await readFile(kubeconfig ?? "", "utf8"));
   const response = await fetch(`${clusters[0].cluster.server}/api/v1/namespaces/shop/services/web`);
   expect(await response.json()).toMatchObject({ kind: "Service" });
+  child.stdout.resume();
   interrupt();
   await ended;
+  expect(existsSync(kubeconfig ?? "")).toBe(false);
 });
 
 test(

@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 /** The `engenho` command. */
 
+import { onFirstSignal } from "./first-signal.ts";
 import { main } from "./main.ts";
 
 // A reader that has seen enough (`| head`) ends a watch, but must not cut an apply or delete short.
@@ -12,10 +13,7 @@ process.stdout.on("error", (error: NodeJS.ErrnoException) => {
 process.stderr.on("error", () => undefined);
 
 function untilEnded(): Promise<void> {
-  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
-    // A second one ends the process whatever it waits for.
-    process.once(signal, () => ended.resolve());
-  }
+  onFirstSignal(process, () => ended.resolve());
   return ended.promise;
 }
 
