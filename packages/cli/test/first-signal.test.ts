@@ -1,4 +1,4 @@
-/** Node ends a process at a signal that nobody listens for. */
+/** Node ends a process at a signal that has no listener. */
 
 import { EventEmitter } from "node:events";
 import { expect, onTestFinished, test, vi } from "vitest";

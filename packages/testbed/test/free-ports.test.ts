@@ -3,7 +3,7 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { freePorts } from "../src/index.ts";
 
-test("a port is not given out again, though nobody listens on it", async () => {
+test("a port is not given out again, though no server listens on it", async () => {
   const ports = [...(await freePorts(150)), ...(await freePorts(150))];
   expect(new Set(ports).size).toBe(300);
 });

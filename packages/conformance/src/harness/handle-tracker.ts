@@ -32,7 +32,7 @@ const handleTypes: ReadonlyMap<string, string> = new Map([
   ["SIGNALWRAP", "a signal listener"],
 ]);
 
-/** How much of a stack is kept. Clients set a timer for each call, and whoever sets one stands right behind Node's own frames. */
+/** How much of a stack is kept. Clients set a timer for each call, and a timer's caller comes right after Node's own frames. */
 const [timerFrames, mostFrames] = [10, 32];
 
 const owners = new Map<number, RequirementScope>();
