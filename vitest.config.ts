@@ -20,6 +20,8 @@ const env = {
   SEED: seed,
   // etcd and kube-apiserver begin with small heaps, which Go would collect all the time.
   GOGC: "300",
+  // The workers fill every core, so that their further threads would only wake each other.
+  GOMAXPROCS: "1",
   // Memory that malloc gives back has to be faulted in again, which is slow in a virtual machine.
   MALLOC_TRIM_THRESHOLD_: `${2 ** 28}`,
   MALLOC_MMAP_THRESHOLD_: `${2 ** 25}`,
@@ -34,6 +36,22 @@ const native = { deps: { external: [/\/packages\/[^/]+\/src\/(?!vitest\/)/] } };
 /** For projects with `vi.mock`, which reaches only what vite loads. */
 const mockable = { server: {} };
 
+/** Loading the packages takes longer than most files. */
+const sharedProcesses = {
+  isolate: false,
+  setupFiles: [...setupFiles, `${import.meta.dirname}/tools/tests/reset-stubs.ts`],
+};
+
+/** Files of backend-fs that replace modules, or timers before a module is loaded: each needs a process of its own. */
+const fsWithMocks = [
+  "command",
+  "external-writes",
+  "fake-timers",
+  "many",
+  "replaced-lock",
+  "threads",
+].map((name) => `test/${name}.test.ts`);
+
 /** For tests of whole programs, which have no progress to show: only one that hangs gets this far. */
 const hangsMs = 600_000;
 
@@ -43,10 +61,16 @@ const projects: readonly TestProjectInlineConfiguration[] = [
   // Whole suites, several of them in some tests: in a shared process the suite's code is compiled once.
   project("packages/conformance", { testTimeout: hangsMs, isolate: false }),
   project("packages/conformance-mutants", { testTimeout: hangsMs, setupFiles, isolate: false }),
-  project("packages/backend-fs", { ...mockable, setupFiles }),
+  project("packages/backend-fs", { ...sharedProcesses, exclude: fsWithMocks }),
+  project("packages/backend-fs", {
+    ...mockable,
+    name: "packages/backend-fs, mocks",
+    include: fsWithMocks,
+    setupFiles,
+  }),
   // Its servers are real, and no test is about how soon they answer.
   project("packages/backend-raft", {
-    setupFiles,
+    ...sharedProcesses,
     testTimeout: 240_000,
     hookTimeout: 240_000,
     expect: { poll: { timeout: 200_000 } },
@@ -109,7 +133,6 @@ function project(
     test: {
       name: root,
       include: ["**/*.test.ts"],
-      exclude: ["**/node_modules/**", "**/dist/**", ...leftToCi(root)],
       // No test is about how soon it ends: thousands of synced files take half a minute on a busy disk.
       testTimeout: 120_000,
       // Hooks do the same kind of work as their tests.
@@ -121,6 +144,7 @@ function project(
       // The workers fill every core, so that a collector's further threads would only wait for each other.
       execArgv: ["--single-threaded-gc", "--min-semi-space-size=32"],
       ...options,
+      exclude: ["**/node_modules/**", "**/dist/**", ...leftToCi(root), ...(options.exclude ?? [])],
     },
   };
 }
