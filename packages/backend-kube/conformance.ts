@@ -1,6 +1,7 @@
 /** The Kubernetes backend under judgement, on a real kube-apiserver. */
 
 import { createHash } from "node:crypto";
+import { Agent } from "node:https";
 import { defineSubject, samplesFrom, type StoreContext, type Subject } from "@engenho/conformance";
 import { createAdapterRegistry, type ResourceRef, type StoreBackend } from "@engenho/sdk";
 import { etcd, findServer, kubeApiserver, startControlPlane } from "@engenho/testbed";
@@ -9,7 +10,7 @@ import type { KubeObject } from "./src/objects/kube-object.ts";
 import { placeOf } from "./src/objects/kube-object.ts";
 import { envelopeKey, storeLabel } from "./src/objects/marks.ts";
 import { openWithPrefix } from "./src/open-kube-backend.ts";
-import { type Asked, asker } from "./test/ask.ts";
+import { type Ask, type Asked, asker } from "./test/ask.ts";
 import { defineKinds, groupOfTests } from "./test/kinds.ts";
 
 /** Of a server that is there already, for processes that this one starts: endpoint, token and authority. */
@@ -17,7 +18,6 @@ const variable = "ENGENHO_KUBE_SERVER";
 
 // Before any requirement runs: the server is no leak of one, and ends with this process.
 const server = JSON.parse((process.env[variable] ??= await startServer())) as Asked;
-const ask = asker(server);
 
 /** Built in and not, with namespaces and without. */
 const kinds: Readonly<Record<string, string>> = {
@@ -45,7 +45,13 @@ export function kubeSubject(
     open,
     reopen: open,
     async crash(context, survivor) {
-      await copyObjects(storeOf(context), storeOf(survivor));
+      // A handshake costs more than a request.
+      const agent = new Agent({ keepAlive: true });
+      try {
+        await copyObjects(asker(server, agent), storeOf(context), storeOf(survivor));
+      } finally {
+        agent.destroy();
+      }
       return open(survivor);
     },
     damage: { truncate },
@@ -73,7 +79,7 @@ function storeOf({ directory }: StoreContext): string {
 }
 
 /** A sudden end leaves what the server has: the objects of one store, as those of another one. */
-async function copyObjects(from: string, to: string): Promise<void> {
+async function copyObjects(ask: Ask, from: string, to: string): Promise<void> {
   for (const [kind, root] of Object.entries(kinds)) {
     const plural = `${kind.split(".")[0]?.toLowerCase()}s`;
     const version = root.split("/").slice(2).join("/");
@@ -104,6 +110,7 @@ function renamed<Text extends string | undefined>(text: Text, from: string, to: 
 
 /** Leaves half of what the resource's annotation holds. */
 async function truncate(context: StoreContext, ref: ResourceRef): Promise<void> {
+  const ask = asker(server);
   const { name, namespace } = placeOf(ref, `${storeOf(context)}-`);
   const plural = `${ref.kind.split(".")[0]?.toLowerCase()}s`;
   const root = kinds[ref.kind];

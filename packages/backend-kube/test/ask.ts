@@ -1,6 +1,6 @@
 /** Asks a server itself, as another client does. */
 
-import { request } from "node:https";
+import { type Agent, request } from "node:https";
 
 /** Which server, and who asks. */
 export interface Asked {
@@ -19,12 +19,13 @@ export type Ask = <T = unknown>(
   type?: string,
 ) => Promise<T>;
 
-export function asker({ endpoint, token, ca }: Asked): Ask {
+/** @param agent Default: a connection for each request, so that none stays open. */
+export function asker({ endpoint, token, ca }: Asked, agent: Agent | false = false): Ask {
   return (method, path, body, allowed = [], type) =>
     new Promise((resolve, reject) => {
       const usual = method === "PATCH" ? "application/apply-patch+yaml" : "application/json";
       const headers = { authorization: `Bearer ${token}`, "content-type": type ?? usual };
-      const options = { method, ca, headers, agent: false } as const;
+      const options = { method, ca, headers, agent };
       const asking = request(`${endpoint}${path}`, options, (response) => {
         const chunks: Buffer[] = [];
         response.on("data", (chunk: Buffer) => void chunks.push(chunk));
