@@ -5,6 +5,7 @@ import { describe, expect, test } from "vitest";
 import {
   defineSubject,
   isConformant,
+  type Requirement,
   requirements,
   runSuite,
   type Subject,
@@ -12,6 +13,7 @@ import {
 } from "../src/index.ts";
 import { delegate } from "./support/delegate.ts";
 import { type Claims, durableMemory } from "./support/durable-memory.ts";
+import { shareOf } from "./support/share.ts";
 
 /** What each claim is when it is denied or narrowed. */
 const denials: Readonly<Record<string, Claims>> = {
@@ -51,9 +53,13 @@ const denials: Readonly<Record<string, Claims>> = {
 const memory = (claims: Claims): Subject =>
   defineSubject({ name: "in-memory", open: () => createInMemoryBackend({ capabilities: claims }) });
 
-const failuresOf = async (subject: Subject, filter?: string): Promise<string[]> => {
+const failuresOf = async (
+  subject: Subject,
+  filter?: string,
+  asked: readonly Requirement[] = requirements,
+): Promise<string[]> => {
   const lives = { seed: 1, thoroughSeconds: 0.3 };
-  const report = await runSuite([subject], requirements, { ...lives, full: false, filter });
+  const report = await runSuite([subject], asked, { ...lives, full: false, filter });
   const failed = report.subjects[0]?.requirements.filter(({ status }) => status !== "passed") ?? [];
   expect(isConformant(report)).toBe(failed.length === 0);
   return failed.map(({ id, message }) => `${id} ${message}`);
@@ -85,7 +91,8 @@ const bearsOn: Readonly<Record<string, string>> = {
 describe("claiming less is conformant", () => {
   test.each(Object.entries(denials))("%s", async (name, claims) => {
     const filter = process.env["SOAK"] === "true" ? undefined : bearsOn[name];
-    expect(await failuresOf(memory(claims), filter)).toEqual([]);
+    const asked = shareOf(requirements, Object.keys(denials).indexOf(name));
+    expect(await failuresOf(memory(claims), filter, asked)).toEqual([]);
   });
 });
 

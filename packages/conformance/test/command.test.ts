@@ -153,11 +153,16 @@ describe("exit status 1: not conformant", () => {
 
 describe("exit status 0: conformant", () => {
   test("the in-memory backend, with a table and a verdict", async () => {
-    const { status, stdout, stderr } = await runCommand(["subjects/in-memory.ts", "--lives=1"]);
+    const { status, stdout, stderr } = await runCommand([
+      "subjects/in-memory.ts",
+      "--filter",
+      "CORE-00",
+    ]);
     expect(stderr).toBe("");
     expect(stdout).toMatch(/^subject +profile +result +passed +failed +skipped +not applicable$/m);
     expect(stdout).toMatch(/^in-memory +core +conformant +\d+ +0 +0 +\d+$/m);
-    expect(stdout.trimEnd().split("\n").at(-1)).toBe("Conformant: in-memory.");
+    // The verdict of a whole run is that of `npm start`, in tests/packaging/readme.test.ts.
+    expect(stdout.trimEnd().split("\n").at(-1)).toBe("Conformant in what was selected: in-memory.");
     expect(status).toBe(0);
   });
 

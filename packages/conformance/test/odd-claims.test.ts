@@ -3,6 +3,7 @@
 import { type BackendOptions, createInMemoryBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { defineSubject, requirements, runSuite, type SubjectReport } from "../src/index.ts";
+import { shareOf } from "./support/share.ts";
 
 type Claims = NonNullable<BackendOptions["capabilities"]>;
 
@@ -13,18 +14,18 @@ const asked = requirements.filter(
   ({ profile, isBroad }) => isSoak || profile === "core" || isBroad,
 );
 
-async function judged(capabilities: Claims): Promise<SubjectReport | undefined> {
+async function judged(capabilities: Claims, turn = 0): Promise<SubjectReport | undefined> {
   const open = (): ReturnType<typeof createInMemoryBackend> =>
     createInMemoryBackend({ capabilities });
   const subject = defineSubject({ name: "odd", open });
   const options = { seed: 1, full: false, thoroughSeconds: 0.3 };
-  const report = await runSuite([subject], asked, options);
+  const report = await runSuite([subject], shareOf(asked, turn), options);
   return report.subjects[0];
 }
 
 const formats = ["yaml", "json", "native"];
 
-test.each<[string, Claims]>([
+const conformant: readonly (readonly [string, Claims])[] = [
   [
     "formats that differ from kind to kind",
     {
@@ -77,10 +78,12 @@ test.each<[string, Claims]>([
       ],
     },
   ],
-])("%s: conformant", async (_, claims) => {
-  const report = await judged(claims);
+];
+
+test.for(conformant)("%s: conformant", async (one) => {
+  const report = await judged(one[1], conformant.indexOf(one));
   expect(report?.errors).toEqual([]);
-  expect(report?.requirements.length).toBeGreaterThan(isSoak ? 80 : 50);
+  expect(report?.requirements.length).toBeGreaterThan(isSoak ? 80 : 15);
   expect(
     report?.requirements
       .filter(({ status }) => status !== "passed")

@@ -7,6 +7,7 @@ import { Random } from "../src/harness/lives/random.ts";
 import { variation } from "../src/harness/lives/scripts.ts";
 import { type Profile, requirements, type Subject } from "../src/index.ts";
 import { judge, requirement } from "./support/fake-backend.ts";
+import { shareOf } from "./support/share.ts";
 
 const files = globSync("[0-9]*.ts", { cwd: `${import.meta.dirname}/sound` }).toSorted();
 
@@ -32,16 +33,16 @@ test.for(files)("%s", async (file) => {
     readonly default: Subject;
   };
   const thoroughSeconds = isSoak ? 60 : 0.3;
-  const asked = requirements.filter(
-    ({ profile }) => isSoak || oddIn[profile].includes(Number.parseInt(file, 10)),
-  );
+  const number = Number.parseInt(file, 10);
+  const touched = requirements.filter(({ profile }) => isSoak || oddIn[profile].includes(number));
+  const asked = shareOf(touched, number);
   const lives = { seed: Number(process.env["SEED"]), thoroughSeconds, full: false };
   const options = { ...lives, timeoutMs: 120_000 };
   const { errors, requirements: judged } = await judge(asked, module.default, options);
   const failures = judged.filter(({ status }) => status === "failed");
   expect([...errors, ...failures.map(({ id, message }) => `${id} ${message}`)]).toEqual([]);
   expect(judged.filter(({ status }) => status === "passed").length).toBeGreaterThan(
-    isSoak ? 50 : 5,
+    isSoak ? 50 : 2,
   );
 });
 

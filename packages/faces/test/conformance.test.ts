@@ -14,8 +14,8 @@ test("there is an etcd to mix in", ({ skip }) => {
 
 const isSoak = process.env["SOAK"] === "true";
 
-/** Single calls and their refusals, which scattered.test.ts asks of two mixes. */
-const judgedInMemory = /^CORE-0[3-9]/;
+/** Beside the lives: opening, closing, other writers, and the first of each profile. scattered.test.ts asks all of a mix in memory. */
+const onRealParts = /^(CORE-(01|1)|EXT-|[A-Z]+-00[1-5])/;
 
 // Its parts have their own tests, with full sizes: what is asked here is whether they are one store.
 if (server !== undefined)
@@ -24,5 +24,7 @@ if (server !== undefined)
     full: false,
     thoroughSeconds: 1,
     timeoutMs: 120_000,
-    requirements: requirements.filter(({ id }) => isSoak || !judgedInMemory.test(id)),
+    requirements: requirements.filter(
+      ({ id, isBroad }) => isSoak || isBroad || onRealParts.test(id),
+    ),
   });
