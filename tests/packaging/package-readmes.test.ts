@@ -22,11 +22,15 @@ import {
 import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
 import { copyRepository, installCopy } from "../../tools/workspace/copy-repository.ts";
 import { publishedPackages, readManifest } from "../../tools/workspace/published-packages.ts";
+import { runCommand } from "../run-command.ts";
 import { type CodeBlock, codeBlocks } from "./code-blocks.ts";
 import { newcomersEnvironment } from "./newcomers-environment.ts";
 import { type Reader, runBlock, shownOutput } from "./run-block.ts";
 
 const repository = join(import.meta.dirname, "../..");
+/** The soak installs for each README what it names. Otherwise they share one installation of everything. */
+const installsEach = process.env["SOAK"] === "true";
+const installOptions = ["--prefer-offline", "--no-audit", "--no-fund"];
 /** What is shown and not typed. */
 const shownOnly = ["text", "json", "yaml", "hcl", "rust"];
 
@@ -55,6 +59,7 @@ let environment: NodeJS.ProcessEnv;
 beforeAll(async () => {
   place = await mkdtemp(join(tmpdir(), "engenho-readmes-"));
   environment = await newcomersEnvironment();
+  if (!installsEach) await installEverything();
   nomad = await startNomad();
   if (noSystemd === undefined) machine = await startSystemd();
   if (server === undefined) return;
@@ -88,6 +93,13 @@ describe.each(readmes("packages"))("$path", ({ path, blocks }) => {
   test("begins with how to install the package, and says which Node it takes", () => {
     expect(blocks[0]?.code).toMatch(/^npm install (--save-dev )?@engenho\//);
     expect(readFileSync(join(repository, path), "utf8")).toContain("Node ≥ 22.19");
+  });
+
+  test("imports no package of ours but those that this installs", () => {
+    const namesIn = (code = "") => code.match(/@engenho\/[a-z-]+/g) ?? [];
+    const installed = namesIn(blocks[0]?.code).flatMap(withNeighbours);
+    const imported = blocks.flatMap(({ code }) => namesIn(code)).flatMap(withNeighbours);
+    expect(installed).toEqual(expect.arrayContaining(imported));
   });
 
   test.for(blocks)("line $line: $language", async (block, { skip }) => {
@@ -168,9 +180,23 @@ function inPlace(code: string): string {
 /** The packages are on no registry yet: their tarballs, and those of the neighbours that they need. */
 function fromTarballs(code: string): string {
   return code.replace(/^(npm install(?: --\S+)*) (@engenho\/.*)$/gm, (_line, command, names) => {
+    if (!installsEach) return `ln -s ${place}/installed/node_modules`;
     const tarballs = new Set(String(names).split(" ").flatMap(withNeighbours));
-    return [command, "--prefer-offline", "--no-audit", "--no-fund", ...tarballs].join(" ");
+    return [command, ...installOptions, ...tarballs].join(" ");
   });
+}
+
+async function installEverything(): Promise<void> {
+  const directory = join(place, "installed");
+  await mkdir(directory);
+  await writeFile(join(directory, "package.json"), '{ "private": true }');
+  const args = [
+    "install",
+    ...installOptions,
+    ...inject("packedPackages").map(({ tarball }) => tarball),
+  ];
+  const { code, output } = await runCommand("npm", args, directory, environment);
+  if (code !== 0) throw new Error(`npm install failed:\n${output}`);
 }
 
 function withNeighbours(name: string): readonly string[] {
