@@ -10,7 +10,7 @@ import { runCommand } from "../run-command.ts";
 async function neededCommands(): Promise<readonly string[]> {
   const text = await readFile(join(import.meta.dirname, "../../.ci/run"), "utf8");
   const needs = (/needs="([^"]*)"/.exec(text)?.[1] ?? "").trim().split(/\s+/);
-  expect(needs).toContain("chromium=chromium");
+  expect(needs).toContain("chromium-headless-shell=chromium-headless-shell");
   return needs.map((need) => need.slice(0, need.indexOf("=")));
 }
 

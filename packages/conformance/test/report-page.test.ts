@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import axe from "axe-core";
 import fc from "fast-check";
-import type { Browser, BrowserContextOptions, Page } from "playwright-core";
+import type { Browser, BrowserContext, BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { renderHtml } from "../src/report/html/page.ts";
 import { visible } from "../src/report/visible.ts";
@@ -20,13 +20,18 @@ const report = sampleReport(subjects, 150);
 
 const [first = "", , , , linked = ""] = report.requirements.map(({ id }) => id);
 
+const viewport = { width: 1280, height: 900 };
+
 let browser: Browser;
+/** For pages that need no options: a context costs the browser more than a test does. */
+let usual: BrowserContext;
 let directory: string;
 
 beforeAll(async () => {
   if (noBrowser !== undefined) return;
   directory = await mkdtemp(join(tmpdir(), "report-page-"));
   browser = await openBrowser();
+  usual = await browser.newContext({ viewport });
 }, 60_000);
 
 afterAll(async () => {
@@ -43,10 +48,11 @@ function eachStatus(requirement: number, subject: number) {
 }
 
 /** The page of a report, opened from a file; errors of it, and requests beyond the file, fail the test. */
-async function open(shown: Report = report, options: BrowserContextOptions = {}): Promise<Page> {
+async function open(shown: Report = report, options?: BrowserContextOptions): Promise<Page> {
   const file = join(directory, "conformance.html");
   await writeFile(file, renderHtml(shown));
-  const context = await browser.newContext({ viewport: { width: 1280, height: 900 }, ...options });
+  const context =
+    options === undefined ? usual : await browser.newContext({ viewport, ...options });
   const page = await context.newPage();
   const faults: string[] = [];
   const { href } = pathToFileURL(file);
@@ -57,7 +63,7 @@ async function open(shown: Report = report, options: BrowserContextOptions = {})
   page.on("pageerror", (error) => faults.push(`throws ${error.message}`));
   page.on("dialog", (dialog) => faults.push(`opens ${dialog.message()}`));
   onTestFinished(async () => {
-    await context.close();
+    await (context === usual ? page : context).close();
     expect(faults).toEqual([]);
   });
   await page.goto(href);

@@ -4,6 +4,8 @@ import { existsSync } from "node:fs";
 import { type Browser, chromium } from "playwright-core";
 
 const executable = [
+  // Without a user interface to start, it takes a third of the processor time.
+  "/usr/bin/chromium-headless-shell",
   "/usr/bin/chromium",
   "/usr/bin/chromium-browser",
   "/usr/bin/google-chrome",
@@ -12,12 +14,12 @@ const executable = [
 /** Why the tests cannot run here; in CI they run all the same, and fail. */
 export const noBrowser: string | undefined =
   executable === undefined && process.env["CI"] !== "true"
-    ? "there is no /usr/bin/chromium: apt-get install chromium"
+    ? "there is no Chromium: apt-get install chromium-headless-shell"
     : undefined;
 
 /** Starts it with a profile of its own, which goes when it is closed. */
 export async function openBrowser(): Promise<Browser> {
-  if (executable === undefined) throw new Error("there is no /usr/bin/chromium");
+  if (executable === undefined) throw new Error("there is no Chromium");
   return await chromium.launch({
     executablePath: executable,
     args: [
