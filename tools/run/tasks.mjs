@@ -1,5 +1,6 @@
 /** The tasks as data: each is a list of stages, and the steps of one stage may run at once. */
 
+import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
@@ -53,6 +54,17 @@ function bench(passedArguments) {
   const options = ["--expose-gc", "--conditions=@engenho/source"];
   const command = ["node", ...options, "bench/src/main.ts", ...passedArguments];
   return { name: "bench", command, live: true };
+}
+
+/**
+ * Where Linux allows it, under its policy for batch work: a process that wakes does not interrupt the one that runs, so that
+ * clients and servers do more in each turn. That saves about a twentieth of the processor time.
+ * @returns {readonly string[]}
+ */
+function vitest() {
+  const policy = ["--batch", "0"];
+  const isAllowed = spawnSync("chrt", [...policy, "true"]).status === 0;
+  return [...(isAllowed ? ["chrt", ...policy] : []), "vitest", "run"];
 }
 
 /** Finds or builds the servers of the tests. @type {Step} */
@@ -156,7 +168,7 @@ export const tasks = {
     [
       {
         name: "tests at full size",
-        command: ["vitest", "run"],
+        command: vitest(),
         environment: { CI: "true", SOAK: "true" },
         live: true,
       },
@@ -179,7 +191,7 @@ export const tasks = {
     [
       {
         name: "tests",
-        command: ["vitest", "run", ...passedArguments],
+        command: [...vitest(), ...passedArguments],
         // Files that are asked for by name run, however long they take.
         environment: isCi || passedArguments.length > 0 ? {} : { QUICK: "true" },
         live: true,
