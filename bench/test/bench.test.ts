@@ -1,4 +1,4 @@
-/** The bench itself: every suite runs and gives every figure, and what is reported is what was measured. */
+/** The bench itself: a suite runs and gives every figure, and what is reported is what was measured. */
 
 import { execFile } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -37,13 +37,13 @@ test.each([
   expect(refusal).toMatchObject({ code: 2, stderr: expect.stringContaining(why) });
 });
 
+/** The SDK's suite has every kind of figure. Those that start servers for case after case are left to the soak. */
+const names = process.env["SOAK"] === "true" ? suiteNames() : ["sdk", "fs"];
+
 /** A suite without the server that it needs has said so, and has no cases. */
-const suites = (await Promise.all(suiteNames().map(loadSuite))).filter(
-  (one) => one.cases.length > 0,
-);
+const suites = (await Promise.all(names.map(loadSuite))).filter((one) => one.cases.length > 0);
 
 test.each(suites)("$name runs and gives every figure", async ({ name, cases: all }) => {
-  // The SDK's suite has every kind of figure. The others start servers for case after case, which is left to the soak.
   const only = name === "sdk" || process.env["SOAK"] === "true" ? "" : (all[0]?.name ?? "");
   const cases = all.filter((each) => each.name.includes(only));
   const { stdout, report } = await bench(name, "--tiny", "--only", only);

@@ -10,8 +10,11 @@ import { createFsBackend } from "../src/index.ts";
 const seed = Number(process.env["SEED"]);
 const isSoak = process.env["SOAK"] === "true";
 
-/** Closing, references, order, buffers, aborts and positions. The rest of core is answered by the SDK, whatever is below it. */
-const ofCore = /^CORE-(0[0-35]|04[78]|079|1)/;
+/** Opening, closing, order, buffers and positions. The rest of core does not depend on the way that a write takes to the disk. */
+const ofCore = /^CORE-(0[05]|04[78]|079|1(?!01))/;
+
+/** What a restore leaves: alone, beside writes and after an end. */
+const ofRestores = /^SNAP-0(0[45]|1[3-589]|24)/;
 
 /** Sudden ends and damage, but for ends at each step of sequences and of openings, which take the first subject's steps. */
 const ofDurability = /^DUR-0(?!08|09|10)/;
@@ -29,7 +32,10 @@ const of = (asked: readonly RegExp[], ...profiles: readonly Profile[]): object =
 // `npm start` takes a quick look at every requirement, in tests/packaging/readme.test.ts. This adds large stores and other seeds.
 if (isSoak) conformance(subject, { seed, timeoutMs: 120_000, full: true });
 // Writes take another way to the disk. journal-replay.test.ts ends its openings at every step.
-conformance(journalSubject, of([ofCore, ofDurability, /^SNAP-/], "core", "durability", "snapshot"));
+conformance(
+  journalSubject,
+  of([ofCore, ofDurability, ofRestores], "core", "durability", "snapshot"),
+);
 
 const { crash, outside, samples } = subject;
 // Where threads read, root reads everything: nothing can be kept from them.
@@ -47,7 +53,12 @@ conformance(
     ...(samples && { samples }),
   }),
   // Threads write and read, and nothing is synced.
-  of([/^CORE-(00|1)/, /^CONC-/, /^DUR-0(04|06|07|12)/], "core", "concurrency", "durability"),
+  of(
+    [/^CORE-(00[1-5]|10[0-3])/, /^CONC-0(0[1-3]|1[12])/, /^DUR-0(04|06|07|12)/],
+    "core",
+    "concurrency",
+    "durability",
+  ),
 );
 
 conformance(
@@ -61,7 +72,7 @@ conformance(
     ...(samples && { samples }),
   }),
   // Others tell readers of changes.
-  of([/^WATCH-00/, /^EXT-/], "watch", "external"),
+  of([/^WATCH-00[1-3]/, /^EXT-/], "watch", "external"),
 );
 
 function openWithOthers({ directory }: StoreContext): Promise<StoreBackend> {

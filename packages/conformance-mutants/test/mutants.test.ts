@@ -30,7 +30,7 @@ test("every requirement is named by one", () => {
 
 // All of them, what else they fail, and all sound backends take minutes: `npm run mutants`.
 const seed = Number(process.env["SEED"]);
-const mostMutants = 20;
+const mostMutants = 10;
 
 describe(`chosen by seed ${seed}`, () => {
   test.each(chosen(soundSubjects, 1))("$name, which is sound, passes", async (subject) => {

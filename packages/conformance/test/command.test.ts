@@ -156,7 +156,7 @@ describe("exit status 0: conformant", () => {
     const { status, stdout, stderr } = await runCommand([
       "subjects/in-memory.ts",
       "--filter",
-      "CORE-00",
+      "/^CORE-(00|10)/",
     ]);
     expect(stderr).toBe("");
     expect(stdout).toMatch(/^subject +profile +result +passed +failed +skipped +not applicable$/m);

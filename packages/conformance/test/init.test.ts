@@ -12,7 +12,7 @@ import { isConformant } from "../src/report/report.ts";
 import { requirements } from "../src/requirements/index.ts";
 import scaffolded from "../templates/backend/conformance.ts";
 import { createMyBackendDriver } from "../templates/backend/src/driver.ts";
-import { runCommand } from "./support/run-command.ts";
+import { runCommand, runHere } from "./support/run-command.ts";
 
 let place = "";
 beforeEach(() => {
@@ -62,7 +62,7 @@ describe("conformance init", () => {
 
   test("--name gives a package in a directory of another name a scope", async () => {
     const directory = join(place, "packages/anything");
-    const { status } = await runCommand(["init", directory, "--name", "@acme/redis"]);
+    const { status } = await runHere(["init", directory, "--name", "@acme/redis"]);
     expect(status).toBe(0);
     const text = readFileSync(join(directory, "package.json"), "utf8");
     expect(JSON.parse(text)).toMatchObject({ name: "@acme/redis", engines: { node: ">=22.19" } });
@@ -76,7 +76,7 @@ describe("conformance init", () => {
   ])("refuses a directory with %s in it, and writes nothing", async (_, put) => {
     put(place);
     const before = filesIn(place);
-    const { status, stdout, stderr } = await runCommand(["init", place, "--name", "new"]);
+    const { status, stdout, stderr } = await runHere(["init", place, "--name", "new"]);
     expect(stdout).toBe("");
     expect(stderr).toMatch(
       /^conformance: cannot run: .* is not empty \(it has .*\): nothing was written\n$/,
@@ -87,7 +87,7 @@ describe("conformance init", () => {
 
   test("takes a directory that is empty, or has only a new repository in it", async () => {
     mkdirSync(join(place, ".git"));
-    expect((await runCommand(["init", place, "--name", "new"])).status).toBe(0);
+    expect((await runHere(["init", place, "--name", "new"])).status).toBe(0);
   });
 
   test.each([
@@ -98,7 +98,7 @@ describe("conformance init", () => {
     [["init", "/proc/nowhere"], "/proc/nowhere cannot be written: "],
     [["init", "My-Backend"], '"My-Backend" cannot be the name of a package: it takes lowercase'],
   ])("%j is status 2, in one line", async (args, message) => {
-    const { status, stdout, stderr } = await runCommand(args);
+    const { status, stdout, stderr } = await runHere(args);
     expect(stdout).toBe("");
     expect(stderr).toContain(message);
     expect(stderr).toMatch(/^conformance: [^\n]*\n$/);

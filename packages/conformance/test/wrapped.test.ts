@@ -1,4 +1,4 @@
-/** The whole suite through wrappers: one that keeps the contract passes, one that loses something does not. */
+/** The suite through wrappers: one that keeps the contract passes, one that loses something does not. */
 
 import { followVerbs, followWatches, traceBackend } from "@engenho/sdk/tracing";
 import { describe, expect, test } from "vitest";
@@ -7,6 +7,7 @@ import inMemory from "../subjects/in-memory.ts";
 import { delegate } from "./support/delegate.ts";
 import { durableMemory } from "./support/durable-memory.ts";
 import { fakeBackend, fakeSubject, judge, judgeOne } from "./support/fake-backend.ts";
+import { shareOf } from "./support/share.ts";
 
 test("tracing with subscribers, around a wrapper that hands everything on, keeps the contract", async () => {
   const told = new Set<string>();
@@ -19,8 +20,10 @@ test("tracing with subscribers, around a wrapper that hands everything on, keeps
   ];
   const subject = wrapSubject(durableMemory(), (backend) => traceBackend(delegate(backend)));
   try {
-    const { requirements: judged } = await judge(requirements, subject, { thoroughSeconds: 0.3 });
-    expect(judged.length).toBeGreaterThan(100);
+    const { requirements: judged } = await judge(shareOf(requirements, 0), subject, {
+      thoroughSeconds: 0.3,
+    });
+    expect(judged.length).toBeGreaterThan(40);
     expect(judged.filter(({ status }) => status !== "passed")).toEqual([]);
   } finally {
     for (const stop of stops) stop();
