@@ -6,6 +6,8 @@ import { leftToCi } from "./tools/tests/left-to-ci.ts";
 import { PackagingFirst } from "./tools/tests/packaging-first.ts";
 import { SlowestFiles } from "./tools/tests/slowest-files.ts";
 
+type ProjectOptions = NonNullable<TestProjectInlineConfiguration["test"]>;
+
 /** What random choices depend on: the same ones each time, but for `npm run soak`, which looks for new ones. */
 const seed =
   process.env["SEED"] ??
@@ -36,22 +38,6 @@ const native = { deps: { external: [/\/packages\/[^/]+\/src\/(?!vitest\/)/] } };
 /** For projects with `vi.mock`, which reaches only what vite loads. */
 const mockable = { server: {} };
 
-/** Loading the packages takes longer than most files. */
-const sharedProcesses = {
-  isolate: false,
-  setupFiles: [...setupFiles, `${import.meta.dirname}/tools/tests/reset-stubs.ts`],
-};
-
-/** Files of backend-fs that replace modules, or timers before a module is loaded: each needs a process of its own. */
-const fsWithMocks = [
-  "command",
-  "external-writes",
-  "fake-timers",
-  "many",
-  "replaced-lock",
-  "threads",
-].map((name) => `test/${name}.test.ts`);
-
 /** For tests of whole programs, which have no progress to show: only one that hangs gets this far. */
 const hangsMs = 600_000;
 
@@ -61,16 +47,15 @@ const projects: readonly TestProjectInlineConfiguration[] = [
   // Whole suites, several of them in some tests: in a shared process the suite's code is compiled once.
   project("packages/conformance", { testTimeout: hangsMs, isolate: false }),
   project("packages/conformance-mutants", { testTimeout: hangsMs, setupFiles, isolate: false }),
-  project("packages/backend-fs", { ...sharedProcesses, exclude: fsWithMocks }),
-  project("packages/backend-fs", {
-    ...mockable,
-    name: "packages/backend-fs, mocks",
-    include: fsWithMocks,
-    setupFiles,
+  ...sharingProcesses("packages/backend-fs", {
+    // They replace modules, or timers before a module is loaded.
+    isolated: ["command", "external-writes", "fake-timers", "many", "replaced-lock", "threads"],
+    ofIsolated: mockable,
   }),
   // Its servers are real, and no test is about how soon they answer.
-  project("packages/backend-raft", {
-    ...sharedProcesses,
+  ...sharingProcesses("packages/backend-raft", {
+    // A cluster that ends with its process, and a warning that comes once in each.
+    isolated: ["conformance", "other-etcds"],
     testTimeout: 240_000,
     hookTimeout: 240_000,
     expect: { poll: { timeout: 200_000 } },
@@ -120,10 +105,33 @@ export default defineConfig({
   },
 });
 
-function project(
+/** Loading the packages takes longer than most files, so they share processes, but for those that are named. */
+function sharingProcesses(
   root: string,
-  options: NonNullable<TestProjectInlineConfiguration["test"]> = {},
-): TestProjectInlineConfiguration {
+  {
+    isolated,
+    ofIsolated,
+    ...options
+  }: ProjectOptions & {
+    readonly isolated: readonly string[];
+    readonly ofIsolated?: ProjectOptions;
+  },
+): readonly TestProjectInlineConfiguration[] {
+  const files = isolated.map((name) => `test/${name}.test.ts`);
+  const resetting = [...setupFiles, `${import.meta.dirname}/tools/tests/reset-stubs.ts`];
+  return [
+    project(root, { ...options, isolate: false, setupFiles: resetting, exclude: files }),
+    project(root, {
+      ...options,
+      ...ofIsolated,
+      name: `${root}, isolated`,
+      setupFiles,
+      include: files,
+    }),
+  ];
+}
+
+function project(root: string, options: ProjectOptions = {}): TestProjectInlineConfiguration {
   // The source condition, and those that Node has: vite's "module" leads to files for bundlers only.
   const conditions = ["@engenho/source", "node", "development|production"];
   return {

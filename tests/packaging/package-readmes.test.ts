@@ -59,8 +59,8 @@ let environment: NodeJS.ProcessEnv;
 beforeAll(async () => {
   place = await mkdtemp(join(tmpdir(), "engenho-readmes-"));
   environment = await newcomersEnvironment();
-  if (!installsEach) await installEverything();
   nomad = await startNomad();
+  if (!installsEach) await installEverything();
   if (noSystemd === undefined) machine = await startSystemd();
   if (server === undefined) return;
   cluster = await startEtcd({ server });

@@ -19,8 +19,11 @@ test("tracing with subscribers, around a wrapper that hands everything on, keeps
     }),
   ];
   const subject = wrapSubject(durableMemory(), (backend) => traceBackend(delegate(backend)));
+  // Every way in which a watch ends is to be told.
+  const share = shareOf(requirements, 0);
+  const asked = requirements.filter((one) => one.profile === "watch" || share.includes(one));
   try {
-    const { requirements: judged } = await judge(shareOf(requirements, 0), subject, {
+    const { requirements: judged } = await judge(asked, subject, {
       thoroughSeconds: 0.3,
     });
     expect(judged.length).toBeGreaterThan(40);

@@ -14,8 +14,8 @@ test("there is an etcd to mix in", ({ skip }) => {
 
 const isSoak = process.env["SOAK"] === "true";
 
-/** Beside the lives: opening, closing, other writers, and the first of each profile. scattered.test.ts asks all of a mix in memory. */
-const onRealParts = /^(CORE-(01|1)|EXT-|[A-Z]+-00[1-5])/;
+/** Beside the lives: opening, closing, claims, other writers, and the first of each profile. scattered.test.ts asks all of a mix in memory. */
+const onRealParts = /^(CORE-(0[01]|1)|EXT-|[A-Z]+-00[1-5])/;
 
 // Its parts have their own tests, with full sizes: what is asked here is whether they are one store.
 if (server !== undefined)
