@@ -22,7 +22,7 @@ const env = {
   SEED: seed,
   // etcd and kube-apiserver begin with small heaps, which Go would collect all the time.
   GOGC: "300",
-  // The workers fill every core, so that their further threads would only wake each other.
+  // The workers fill every core, so that further threads of Go's would only wake each other.
   GOMAXPROCS: "1",
   // Memory that malloc gives back has to be faulted in again, which is slow in a virtual machine.
   MALLOC_TRIM_THRESHOLD_: `${2 ** 28}`,
