@@ -6,39 +6,39 @@ export type {
   Instance,
   Killed,
   StepListener,
-} from "./harness/check-context.ts";
-export { CannotRunError } from "./harness/cannot-run-error.ts";
-export type { CheckOptions, LifeSettings } from "./harness/check-settings.ts";
+} from "./runner/check-context.ts";
+export { CannotRunError } from "./runner/cannot-run-error.ts";
+export type { CheckOptions, LifeSettings } from "./runner/check-settings.ts";
 export {
   checkLinearizability,
   type LinearizabilityOptions,
   type LinearizabilityVerdict,
-} from "./harness/linearizability/check-linearizability.ts";
+} from "./checkers/linearizability/check-linearizability.ts";
 export type {
   Operation,
   OperationInput,
   OperationResult,
-} from "./harness/linearizability/operation.ts";
+} from "./checkers/linearizability/operation.ts";
 export {
   HistoryRecorder,
   type RecordedWrite,
   type RecordingOptions,
-} from "./harness/history-recorder.ts";
-export { checkWatches, type WatchVerdict } from "./harness/watches/check-watches.ts";
+} from "./checkers/history-recorder.ts";
+export { checkWatches, type WatchVerdict } from "./checkers/watches/check-watches.ts";
 export type {
   ObservedEvent,
   ObservedWatch,
   ShownResource,
-} from "./harness/watches/observed-watch.ts";
-export type { WatchRule, WatchViolation } from "./harness/watches/watch-violation.ts";
-export type { Script, ScriptApply, ScriptCall, ScriptDelete } from "./harness/kill/script.ts";
-export { currentRequirement } from "./harness/requirement-scope.ts";
-export type { FailureKind } from "./harness/findings.ts";
-export type { RequirementOutcome } from "./harness/run-requirement.ts";
-export type { RunEvent } from "./harness/run-subject.ts";
-export { runSuite, type RunOptions } from "./harness/run-suite.ts";
-export { samplesFrom } from "./harness/samples-from.ts";
-export type { Selection } from "./harness/select-requirements.ts";
+} from "./checkers/watches/observed-watch.ts";
+export type { WatchRule, WatchViolation } from "./checkers/watches/watch-violation.ts";
+export type { Script, ScriptApply, ScriptCall, ScriptDelete } from "./runner/kill/script.ts";
+export { currentRequirement } from "./runner/requirement-scope.ts";
+export type { FailureKind } from "./runner/findings.ts";
+export type { RequirementOutcome } from "./runner/run-requirement.ts";
+export type { RunEvent } from "./runner/run-subject.ts";
+export { runSuite, type RunOptions } from "./runner/run-suite.ts";
+export { samplesFrom } from "./runner/samples-from.ts";
+export type { Selection } from "./runner/select-requirements.ts";
 export {
   type Damage,
   defineSubject,
@@ -48,8 +48,8 @@ export {
   type StoreContext,
   type Subject,
   type SubjectManifest,
-} from "./harness/subject.ts";
-export { type BackendWrapper, wrapSubject } from "./harness/wrap-subject.ts";
+} from "./runner/subject.ts";
+export { type BackendWrapper, wrapSubject } from "./runner/wrap-subject.ts";
 export { renderReport, type ReportFormat } from "./report/formats.ts";
 export {
   isConformant,

@@ -1,8 +1,8 @@
 /** The SDK's own backend under judgement: what every other one is compared with. */
 
 import { createInMemoryBackend } from "@engenho/sdk";
-import { samplesFrom } from "../src/harness/samples-from.ts";
-import { defineSubject, type Subject } from "../src/harness/subject.ts";
+import { samplesFrom } from "../src/runner/samples-from.ts";
+import { defineSubject, type Subject } from "../src/runner/subject.ts";
 
 const subject: Subject = defineSubject({
   name: "in-memory",

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { waitUntil, settleUnlessIdle } from "../src/harness/deadline.ts";
+import { waitUntil, settleUnlessIdle } from "../src/runner/deadline.ts";
 
 test("a condition is looked at many times, however soon the time is up: the event loop may have been held", async () => {
   let looks = 0;

@@ -4,10 +4,10 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import * as fc from "fast-check";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { deriveSeed } from "../src/harness/derive-seed.ts";
-import { runSuite } from "../src/harness/run-suite.ts";
-import type { RunEvent } from "../src/harness/run-subject.ts";
-import type { StoreContext } from "../src/harness/subject.ts";
+import { deriveSeed } from "../src/runner/derive-seed.ts";
+import { runSuite } from "../src/runner/run-suite.ts";
+import type { RunEvent } from "../src/runner/run-subject.ts";
+import type { StoreContext } from "../src/runner/subject.ts";
 import { fakeBackend, fakeSubject, judge, judgeOne, requirement } from "./support/fake-backend.ts";
 
 describe("isolation", () => {

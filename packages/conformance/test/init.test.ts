@@ -7,7 +7,7 @@ import type { Driver } from "@engenho/sdk";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { toolVersions } from "../src/cli/init/project-settings.ts";
 import { checkPackageName, pascalCase } from "../src/cli/init/package-name.ts";
-import { runSuite } from "../src/harness/run-suite.ts";
+import { runSuite } from "../src/runner/run-suite.ts";
 import { isConformant } from "../src/report/report.ts";
 import { requirements } from "../src/requirements/index.ts";
 import scaffolded from "../templates/backend/conformance.ts";

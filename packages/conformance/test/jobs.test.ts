@@ -2,7 +2,7 @@
 
 import { createInMemoryBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
-import { suiteManifest } from "../src/harness/suite-manifest.ts";
+import { suiteManifest } from "../src/fixtures/suite-manifest.ts";
 import { requirements } from "../src/requirements/index.ts";
 import { judge } from "./support/fake-backend.ts";
 

@@ -12,8 +12,8 @@ import { serialize } from "node:v8";
 import { BackendError } from "@engenho/sdk";
 import { describe, expect, test, vi } from "vitest";
 import { requirements } from "../src/requirements/index.ts";
-import type { Subject } from "../src/harness/subject.ts";
-import { wrapSubject } from "../src/harness/wrap-subject.ts";
+import type { Subject } from "../src/runner/subject.ts";
+import { wrapSubject } from "../src/runner/wrap-subject.ts";
 import hangs from "./fixtures/killed/hangs.ts";
 import locksByFile from "./fixtures/killed/locks-by-file.ts";
 import sound from "./fixtures/killed/sound.ts";
@@ -89,7 +89,7 @@ test("a process that hangs is gone when the requirement's time is up", async () 
 test("a process whose parent is gone ends itself", async () => {
   const place = await mkdtemp(join(tmpdir(), "hangs-"));
   try {
-    const child = fileURLToPath(new URL("../src/harness/kill/child.ts", import.meta.url));
+    const child = fileURLToPath(new URL("../src/runner/kill/child.ts", import.meta.url));
     const running = spawn(
       process.execPath,
       [...process.execArgv, child, hangs.module ?? "", place, "1"],

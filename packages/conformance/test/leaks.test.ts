@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import * as fc from "fast-check";
 import { afterEach, describe, expect, test } from "vitest";
-import type { StoreContext } from "../src/harness/subject.ts";
+import type { StoreContext } from "../src/runner/subject.ts";
 import { fakeBackend, fakeSubject, judge, judgeOne, requirement } from "./support/fake-backend.ts";
 
 /** Makes something in a store's directory and resolves to what closes it. */

@@ -7,14 +7,14 @@ import {
   type WatchEvent,
 } from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
-import type { CheckContext } from "../src/harness/check-context.ts";
-import type { Subject } from "../src/harness/subject.ts";
-import { runSuite } from "../src/harness/run-suite.ts";
-import { nextTurn } from "../src/harness/next-turn.ts";
-import { withPatience } from "../src/harness/patience.ts";
-import { shows } from "../src/harness/shows.ts";
-import { assertEqual } from "../src/harness/assertions.ts";
-import { recordWatch } from "../src/harness/watch-recorder.ts";
+import type { CheckContext } from "../src/runner/check-context.ts";
+import type { Subject } from "../src/runner/subject.ts";
+import { runSuite } from "../src/runner/run-suite.ts";
+import { nextTurn } from "../src/runner/next-turn.ts";
+import { withPatience } from "../src/runner/patience.ts";
+import { shows } from "../src/checkers/shows.ts";
+import { assertEqual } from "../src/checkers/assertions.ts";
+import { recordWatch } from "../src/checkers/watch-recorder.ts";
 import { isConformant } from "../src/report/report.ts";
 import { isUndecided } from "../src/report/verdict.ts";
 import { fakeBackend, fakeSubject, judge, judgeOne, requirement } from "./support/fake-backend.ts";

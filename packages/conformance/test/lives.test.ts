@@ -12,17 +12,17 @@ import {
   load,
   outside,
   scripted,
-} from "../src/harness/lives/index.ts";
-import { variation, withSize } from "../src/harness/lives/scripts.ts";
-import { afterTimeJump } from "../src/harness/time-jump.ts";
-import { applyNamed } from "../src/harness/apply-manifests.ts";
-import { rejection } from "../src/harness/assertions.ts";
-import { nextTurn } from "../src/harness/next-turn.ts";
-import { tellReference } from "../src/harness/lives/references.ts";
-import { Life } from "../src/harness/lives/life.ts";
-import { snapshotOf } from "../src/harness/lives/model.ts";
-import { Random } from "../src/harness/lives/random.ts";
-import { assertLiving } from "../src/harness/check-context.ts";
+} from "../src/scenarios/index.ts";
+import { variation, withSize } from "../src/scenarios/scripts.ts";
+import { afterTimeJump } from "../src/runner/time-jump.ts";
+import { applyNamed } from "../src/fixtures/apply-manifests.ts";
+import { rejection } from "../src/checkers/assertions.ts";
+import { nextTurn } from "../src/runner/next-turn.ts";
+import { tellReference } from "../src/scenarios/references.ts";
+import { Life } from "../src/scenarios/life.ts";
+import { snapshotOf } from "../src/scenarios/model.ts";
+import { Random } from "../src/scenarios/random.ts";
+import { assertLiving } from "../src/runner/check-context.ts";
 import { requirements, type StoreContext, wrapSubject } from "../src/index.ts";
 import inMemory from "../subjects/in-memory.ts";
 import { delegate } from "./support/delegate.ts";

@@ -1,7 +1,7 @@
 import { defaultCapabilities } from "@engenho/sdk";
 import { expect, test } from "vitest";
-import { notJudged } from "../src/harness/not-judged.ts";
-import type { Subject } from "../src/harness/subject.ts";
+import { notJudged } from "../src/runner/not-judged.ts";
+import type { Subject } from "../src/runner/subject.ts";
 import { requirements } from "../src/requirements/index.ts";
 import { fakeSubject } from "./support/fake-backend.ts";
 

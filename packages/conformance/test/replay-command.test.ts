@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { runSuite } from "../src/harness/run-suite.ts";
+import { runSuite } from "../src/runner/run-suite.ts";
 import { asCommanded, replayCommand } from "../src/report/replay-command.ts";
 import { fakeSubject, requirement } from "./support/fake-backend.ts";
 

@@ -1,8 +1,8 @@
 /** What read-your-writes leaves free, and what it does not. */
 
 import { expect, test } from "vitest";
-import { checkLinearizability } from "../src/harness/linearizability/check-linearizability.ts";
-import { relaxReads, wayBack } from "../src/harness/sessions.ts";
+import { checkLinearizability } from "../src/checkers/linearizability/check-linearizability.ts";
+import { relaxReads, wayBack } from "../src/checkers/sessions.ts";
 import {
   apply,
   created,

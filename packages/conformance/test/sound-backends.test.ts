@@ -2,9 +2,9 @@
 
 import { globSync } from "node:fs";
 import { expect, test } from "vitest";
-import { fill, flood, follow, living, outside, times, write } from "../src/harness/lives/index.ts";
-import { Random } from "../src/harness/lives/random.ts";
-import { variation } from "../src/harness/lives/scripts.ts";
+import { fill, flood, follow, living, outside, times, write } from "../src/scenarios/index.ts";
+import { Random } from "../src/scenarios/random.ts";
+import { variation } from "../src/scenarios/scripts.ts";
 import { type Profile, requirements, type Subject } from "../src/index.ts";
 import { judge, requirement } from "./support/fake-backend.ts";
 import { shareOf } from "./support/share.ts";

@@ -2,7 +2,7 @@
 
 import { BackendError, createInMemoryBackend, type StoreBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
-import { scripted, times, together } from "../src/harness/lives/index.ts";
+import { scripted, times, together } from "../src/scenarios/index.ts";
 import { type CheckOptions, requirements, wrapSubject } from "../src/index.ts";
 import inMemory from "../subjects/in-memory.ts";
 import { delegate } from "./support/delegate.ts";

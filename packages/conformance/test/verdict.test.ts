@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { runSuite } from "../src/harness/run-suite.ts";
+import { runSuite } from "../src/runner/run-suite.ts";
 import { kitVersion } from "../src/report/kit-version.ts";
 import { isProvisional } from "../src/report/provisional.ts";
 import { isConformant } from "../src/report/report.ts";

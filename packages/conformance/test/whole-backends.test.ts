@@ -8,10 +8,10 @@ import {
   type StoreBackend,
 } from "@engenho/sdk";
 import { expect, test } from "vitest";
-import { Fixtures } from "../src/harness/fixtures.ts";
+import { Fixtures } from "../src/fixtures/fixtures.ts";
 import { requirements } from "../src/index.ts";
 import { malformedManifests } from "../src/requirements/core/malformed-manifests.ts";
-import type { Subject } from "../src/harness/subject.ts";
+import type { Subject } from "../src/runner/subject.ts";
 import { delegate } from "./support/delegate.ts";
 import { expectFailure } from "./support/expect-failure.ts";
 import { judge } from "./support/fake-backend.ts";

@@ -71,7 +71,7 @@ export const layers: readonly Layer[] = [
   },
   {
     name: "conformance/harness",
-    files: /^packages\/conformance\/src\/harness\//,
+    files: /^packages\/conformance\/src\/(?:runner|scenarios|checkers|fixtures)\//,
     uses: ["conformance/requirements", "conformance/report"],
     packages: [SDK],
     node: true,

@@ -2,7 +2,7 @@
 /** The `conformance` command. */
 
 import { writeSync } from "node:fs";
-import { errorDetails, errorLine } from "../harness/error-line.ts";
+import { errorDetails, errorLine } from "../runner/error-line.ts";
 import { main } from "./main.ts";
 import { createTerminal } from "./terminal.ts";
 

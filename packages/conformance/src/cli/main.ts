@@ -1,12 +1,12 @@
 /** The command, apart from the process it runs in. */
 
 import { existsSync } from "node:fs";
-import { CannotRunError } from "../harness/cannot-run-error.ts";
-import { resolveSettings } from "../harness/check-settings.ts";
-import { errorDetails } from "../harness/error-line.ts";
-import { runSuite } from "../harness/run-suite.ts";
-import { selectRequirements } from "../harness/select-requirements.ts";
-import type { Subject } from "../harness/subject.ts";
+import { CannotRunError } from "../runner/cannot-run-error.ts";
+import { resolveSettings } from "../runner/check-settings.ts";
+import { errorDetails } from "../runner/error-line.ts";
+import { runSuite } from "../runner/run-suite.ts";
+import { selectRequirements } from "../runner/select-requirements.ts";
+import type { Subject } from "../runner/subject.ts";
 import { kitVersion } from "../report/kit-version.ts";
 import { asCommanded } from "../report/replay-command.ts";
 import { verdictOf } from "../report/verdict.ts";
@@ -15,7 +15,7 @@ import { requirements } from "../requirements/index.ts";
 import { commandAsRun } from "./command-as-run.ts";
 import { editDistance } from "./edit-distance.ts";
 import { listLines } from "./list/list-lines.ts";
-import { loadSubject } from "../harness/load-subject.ts";
+import { loadSubject } from "../runner/load-subject.ts";
 import { type Arguments, helpText, parseArguments } from "./parse-arguments.ts";
 import { createProgress } from "./progress.ts";
 import { reportable } from "./reportable.ts";

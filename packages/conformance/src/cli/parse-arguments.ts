@@ -1,6 +1,6 @@
 /** Reads the command line. */
 
-import { profiles } from "../harness/select-requirements.ts";
+import { profiles } from "../runner/select-requirements.ts";
 import { type ReportFormat, reportFormats } from "../report/formats.ts";
 import type { Profile } from "../requirements/requirement.ts";
 import { integer, milliseconds, profileNamed, readOptions } from "./read-options.ts";

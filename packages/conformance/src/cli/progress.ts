@@ -1,6 +1,6 @@
 /** Shows how far a run has come: a status line for people, plain lines now and then for logs. */
 
-import type { RunEvent } from "../harness/run-subject.ts";
+import type { RunEvent } from "../runner/run-subject.ts";
 import type { RequirementReport } from "../report/report.ts";
 import { outcomeOf, outcomeWords } from "../report/verdict.ts";
 import type { Terminal } from "./terminal.ts";

@@ -1,7 +1,7 @@
 /** Reads options and positionals, with this command's own words for what is wrong. */
 
 import { parseArgs, type ParseArgsOptionsConfig } from "node:util";
-import { profiles } from "../harness/select-requirements.ts";
+import { profiles } from "../runner/select-requirements.ts";
 import type { Profile } from "../requirements/requirement.ts";
 import { UsageError } from "./usage-error.ts";
 

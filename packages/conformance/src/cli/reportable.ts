@@ -1,7 +1,7 @@
 /** Failures of reports, apart from those of what they report. */
 
-import { CannotRunError } from "../harness/cannot-run-error.ts";
-import { errorLine } from "../harness/error-line.ts";
+import { CannotRunError } from "../runner/cannot-run-error.ts";
+import { errorLine } from "../runner/error-line.ts";
 
 /** What an operation on the report resolves to; its failure says that it was the report's. */
 export async function reportable<T>(operation: Promise<T>): Promise<T> {

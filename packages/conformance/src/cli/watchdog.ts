@@ -1,7 +1,7 @@
 /** Ends the process when a subject holds the event loop, where no timer and no signal handler of ours can run. */
 
 import { Worker } from "node:worker_threads";
-import { lastCall } from "../harness/last-call.ts";
+import { lastCall } from "../runner/last-call.ts";
 
 /** How often the main thread shows that it lives, and how often that is looked at, in milliseconds. */
 const beatMs = 500;

@@ -1,8 +1,8 @@
 /** Says by a backend's claims whether it holds a resource. */
 
 import type { Capabilities, KindDomain } from "@engenho/sdk";
-import type { Manifest } from "../harness/fixtures.ts";
-import { domainOf, takesName } from "../harness/kind-claims.ts";
+import type { Manifest } from "../fixtures/fixtures.ts";
+import { domainOf, takesName } from "../fixtures/kind-claims.ts";
 
 /** Why it does not, to follow the backend's name: "holds no kind Job"; undefined if it does. */
 export function refusal(

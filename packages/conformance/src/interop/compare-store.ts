@@ -8,10 +8,10 @@ import {
   type SnapshotEntry,
   type StoreBackend,
 } from "@engenho/sdk";
-import { assertBytes, assertEqual } from "../harness/assertions.ts";
-import { errorLine } from "../harness/error-line.ts";
-import type { Manifest } from "../harness/fixtures.ts";
-import { assertKept } from "../harness/kept-fields.ts";
+import { assertBytes, assertEqual } from "../checkers/assertions.ts";
+import { errorLine } from "../runner/error-line.ts";
+import type { Manifest } from "../fixtures/fixtures.ts";
+import { assertKept } from "../checkers/kept-fields.ts";
 
 /** What is wrong with the references: nothing, or one line. */
 export async function referenceProblems(

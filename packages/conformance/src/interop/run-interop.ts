@@ -1,24 +1,24 @@
 /** Sends every subject's snapshot into every subject and back: the matrix. */
 
 import { decodeEnvelope, decodeSnapshot, encodeSnapshot, type SnapshotEntry } from "@engenho/sdk";
-import { CannotRunError } from "../harness/cannot-run-error.ts";
-import { refuseSameNames } from "../harness/refuse-same-names.ts";
+import { CannotRunError } from "../runner/cannot-run-error.ts";
+import { refuseSameNames } from "../runner/refuse-same-names.ts";
 import {
   type CheckOptions,
   type CheckSettings,
   resolveSettings,
-} from "../harness/check-settings.ts";
-import { formatDuration, settleUnlessIdle, timedOut } from "../harness/deadline.ts";
-import { errorLine } from "../harness/error-line.ts";
-import type { Manifest } from "../harness/fixtures.ts";
-import { OpenStores } from "../harness/open-stores.ts";
-import { type PreparedSubject, prepareSubject } from "../harness/prepare-subject.ts";
-import { createScope, runInScope } from "../harness/requirement-scope.ts";
-import { captureStrayErrors } from "../harness/stray-errors.ts";
-import type { Subject } from "../harness/subject.ts";
+} from "../runner/check-settings.ts";
+import { formatDuration, settleUnlessIdle, timedOut } from "../runner/deadline.ts";
+import { errorLine } from "../runner/error-line.ts";
+import type { Manifest } from "../fixtures/fixtures.ts";
+import { OpenStores } from "../runner/open-stores.ts";
+import { type PreparedSubject, prepareSubject } from "../runner/prepare-subject.ts";
+import { createScope, runInScope } from "../runner/requirement-scope.ts";
+import { captureStrayErrors } from "../runner/stray-errors.ts";
+import type { Subject } from "../runner/subject.ts";
 import { currentEnvironment } from "../report/environment.ts";
 import { kitVersion } from "../report/kit-version.ts";
-import { restores, snapshots } from "../harness/snapshot-claims.ts";
+import { restores, snapshots } from "../fixtures/snapshot-claims.ts";
 import { refusal } from "./can-hold.ts";
 import type { CellResult, InteropCell, InteropReport, LeftOut } from "./interop-report.ts";
 import { rustSnapshot } from "./rust-snapshot.ts";

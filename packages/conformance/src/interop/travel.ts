@@ -1,10 +1,10 @@
 /** One cell of the matrix: a snapshot goes from one backend into another, and back. */
 
 import { decodeSnapshot, type SnapshotEntry, type StoreBackend } from "@engenho/sdk";
-import { applyAtOnce } from "../harness/apply-manifests.ts";
-import type { Manifest } from "../harness/fixtures.ts";
-import { keepsBytes } from "../harness/kind-claims.ts";
-import { restores, snapshots } from "../harness/snapshot-claims.ts";
+import { applyAtOnce } from "../fixtures/apply-manifests.ts";
+import type { Manifest } from "../fixtures/fixtures.ts";
+import { keepsBytes } from "../fixtures/kind-claims.ts";
+import { restores, snapshots } from "../fixtures/snapshot-claims.ts";
 import { contentProblems, manifestsOf, referenceProblems } from "./compare-store.ts";
 import type { Aspect } from "./interop-report.ts";
 

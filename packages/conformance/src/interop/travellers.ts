@@ -8,12 +8,12 @@ import {
   nomadHcl,
   referenceKey,
 } from "@engenho/sdk";
-import { samplesOf } from "../harness/apply-manifests.ts";
-import { type Manifest, nativeManifest } from "../harness/fixtures.ts";
-import type { PreparedSubject } from "../harness/prepare-subject.ts";
-import type { Sample } from "../harness/subject.ts";
+import { samplesOf } from "../fixtures/apply-manifests.ts";
+import { type Manifest, nativeManifest } from "../fixtures/fixtures.ts";
+import type { PreparedSubject } from "../runner/prepare-subject.ts";
+import type { Sample } from "../runner/subject.ts";
 import { trickyJson, trickyReference, trickyYaml } from "../requirements/core/tricky-manifests.ts";
-import { weirdNames } from "../harness/weird-names.ts";
+import { weirdNames } from "../fixtures/weird-names.ts";
 
 const encoder = new TextEncoder();
 

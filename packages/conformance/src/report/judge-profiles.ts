@@ -1,6 +1,6 @@
 /** Counts a subject's requirements profile by profile and says what each profile amounts to. */
 
-import { profiles } from "../harness/select-requirements.ts";
+import { profiles } from "../runner/select-requirements.ts";
 import type { Profile } from "../requirements/requirement.ts";
 import { decides } from "./provisional.ts";
 import type {

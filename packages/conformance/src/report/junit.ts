@@ -1,6 +1,6 @@
 /** A report as JUnit XML, which CI servers show: a suite for each subject and profile, a test for each requirement. */
 
-import { profiles } from "../harness/select-requirements.ts";
+import { profiles } from "../runner/select-requirements.ts";
 import { type Markup, markup } from "./markup.ts";
 import { decides } from "./provisional.ts";
 import { replayCommand } from "./replay-command.ts";

@@ -1,7 +1,7 @@
 /** Says in words what a report comes to. */
 
 import type { Profile } from "../requirements/requirement.ts";
-import { profiles } from "../harness/select-requirements.ts";
+import { profiles } from "../runner/select-requirements.ts";
 import { decides } from "./provisional.ts";
 import {
   isConformant,

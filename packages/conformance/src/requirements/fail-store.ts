@@ -1,10 +1,10 @@
 /** Brings a store into the state in which it must be opened anew. */
 
 import type { Capabilities } from "@engenho/sdk";
-import { assertRejects } from "../harness/assertions.ts";
-import type { CheckContext } from "../harness/check-context.ts";
-import { fixturesOf } from "../harness/fixtures.ts";
-import type { Subject } from "../harness/subject.ts";
+import { assertRejects } from "../checkers/assertions.ts";
+import type { CheckContext } from "../runner/check-context.ts";
+import { fixturesOf } from "../fixtures/fixtures.ts";
+import type { Subject } from "../runner/subject.ts";
 
 /** Whether a subject has the means. No backend claims that it can fail, so that one without them owes nothing. */
 export function canFail(_: Capabilities, subject: Subject): boolean {

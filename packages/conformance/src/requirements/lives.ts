@@ -3,7 +3,7 @@
  * the usual pages, batches and logs of 128, 1,024 and 2,048. The deck behind them is dealt at random.
  */
 
-import { isQuickLook } from "../harness/check-settings.ts";
+import { isQuickLook } from "../runner/check-settings.ts";
 import {
   abort,
   abortAll,
@@ -91,8 +91,8 @@ import {
   unwatch,
   watch,
   write,
-} from "../harness/lives/index.ts";
-import { paces } from "../harness/lives/pause.ts";
+} from "../scenarios/index.ts";
+import { paces } from "../scenarios/pause.ts";
 import {
   concurrencyMust,
   durabilityMust,
@@ -101,7 +101,7 @@ import {
   watchMust,
 } from "./chapters.ts";
 import type { Requirement } from "./requirement.ts";
-import { restores } from "../harness/snapshot-claims.ts";
+import { restores } from "../fixtures/snapshot-claims.ts";
 
 const writes = [...times(4, apply), ...times(2, remove)];
 const verbs = ["apply", "delete", "restore"] as const;

@@ -1,8 +1,8 @@
 /** What a requirement is: a sentence, the reason for it, and the check that holds a backend to it. */
 
 import type { Capabilities } from "@engenho/sdk";
-import type { CheckContext } from "../harness/check-context.ts";
-import type { Subject } from "../harness/subject.ts";
+import type { CheckContext } from "../runner/check-context.ts";
+import type { Subject } from "../runner/subject.ts";
 
 /** The groups that a backend conforms to one by one. */
 export type Profile = "core" | "watch" | "snapshot" | "concurrency" | "durability" | "external";

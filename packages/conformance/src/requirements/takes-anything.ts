@@ -1,7 +1,7 @@
 /** Which subjects a requirement about odd kinds, names and contents can be held against, and which about plain ones. */
 
 import type { Capabilities, ResourceFormat } from "@engenho/sdk";
-import { Fixtures } from "../harness/fixtures.ts";
+import { Fixtures } from "../fixtures/fixtures.ts";
 import type { Requirement } from "./requirement.ts";
 
 /** What `appliesTo` is asked about. */

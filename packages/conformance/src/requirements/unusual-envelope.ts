@@ -1,8 +1,8 @@
 /** An envelope that nobody would write and everybody must keep. */
 
 import { decodeEnvelope, type StoreBackend } from "@engenho/sdk";
-import { CborSpelling } from "../harness/cbor-spellings.ts";
-import { fixturesOf, type Manifest } from "../harness/fixtures.ts";
+import { CborSpelling } from "../fixtures/cbor-spellings.ts";
+import { fixturesOf, type Manifest } from "../fixtures/fixtures.ts";
 
 const plain = new CborSpelling();
 const long = new CborSpelling({ long: true });

@@ -1,15 +1,15 @@
 /** The suite as tests of vitest: one test for each requirement. */
 
 import { beforeAll, describe, test, vi } from "vitest";
-import { type CheckOptions, resolveSettings } from "../harness/check-settings.ts";
-import { trackHandles } from "../harness/handle-tracker.ts";
-import { prepareSubject } from "../harness/prepare-subject.ts";
-import { runRequirement } from "../harness/run-requirement.ts";
-import { applicable, ledgerFaults } from "../harness/run-subject.ts";
+import { type CheckOptions, resolveSettings } from "../runner/check-settings.ts";
+import { trackHandles } from "../runner/handle-tracker.ts";
+import { prepareSubject } from "../runner/prepare-subject.ts";
+import { runRequirement } from "../runner/run-requirement.ts";
+import { applicable, ledgerFaults } from "../runner/run-subject.ts";
 import { decides } from "../report/provisional.ts";
-import { profiles } from "../harness/select-requirements.ts";
-import { captureStrayErrors } from "../harness/stray-errors.ts";
-import type { Subject } from "../harness/subject.ts";
+import { profiles } from "../runner/select-requirements.ts";
+import { captureStrayErrors } from "../runner/stray-errors.ts";
+import type { Subject } from "../runner/subject.ts";
 import { requirements as suite } from "../requirements/index.ts";
 import type { Requirement } from "../requirements/requirement.ts";
 

@@ -1,7 +1,7 @@
 /** The histories that are to prove the checker are worth something: no checker with a bug gets through them. */
 
 import { describe, expect, test } from "vitest";
-import type { Operation } from "../../src/harness/linearizability/operation.ts";
+import type { Operation } from "../../src/checkers/linearizability/operation.ts";
 import {
   type Checker,
   checkerMutants,

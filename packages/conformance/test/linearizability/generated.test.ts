@@ -1,11 +1,11 @@
 /** The checker on thousands of histories: legal ones, planted violations, small ones beside an oracle, large ones. */
 
 import { describe, expect, test } from "vitest";
-import { checkLinearizability } from "../../src/harness/linearizability/check-linearizability.ts";
-import type { Operation } from "../../src/harness/linearizability/operation.ts";
-import { absent, anything } from "../../src/harness/linearizability/resource-model.ts";
-import { searchOrder } from "../../src/harness/linearizability/search.ts";
-import { shortestIllegal } from "../../src/harness/linearizability/shortest-illegal.ts";
+import { checkLinearizability } from "../../src/checkers/linearizability/check-linearizability.ts";
+import type { Operation } from "../../src/checkers/linearizability/operation.ts";
+import { absent, anything } from "../../src/checkers/linearizability/resource-model.ts";
+import { searchOrder } from "../../src/checkers/linearizability/search.ts";
+import { shortestIllegal } from "../../src/checkers/linearizability/shortest-illegal.ts";
 import { hasOrder } from "../support/linearizability/brute-force.ts";
 import { plants } from "../support/linearizability/plant.ts";
 import { Random } from "../support/linearizability/random.ts";

@@ -1,9 +1,9 @@
 /** Histories by hand: which have an order, and what is shown of those that have none. */
 
 import { describe, expect, test } from "vitest";
-import { checkLinearizability } from "../../src/harness/linearizability/check-linearizability.ts";
-import type { Operation } from "../../src/harness/linearizability/operation.ts";
-import { showBriefly } from "../../src/harness/linearizability/show-history.ts";
+import { checkLinearizability } from "../../src/checkers/linearizability/check-linearizability.ts";
+import type { Operation } from "../../src/checkers/linearizability/operation.ts";
+import { showBriefly } from "../../src/checkers/linearizability/show-history.ts";
 import { hasOrder } from "../support/linearizability/brute-force.ts";
 import {
   illegalHistories as bad,

@@ -1,9 +1,9 @@
 /** Backends and requirements that are just enough for the engine, which looks at neither closely. */
 
 import { defaultCapabilities, type StoreBackend } from "@engenho/sdk";
-import type { CheckContext } from "../../src/harness/check-context.ts";
-import { runSuite, type RunOptions } from "../../src/harness/run-suite.ts";
-import type { Subject } from "../../src/harness/subject.ts";
+import type { CheckContext } from "../../src/runner/check-context.ts";
+import { runSuite, type RunOptions } from "../../src/runner/run-suite.ts";
+import type { Subject } from "../../src/runner/subject.ts";
 import type { RequirementReport, SubjectReport } from "../../src/report/report.ts";
 import type { Requirement } from "../../src/requirements/requirement.ts";
 

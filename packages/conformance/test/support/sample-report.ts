@@ -1,7 +1,7 @@
 /** Reports for tests of what is made of them, as large as they are wanted. */
 
 import { defaultCapabilities } from "@engenho/sdk";
-import { profiles } from "../../src/harness/select-requirements.ts";
+import { profiles } from "../../src/runner/select-requirements.ts";
 import { judgeProfiles } from "../../src/report/judge-profiles.ts";
 import type {
   Report,

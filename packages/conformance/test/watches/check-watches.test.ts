@@ -1,7 +1,7 @@
 /** The checker of watches on thousands of histories: true ones, and ones with a violation planted. */
 
 import { describe, expect, test } from "vitest";
-import { checkWatches } from "../../src/harness/watches/check-watches.ts";
+import { checkWatches } from "../../src/checkers/watches/check-watches.ts";
 import { Random } from "../support/linearizability/random.ts";
 import { watchPlants } from "../support/watches/plant-watch.ts";
 import { simulateWatches } from "../support/watches/simulate-watches.ts";

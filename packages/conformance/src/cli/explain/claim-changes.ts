@@ -1,7 +1,7 @@
 /** A backend that can everything, and every single claim that another one may make instead. */
 
 import { type Capabilities, defaultCapabilities, type KindDomain } from "@engenho/sdk";
-import type { Subject } from "../../harness/subject.ts";
+import type { Subject } from "../../runner/subject.ts";
 
 /** What `appliesTo` is asked about. */
 export interface Setup {

@@ -1,12 +1,12 @@
 /** `conformance interop`: whether backends can take each other's place. */
 
 import { join } from "node:path";
-import { resolveSettings } from "../../harness/check-settings.ts";
-import type { Subject } from "../../harness/subject.ts";
+import { resolveSettings } from "../../runner/check-settings.ts";
+import type { Subject } from "../../runner/subject.ts";
 import { isInteroperable } from "../../interop/interop-report.ts";
 import { runInterop } from "../../interop/run-interop.ts";
 import { makeReportDirectory, replaceFile } from "../../report/write-reports.ts";
-import { loadSubject } from "../../harness/load-subject.ts";
+import { loadSubject } from "../../runner/load-subject.ts";
 import { milliseconds, readOptions } from "../read-options.ts";
 import { reportable } from "../reportable.ts";
 import type { Subcommand } from "../subcommand.ts";

@@ -1,6 +1,6 @@
 /** `conformance list`: the requirements, for people or as JSON. */
 
-import { selectRequirements } from "../../harness/select-requirements.ts";
+import { selectRequirements } from "../../runner/select-requirements.ts";
 import { isProvisional } from "../../report/provisional.ts";
 import { requirements } from "../../requirements/index.ts";
 import type { Requirement } from "../../requirements/requirement.ts";

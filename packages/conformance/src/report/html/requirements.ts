@@ -1,6 +1,6 @@
 /** The page's main table: each requirement, and how it came out for each subject. */
 
-import { profiles } from "../../harness/select-requirements.ts";
+import { profiles } from "../../runner/select-requirements.ts";
 import { type Markup, markup } from "../markup.ts";
 import type { Report, RequirementReport, SelectedRequirement } from "../report.ts";
 import { type Outcome, outcomeOf, outcomeWords, profilesOf } from "../verdict.ts";

@@ -2,13 +2,13 @@
 
 import fc, { type Arbitrary, type Scheduler } from "fast-check";
 import type { Capabilities } from "@engenho/sdk";
-import { fail } from "../../harness/assertions.ts";
-import { assertProperty } from "../../harness/assert-property.ts";
-import type { CheckContext } from "../../harness/check-context.ts";
-import { HistoryRecorder } from "../../harness/history-recorder.ts";
-import { checkLinearizability } from "../../harness/linearizability/check-linearizability.ts";
-import type { Operation } from "../../harness/linearizability/operation.ts";
-import { showBriefly } from "../../harness/linearizability/show-history.ts";
+import { fail } from "../../checkers/assertions.ts";
+import { assertProperty } from "../../checkers/assert-property.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import { HistoryRecorder } from "../../checkers/history-recorder.ts";
+import { checkLinearizability } from "../../checkers/linearizability/check-linearizability.ts";
+import type { Operation } from "../../checkers/linearizability/operation.ts";
+import { showBriefly } from "../../checkers/linearizability/show-history.ts";
 import {
   abort,
   abortEach,
@@ -24,8 +24,8 @@ import {
   scripted,
   stall,
   times,
-} from "../../harness/lives/index.ts";
-import { relaxReads, wayBack } from "../../harness/sessions.ts";
+} from "../../scenarios/index.ts";
+import { relaxReads, wayBack } from "../../checkers/sessions.ts";
 import { concurrencyMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 import { takesConditions } from "../takes-anything.ts";

@@ -1,11 +1,11 @@
 /** CORE 055 and 056: callers that give up. */
 
-import { applyNamed } from "../../harness/apply-manifests.ts";
-import { assertEqual, assertResolves, rejection } from "../../harness/assertions.ts";
-import type { CheckContext } from "../../harness/check-context.ts";
-import { fixturesOf } from "../../harness/fixtures.ts";
-import { abortEach, linger, scripted } from "../../harness/lives/index.ts";
-import { assertVerbsReject, isRead, verbCalls } from "../../harness/verb-calls.ts";
+import { applyNamed } from "../../fixtures/apply-manifests.ts";
+import { assertEqual, assertResolves, rejection } from "../../checkers/assertions.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import { fixturesOf } from "../../fixtures/fixtures.ts";
+import { abortEach, linger, scripted } from "../../scenarios/index.ts";
+import { assertVerbsReject, isRead, verbCalls } from "../../checkers/verb-calls.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 

@@ -1,8 +1,8 @@
 /** CORE: what apply and delete do, refuse and show. */
 
-import { assertEqual, assertRejects } from "../../harness/assertions.ts";
-import type { CheckContext } from "../../harness/check-context.ts";
-import { maxBodyBytesOf } from "../../harness/kind-claims.ts";
+import { assertEqual, assertRejects } from "../../checkers/assertions.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import { maxBodyBytesOf } from "../../fixtures/kind-claims.ts";
 import { coreMust } from "../chapters.ts";
 import { takesConditions } from "../takes-anything.ts";
 import { malformedManifests } from "./malformed-manifests.ts";
@@ -24,7 +24,7 @@ import {
   sizes,
   times,
   unload,
-} from "../../harness/lives/index.ts";
+} from "../../scenarios/index.ts";
 import type { Requirement } from "../requirement.ts";
 
 export const applyRequirements: readonly Requirement[] = [

@@ -8,25 +8,25 @@ import {
   assertResolves,
   fail,
   rejection,
-} from "../../harness/assertions.ts";
-import type { CheckContext } from "../../harness/check-context.ts";
-import { Fixtures, fixturesOf } from "../../harness/fixtures.ts";
+} from "../../checkers/assertions.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import { Fixtures, fixturesOf } from "../../fixtures/fixtures.ts";
 import {
   maxBodyBytesOf,
   namedKinds,
   preconditionsOf,
   takesOtherKinds,
-} from "../../harness/kind-claims.ts";
+} from "../../fixtures/kind-claims.ts";
 import {
   largestManifest,
   largestTriedBody,
   limitedKinds,
   tooLargeManifest,
-} from "../../harness/large-manifests.ts";
-import { suiteFormats } from "../../harness/suite-manifest.ts";
-import { assertKept } from "../../harness/kept-fields.ts";
-import { everyFormat, scripted } from "../../harness/lives/index.ts";
-import { referenceCalls, verbCalls } from "../../harness/verb-calls.ts";
+} from "../../fixtures/large-manifests.ts";
+import { suiteFormats } from "../../fixtures/suite-manifest.ts";
+import { assertKept } from "../../checkers/kept-fields.ts";
+import { everyFormat, scripted } from "../../scenarios/index.ts";
+import { referenceCalls, verbCalls } from "../../checkers/verb-calls.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 

@@ -1,8 +1,8 @@
 /** CORE 100–106: what an acknowledged write survives. */
 
 import type { Capabilities } from "@engenho/sdk";
-import { applySamples, assertSamples } from "../../harness/apply-manifests.ts";
-import type { CheckContext } from "../../harness/check-context.ts";
+import { applySamples, assertSamples } from "../../fixtures/apply-manifests.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
 import { coreMust } from "../chapters.ts";
 import { collidingReferences } from "./colliding-references.ts";
 import {
@@ -21,7 +21,7 @@ import {
   scriptedWith,
   times,
   toggle,
-} from "../../harness/lives/index.ts";
+} from "../../scenarios/index.ts";
 import type { Requirement } from "../requirement.ts";
 import { takesAnything } from "../takes-anything.ts";
 

@@ -7,19 +7,12 @@ import {
   assertReference,
   assertRejects,
   assertResolves,
-} from "../../harness/assertions.ts";
-import type { CheckContext } from "../../harness/check-context.ts";
-import { Fixtures, fixturesOf, type Manifest } from "../../harness/fixtures.ts";
-import { formatsOf, textFormatsOf } from "../../harness/kind-claims.ts";
-import { assertKept } from "../../harness/kept-fields.ts";
-import {
-  compare,
-  everyFormat,
-  fill,
-  overwrite,
-  scripted,
-  sizes,
-} from "../../harness/lives/index.ts";
+} from "../../checkers/assertions.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import { Fixtures, fixturesOf, type Manifest } from "../../fixtures/fixtures.ts";
+import { formatsOf, textFormatsOf } from "../../fixtures/kind-claims.ts";
+import { assertKept } from "../../checkers/kept-fields.ts";
+import { compare, everyFormat, fill, overwrite, scripted, sizes } from "../../scenarios/index.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 import { unusualEnvelope } from "../unusual-envelope.ts";

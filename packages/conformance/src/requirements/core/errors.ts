@@ -14,12 +14,12 @@ import {
   fail,
   rejection,
   show,
-} from "../../harness/assertions.ts";
-import { concat } from "../../harness/cbor-spellings.ts";
-import type { CheckContext } from "../../harness/check-context.ts";
-import { fixturesOf, type Manifest } from "../../harness/fixtures.ts";
-import { refuse, scripted } from "../../harness/lives/index.ts";
-import { snapshotEntry } from "../../harness/snapshot-entry.ts";
+} from "../../checkers/assertions.ts";
+import { concat } from "../../fixtures/cbor-spellings.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import { fixturesOf, type Manifest } from "../../fixtures/fixtures.ts";
+import { refuse, scripted } from "../../scenarios/index.ts";
+import { snapshotEntry } from "../../fixtures/snapshot-entry.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 

@@ -1,12 +1,12 @@
 /** CORE 114–116: stores that have failed and must be opened anew. */
 
-import { applyNamed } from "../../harness/apply-manifests.ts";
-import { assert, assertEqual, assertResolves, rejection } from "../../harness/assertions.ts";
-import type { CheckContext } from "../../harness/check-context.ts";
-import type { Manifest } from "../../harness/fixtures.ts";
-import { assertKept } from "../../harness/kept-fields.ts";
-import { withPatience } from "../../harness/patience.ts";
-import { assertVerbsReject, isRead, verbCalls } from "../../harness/verb-calls.ts";
+import { applyNamed } from "../../fixtures/apply-manifests.ts";
+import { assert, assertEqual, assertResolves, rejection } from "../../checkers/assertions.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import type { Manifest } from "../../fixtures/fixtures.ts";
+import { assertKept } from "../../checkers/kept-fields.ts";
+import { withPatience } from "../../runner/patience.ts";
+import { assertVerbsReject, isRead, verbCalls } from "../../checkers/verb-calls.ts";
 import { coreMust } from "../chapters.ts";
 import { canFail, failStore } from "../fail-store.ts";
 import type { Requirement } from "../requirement.ts";

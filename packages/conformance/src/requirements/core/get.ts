@@ -1,13 +1,13 @@
 /** CORE 060–063: get, and the formats it translates between. */
 
 import { k8sJson, k8sYaml } from "@engenho/sdk";
-import { applyNamed, applySamples, assertSamples } from "../../harness/apply-manifests.ts";
-import { assertBytes, assertEqual, assertRejects } from "../../harness/assertions.ts";
-import type { CheckContext } from "../../harness/check-context.ts";
-import { fixturesOf } from "../../harness/fixtures.ts";
-import { keepsBytes } from "../../harness/kind-claims.ts";
-import { assertKept } from "../../harness/kept-fields.ts";
-import { everyFormat, scripted } from "../../harness/lives/index.ts";
+import { applyNamed, applySamples, assertSamples } from "../../fixtures/apply-manifests.ts";
+import { assertBytes, assertEqual, assertRejects } from "../../checkers/assertions.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import { fixturesOf } from "../../fixtures/fixtures.ts";
+import { keepsBytes } from "../../fixtures/kind-claims.ts";
+import { assertKept } from "../../checkers/kept-fields.ts";
+import { everyFormat, scripted } from "../../scenarios/index.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 import {

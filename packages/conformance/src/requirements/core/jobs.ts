@@ -6,10 +6,10 @@ import {
   assertReference,
   assertRejects,
   show,
-} from "../../harness/assertions.ts";
-import type { CheckContext } from "../../harness/check-context.ts";
-import { Fixtures } from "../../harness/fixtures.ts";
-import { keepsBytes, maxBodyBytesOf, takesClusterScope } from "../../harness/kind-claims.ts";
+} from "../../checkers/assertions.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import { Fixtures } from "../../fixtures/fixtures.ts";
+import { keepsBytes, maxBodyBytesOf, takesClusterScope } from "../../fixtures/kind-claims.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 

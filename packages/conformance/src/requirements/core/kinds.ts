@@ -12,9 +12,9 @@ import {
   assertReference,
   assertRejects,
   rejection,
-} from "../../harness/assertions.ts";
-import type { CheckContext } from "../../harness/check-context.ts";
-import { Fixtures, fixturesOf, type Manifest } from "../../harness/fixtures.ts";
+} from "../../checkers/assertions.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import { Fixtures, fixturesOf, type Manifest } from "../../fixtures/fixtures.ts";
 import {
   domainOf,
   formatsOf,
@@ -22,11 +22,11 @@ import {
   maxBodyBytesOf,
   namedKinds,
   takesName,
-} from "../../harness/kind-claims.ts";
-import { nextTurn } from "../../harness/next-turn.ts";
-import { restores } from "../../harness/snapshot-claims.ts";
-import { snapshotEntry } from "../../harness/snapshot-entry.ts";
-import { verbCalls } from "../../harness/verb-calls.ts";
+} from "../../fixtures/kind-claims.ts";
+import { nextTurn } from "../../runner/next-turn.ts";
+import { restores } from "../../fixtures/snapshot-claims.ts";
+import { snapshotEntry } from "../../fixtures/snapshot-entry.ts";
+import { verbCalls } from "../../checkers/verb-calls.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 

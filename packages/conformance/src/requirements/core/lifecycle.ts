@@ -1,22 +1,22 @@
 /** CORE 001–009: opening, isolation, closing. */
 
 import { type BackendError, encodeSnapshot, type StoreBackend } from "@engenho/sdk";
-import { applyNamed } from "../../harness/apply-manifests.ts";
+import { applyNamed } from "../../fixtures/apply-manifests.ts";
 import {
   assert,
   assertEqual,
   assertRejects,
   assertResolves,
   rejection,
-} from "../../harness/assertions.ts";
-import type { CheckContext, Instance } from "../../harness/check-context.ts";
-import { isQuickLook } from "../../harness/check-settings.ts";
-import { fixturesOf, type Manifest } from "../../harness/fixtures.ts";
-import { climb, compare, follow, scripted } from "../../harness/lives/index.ts";
-import { withPatience } from "../../harness/patience.ts";
-import { restores } from "../../harness/snapshot-claims.ts";
-import { snapshotEntry } from "../../harness/snapshot-entry.ts";
-import { assertVerbsReject, isRead, verbCalls } from "../../harness/verb-calls.ts";
+} from "../../checkers/assertions.ts";
+import type { CheckContext, Instance } from "../../runner/check-context.ts";
+import { isQuickLook } from "../../runner/check-settings.ts";
+import { fixturesOf, type Manifest } from "../../fixtures/fixtures.ts";
+import { climb, compare, follow, scripted } from "../../scenarios/index.ts";
+import { withPatience } from "../../runner/patience.ts";
+import { restores } from "../../fixtures/snapshot-claims.ts";
+import { snapshotEntry } from "../../fixtures/snapshot-entry.ts";
+import { assertVerbsReject, isRead, verbCalls } from "../../checkers/verb-calls.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 

@@ -17,7 +17,7 @@ import {
   translate,
   unload,
   write,
-} from "../../harness/lives/index.ts";
+} from "../../scenarios/index.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 import { bringsOwn, takesAnything } from "../takes-anything.ts";

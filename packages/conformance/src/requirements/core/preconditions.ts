@@ -1,10 +1,10 @@
 /** CORE 044–046, 053 and 054: writes over one revision only. */
 
 import { BackendError, type Revision } from "@engenho/sdk";
-import { fail, rejection } from "../../harness/assertions.ts";
-import type { CheckContext } from "../../harness/check-context.ts";
-import { fixturesOf } from "../../harness/fixtures.ts";
-import { conditions, fill, race, scripted, times } from "../../harness/lives/index.ts";
+import { fail, rejection } from "../../checkers/assertions.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import { fixturesOf } from "../../fixtures/fixtures.ts";
+import { conditions, fill, race, scripted, times } from "../../scenarios/index.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 import { takesConditions } from "../takes-anything.ts";

@@ -1,15 +1,15 @@
 /** CORE 030–039: references. */
 
 import fc from "fast-check";
-import { assertEqual, assertReference, assertRejects, fail } from "../../harness/assertions.ts";
-import type { CheckContext } from "../../harness/check-context.ts";
-import { fixturesOf } from "../../harness/fixtures.ts";
-import { alike, prune, scripted, toggle } from "../../harness/lives/index.ts";
-import { unique } from "../../harness/lives/references.ts";
-import { referenceCalls } from "../../harness/verb-calls.ts";
+import { assertEqual, assertReference, assertRejects, fail } from "../../checkers/assertions.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import { fixturesOf } from "../../fixtures/fixtures.ts";
+import { alike, prune, scripted, toggle } from "../../scenarios/index.ts";
+import { unique } from "../../scenarios/references.ts";
+import { referenceCalls } from "../../checkers/verb-calls.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
-import { invalidFields } from "../../harness/weird-names.ts";
+import { invalidFields } from "../../fixtures/weird-names.ts";
 import { bringsOwn, takesAnything } from "../takes-anything.ts";
 
 export const referenceRequirements: readonly Requirement[] = [

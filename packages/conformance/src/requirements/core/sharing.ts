@@ -1,11 +1,11 @@
 /** CORE 016–018, 020 and 021: what a store keeps, and who else may open it. */
 
 import { BackendError, type StoreBackend } from "@engenho/sdk";
-import { assertBytes, assertEqual, fail, rejection, show } from "../../harness/assertions.ts";
-import type { CheckContext } from "../../harness/check-context.ts";
-import { fixturesOf } from "../../harness/fixtures.ts";
-import { keepsBytes } from "../../harness/kind-claims.ts";
-import { chorus, flood, follow, join, restart, scriptedWith } from "../../harness/lives/index.ts";
+import { assertBytes, assertEqual, fail, rejection, show } from "../../checkers/assertions.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import { fixturesOf } from "../../fixtures/fixtures.ts";
+import { keepsBytes } from "../../fixtures/kind-claims.ts";
+import { chorus, flood, follow, join, restart, scriptedWith } from "../../scenarios/index.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 import { assertVerbsWork } from "./verbs-work.ts";

@@ -1,13 +1,13 @@
 /** CORE 009 and 110–113: every verb in every state of a store that is sound. */
 
 import type { StoreBackend } from "@engenho/sdk";
-import { applyNamed, assertSamples } from "../../harness/apply-manifests.ts";
-import { assert, assertBytes, assertEqual, rejection } from "../../harness/assertions.ts";
-import type { CheckContext } from "../../harness/check-context.ts";
-import { fixturesOf } from "../../harness/fixtures.ts";
-import { keepsBytes } from "../../harness/kind-claims.ts";
-import { assertVerbsReject } from "../../harness/verb-calls.ts";
-import { recordWatch } from "../../harness/watch-recorder.ts";
+import { applyNamed, assertSamples } from "../../fixtures/apply-manifests.ts";
+import { assert, assertBytes, assertEqual, rejection } from "../../checkers/assertions.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import { fixturesOf } from "../../fixtures/fixtures.ts";
+import { keepsBytes } from "../../fixtures/kind-claims.ts";
+import { assertVerbsReject } from "../../checkers/verb-calls.ts";
+import { recordWatch } from "../../checkers/watch-recorder.ts";
 import {
   agree,
   anew,
@@ -25,7 +25,7 @@ import {
   scriptedWith,
   shorten,
   snapshot,
-} from "../../harness/lives/index.ts";
+} from "../../scenarios/index.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 import { assertVerbsWork } from "./verbs-work.ts";

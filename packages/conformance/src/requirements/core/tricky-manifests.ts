@@ -1,7 +1,7 @@
 /** One manifest in two formats, full of what careless translations lose. */
 
 import { type FormatAdapter, k8sJson, type ManifestValue, type ResourceRef } from "@engenho/sdk";
-import { assertEqual } from "../../harness/assertions.ts";
+import { assertEqual } from "../../checkers/assertions.ts";
 
 /** The resource that both are. */
 export const trickyReference: ResourceRef = {

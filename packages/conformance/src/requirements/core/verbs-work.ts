@@ -1,10 +1,10 @@
 /** Tries every verb that a backend has for what it does, not only for whether it answers. */
 
 import type { StoreBackend } from "@engenho/sdk";
-import { assert, assertEqual, assertRejects, assertResolves } from "../../harness/assertions.ts";
-import { fixturesOf } from "../../harness/fixtures.ts";
-import { recordWatch } from "../../harness/watch-recorder.ts";
-import { doesBoth, snapshots } from "../../harness/snapshot-claims.ts";
+import { assert, assertEqual, assertRejects, assertResolves } from "../../checkers/assertions.ts";
+import { fixturesOf } from "../../fixtures/fixtures.ts";
+import { recordWatch } from "../../checkers/watch-recorder.ts";
+import { doesBoth, snapshots } from "../../fixtures/snapshot-claims.ts";
 
 /** Writes a resource and takes it away again; fails unless each verb does its part. */
 export async function assertVerbsWork(backend: StoreBackend, when: string): Promise<void> {

@@ -1,8 +1,8 @@
 /** DUR: resources and stores that cannot be read, and what repairs them. */
 
-import { applyNamed } from "../../harness/apply-manifests.ts";
-import { assertRejects } from "../../harness/assertions.ts";
-import type { CheckContext } from "../../harness/check-context.ts";
+import { applyNamed } from "../../fixtures/apply-manifests.ts";
+import { assertRejects } from "../../checkers/assertions.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
 import {
   apply,
   createDamaged,
@@ -12,9 +12,9 @@ import {
   listDamaged,
   listElsewhere,
   scriptedWith,
-} from "../../harness/lives/index.ts";
-import { restores } from "../../harness/snapshot-claims.ts";
-import type { Damage } from "../../harness/subject.ts";
+} from "../../scenarios/index.ts";
+import { restores } from "../../fixtures/snapshot-claims.ts";
+import type { Damage } from "../../runner/subject.ts";
 import { durabilityMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 import { takesConditions } from "../takes-anything.ts";

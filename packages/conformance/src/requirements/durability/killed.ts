@@ -2,10 +2,10 @@
 
 import fc from "fast-check";
 import type { StoreBackend } from "@engenho/sdk";
-import { assertResolves } from "../../harness/assertions.ts";
-import type { CheckContext, Instance } from "../../harness/check-context.ts";
-import { fixturesOf } from "../../harness/fixtures.ts";
-import type { Script, ScriptCall } from "../../harness/kill/script.ts";
+import { assertResolves } from "../../checkers/assertions.ts";
+import type { CheckContext, Instance } from "../../runner/check-context.ts";
+import { fixturesOf } from "../../fixtures/fixtures.ts";
+import type { Script, ScriptCall } from "../../runner/kill/script.ts";
 import { durabilityMust } from "../chapters.ts";
 import { assertVerbsWork } from "../core/verbs-work.ts";
 import type { Requirement } from "../requirement.ts";

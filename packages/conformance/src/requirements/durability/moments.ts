@@ -1,9 +1,9 @@
 /** Ends a store at every moment of a write: at each step of a subject that has them, else at turns of the event loop. */
 
-import { assert, assertResolves } from "../../harness/assertions.ts";
-import type { CheckContext, Instance, StepListener } from "../../harness/check-context.ts";
-import { settleWithin } from "../../harness/deadline.ts";
-import { nextTurn } from "../../harness/next-turn.ts";
+import { assert, assertResolves } from "../../checkers/assertions.ts";
+import type { CheckContext, Instance, StepListener } from "../../runner/check-context.ts";
+import { settleWithin } from "../../runner/deadline.ts";
+import { nextTurn } from "../../runner/next-turn.ts";
 
 /** How a store ends. */
 export type End = "crash" | "cutPower";

@@ -1,11 +1,11 @@
 /** DUR: ends while a store is made, and while one is opened that had not ended well. */
 
-import type { CheckContext, Instance } from "../../harness/check-context.ts";
-import { assertResolves } from "../../harness/assertions.ts";
-import { isQuickLook } from "../../harness/check-settings.ts";
-import { awaitedLater } from "../../harness/lives/pause.ts";
-import { restores } from "../../harness/snapshot-claims.ts";
-import { recover, scriptedWith } from "../../harness/lives/index.ts";
+import type { CheckContext, Instance } from "../../runner/check-context.ts";
+import { assertResolves } from "../../checkers/assertions.ts";
+import { isQuickLook } from "../../runner/check-settings.ts";
+import { awaitedLater } from "../../scenarios/pause.ts";
+import { restores } from "../../fixtures/snapshot-claims.ts";
+import { recover, scriptedWith } from "../../scenarios/index.ts";
 import { durabilityMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 import { type EndingStore, openEnding } from "./moments.ts";

@@ -1,11 +1,11 @@
 /** DUR: an end at every moment of short sequences of writes, and what sudden ends leave of revisions and cursors. */
 
 import type { Capabilities } from "@engenho/sdk";
-import type { CheckContext } from "../../harness/check-context.ts";
-import { isQuickLook } from "../../harness/check-settings.ts";
-import { fixturesOf } from "../../harness/fixtures.ts";
-import { maxBodyBytesOf } from "../../harness/kind-claims.ts";
-import { longestValue } from "../../harness/large-manifests.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import { isQuickLook } from "../../runner/check-settings.ts";
+import { fixturesOf } from "../../fixtures/fixtures.ts";
+import { maxBodyBytesOf } from "../../fixtures/kind-claims.ts";
+import { longestValue } from "../../fixtures/large-manifests.ts";
 import {
   climb,
   fall,
@@ -16,9 +16,9 @@ import {
   resume,
   scriptedWith,
   spoil,
-} from "../../harness/lives/index.ts";
-import { mapConcurrently } from "../../harness/map-concurrently.ts";
-import { restores } from "../../harness/snapshot-claims.ts";
+} from "../../scenarios/index.ts";
+import { mapConcurrently } from "../../runner/map-concurrently.ts";
+import { restores } from "../../fixtures/snapshot-claims.ts";
 import { durabilityMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 import { type End, nameOf as nameOfEnd, openEnding } from "./moments.ts";

@@ -1,11 +1,11 @@
 /** What a small store holds, as values by name: what is compared after an end. */
 
 import { BackendError, encodeSnapshot, type StoreBackend } from "@engenho/sdk";
-import { assertEqual, assertResolves, fail, rejection } from "../../harness/assertions.ts";
-import type { Instance } from "../../harness/check-context.ts";
-import { fixturesOf, type Manifest } from "../../harness/fixtures.ts";
-import { assertKept } from "../../harness/kept-fields.ts";
-import { snapshotEntry } from "../../harness/snapshot-entry.ts";
+import { assertEqual, assertResolves, fail, rejection } from "../../checkers/assertions.ts";
+import type { Instance } from "../../runner/check-context.ts";
+import { fixturesOf, type Manifest } from "../../fixtures/fixtures.ts";
+import { assertKept } from "../../checkers/kept-fields.ts";
+import { snapshotEntry } from "../../fixtures/snapshot-entry.ts";
 
 /** The value of each resource that is there, by its name. */
 export type State = ReadonlyMap<string, string>;

@@ -1,7 +1,7 @@
 /** EXT: reads, watches and writes beside those of other clients. */
 
-import { Fixtures } from "../../harness/fixtures.ts";
-import { doesBoth } from "../../harness/snapshot-claims.ts";
+import { Fixtures } from "../../fixtures/fixtures.ts";
+import { doesBoth } from "../../fixtures/snapshot-claims.ts";
 import {
   alongside,
   calm,
@@ -29,7 +29,7 @@ import {
   times,
   undo,
   unseen,
-} from "../../harness/lives/index.ts";
+} from "../../scenarios/index.ts";
 import { externalMust, watches } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 

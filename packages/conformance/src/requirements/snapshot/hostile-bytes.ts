@@ -1,7 +1,7 @@
 /** Small byte strings that want to make a reader allocate, recurse or run on. */
 
 import type { ResourceRef } from "@engenho/sdk";
-import { CborSpelling, concat } from "../../harness/cbor-spellings.ts";
+import { CborSpelling, concat } from "../../fixtures/cbor-spellings.ts";
 
 /** How deep the nested ones are: far beyond what a recursive reader's stack bears. */
 const depth = 100_000;

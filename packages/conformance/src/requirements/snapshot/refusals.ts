@@ -8,19 +8,19 @@ import {
   type SnapshotEntry,
   type StoreBackend,
 } from "@engenho/sdk";
-import { fail } from "../../harness/assertions.ts";
-import { concat, CborSpelling } from "../../harness/cbor-spellings.ts";
-import type { CheckContext } from "../../harness/check-context.ts";
-import { Fixtures, fixturesOf, nativeManifest } from "../../harness/fixtures.ts";
-import { maxBodyBytesOf, takesClusterScope } from "../../harness/kind-claims.ts";
-import { largestTriedBody, limitedKinds } from "../../harness/large-manifests.ts";
-import { calm, follow, load, mark, scripted } from "../../harness/lives/index.ts";
-import type { Act } from "../../harness/lives/steps/act.ts";
-import { snapshotEntry } from "../../harness/snapshot-entry.ts";
+import { fail } from "../../checkers/assertions.ts";
+import { concat, CborSpelling } from "../../fixtures/cbor-spellings.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import { Fixtures, fixturesOf, nativeManifest } from "../../fixtures/fixtures.ts";
+import { maxBodyBytesOf, takesClusterScope } from "../../fixtures/kind-claims.ts";
+import { largestTriedBody, limitedKinds } from "../../fixtures/large-manifests.ts";
+import { calm, follow, load, mark, scripted } from "../../scenarios/index.ts";
+import type { Act } from "../../scenarios/steps/act.ts";
+import { snapshotEntry } from "../../fixtures/snapshot-entry.ts";
 import { snapshotMust } from "../chapters.ts";
 import { hostileSnapshots } from "./hostile-bytes.ts";
 import type { Requirement } from "../requirement.ts";
-import { restores } from "../../harness/snapshot-claims.ts";
+import { restores } from "../../fixtures/snapshot-claims.ts";
 
 export const snapshotRefusalRequirements: readonly Requirement[] = [
   snapshotMust({

@@ -1,9 +1,9 @@
 /** SNAP: what a snapshot is, what a restore does, and what others see of both. */
 
-import type { CheckContext } from "../../harness/check-context.ts";
-import { applySamples, assertSamples } from "../../harness/apply-manifests.ts";
-import { isQuickLook } from "../../harness/check-settings.ts";
-import { Fixtures } from "../../harness/fixtures.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import { applySamples, assertSamples } from "../../fixtures/apply-manifests.ts";
+import { isQuickLook } from "../../runner/check-settings.ts";
+import { Fixtures } from "../../fixtures/fixtures.ts";
 import {
   alike,
   beside,
@@ -27,11 +27,11 @@ import {
   straddle,
   times,
   write,
-} from "../../harness/lives/index.ts";
-import { paces } from "../../harness/lives/pause.ts";
+} from "../../scenarios/index.ts";
+import { paces } from "../../scenarios/pause.ts";
 import { snapshotMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
-import { doesBoth, restores, snapshots } from "../../harness/snapshot-claims.ts";
+import { doesBoth, restores, snapshots } from "../../fixtures/snapshot-claims.ts";
 import { bringsOwn } from "../takes-anything.ts";
 
 export const snapshotRestoreRequirements: readonly Requirement[] = [

@@ -1,14 +1,14 @@
 /** SNAP: which spellings of a snapshot are read. */
 
 import { type ResourceRef, formatReference } from "@engenho/sdk";
-import { assert, assertBytes, assertEqual } from "../../harness/assertions.ts";
-import { CborSpelling } from "../../harness/cbor-spellings.ts";
-import type { CheckContext } from "../../harness/check-context.ts";
-import { fixturesOf, type Manifest } from "../../harness/fixtures.ts";
-import { formatsOf, keepsBytes, takesClusterScope } from "../../harness/kind-claims.ts";
+import { assert, assertBytes, assertEqual } from "../../checkers/assertions.ts";
+import { CborSpelling } from "../../fixtures/cbor-spellings.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import { fixturesOf, type Manifest } from "../../fixtures/fixtures.ts";
+import { formatsOf, keepsBytes, takesClusterScope } from "../../fixtures/kind-claims.ts";
 import { snapshotMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
-import { restores } from "../../harness/snapshot-claims.ts";
+import { restores } from "../../fixtures/snapshot-claims.ts";
 
 export const snapshotSpellingRequirements: readonly Requirement[] = [
   snapshotMust({

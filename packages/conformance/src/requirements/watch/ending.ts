@@ -1,11 +1,11 @@
 /** WATCH: how a watch ends. */
 
 import type { StoreBackend, WatchEvent, WatchOptions } from "@engenho/sdk";
-import { applyNamed } from "../../harness/apply-manifests.ts";
-import { assertEqual, assertRejects, fail } from "../../harness/assertions.ts";
-import type { CheckContext } from "../../harness/check-context.ts";
-import { fixturesOf } from "../../harness/fixtures.ts";
-import { recordWatch, type WatchRecorder } from "../../harness/watch-recorder.ts";
+import { applyNamed } from "../../fixtures/apply-manifests.ts";
+import { assertEqual, assertRejects, fail } from "../../checkers/assertions.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import { fixturesOf } from "../../fixtures/fixtures.ts";
+import { recordWatch, type WatchRecorder } from "../../checkers/watch-recorder.ts";
 import { watchMust } from "../chapters.ts";
 import { canFail, failStore } from "../fail-store.ts";
 import type { Requirement } from "../requirement.ts";

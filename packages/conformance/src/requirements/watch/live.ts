@@ -1,7 +1,7 @@
 /** WATCH: what a watch delivers, from its initial state to resumes and resets. */
 
 import type { Capabilities } from "@engenho/sdk";
-import { Fixtures } from "../../harness/fixtures.ts";
+import { Fixtures } from "../../fixtures/fixtures.ts";
 import {
   alike,
   anew,
@@ -38,7 +38,7 @@ import {
   translate,
   unload,
   write,
-} from "../../harness/lives/index.ts";
+} from "../../scenarios/index.ts";
 import { watchMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 import { takesAnything } from "../takes-anything.ts";

@@ -3,7 +3,7 @@
  * got, on a register with concrete revisions. It shares no code with the checker but the type of operations.
  */
 
-import type { Operation } from "../../../src/harness/linearizability/operation.ts";
+import type { Operation } from "../../../src/checkers/linearizability/operation.ts";
 
 interface Present {
   readonly body: string;

@@ -1,7 +1,7 @@
 /** Checkers with one bug each: a sound one that is shown something else, or says something else. */
 
-import { checkLinearizability } from "../../../src/harness/linearizability/check-linearizability.ts";
-import type { Operation } from "../../../src/harness/linearizability/operation.ts";
+import { checkLinearizability } from "../../../src/checkers/linearizability/check-linearizability.ts";
+import type { Operation } from "../../../src/checkers/linearizability/operation.ts";
 
 /** Says whether a history has an order. */
 export type Checker = (history: readonly Operation[]) => "ok" | "illegal" | "unknown";

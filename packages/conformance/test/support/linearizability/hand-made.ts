@@ -1,6 +1,6 @@
 /** Histories by hand: those that have an order, and those that have none. */
 
-import type { Operation } from "../../../src/harness/linearizability/operation.ts";
+import type { Operation } from "../../../src/checkers/linearizability/operation.ts";
 import {
   apply,
   conflict,

@@ -4,7 +4,7 @@ import type {
   Operation,
   OperationInput,
   OperationResult,
-} from "../../../src/harness/linearizability/operation.ts";
+} from "../../../src/checkers/linearizability/operation.ts";
 
 /** One operation of the resource `a`; `from` and `to` are its call and return. */
 export function did(

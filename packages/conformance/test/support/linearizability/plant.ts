@@ -1,6 +1,6 @@
 /** Violations that no order can explain, because of how they are made. The histories have unique bodies. */
 
-import type { Operation } from "../../../src/harness/linearizability/operation.ts";
+import type { Operation } from "../../../src/checkers/linearizability/operation.ts";
 import type { Random } from "./random.ts";
 
 /** Makes a legal history illegal; undefined if it has no place for this violation. */

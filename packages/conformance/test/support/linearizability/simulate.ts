@@ -4,7 +4,7 @@ import type {
   Operation,
   OperationInput,
   OperationResult,
-} from "../../../src/harness/linearizability/operation.ts";
+} from "../../../src/checkers/linearizability/operation.ts";
 import type { Random } from "./random.ts";
 
 /** What goes on in a simulation. */

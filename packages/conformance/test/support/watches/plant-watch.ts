@@ -1,12 +1,12 @@
 /** What a watch can do wrong, done to one that told the truth. */
 
-import type { Operation } from "../../../src/harness/linearizability/operation.ts";
+import type { Operation } from "../../../src/checkers/linearizability/operation.ts";
 import type {
   ObservedChange,
   ObservedEvent,
   ObservedWatch,
-} from "../../../src/harness/watches/observed-watch.ts";
-import type { WatchRule } from "../../../src/harness/watches/watch-violation.ts";
+} from "../../../src/checkers/watches/observed-watch.ts";
+import type { WatchRule } from "../../../src/checkers/watches/watch-violation.ts";
 import type { Random } from "../linearizability/random.ts";
 import type { Watched } from "./simulate-watches.ts";
 

@@ -1,11 +1,11 @@
 /** Watches that tell what happened: some begin late, some start over in the middle, some go on from another one's events. */
 
-import type { Operation } from "../../../src/harness/linearizability/operation.ts";
+import type { Operation } from "../../../src/checkers/linearizability/operation.ts";
 import type {
   ObservedEvent,
   ObservedWatch,
   ShownResource,
-} from "../../../src/harness/watches/observed-watch.ts";
+} from "../../../src/checkers/watches/observed-watch.ts";
 import type { Random } from "../linearizability/random.ts";
 import { simulate, type SimulatedChange } from "../linearizability/simulate.ts";
 

@@ -1,0 +1,95 @@
+/** Whether what a read gives is what the store has to keep, as closely as its fidelity promises. */
+
+import { inspect, isDeepStrictEqual } from "node:util";
+import {
+  k8sJson,
+  k8sYaml,
+  type Resource,
+  type ResourceFormat,
+  type StoreBackend,
+} from "@engenho/sdk";
+import { assertBytes, assertEqual, assertReference, fail, show } from "../checkers/assertions.ts";
+import { fixturesOf } from "../fixtures/fixtures.ts";
+import { assertManifestKept } from "../checkers/kept-fields.ts";
+import { keepsBytes } from "../fixtures/kind-claims.ts";
+import type { Entry } from "./drafts.ts";
+
+const isText = (format: ResourceFormat | undefined): boolean =>
+  format === "yaml" || format === "json";
+
+/** The format that a list gives an entry in. A get gives it in the format asked for, or not at all. */
+export function formatShown(
+  { format, isUntranslatable }: Entry,
+  asked: ResourceFormat,
+): ResourceFormat {
+  const isOwn = asked === "native" || asked === format;
+  return isOwn || (isText(asked) && isText(format) && !isUntranslatable)
+    ? asked
+    : (format ?? "native");
+}
+
+/** Fails unless a read in this format shows the entry. */
+export function assertShows(
+  backend: StoreBackend,
+  entry: Entry,
+  asked: ResourceFormat,
+  read: Resource,
+  what: string,
+): void {
+  const { ref, payload, envelope } = entry;
+  assertReference(read.ref, ref, what);
+  const format = formatShown(entry, asked);
+  assertEqual(read.format, format, `${what}: format`);
+  if (!keepsBytes(backend.capabilities, ref.kind)) {
+    const applied = { format, body: payload };
+    if (format === entry.format) assertManifestKept(backend, applied, read, `${what} (CORE-019)`);
+    else assertEqual(fixturesOf(backend).valueOf(read), entry.value, `${what}: value (CORE-019)`);
+  } else if (format === "native") assertBytes(read.body, envelope, `${what} (CORE-064)`);
+  else if (format === entry.format) assertBytes(read.body, payload, `${what} (CORE-061)`);
+  else if (!isKnown(translations.get(entry), read.body)) {
+    assertSameValue(
+      parsed(format, read.body),
+      parsed(entry.format, payload),
+      `${what}, translated from ${entry.format} (CORE-062): `,
+    );
+    translations.set(entry, new Uint8Array(read.body));
+  }
+}
+
+/** Translations that were found right: parsing is most of what a comparison costs. */
+const translations = new WeakMap<Entry, Uint8Array>();
+const isKnown = (known: Uint8Array | undefined, body: Uint8Array): boolean =>
+  known !== undefined && Buffer.compare(known, body) === 0;
+
+const brief = { depth: 0, breakLength: Infinity, maxStringLength: 100 };
+
+/** Names the innermost part that differs. */
+function assertSameValue(read: unknown, applied: unknown, path: string): void {
+  if (isDeepStrictEqual(read, applied)) return;
+  const [found, wanted] = [read, applied].map((value) =>
+    Array.isArray(value) ? new Map(value.entries()) : value,
+  );
+  if (found instanceof Map && wanted instanceof Map)
+    for (const [key, value] of wanted) assertSameValue(found.get(key), value, `${path}.${key}`);
+  fail(`${path} was applied as ${inspect(applied, brief)} and reads as ${inspect(read, brief)}`);
+}
+
+/** The same as a question. */
+export function showsEntry(...given: Parameters<typeof assertShows>): boolean {
+  const [{ capabilities }, { ref, envelope }, asked, { body }] = given;
+  if (asked === "native" && keepsBytes(capabilities, ref.kind)) return isKnown(envelope, body);
+  try {
+    assertShows(...given);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+function parsed(format: ResourceFormat | undefined, body: Uint8Array): unknown {
+  try {
+    return [k8sJson, k8sYaml].find((adapter) => adapter.format === format)?.parse?.(body);
+  } catch {
+    return `no ${format} at all: ${show(body)}`;
+  }
+}
