@@ -36,7 +36,7 @@ function usageFault(): string | undefined {
   }
   const isPart = size !== "full" || values.only !== undefined;
   if (!values.write || !isPart) return undefined;
-  return "--write takes the place of a suite's results in BENCHMARKS.md: run it on whole suites, in full size.";
+  return "--write takes the place of a suite's results in docs/benchmarks.md: run it on whole suites, in full size.";
 }
 
 async function run(names: readonly string[]): Promise<void> {
@@ -68,7 +68,10 @@ async function run(names: readonly string[]): Promise<void> {
   writeFileSync("reports/bench.json", `${JSON.stringify(report, null, 2)}\n`);
   console.log(`${barsLine(suites)}. Report: reports/bench.json`);
   if (values.write) {
-    writeFileSync("BENCHMARKS.md", withResults(readFileSync("BENCHMARKS.md", "utf8"), report));
+    writeFileSync(
+      "docs/benchmarks.md",
+      withResults(readFileSync("docs/benchmarks.md", "utf8"), report),
+    );
   }
 }
 

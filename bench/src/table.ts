@@ -1,4 +1,4 @@
-/** The results as rows of text: for the terminal, and for BENCHMARKS.md. */
+/** The results as rows of text: for the terminal, and for docs/benchmarks.md. */
 
 import type { Bar } from "./bench-case.ts";
 import type { CaseResult, Row, SuiteResult } from "./results.ts";

@@ -1,4 +1,4 @@
-/** Puts results into BENCHMARKS.md: a section for each suite, between marks that stand there for it. */
+/** Puts results into docs/benchmarks.md: a section for each suite, between marks that stand there for it. */
 
 import type { BenchReport, SuiteResult } from "./results.ts";
 import { barsLine, markdownTable } from "./table.ts";
@@ -14,7 +14,7 @@ function withSuite(document: string, suite: SuiteResult, report: BenchReport): s
   const from = document.indexOf(begin);
   const to = document.indexOf(end);
   if (from === -1 || to < from) {
-    throw new Error(`BENCHMARKS.md has no place for the results of ${suite.name}: ${begin}`);
+    throw new Error(`docs/benchmarks.md has no place for the results of ${suite.name}: ${begin}`);
   }
   const section = [howMeasured(suite, report), "", ...markdownTable(suite)].join("\n");
   return `${document.slice(0, from + begin.length)}\n\n${section}\n\n${document.slice(to)}`;

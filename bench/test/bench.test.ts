@@ -151,8 +151,8 @@ test("manifests have 1 KB each and no two are alike", () => {
   expect(texts.size).toBe(3_000);
 });
 
-test("results go between the marks of their suite in BENCHMARKS.md, whatever stands there", () => {
-  const document = readFileSync(join(import.meta.dirname, "../../BENCHMARKS.md"), "utf8");
+test("results go between the marks of their suite in docs/benchmarks.md, whatever stands there", () => {
+  const document = readFileSync(join(import.meta.dirname, "../../docs/benchmarks.md"), "utf8");
   const report: BenchReport = {
     schema: "engenho.bench/v1",
     date: "2001-02-03T04:05:06.000Z",

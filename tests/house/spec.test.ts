@@ -1,4 +1,4 @@
-/** The pages name requirements and error codes that there are, and SPEC.md's lists have every requirement. */
+/** The pages name requirements and error codes that there are, and docs/specification.md's lists have every requirement. */
 
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -61,6 +61,8 @@ describe("npm run spec", () => {
     const spec = mark("requirements from CORE-010");
     expect(() => withLists(spec, [requirement("CORE-009")])).toThrow("no list for CORE-009");
     expect(() => withLists(spec, [requirement("DUR-011")])).toThrow("no list for DUR-011");
-    expect(() => withLists(mark("requirements"), [])).toThrow('SPEC.md asks for "requirements"');
+    expect(() => withLists(mark("requirements"), [])).toThrow(
+      'docs/specification.md asks for "requirements"',
+    );
   });
 });

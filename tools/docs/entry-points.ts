@@ -9,6 +9,8 @@ export interface EntryPoint {
   readonly specifier: string;
   /** The name of its package: `@engenho/sdk`. */
   readonly packageName: string;
+  /** The directory of its package. */
+  readonly directory: string;
   /** The path of its source. */
   readonly source: string;
   /** The path of its package's README, for the package's main entry point. */
@@ -33,6 +35,6 @@ function ofPackage({ directory, manifest }: PublishedPackage): readonly EntryPoi
     const source = target["@engenho/source"] ?? foreignSources[specifier];
     if (source === undefined) throw new Error(`${specifier} names no source`);
     const readme = subpath === "." ? join(directory, "README.md") : undefined;
-    return [{ specifier, packageName, source: join(directory, source), readme }];
+    return [{ specifier, packageName, directory, source: join(directory, source), readme }];
   });
 }

@@ -1,9 +1,10 @@
 /**
- * Makes the reference pages in reports/docs; with `--check` only looks. An undocumented export, a broken
- * link, any warning fails.
+ * Generates the API reference in reports/docs. With `--check [PATH…]` it only validates, and paths limit it to the
+ * packages that contain them. An undocumented export, a broken link or any other warning fails the run.
  */
 
-import { join } from "node:path";
+import { join, resolve } from "node:path";
+import { parseArgs } from "node:util";
 import { Application, Converter, OptionDefaults, type SourceReference } from "typedoc";
 import { documents } from "./documents.ts";
 import { entryPoints } from "./entry-points.ts";
@@ -12,7 +13,13 @@ import { titleDocuments } from "./title-documents.ts";
 
 const repository = join(import.meta.dirname, "../..");
 const output = join(repository, "reports/docs");
-const points = entryPoints(repository);
+const { values, positionals } = parseArgs({
+  options: { check: { type: "boolean", default: false } },
+  allowPositionals: true,
+});
+const isWholeRepository = positionals.length === 0;
+const points = entryPoints(repository).filter(({ directory }) => isSelected(directory));
+if (points.length === 0) process.exit(0);
 const packageNames = [...new Set(points.map(({ packageName }) => packageName))];
 
 const app = await Application.bootstrap({
@@ -20,8 +27,9 @@ const app = await Application.bootstrap({
   entryPoints: points.map(({ source }) => source),
   tsconfig: join(import.meta.dirname, "tsconfig.json"),
   basePath: repository,
-  readme: join(repository, "README.md"),
-  projectDocuments: documents(repository),
+  readme: isWholeRepository ? join(repository, "README.md") : "none",
+  projectDocuments: isWholeRepository ? documents(repository) : [],
+  alwaysCreateEntryPointModule: true,
   excludeExternals: true,
   // `tsc -b` checks the types, several times as fast.
   skipErrorChecking: true,
@@ -30,9 +38,10 @@ const app = await Application.bootstrap({
   sourceLinkTemplate: "{path}",
   validation: {
     notExported: false, // below
-    invalidLink: true,
-    invalidPath: true,
-    rewrittenLink: true,
+    // Links cross packages, so they can only be resolved when all packages are loaded.
+    invalidLink: isWholeRepository,
+    invalidPath: isWholeRepository,
+    rewrittenLink: isWholeRepository,
     notDocumented: true,
     unusedMergeModuleWith: true,
   },
@@ -78,7 +87,12 @@ if (project !== undefined) {
     project.packageName = name;
     app.validate(project);
   }
-  if (!process.argv.includes("--check")) await app.generateDocs(project, output);
+  if (!values.check) await app.generateDocs(project, output);
 }
 const problems = app.logger.errorCount + app.logger.warningCount;
 process.exitCode = project === undefined || problems > 0 ? 1 : 0;
+
+function isSelected(packageDirectory: string): boolean {
+  if (isWholeRepository) return true;
+  return positionals.some((path) => `${resolve(path)}/`.startsWith(`${packageDirectory}/`));
+}

@@ -31,16 +31,29 @@ const SPEC = ["node", "--conditions=@engenho/source", "tools/spec/main.ts"];
 /** The compiler and the linter's types are Go programs, which by default spend a sixth of their time collecting garbage. */
 const lessCollecting = { GOGC: "400" };
 
-/** Two tools at a time is what two cores bear; the slow ones come first. @type {readonly Step[]} */
-const checks = [
-  { name: "types", command: ["tsc", "-b"], environment: lessCollecting },
-  { name: "lint", command: ["oxlint", "--deny-warnings"], environment: lessCollecting },
-  { name: "descriptions", command: ["node", "tools/docs/main.ts", "--check"] },
-  { name: "unused files, exports and dependencies", command: ["knip", "--cache"] },
-  { name: "house rules", command: ["node", "tools/check/main.ts"] },
-  { name: "lists of SPEC.md", command: [...SPEC, "--check"] },
-  { name: "format", command: ["oxfmt", "--check"] },
-];
+/**
+ * The static checks, slowest first.
+ * @param {readonly string[]} paths Limits the two slow checks, lint and doc comments, to these paths. Empty: no limit.
+ * @returns {readonly Step[]}
+ */
+function checks(paths = []) {
+  return [
+    { name: "types", command: ["tsc", "-b"], environment: lessCollecting },
+    {
+      name: "lint",
+      command: ["oxlint", "--deny-warnings", "--no-error-on-unmatched-pattern", ...paths],
+      environment: lessCollecting,
+    },
+    {
+      name: "doc comments and links",
+      command: ["node", "tools/docs/main.ts", "--check", ...paths],
+    },
+    { name: "unused files, exports and dependencies", command: ["knip", "--cache"] },
+    { name: "house rules", command: ["node", "tools/check/main.ts"] },
+    { name: "generated lists of the specification", command: [...SPEC, "--check"] },
+    { name: "format", command: ["oxfmt", "--check"] },
+  ];
+}
 
 /** @type {Step} */
 const build = { name: "build", command: ["node", "tools/build.ts"], environment: lessCollecting };
@@ -122,7 +135,7 @@ export const tasks = {
       },
     ],
   ],
-  check: () => [checks],
+  check: (passedArguments) => [checks(passedArguments)],
   "rust-vectors": () => [
     [
       {
@@ -141,15 +154,11 @@ export const tasks = {
   bench: (passedArguments) => [
     [bench(passedArguments)],
     passedArguments.includes("--write")
-      ? [{ name: "format", command: ["oxfmt", "BENCHMARKS.md"] }]
+      ? [{ name: "format", command: ["oxfmt", "docs/benchmarks.md"] }]
       : [],
   ],
   mutants: (passedArguments) => [[mutants(passedArguments)]],
   pack: () => [[build], [{ name: "tarballs in packs/", command: packAll() }]],
-  sizes: (passedArguments) => [
-    [build],
-    [{ name: "sizes", command: ["node", "tools/sizes/main.ts", ...passedArguments], live: true }],
-  ],
   release: (passedArguments) => [
     [build],
     [
@@ -162,7 +171,7 @@ export const tasks = {
   ],
   // What takes hours for certainty: everything at full size, one after another.
   soak: () => [
-    checks,
+    checks(),
     [build],
     [servers],
     [
@@ -178,14 +187,14 @@ export const tasks = {
     [faults(["raft", "--minutes", "10"])],
   ],
   spec: () => [
-    [{ name: "lists of SPEC.md", command: SPEC }],
+    [{ name: "lists of docs/specification.md", command: SPEC }],
     [{ name: "format", command: ["oxfmt", "packages/conformance/src/cli/explain"] }],
   ],
   testbed: (passedArguments) => [
     [{ name: "testbed", command: ["node", TESTBED, ...passedArguments], live: true }],
   ],
   test: (passedArguments) => [
-    checks,
+    checks(),
     [build],
     [servers],
     [

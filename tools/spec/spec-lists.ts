@@ -1,4 +1,4 @@
-/** Fills in the lists of SPEC.md: the requirements of each section, and the mutants that prove them. */
+/** Fills in the lists of docs/specification.md: the requirements of each section, and the mutants that prove them. */
 
 import { type Requirement, requirements } from "../../packages/conformance/src/index.ts";
 import { mutants } from "../../packages/conformance-mutants/src/index.ts";
@@ -17,7 +17,7 @@ export function withLists(spec: string, all: readonly Requirement[] = requiremen
     const first = firstId(what);
     if (first === undefined && what !== "mutants")
       throw new Error(
-        `SPEC.md asks for "${what}": it can have "mutants" or "requirements from CORE-001"`,
+        `docs/specification.md asks for "${what}": it can have "mutants" or "requirements from CORE-001"`,
       );
     const items = first === undefined ? all.map(mutantItem) : (lists.get(first) ?? []).map(item);
     return `${line}\n${items.join("\n")}\n`;
@@ -37,7 +37,7 @@ function listOf(id: string, firsts: readonly string[]): string {
     .at(-1);
   if (found === undefined)
     throw new Error(
-      `SPEC.md has no list for ${id}: put <!-- npm run spec: requirements from ${id} --> where it belongs`,
+      `docs/specification.md has no list for ${id}: put <!-- npm run spec: requirements from ${id} --> where it belongs`,
     );
   return found;
 }

@@ -1,4 +1,4 @@
-/** Sound backends that claim less than most, or are slower: the external profile asks no more of them than SPEC.md. */
+/** Sound backends that claim less than most, or are slower: the external profile asks no more of them than docs/specification.md. */
 
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { requirements } from "@engenho/conformance";

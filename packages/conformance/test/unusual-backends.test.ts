@@ -1,4 +1,4 @@
-/** Sound backends that are free where SPEC.md leaves them free: each of them conforms. */
+/** Sound backends that are free where docs/specification.md leaves them free: each of them conforms. */
 
 import { createInMemoryBackend, type StoreBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";

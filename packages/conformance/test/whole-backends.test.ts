@@ -1,4 +1,4 @@
-/** Backends that do not come from createBackend: free where SPEC.md leaves them free, and judged where it does not. */
+/** Backends that do not come from createBackend: free where docs/specification.md leaves them free, and judged where it does not. */
 
 import {
   BackendError,

@@ -1,6 +1,6 @@
 /**
  * Mutants by a model that knew the contract and not the suite: one bug each, taken from a sentence of the contract. How
- * many of them the suite killed at first stands in SPEC.md, under "Mutants"; what it missed was mended in the suite.
+ * many of them the suite killed at first stands in docs/specification.md, under "Mutants"; what it missed was mended in the suite.
  */
 
 import type { Mutant } from "../mutant.ts";

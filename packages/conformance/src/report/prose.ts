@@ -1,4 +1,4 @@
-/** Reads the sentences of SPEC.md, in which code stands between backticks. */
+/** Reads the sentences of docs/specification.md, in which code stands between backticks. */
 
 /** A piece of a sentence. */
 export interface Piece {

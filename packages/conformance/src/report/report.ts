@@ -22,7 +22,7 @@ export interface RequirementReport {
   readonly provisional?: true;
   /** The profile that it counts for. */
   readonly profile: Profile;
-  /** Its sentence in SPEC.md. */
+  /** Its sentence in docs/specification.md. */
   readonly title: string;
   /** How it came out. */
   readonly status: RequirementStatus;

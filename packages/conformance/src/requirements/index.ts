@@ -1,4 +1,4 @@
-/** Every requirement of contract 1, in the order of SPEC.md. */
+/** Every requirement of contract 1, in the order of docs/specification.md. */
 
 import { concurrencyHistoryRequirements } from "./concurrency/histories.ts";
 import { abortRequirements } from "./core/abort.ts";

@@ -7,7 +7,7 @@ import type { Subject } from "../runner/subject.ts";
 /** The groups that a backend conforms to one by one. */
 export type Profile = "core" | "watch" | "snapshot" | "concurrency" | "durability" | "external";
 
-/** One numbered sentence of the contract, with all that is known about it: SPEC.md's lists are made of these. */
+/** One numbered sentence of the contract, with all that is known about it: docs/specification.md's lists are made of these. */
 export interface Requirement {
   /** `CORE-001`: stable, never used again for another sentence. */
   readonly id: string;

@@ -52,7 +52,7 @@ export interface Diagnostics {
 
 /**
  * A store of resources. Every failure is a rejected promise with a `BackendError` (an argument of
- * the wrong type rejects with a TypeError); nothing throws synchronously. SPEC.md has the numbered
+ * the wrong type rejects with a TypeError); nothing throws synchronously. docs/specification.md has the numbered
  * requirements behind each sentence here.
  */
 export interface StoreBackend extends AsyncDisposable {

@@ -69,7 +69,7 @@ function entryLine(report: Report, { subjects, result }: Entry): Markup {
   return markup`<div><dt>${names}<b class="${outcome}">${outcomeWords[outcome]}</b></dt><dd>${notes}</dd></div>`;
 }
 
-/** A sentence of SPEC.md, with its code. */
+/** A sentence of docs/specification.md, with its code. */
 export function sentence(title: string): readonly Markup[] {
   return pieces(title).map(({ text, isCode }) =>
     isCode ? markup`<code>${text}</code>` : markup`${text}`,
