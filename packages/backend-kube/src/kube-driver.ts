@@ -77,8 +77,22 @@ export function kubeDriver(sources: Sources, parts: StoreParts): Driver {
       }
     },
 
-    remove: async (ref, expected) =>
-      new ObjectClient(await sources.of(ref), ref, parts).remove(expected),
+    remove: async (ref, expected, _signal, options) =>
+      new ObjectClient(await sources.of(ref), ref, parts).remove(expected, options?.wait ?? true),
+
+    async apiResources(signal) {
+      return (await sources.discover(signal)).map((served) => ({
+        group: served.group,
+        versions: served.versions,
+        kind: served.objectKind,
+        referenceKind: served.kind,
+        plural: served.plural,
+        singular: served.singular ?? "",
+        shortNames: served.shortNames ?? [],
+        categories: served.categories ?? [],
+        namespaced: served.isNamespaced,
+      }));
+    },
 
     async sync(signal) {
       await sources.discover(signal);

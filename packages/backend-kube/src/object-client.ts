@@ -60,7 +60,7 @@ export class ObjectClient {
     }
   }
 
-  async remove(expected: Expected): Promise<Written> {
+  async remove(expected: Expected, wait: boolean): Promise<Written> {
     const { client, feed } = this.#parts;
     for (let attempt = 1; ; attempt++) {
       const found = await this.#find(expected, attempt, false);
@@ -69,7 +69,7 @@ export class ObjectClient {
       const options = { propagationPolicy: "Background", preconditions: preconditionsOf(found) };
       const body = JSON.stringify({ apiVersion: "v1", kind: "DeleteOptions", ...options });
       const { status, text } = await client.ask({ method: "DELETE", path: this.#path(), body });
-      if (status < 300) return this.#removed(JSON.parse(text) as KubeObject, found);
+      if (status < 300) return this.#removed(JSON.parse(text) as KubeObject, found, wait);
       if ((status !== 409 && status !== 404) || attempt >= mostAttempts)
         throw apiError(status, text, "unknown");
     }
@@ -90,7 +90,13 @@ export class ObjectClient {
   }
 
   /** Waits until the watch shows a delete. The answer is a Status if the object is gone, and else the object. */
-  async #removed({ metadata }: KubeObject, { uid, version }: KnownObject): Promise<Written> {
+  async #removed(
+    { metadata }: KubeObject,
+    { uid, version }: KnownObject,
+    wait: boolean,
+  ): Promise<Written> {
+    if (!wait && metadata.finalizers?.length)
+      throw new BackendError("timeout", "the object is being deleted", { outcome: "pending" });
     const source = this.#source;
     // A watch that has yet to show the object has not shown its end.
     const isGone = () => source.version > version && source.known(this.#ref)?.uid !== uid;

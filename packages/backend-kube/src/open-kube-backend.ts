@@ -67,7 +67,8 @@ export async function openWithPrefix(
         reads,
         formats: ["yaml", "json"],
         maxBodyBytes,
-        kinds: [...domains, ...later.map((kind) => ({ kind }))],
+        kinds: [...domains, ...later.map((kind) => ({ kind, managed: "objects" as const }))],
+        defaultNamespace: access.namespace || "default",
       },
     });
   } catch (error) {

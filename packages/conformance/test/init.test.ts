@@ -158,7 +158,7 @@ test("the scaffolded backend is conformant, with nothing skipped", async () => {
 /** What a Map has no use for. */
 const namedOnly = [
   ...(["changes", "sync", "syncResource", "mintRevision", "confirm"] as const),
-  ...(["check", "restoreOrder", "live"] as const),
+  ...(["check", "restoreOrder", "live", "mustKeep", "checkReadable", "apiResources"] as const),
 ] as const;
 
 test("the scaffolded driver has, and explains, every method of a Driver, or names it", () => {

@@ -17,6 +17,9 @@ export interface ServedKind {
   /** That are served, the preferred one first. */
   readonly versions: readonly string[];
   readonly isNamespaced: boolean;
+  readonly singular?: string;
+  readonly shortNames?: readonly string[];
+  readonly categories?: readonly string[];
 }
 
 /** `APIGroupDiscoveryList` of `apidiscovery.k8s.io/v2`. */
@@ -30,6 +33,9 @@ interface Discovery {
         readonly responseKind?: { readonly kind: string };
         readonly scope: "Namespaced" | "Cluster";
         readonly verbs: readonly string[];
+        readonly singularResource?: string;
+        readonly shortNames?: readonly string[];
+        readonly categories?: readonly string[];
       }[];
     }[];
   }[];
@@ -76,8 +82,8 @@ export function domainOf(served: ServedKind, defaultNamespace: string): KindDoma
   const { kind, group, isNamespaced } = served;
   const names = groupsOfPathNames.has(group) ? "[^/%]+" : subdomain;
   return isNamespaced
-    ? { kind, scope: "namespaced", defaultNamespace, names }
-    : { kind, scope: "cluster", names };
+    ? { kind, scope: "namespaced", defaultNamespace, names, managed: "objects" }
+    : { kind, scope: "cluster", names, managed: "objects" };
 }
 
 /** The path of a kind's objects, in one version: those of one namespace, or of all. */
@@ -98,14 +104,32 @@ function storedKinds(answer: ApiAnswer): readonly ServedKind[] {
     const isForeign = group.includes(".") && !group.endsWith(".k8s.io");
     const found = new Map<string, ServedKind>();
     for (const { version, resources = [] } of versions)
-      for (const { resource: plural, responseKind, scope, verbs } of resources) {
+      for (const {
+        resource: plural,
+        responseKind,
+        scope,
+        verbs,
+        singularResource,
+        shortNames = [],
+        categories = [],
+      } of resources) {
         const objectKind = responseKind?.kind;
         if (objectKind === undefined || !neededVerbs.every((verb) => verbs.includes(verb)))
           continue;
         const isNamespaced = scope === "Namespaced";
         const kind = isForeign ? `${objectKind}.${group}` : objectKind;
         const served = [...(found.get(plural)?.versions ?? []), version];
-        found.set(plural, { kind, objectKind, group, plural, isNamespaced, versions: served });
+        found.set(plural, {
+          kind,
+          objectKind,
+          group,
+          plural,
+          isNamespaced,
+          versions: served,
+          singular: singularResource || objectKind.toLowerCase(),
+          shortNames,
+          categories,
+        });
       }
     return [...found.values()];
   });

@@ -19,6 +19,7 @@ const isPattern: Test = (value) => {
     return false;
   }
 };
+const isManaged: Test = oneOf(undefined, "objects", "status");
 const isBoolean: Test = (value) => typeof value === "boolean";
 
 const shape: Readonly<Record<keyof Capabilities, Test>> = {
@@ -37,10 +38,14 @@ const shape: Readonly<Record<keyof Capabilities, Test>> = {
   maxBodyBytes: (value) => Number.isSafeInteger(value) && (value as number) > 0,
   position: oneOf(undefined, true, false),
   selection: oneOf(undefined, true, false),
+  defaultNamespace: (value) => value === undefined || (typeof value === "string" && value !== ""),
   kinds: (value) =>
     value === "any" ||
     (Array.isArray(value) &&
-      value.every((domain) => typeof domain?.kind === "string" && isPattern(domain.names))),
+      value.every(
+        (domain) =>
+          typeof domain?.kind === "string" && isPattern(domain.names) && isManaged(domain.managed),
+      )),
 };
 
 /** What is wrong with the shape of these claims, in one line; undefined if nothing is. */

@@ -4,6 +4,7 @@ import {
   BackendError,
   type ApplyResult,
   type Capabilities,
+  type DeleteOptions,
   type Diagnostics,
   type ListOptions,
   type LiveState,
@@ -33,7 +34,7 @@ import {
 import { checkSnapshot } from "./writes/check-snapshot.ts";
 import type { Domain } from "./domain.ts";
 import { draftApply } from "./writes/draft-apply.ts";
-import type { Driver } from "./driver.ts";
+import type { Driver, ReadScope } from "./driver.ts";
 import type { Entry } from "./cache/entry.ts";
 import type { ChangeStream } from "./changes/change-stream.ts";
 import type { CacheUpdater } from "./changes/cache-updater.ts";
@@ -47,6 +48,7 @@ import { nextTurn } from "./async/next-turn.ts";
 import { settledWithin } from "./async/timeout.ts";
 import { refuseAborted, unlessAborted } from "./async/unless-aborted.ts";
 import type { WatchScope } from "./watch/watch-stream.ts";
+import { withoutEffect } from "./without-effect.ts";
 import { Writer } from "./writes/writer.ts";
 
 /** How many live events may wait for a slow reader. */
@@ -73,6 +75,8 @@ export class CoreBackend implements StoreBackend {
   readonly capabilities: Capabilities;
   /** Not there where the driver has none. */
   declare readonly live?: NonNullable<StoreBackend["live"]>;
+  declare readonly apiResources?: NonNullable<StoreBackend["apiResources"]>;
+  declare readonly wouldKeep?: NonNullable<StoreBackend["wouldKeep"]>;
   readonly #driver: Driver;
   readonly #state: StoreState;
   readonly #closeTimeoutMs: number;
@@ -103,6 +107,13 @@ export class CoreBackend implements StoreBackend {
     this.#writer = new Writer({ driver, state, updater, lifecycle, clock });
     this.#liveReads = new LiveReads(driver, lifecycle);
     if (driver.live !== undefined) this.live = (ref, options = {}) => this.#live(ref, options);
+    const apiResources = driver.apiResources?.bind(driver);
+    if (apiResources !== undefined)
+      this.apiResources = (options = {}) => this.#query(options, apiResources);
+    const mustKeep = driver.mustKeep?.bind(driver);
+    if (mustKeep !== undefined)
+      this.wouldKeep = (plan, options = {}) =>
+        this.#query(options, (signal) => mustKeep(plan.removing, plan, signal));
   }
 
   apply(
@@ -147,6 +158,8 @@ export class CoreBackend implements StoreBackend {
       checkListOptions(options);
       this.#admitScope("list", { kind, namespace, format }, options);
       if (this.#readsCatchUp) await this.#catchUp(options);
+      if (this.#driver.checkReadable !== undefined)
+        await this.#checkReadable({ verb: "list", kind, namespace }, options);
       this.#state.damage.refuseList(kind, namespace);
       return listResources(this.#state, { kind, namespace, format }, options);
     });
@@ -162,7 +175,7 @@ export class CoreBackend implements StoreBackend {
     });
   }
 
-  delete(ref: ResourceRef, options: WriteOptions = {}): Promise<void> {
+  delete(ref: ResourceRef, options: DeleteOptions = {}): Promise<void> {
     return this.#perform("delete", ref, async (about) => {
       checkWriteOptions("delete", options);
       this.#admit("delete", options);
@@ -186,6 +199,8 @@ export class CoreBackend implements StoreBackend {
       const scope = { kind, namespace, format, bufferLimit };
       this.#admitScope("watch", scope, options);
       if (this.#readsCatchUp) await this.#catchUp(options);
+      if (this.#driver.checkReadable !== undefined)
+        await this.#checkReadable({ verb: "watch", kind, namespace }, options);
       this.#state.damage.refuseList(kind, namespace);
       return openWatch(this.#state, scope, options, {
         canResume: this.capabilities.resume,
@@ -199,6 +214,8 @@ export class CoreBackend implements StoreBackend {
       checkReadOptions(options);
       this.#admit("snapshot", options);
       if (this.#readsCatchUp) await this.#catchUp(options);
+      if (this.#driver.checkReadable !== undefined)
+        await this.#checkReadable({ verb: "snapshot" }, options);
       this.#state.damage.refuseList();
       const { cache, turns } = this.#state;
       return turns.run(writeSnapshot(await cache.all(turns)));
@@ -209,9 +226,11 @@ export class CoreBackend implements StoreBackend {
     return this.#perform("restore", undefined, async () => {
       checkBytes("snapshot", snapshot);
       checkReadOptions(options);
+      if (options.onKept !== undefined && typeof options.onKept !== "function")
+        throw new TypeError("options.onKept must be a function");
       this.#admit("restore", options);
       const entries = checkSnapshot(snapshot, this.#domain, this.#state.mintRevision, options);
-      return this.#writer.restore(entries, options.signal);
+      return this.#writer.restore(entries, options);
     });
   }
 
@@ -279,6 +298,33 @@ export class CoreBackend implements StoreBackend {
       this.#entryOf(full, isShown);
       return this.#liveReads.read(full, options.signal);
     });
+  }
+
+  /** Runs a driver method that only reads. Errors name the verb `list`. */
+  #query<T>(
+    options: ReadOptions,
+    read: (signal: AbortSignal | undefined) => Promise<T>,
+  ): Promise<T> {
+    return this.#perform("list", undefined, async () => {
+      checkReadOptions(options);
+      this.#admit("list", options);
+      return this.#read(read(options.signal), options);
+    });
+  }
+
+  async #checkReadable(scope: ReadScope, options: ReadOptions): Promise<void> {
+    const checking = Promise.resolve(this.#driver.checkReadable?.(scope, options.signal));
+    if (await this.#read(checking, options)) await this.#catchUp(options);
+    this.#lifecycle.checkOpen();
+  }
+
+  /** Waits for a driver's read. Its failure has changed nothing. */
+  async #read<T>(reading: Promise<T>, { signal }: ReadOptions): Promise<T> {
+    try {
+      return await unlessAborted(reading, signal);
+    } catch (error) {
+      throw withoutEffect(error);
+    }
   }
 
   /** The full reference. One without a namespace is itself where the store has that: it may be older than the default. */

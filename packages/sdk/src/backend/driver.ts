@@ -1,9 +1,12 @@
 /** The small side of a backend: what a system must be able to do; `createBackend` does the rest. */
 
 import {
+  type ApiResource,
   BackendError,
+  type KeptResource,
   type LiveState,
   type Outcome,
+  type RemovalPlan,
   type ResourceRef,
   type Revision,
 } from "../contract/index.ts";
@@ -103,6 +106,22 @@ export interface Written {
   readonly replaced?: boolean;
 }
 
+/** How the caller wants a resource removed. */
+export interface RemoveOptions {
+  /** False: report a delete that the system has not finished as `pending` at once. */
+  readonly wait: boolean;
+}
+
+/** The part of a store that a call is about to read. */
+export interface ReadScope {
+  /** The call. A restore reads the store to find what it must remove. */
+  readonly verb: "list" | "watch" | "snapshot" | "restore";
+  /** Undefined: all kinds. */
+  readonly kind?: string | undefined;
+  /** Undefined: all namespaces. */
+  readonly namespace?: string | undefined;
+}
+
 /**
  * What a system must be able to do to be a backend. Core calls `put`, `remove`, `confirm` and `replaceAll`
  * never twice at once for one reference, and never `replaceAll` beside another write. `load`, `sync` and `changes` may
@@ -153,6 +172,7 @@ export interface Driver {
     ref: ResourceRef,
     expected: Expected,
     signal: AbortSignal | undefined,
+    options?: RemoveOptions,
   ): Promise<Written | void>;
   /**
    * Frees everything the driver holds. Called once, when every write has ended or `closeTimeoutMs` has passed:
@@ -180,12 +200,29 @@ export interface Driver {
   replaceAll?(entries: readonly StoredEntry[]): Promise<Written | void>;
   /**
    * When a restore entry by entry writes this resource: what has a lower number is written before it and removed after it.
-   * Default: in any order. An entry that fails holds up no other one, unless its error is `unavailable`.
+   * Default: in any order. An entry that fails holds up no other one, unless its error is `unavailable`. `restored` has all
+   * entries of the snapshot.
    *
    * @example
    * restoreOrder: ({ kind }) => ["Namespace", "CustomResourceDefinition"].includes(kind) ? 0 : 1
    */
-  restoreOrder?(ref: ResourceRef): number;
+  restoreOrder?(ref: ResourceRef, restored?: readonly StoredEntry[]): number;
+  /**
+   * For a system in which one delete causes others: which of `candidates` a restore must keep, because removing them would
+   * delete objects that are not in `plan.removing`. Called before each group of removals. Not called with `replaceAll`.
+   */
+  mustKeep?(
+    candidates: readonly ResourceRef[],
+    plan: RemovalPlan,
+    signal: AbortSignal | undefined,
+  ): Promise<readonly KeptResource[]>;
+  /**
+   * For a system of which one part can be unreadable while the rest works: throw if `scope` includes such a part, so that
+   * no result is silently incomplete. Return true if a part has just become readable again; the SDK then calls `sync`.
+   */
+  checkReadable?(scope: ReadScope, signal: AbortSignal | undefined): Promise<boolean>;
+  /** The kinds that the system serves now. Without it, the backend has no `apiResources`. */
+  apiResources?(signal: AbortSignal | undefined): Promise<readonly ApiResource[]>;
   /**
    * Makes an entry that is stored already as durable as the backend claims. Called before core answers that an apply is
    * unchanged; what it throws is that apply's error, with outcome `none` if it says nothing else. Without it, whatever is

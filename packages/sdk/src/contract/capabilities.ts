@@ -5,6 +5,15 @@ import type { ResourceFormat } from "./resource.ts";
 /** The verbs a backend can be asked to perform; snapshot and restore have claims of their own. */
 export type Verb = "apply" | "get" | "list" | "delete" | "watch" | "snapshot" | "restore";
 
+/**
+ * What a backend's system does with the objects of a kind, besides storing them.
+ *
+ * - `objects`: it validates and merges manifests, allocates uids and addresses, runs finalizers and collects garbage.
+ *   A caller must not simulate any of that.
+ * - `status`: it only supplies the status, through `live()`.
+ */
+export type Managed = "objects" | "status";
+
 /** A kind that a backend holds where the system, not the caller, owns the kinds. */
 export interface KindDomain {
   /** As references have it: `Job`. `*` stands for every kind that has no entry of its own. */
@@ -23,6 +32,15 @@ export interface KindDomain {
   readonly maxBodyBytes?: number;
   /** In place of the backend's, which should be those that every kind has: older callers know only them. Default: the backend's. */
   readonly preconditions?: Capabilities["preconditions"];
+  /** What the system manages of this kind. Read it with {@link managedBy}. Default: nothing. */
+  readonly managed?: Managed;
+  /** Namespaces in which `managed` differs, as in a mix that routes by namespace. Default: none. */
+  readonly managedByNamespace?: readonly {
+    /** The namespace's name. */
+    readonly namespace: string;
+    /** What the system manages there. Default: nothing. */
+    readonly managed?: Managed;
+  }[];
 }
 
 /** The claims of one backend. {@link defaultCapabilities} gives the value of each that it leaves out. */
@@ -62,6 +80,8 @@ export interface Capabilities {
   readonly position?: boolean;
   /** Whether `list` honours `labelSelector`, `limit` and `after`. A backend that does not claim it may ignore them. Default: no. */
   readonly selection?: boolean;
+  /** The namespace that a command should use when neither the manifest nor the user names one. Default: the command's own. */
+  readonly defaultNamespace?: string;
 }
 
 /** The value of every claim that a backend leaves out: what a Driver with no extras gets from the SDK. */

@@ -15,6 +15,11 @@ export interface RestoreOptions extends ReadOptions {
    * not copy them before it returns, which holds the event loop for as long as a copy takes. Default true.
    */
   readonly copy?: boolean;
+  /**
+   * Called for each resource that the snapshot lacks but the restore keeps, because the system would delete other objects
+   * with it: for example, a Namespace in a cluster that still holds objects. The restore still succeeds.
+   */
+  readonly onKept?: (ref: ResourceRef, reason: string) => void;
 }
 
 /** Options of list. All but `signal` need the claim `selection`. */
@@ -39,6 +44,15 @@ export interface WriteOptions {
    * replaces. Default: write over whatever is there.
    */
   readonly ifRevision?: Revision | "absent";
+}
+
+/** Options of delete. */
+export interface DeleteOptions extends WriteOptions {
+  /**
+   * With false, a delete that the system has accepted but not finished rejects at once with `timeout` and outcome
+   * `pending`. A backend may ignore it. Default true: wait for the backend's time limit first.
+   */
+  readonly wait?: boolean;
 }
 
 /** Options of watch. */

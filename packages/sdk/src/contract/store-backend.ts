@@ -4,7 +4,9 @@
 
 import type { Capabilities } from "./capabilities.ts";
 import type { LiveState } from "./live-state.ts";
+import type { ApiResource, KeptResource, RemovalPlan } from "./managed.ts";
 import type {
+  DeleteOptions,
   ListOptions,
   ReadOptions,
   RestoreOptions,
@@ -86,7 +88,7 @@ export interface StoreBackend extends AsyncDisposable {
   ): Promise<ResourceList>;
 
   /** Removes a resource, and resolves when it is gone. Missing is `not_found`. */
-  delete(ref: ResourceRef, options?: WriteOptions): Promise<void>;
+  delete(ref: ResourceRef, options?: DeleteOptions): Promise<void>;
 
   /**
    * Follows a kind: the present state as `added` in list order, a `bookmark`, then every change as
@@ -117,6 +119,15 @@ export interface StoreBackend extends AsyncDisposable {
 
   /** The kinds of which the store has resources, in snapshot order; as fresh as a list. Every backend of `createBackend` has it. */
   kinds?(options?: ReadOptions): Promise<readonly string[]>;
+
+  /** The kinds that the system serves now and this store can hold. Only backends whose system defines the kinds have it. */
+  apiResources?(options?: ReadOptions): Promise<readonly ApiResource[]>;
+
+  /**
+   * Which of `plan.removing` a restore would keep, and why. It changes nothing. A backend without this method keeps
+   * nothing: its restore is exact.
+   */
+  wouldKeep?(plan: RemovalPlan, options?: ReadOptions): Promise<readonly KeptResource[]>;
 
   /** How many resources the store holds, without I/O. */
   resourceCount(): number;

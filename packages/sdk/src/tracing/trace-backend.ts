@@ -58,6 +58,8 @@ class TracedBackend implements StoreBackend {
   declare readonly live?: NonNullable<StoreBackend["live"]>;
   /** Likewise. */
   declare readonly kinds?: NonNullable<StoreBackend["kinds"]>;
+  declare readonly apiResources?: NonNullable<StoreBackend["apiResources"]>;
+  declare readonly wouldKeep?: NonNullable<StoreBackend["wouldKeep"]>;
   readonly #backend: StoreBackend;
   /** Those whose end is still to be told. */
   readonly #watches = new Set<WeakRef<TracedWatch>>();
@@ -68,6 +70,8 @@ class TracedBackend implements StoreBackend {
     this.#backend = backend;
     if (backend.live !== undefined) this.live = backend.live.bind(backend);
     if (backend.kinds !== undefined) this.kinds = backend.kinds.bind(backend);
+    if (backend.apiResources !== undefined) this.apiResources = backend.apiResources.bind(backend);
+    if (backend.wouldKeep !== undefined) this.wouldKeep = backend.wouldKeep.bind(backend);
   }
 
   get name(): string {

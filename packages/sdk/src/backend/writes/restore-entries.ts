@@ -1,6 +1,6 @@
 /** Restores into a system that cannot replace everything at once. */
 
-import { BackendError, type ResourceRef } from "../../contract/index.ts";
+import { BackendError, type ResourceRef, type RestoreOptions } from "../../contract/index.ts";
 import type { Steps } from "../../codec/steps.ts";
 import { referenceKey } from "../../reference/index.ts";
 import type { Turns } from "../async/turns.ts";
@@ -25,6 +25,7 @@ export interface RestoreParts {
   readonly updater: CacheUpdater;
   readonly state: StoreState;
   readonly deletes: PendingDeletes;
+  readonly onKept: RestoreOptions["onKept"];
 }
 
 /**
@@ -56,19 +57,39 @@ class EntryRestore {
   async run(entries: readonly Entry[]): Promise<void> {
     const { driver, state } = this.#parts;
     try {
-      const puts = inRestoreOrder(entries, ({ ref }) => ref, driver);
+      const puts = inRestoreOrder(entries, ({ ref }) => ref, driver, entries);
       await this.#inTurn(puts, (entry) => this.#put(entry));
       this.#refuse("not everything was written, and nothing removed");
       const present = await state.references();
       const references = await state.turns.run(referencesToRemove(entries, present));
-      const removals = inRestoreOrder(references, (ref) => ref, driver);
-      await this.#inTurn(removals.reverse(), (ref) => this.#remove(ref));
+      await this.#removeAll(references, entries);
       this.#refuse("not everything was removed");
     } catch (error) {
       // One write that was not begun says nothing of the others.
       if (error instanceof StoreFailedError)
         throw new StoreFailedError(error.message, { cause: error });
       throw this.#isUntouched ? error : withEffect(error);
+    }
+  }
+
+  /** Removes in reverse restore order, except what the driver says must be kept. */
+  async #removeAll(references: readonly ResourceRef[], entries: readonly Entry[]): Promise<void> {
+    const { driver, onKept } = this.#parts;
+    const keptKeys = new Set<string>();
+    const isLeaving = (ref: ResourceRef): boolean =>
+      keptKeys.size === 0 || !keptKeys.has(referenceKey(ref));
+    for (const rank of inRestoreOrder(references, (ref) => ref, driver, entries).toReversed()) {
+      // The check comes as late as possible, because other clients may add objects at any time.
+      if (driver.mustKeep !== undefined && rank.length > 0) {
+        const keptEarlier = references.filter((ref) => !isLeaving(ref));
+        const staying = [...entries.map(({ ref }) => ref), ...keptEarlier];
+        const plan = { removing: references.filter(isLeaving), staying };
+        for (const { ref, reason } of await driver.mustKeep(rank, plan, undefined)) {
+          keptKeys.add(referenceKey(ref));
+          onKept?.(ref, reason);
+        }
+      }
+      await this.#inTurn([rank.filter(isLeaving)], (ref) => this.#remove(ref));
     }
   }
 

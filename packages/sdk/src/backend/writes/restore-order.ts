@@ -1,7 +1,7 @@
 /** The order in which a restore writes where some resources need others. */
 
 import { BackendError, type ResourceRef } from "../../contract/index.ts";
-import type { Driver } from "../driver.ts";
+import type { Driver, StoredEntry } from "../driver.ts";
 
 /**
  * One list for each rank that the driver gives, lowest first; within a rank the order stays as it is.
@@ -12,9 +12,12 @@ export function inRestoreOrder<T>(
   items: readonly T[],
   refOf: (item: T) => ResourceRef,
   driver: Driver,
+  restored: readonly StoredEntry[],
 ): (readonly T[])[] {
   if (driver.restoreOrder === undefined) return [items];
-  const ranks = Map.groupBy(items, (item) => checkRank(driver.restoreOrder?.(refOf(item))));
+  const ranks = Map.groupBy(items, (item) =>
+    checkRank(driver.restoreOrder?.(refOf(item), restored)),
+  );
   return [...ranks].sort(([a], [b]) => a - b).map(([, rank]) => rank);
 }
 

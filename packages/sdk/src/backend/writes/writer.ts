@@ -3,7 +3,9 @@
 import {
   BackendError,
   type ApplyResult,
+  type DeleteOptions,
   type ResourceRef,
+  type RestoreOptions,
   type Revision,
   type WriteOptions,
 } from "../../contract/index.ts";
@@ -38,6 +40,7 @@ import { pause } from "../async/sleep.ts";
 import { isPending, PendingDeletes } from "./pending-deletes.ts";
 import { defaultConcurrentWrites, restoreEntries } from "./restore-entries.ts";
 import type { Judged, StoreState } from "../store-state.ts";
+import { withoutEffect } from "../without-effect.ts";
 import { WriteQueue } from "./write-queue.ts";
 
 /** What a writer is made of. */
@@ -119,14 +122,14 @@ export class Writer {
     });
   }
 
-  delete(ref: ResourceRef, { ifRevision, signal }: WriteOptions): Promise<void> {
+  delete(ref: ResourceRef, { ifRevision, signal, wait = true }: DeleteOptions): Promise<void> {
     return this.#write(ref, signal, (present, { isDamaged, insists }) => {
       if (present === undefined && !isDamaged) throw notFound();
       checkPrecondition(present, isDamaged, ifRevision);
       const expected = ifRevision ?? this.#expected(present, isDamaged || insists);
       return {
         expected,
-        act: () => this.#driver.remove(ref, expected, signal),
+        act: () => this.#driver.remove(ref, expected, signal, { wait }),
         begun: () => this.#deletes.add(ref, present),
         show: async (written) => {
           await this.#updater.removed(ref, written);
@@ -137,13 +140,17 @@ export class Writer {
   }
 
   /** Makes the entries that these steps give all there is. Watches are told to start over when it ends, however it ends. */
-  restore(checking: Steps<readonly Entry[]>, signal: AbortSignal | undefined): Promise<void> {
+  restore(checking: Steps<readonly Entry[]>, { signal, onKept }: RestoreOptions): Promise<void> {
     const turn = new Turn();
     const result = this.#queue.exclusive(async () => {
       turn.take();
       this.#lifecycle.checkSound();
       // In its turn: revisions are minted here, after those of earlier writes.
       const entries = await this.#state.turns.run(checking);
+      if (this.#driver.checkReadable !== undefined)
+        await this.#driver.checkReadable({ verb: "restore" }, signal).catch((error: unknown) => {
+          throw withoutEffect(error);
+        });
       // What others have written decides what is left to do.
       await this.#updater.catchUp();
       await this.#checkWritten(entries, turn);
@@ -157,6 +164,7 @@ export class Writer {
               updater: this.#updater,
               state: this.#state,
               deletes: this.#deletes,
+              onKept,
             })
           : this.#replaceAll(this.#driver.replaceAll.bind(this.#driver), entries));
       } catch (error) {
