@@ -1,4 +1,4 @@
-/** One suite that judges any StoreBackend. */
+/** A conformance suite for any StoreBackend. */
 
 export type {
   CheckContext,
@@ -34,7 +34,7 @@ export type { WatchRule, WatchViolation } from "./checkers/watches/watch-violati
 export type { Script, ScriptApply, ScriptCall, ScriptDelete } from "./runner/kill/script.ts";
 export { currentRequirement } from "./runner/requirement-scope.ts";
 export type { FailureKind } from "./runner/findings.ts";
-export type { RequirementOutcome } from "./runner/run-requirement.ts";
+export type { RequirementOutcome } from "./runner/outcome.ts";
 export type { RunEvent } from "./runner/run-subject.ts";
 export { runSuite, type RunOptions } from "./runner/run-suite.ts";
 export { samplesFrom } from "./runner/samples-from.ts";
@@ -59,6 +59,7 @@ export {
   type Report,
   type RequirementReport,
   type RequirementStatus,
+  type RunSettings,
   type SelectedRequirement,
   type SubjectReport,
 } from "./report/report.ts";

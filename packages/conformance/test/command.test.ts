@@ -48,7 +48,7 @@ describe("exit status 2: the suite cannot run", () => {
     [
       "a subject with a hook that there is not",
       ["test/fixtures/misspelt.ts"],
-      'a subject has no "reOpen"; it may have name, open, reopen, crash, cutPower, fail, disconnect, cleanup, outside, steps, damage, module, manifest, samples, knownFailures',
+      'unknown subject member "reOpen"; use one of name, open, reopen, crash, cutPower, fail, disconnect, compact, cleanup, outside, steps, damage, module, manifest, samples, knownFailures',
     ],
     [
       "a module that throws",
@@ -146,7 +146,7 @@ describe("exit status 1: not conformant", () => {
       "--filter",
       firstId,
     ]);
-    expect(stdout).toContain("nobody caught: dropped by open");
+    expect(stdout).toContain("uncaught error: dropped by open");
     expect(status).toBe(1);
   });
 });

@@ -277,7 +277,7 @@ describe("what cannot run", () => {
     [
       "open yields no backend",
       { open: () => Promise.resolve(undefined as never) },
-      "fake: what the subject opened is not a StoreBackend: it has no apply() or close()",
+      "fake: the subject returned an object that is not a StoreBackend: it has no apply() or close()",
     ],
     [
       "open never settles",
@@ -290,7 +290,17 @@ describe("what cannot run", () => {
         open: async () =>
           fakeBackend({ capabilities: { ...fakeBackend().capabilities, sharing: "odd" as never } }),
       },
-      "fake: capabilities.sharing is 'odd'",
+      "fake: capabilities.sharing is invalid: 'odd'",
+    ],
+    [
+      "a capability name is misspelled",
+      {
+        open: async () =>
+          fakeBackend({
+            capabilities: Object.assign({ durabilty: "process" }, fakeBackend().capabilities),
+          }),
+      },
+      expect.stringContaining("capabilities.durabilty is not a known capability"),
     ],
   ])("%s", async (_, parts, message) => {
     const options = { timeoutMs: 30, measureSlowness: () => undefined };
@@ -302,7 +312,7 @@ describe("what cannot run", () => {
 
   test.each([
     ["no requirement is left", { filter: "nothing" }, /no requirement/],
-    ["the filter is no regular expression", { filter: "/(/" }, /no regular expression/],
+    ["the filter is no regular expression", { filter: "/(/" }, /not a valid regular expression/],
   ])("%s", async (_, options, message) => {
     await expect(runSuite([fakeSubject()], list, options)).rejects.toThrow(message);
   });

@@ -27,7 +27,7 @@ describe("one line", () => {
         (thrown) => {
           const line = errorLine(thrown);
           expect(line).not.toMatch(/[\n\r]/);
-          expect(line.length).toBeLessThanOrEqual(400);
+          expect(line.length).toBeLessThanOrEqual(4_000);
         },
       ),
     );
@@ -40,13 +40,23 @@ describe("one line", () => {
       thrownBy(() => assert.equal(1, 2)),
       "Expected values to be strictly equal: 1 !== 2",
     ],
+    [
+      "a wrapped error shows its root cause",
+      new Error("fetch failed", { cause: new Error("ECONNREFUSED") }),
+      "fetch failed (caused by: ECONNREFUSED)",
+    ],
+    [
+      "a quoted cause is not repeated",
+      new Error("get: EIO", { cause: new Error("EIO") }),
+      "get: EIO",
+    ],
     ["no colours", new Error("\u001b[31mred\u001b[39m"), "red"],
     ["the name where there is no message", new TypeError(), "TypeError"],
     ["a thrown text", "stuck", "'stuck'"],
     [
       "what a BackendError says, under another class",
       new Error("[not_found] mine: get Job a: there is no such resource"),
-      "no BackendError, but Error: [not_found] mine: get Job a: there is no such resource",
+      "Error, not a BackendError: [not_found] mine: get Job a: there is no such resource",
     ],
     [
       "a BackendError as it is",
@@ -55,6 +65,10 @@ describe("one line", () => {
     ],
   ])("%s", (_, thrown, line) => {
     expect(errorLine(thrown)).toBe(line);
+  });
+
+  test.each([500, 50_000])("the cause at the end of %i characters is kept", (length) => {
+    expect(errorLine(new Error(`${"x".repeat(length)}: the cause`))).toMatch(/x: the cause$/);
   });
 
   test("a failed property with its cause, counterexample and seed", () => {

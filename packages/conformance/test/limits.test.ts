@@ -113,7 +113,7 @@ describe("a check is given up where", () => {
     );
     expect(report).toMatchObject({
       status: "failed",
-      message: "gave up after 100000 answers and events: they do not come to an end",
+      message: "stopped after 100000 responses and events: the store produces them endlessly",
     });
   });
 });

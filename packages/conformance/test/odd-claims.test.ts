@@ -95,17 +95,17 @@ test.each<[string, Claims, RegExp]>([
   [
     "cluster-scoped kinds only",
     { kinds: [{ kind: "Node", scope: "cluster" }] },
-    /cannot judge them yet: every kind is cluster-scoped/,
+    /cannot test them yet: every kind is cluster-scoped/,
   ],
   [
     "a format that can say none of the kinds",
     { formats: ["hcl"], kinds: [{ kind: "Widget" }] },
-    /cannot judge them yet: no kind with namespaces is taken in a format that the suite writes/,
+    /cannot test them yet: no namespaced kind accepts a format that the suite writes/,
   ],
   [
     "names that end in what they are",
     { kinds: [{ kind: "Unit", names: ".+\\.service" }] },
-    /cannot judge them yet: no kind with namespaces takes the suite's names/,
+    /cannot test them yet: no namespaced kind accepts the suite's names/,
   ],
   [
     "names that are too short",
@@ -115,17 +115,17 @@ test.each<[string, Claims, RegExp]>([
         { kind: "Node", scope: "cluster" },
       ],
     },
-    /cannot judge them yet: no kind with namespaces takes the suite's names \(up to 32 lower-case/,
+    /cannot test them yet: no namespaced kind accepts the suite's names \(up to 32 lower-case/,
   ],
   [
     "bodies too small for a manifest",
     { maxBodyBytes: 200 },
-    /cannot judge them yet: maxBodyBytes is 200, and its manifests need up to 1024/,
+    /cannot test them yet: maxBodyBytes is 200, and its manifests need up to 1024/,
   ],
   [
     "bodies of one kind too small for a manifest",
     { kinds: [{ kind: "Widget" }, { kind: "Tiny", maxBodyBytes: 1_023 }] },
-    /cannot judge them yet: maxBodyBytes is 1023/,
+    /cannot test them yet: maxBodyBytes is 1023/,
   ],
 ])("%s: cannot be judged, which is no failure", async (_, claims, message) => {
   await expect(judged(claims)).rejects.toThrow(message);

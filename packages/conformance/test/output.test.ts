@@ -40,7 +40,7 @@ describe("the summary", () => {
     expect(summaryLines(report, options)).toEqual([
       "",
       "fake",
-      "  error knownFailures lists T-9, which is no requirement: remove it",
+      "  error knownFailures lists T-9, which is not a requirement: remove it",
       "  failed T-2 MUST title of T-2",
       "    falls short",
       "    npx conformance './my backend.ts' --filter T-2 --seed 5",

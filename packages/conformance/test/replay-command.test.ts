@@ -27,7 +27,7 @@ test("one command for as many subjects as are asked about", async () => {
 
 test("a run at full size is repeated at full size: a smaller one may not come as far", async () => {
   const report = await commanded(["a.ts", "b.ts"], true);
-  expect(replayCommand(report, report.subjects, "T-1")).toMatch(/^CI=true npx conformance a\.ts /);
+  expect(replayCommand(report, report.subjects, "T-1")).toMatch(/ --seed 7 --full$/);
 });
 
 test("a path below the working directory is told from there", async () => {

@@ -37,6 +37,7 @@ test("conformance.json has the shape of version 1", async () => {
     date: expect.stringMatching(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/),
     seed: 11,
     full: false,
+    settings: { timeoutMs: 30_000, workers: 1 },
     selection: { profiles: null, filter: null },
     environment: {
       node: process.versions.node,
@@ -83,6 +84,7 @@ test("conformance.json has the shape of version 1", async () => {
             id: "T-2",
             title: "title of T-2",
             status: "failed",
+            failureKind: "error",
             message: expect.stringMatching(/^falls short, seed \d+$/),
             seed,
           },
@@ -102,6 +104,7 @@ test("conformance.json has the shape of version 1", async () => {
             title: "title of T-4",
             status: "known-failure",
             message: "as listed",
+            failureKind: "error",
             reason: "the author knows",
             seed,
           },

@@ -40,7 +40,7 @@ describe.each(Object.entries(ways))("%s", (_, drop) => {
     });
     const judged = await judge([bystander("T-1"), dropping, bystander("T-3")]);
     expect(judged.requirements.map(({ status }) => status)).toEqual(["passed", "failed", "passed"]);
-    expect(judged.requirements[1]?.message).toBe("nobody caught: dropped by T-2");
+    expect(judged.requirements[1]?.message).toBe("uncaught error: dropped by T-2");
     expect(judged.errors).toEqual([]);
   });
 });
@@ -74,7 +74,7 @@ describe("what no requirement can be blamed for", () => {
       },
     });
     const judged = await judge([requirement("T-1", () => {})], subject);
-    expect(judged.errors).toEqual(["nobody caught, outside any requirement: dropped by open"]);
+    expect(judged.errors).toEqual(["uncaught error outside any requirement: dropped by open"]);
     expect(judged.profiles.core?.result).toBe("not-conformant");
   });
 });

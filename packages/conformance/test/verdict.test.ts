@@ -127,7 +127,7 @@ describe("known failures", () => {
   });
 
   test.each([
-    ["is no requirement", "T-9"],
+    ["is not a requirement", "T-9"],
     ["does not apply to a backend with these capabilities", "T-2"],
   ])("one that %s is an error of the subject", async (why, id) => {
     const list = [passing("T-1"), passing("T-2", { appliesTo: () => false })];
@@ -165,6 +165,6 @@ describe("skips", () => {
       void Promise.reject(new Error("dropped"));
       context.skip("cannot be seen from here");
     });
-    expect(report).toMatchObject({ status: "failed", message: "nobody caught: dropped" });
+    expect(report).toMatchObject({ status: "failed", message: "uncaught error: dropped" });
   });
 });

@@ -85,9 +85,9 @@ describe("the suite under vitest", () => {
   test.each([
     ["T-2", "falls short (seed 7)"],
     ["T-5", "passes although listed in knownFailures: remove it"],
-    ["T-6", "nobody caught: dropped"],
+    ["T-6", "uncaught error: dropped"],
     ["T-7", "timed out after 200 ms without progress"],
-    ["knownFailures", "knownFailures lists T-9, which is no requirement: remove it"],
+    ["knownFailures", "knownFailures lists T-9, which is not a requirement: remove it"],
   ])("%s says: %s", (id, message) => {
     expect(resultOf(id)?.failureMessages.join("\n")).toContain(message);
   });
@@ -95,8 +95,8 @@ describe("the suite under vitest", () => {
   test("gives skips their reasons, and leaves nothing for vitest to find unhandled", () => {
     expect(output).toContain("cannot be seen from here");
     expect(output).toContain("known failure: the author knows");
-    expect(output).toMatch(/not judged: timed out after [^\n]*; the machine is slow/);
-    expect(output).toContain("decides nothing yet, but failed: not yet");
+    expect(output).toMatch(/inconclusive: timed out after [^\n]*; the machine is slow/);
+    expect(output).toContain("failed, but does not affect the verdict: not yet");
     expect(output).not.toMatch(/Unhandled (?:Errors|Rejection)/);
   });
 });

@@ -98,6 +98,7 @@ async function run(parsed: Arguments, terminal: Terminal): Promise<ExitStatus> {
       timeoutMs,
       thoroughSeconds,
       life,
+      full: parsed.full,
       seed,
       observe: (event) => progress.observe(event),
     });

@@ -22,6 +22,7 @@ export interface Arguments {
   readonly reportDirectory: string | undefined;
   /** The formats that the report is wanted in; undefined is all of them. */
   readonly formats: readonly ReportFormat[] | undefined;
+  readonly full: boolean | undefined;
   readonly verbose: boolean;
   /** What to print instead of running anything. */
   readonly print: "help" | "version" | "list" | undefined;
@@ -56,7 +57,12 @@ tell, 137 a subject held the event loop for ten times --timeout and was ended by
 
 /** Throws a UsageError for anything that the help text does not offer. */
 export function parseArguments(args: readonly string[]): Arguments {
-  const { values, positionals } = readOptions(args, options);
+  const { values, positionals } = readOptions(
+    args.map((arg) =>
+      arg.replace(/^--scenario-seconds\b/, "--lives").replace(/^--scenario\b/, "--life"),
+    ),
+    options,
+  );
   const print = values.help
     ? "help"
     : values.version
@@ -88,6 +94,7 @@ export function parseArguments(args: readonly string[]): Arguments {
     life: values.life === undefined ? undefined : life(values.life),
     reportDirectory: values.report,
     formats,
+    full: values.full,
     verbose: values.verbose ?? false,
     print,
   };
@@ -97,6 +104,7 @@ const options = {
   profile: { type: "string", multiple: true },
   filter: { type: "string" },
   seed: { type: "string" },
+  full: { type: "boolean" },
   thorough: { type: "boolean" },
   lives: { type: "string" },
   life: { type: "string" },

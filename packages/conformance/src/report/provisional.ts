@@ -1,15 +1,21 @@
-/** The version policy: what a minor version adds decides nothing until the next major one. */
+/**
+ * Which requirements affect the verdict. Those added in a minor version do not until the next major
+ * one.
+ */
 
 import type { Requirement } from "../requirements/requirement.ts";
 import { kitVersion } from "./kit-version.ts";
+import type { RequirementReport } from "./report.ts";
 
-/** Whether a requirement is younger than the major version of the kit that judges. Default: this one. */
+/**
+ * Whether a requirement was added within the given major version of the suite (default: this one).
+ */
 export function isProvisional({ since }: Pick<Requirement, "since">, version?: string): boolean {
   if (since === undefined || since === `${major(since)}.0.0`) return false;
   return major(since) === major(version ?? kitVersion());
 }
 
-/** Whether a requirement decides about its profile: a MUST that is not provisional. */
+/** Whether a requirement affects the verdict: it is a MUST and is not provisional. */
 export function decides({
   level,
   provisional,
@@ -18,6 +24,11 @@ export function decides({
   readonly provisional?: true;
 }): boolean {
   return level === "MUST" && provisional !== true;
+}
+
+/** Whether this result makes its subject not conformant. */
+export function failsRun(result: RequirementReport): boolean {
+  return result.status === "failed" && (decides(result) || result.unexpectedPass === true);
 }
 
 function major(version: string): string {

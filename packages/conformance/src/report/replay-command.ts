@@ -1,8 +1,54 @@
-/** What a person types to see again what a report says. */
+/** Builds the command that repeats a result. */
 
 import { isAbsolute, relative } from "node:path";
-import type { Report, SubjectReport } from "./report.ts";
+import type { Report, RequirementReport, SubjectReport } from "./report.ts";
 import { shellQuote } from "./shell-quote.ts";
+
+/** The settings that decide which cases a requirement runs. */
+export interface ReplaySettings {
+  readonly seed: number;
+  readonly full: boolean;
+  readonly scenarioSeconds?: number | undefined;
+}
+
+/** The parts of a report that describe how the command was run. */
+export type Invocation = Pick<Report, "command" | "commandOptions" | "seed" | "full"> & {
+  readonly settings?: Pick<ReplaySettings, "scenarioSeconds">;
+};
+
+/** The options that run one requirement again with the same random choices. */
+export function replayOptions(
+  { id, life }: Pick<RequirementReport, "id" | "life">,
+  { seed, full, scenarioSeconds }: ReplaySettings,
+): string {
+  // Node's argument parser accepts a negative value only after an equals sign.
+  const options = [`--filter ${shellQuote(id)}`, seed < 0 ? `--seed=${seed}` : `--seed ${seed}`];
+  if (full) options.push("--full");
+  if (scenarioSeconds !== undefined) options.push(`--scenario-seconds ${scenarioSeconds}`);
+  if (life !== undefined) options.push(`--scenario ${life}`);
+  return options.join(" ");
+}
+
+/**
+ * The command that checks one requirement again for these subjects. Returns undefined if the
+ * report did not come from the command.
+ *
+ * @example
+ * replayCommand(report, [subject], "CORE-044"); // npx conformance ./my-backend.ts --filter CORE-044 --seed 7
+ */
+export function replayCommand(
+  { command, commandOptions = [], seed, full, settings }: Invocation,
+  subjects: readonly Pick<SubjectReport, "module" | "address" | "requirements">[],
+  id: string,
+): string | undefined {
+  const targets = subjects.flatMap(({ module, address }) => module ?? address ?? []);
+  if (command === undefined || targets.length === 0) return undefined;
+  const [only] = subjects.length === 1 ? subjects : [];
+  const result = only?.requirements.find((each) => each.id === id) ?? { id };
+  const words = [...targets, ...commandOptions].map(shellQuote);
+  const options = replayOptions(result, { seed, full, scenarioSeconds: settings?.scenarioSeconds });
+  return `${command} ${words.join(" ")} ${options}`;
+}
 
 /** The report of a run of the command: it knows what was typed, and so how to repeat it. */
 export function asCommanded(report: Report, command: string, modules: readonly string[]): Report {
@@ -11,29 +57,6 @@ export function asCommanded(report: Report, command: string, modules: readonly s
     return module === undefined ? subject : { ...subject, module: fromHere(module) };
   });
   return { ...report, command, subjects };
-}
-
-/**
- * The command that holds these subjects to one requirement again, with the same random choices.
- * Undefined if the report is not one of the command's.
- *
- * @example
- * replayCommand(report, [subject], "CORE-044"); // npx conformance ./my-backend.ts --filter CORE-044 --seed 7
- */
-export function replayCommand(
-  report: Report,
-  subjects: readonly SubjectReport[],
-  id: string,
-): string | undefined {
-  const modules = subjects.flatMap(({ module }) =>
-    module === undefined ? [] : [shellQuote(module)],
-  );
-  if (report.command === undefined || modules.length === 0) return undefined;
-  const size = report.full ? "CI=true " : "";
-  const lives = subjects.map((each) => each.requirements.find((one) => one.id === id)?.life);
-  const life = lives.length === 1 && lives[0] !== undefined ? ` --life ${lives[0]}` : "";
-  const selection = `--filter ${shellQuote(id)} --seed ${report.seed}${life}`;
-  return `${size}${report.command} ${modules.join(" ")} ${selection}`;
 }
 
 /** A path below the working directory says nothing of the machine. */

@@ -1,141 +1,192 @@
-/** The shape of `conformance.json`: version 1 of it may gain fields, and loses none. */
+/** The schema of `conformance.json`. Version 1 may gain fields but never loses any. */
 
 import type { Capabilities } from "@engenho/sdk";
 import type { Profile, Requirement } from "../requirements/requirement.ts";
+import type { FailureKind } from "../runner/findings.ts";
 
-/** What became of one requirement. */
+/** The status of one requirement. */
 export type RequirementStatus = "passed" | "failed" | "skipped" | "known-failure";
 
-/** One requirement that was selected, whether it applies to a subject or not. */
+/** A selected requirement, whether or not it applies to a subject. */
 export type SelectedRequirement = Pick<
   RequirementReport,
   "id" | "level" | "provisional" | "profile" | "title"
 >;
 
-/** One requirement held against one subject. */
+/** The result of one requirement for one subject. */
 export interface RequirementReport {
-  /** `CORE-001`. */
+  /** For example `CORE-001`. */
   readonly id: string;
-  /** Only a MUST that is not provisional decides about its profile. */
+  /** Only a MUST that is not provisional affects the verdict. */
   readonly level: Requirement["level"];
-  /** It came within this major version of the kit, and decides nothing before the next. */
+  /**
+   * Set if the requirement was added in this major version. It affects the verdict from the next
+   * one.
+   */
   readonly provisional?: true;
-  /** The profile that it counts for. */
+  /** The profile that the requirement belongs to. */
   readonly profile: Profile;
-  /** Its sentence in docs/specification.md. */
+  /** The requirement's sentence in the specification. */
   readonly title: string;
-  /** How it came out. */
+  /** The result. */
   readonly status: RequirementStatus;
   /**
-   * A limit was hit while the machine was slow, which says nothing of the backend. Its status is `skipped`, and the message
-   * says what was measured.
+   * Set if the result is inconclusive: a timeout expired while the machine was overloaded. The
+   * status is `skipped`, and the message gives the measured slowdown.
    */
   readonly notJudged?: true;
-  /** Milliseconds that opening the store and the check took. */
+  /** Set if the run was stopped before this requirement finished. The status is `skipped`. */
+  readonly notRun?: true;
+  /**
+   * Set if the check found that the requirement does not apply. Only progress events carry such
+   * results; a subject's report lists them in `notApplicableReasons`.
+   */
+  readonly notApplicable?: true;
+  /** The kind of the first problem, if the check failed. */
+  readonly failureKind?: FailureKind;
+  /** Remarks, for example that a time limit cut the check short. */
+  readonly notes?: readonly string[];
+  /** Milliseconds spent opening the store and running the check. */
   readonly durationMs: number;
   /** Why it failed or was skipped, in one line. */
   readonly message?: string;
-  /** What had been done to the store until then, a line for each step; where the check is about its whole life. */
+  /** The trace of a failed scenario, one line per step. */
   readonly story?: readonly string[];
-  /** Which life that was and which of its steps: the command's `--life` repeats them alone. */
+  /** The number and steps of the failed scenario. Pass it to `--scenario` to replay them. */
   readonly life?: string;
-  /** What the check's random choices came from, where it failed; follows from the run's seed and the id. */
+  /** The seed of the failed check, derived from the run's seed and the requirement's id. */
   readonly seed?: number;
-  /** The subject's own words about a known failure. */
+  /** The reason that the subject gives for a known failure. */
   readonly reason?: string;
-  /** It failed because it is listed in `knownFailures` and passes. */
+  /** Set if the requirement passed although it is listed in `knownFailures`. */
   readonly unexpectedPass?: true;
 }
 
 /**
- * `not-conformant`: a MUST failed, or a listed failure passes; `partial`: a MUST was skipped, not judged or is a
- * known failure; else `conformant`. A SHOULD, or a requirement that is provisional, is counted and decides nothing.
+ * `not-conformant`: a MUST failed, or a known failure passed. `partial`: a MUST was skipped, was
+ * inconclusive, did not run or is a known failure. Otherwise `conformant`. SHOULDs and provisional
+ * requirements are counted but do not affect the result.
  */
 export type ProfileResult = "conformant" | "partial" | "not-conformant";
 
-/** How the requirements of one profile came out. */
+/** The results of one profile. */
 export interface ProfileReport {
   /** The verdict. */
   readonly result: ProfileResult;
-  /** How many requirements held. */
+  /** The number of requirements that passed. */
   readonly passed: number;
-  /** How many did not: SHOULDs, provisional ones and listed failures that pass included. */
+  /** The number that failed, including SHOULDs, provisional ones and unexpected passes. */
   readonly failed: number;
-  /** How many had no means to be checked, or were not judged. */
+  /** The number that lacked a hook, were inconclusive or did not run. */
   readonly skipped: number;
-  /** How many of those hit a limit while the machine was slow, if any did. */
+  /** How many of the skipped ones were inconclusive, if any. */
   readonly notJudged?: number;
-  /** How many failed as the subject had said they would. */
+  /** How many of the skipped ones did not run because the run was stopped, if any. */
+  readonly notRun?: number;
+  /** The number of known failures. */
   readonly knownFailures: number;
-  /** How many of those selected its capabilities rule out. */
+  /** The number of selected requirements that do not apply. */
   readonly notApplicable: number;
 }
 
-/** One subject under the whole suite. */
+/** The results for one subject. */
 export interface SubjectReport {
   /** The subject's name. */
   readonly name: string;
-  /** The module that it was loaded from, as the command was given it. */
+  /** The path of the subject's module, as given on the command line. */
   readonly module?: string;
+  /** The address that was tested instead of a module, with any secrets masked. */
+  readonly address?: string;
   /** The backend's own name. */
   readonly backend: string;
-  /** What it claims, and was judged by. */
+  /** The capabilities that the backend declares. They decide which requirements apply. */
   readonly capabilities: Capabilities;
-  /** The profiles of which at least one requirement was selected and applies. */
+  /** The profiles in which at least one selected requirement applies. */
   readonly profiles: Readonly<Partial<Record<Profile, ProfileReport>>>;
   /** In the order of the suite. */
   readonly requirements: readonly RequirementReport[];
-  /** How many selected requirements its capabilities rule out. */
+  /** The number of selected requirements that do not apply. */
   readonly notApplicable: number;
-  /** What its subject gave no means to judge, though its backend could be; one line each. */
+  /** The reason, by requirement id, where a check found at run time that it does not apply. */
+  readonly notApplicableReasons?: Readonly<Record<string, string>>;
+  /** What was not tested because the subject lacks an optional hook, one line per hook. */
   readonly notJudged?: readonly string[];
-  /** What went wrong outside any one requirement, one line each; any makes every profile `not-conformant`. */
+  /** Errors that belong to no requirement. Any error makes every profile `not-conformant`. */
   readonly errors: readonly string[];
-  /** Milliseconds that judging it took, several requirements at a time. */
+  /** The wall time for this subject, in milliseconds. */
   readonly durationMs: number;
 }
 
-/** What the run ran on; nothing that names a person or a machine. */
+/** The platform of a run. It identifies neither the user nor the machine. */
 export interface Environment {
-  /** The version of Node: `v24.1.0`. */
+  /** The Node version, such as `24.1.0`. */
   readonly node: string;
-  /** As `process.platform` has it: `linux`. */
+  /** The value of `process.platform`. */
   readonly platform: string;
-  /** As `process.arch` has it: `x64`. */
+  /** The value of `process.arch`. */
   readonly arch: string;
   /** How many processors the run could use. */
   readonly cpus: number;
 }
 
+/** The settings that decide how much a run tests, in addition to {@link Report.full}. */
+export interface RunSettings {
+  /** Set if the run was at full size only because the environment had `CI=true`. */
+  readonly fullBecauseOfCi?: true;
+  /** The time budget for scenarios, if there was one. Below 10 means quick mode. */
+  readonly scenarioSeconds?: number;
+  /** The single scenario that was replayed, if any. */
+  readonly scenario?: string;
+  /** Milliseconds that a check could go without progress. */
+  readonly timeoutMs: number;
+  /** The number of processes that ran checks. */
+  readonly workers: number;
+}
+
 /** One run of the suite. */
 export interface Report {
-  /** The shape of this report. */
+  /** The schema version. */
   readonly schema: "engenho.conformance/v1";
-  /** The suite that judged. */
+  /** The suite that produced the report. */
   readonly kit: {
     /** The version of `@engenho/conformance`. */
     readonly version: string;
   };
   /** When the run began: ISO 8601, UTC. */
   readonly date: string;
-  /** What every random choice of the run came from; the same one repeats them. */
+  /** The seed of the run. The same seed repeats the same random choices. */
   readonly seed: number;
-  /** Whether random checks ran at full size, as with `CI=true`: a smaller run of the same seed may find less. */
+  /**
+   * Whether the run was at full size (`--full` or `CI=true`). A smaller run may find fewer bugs.
+   */
   readonly full: boolean;
-  /** What a person types to run the command as it was run: `npx conformance`. */
+  /** The other settings of the run. */
+  readonly settings?: RunSettings;
+  /** Why the run ended early, if it did: `--bail` after a failure, or a signal such as Ctrl-C. */
+  readonly stopped?: "bail" | "interrupted";
+  /** How the command was invoked, such as `npx conformance`. */
   readonly command?: string;
-  /** What the run was narrowed to; null is everything. A verdict is on these requirements only. */
+  /** Options that a command needs to repeat a result, such as `--backend`. */
+  readonly commandOptions?: readonly string[];
+  /** Which requirements were selected; null means no restriction. The verdict covers only these. */
   readonly selection: {
-    /** The profiles asked for. */
+    /** The selected profiles. */
     readonly profiles: readonly Profile[] | null;
     /** The filter, as it was given. */
     readonly filter: string | null;
+    /** The ids that the run was limited to, as by `--failed`. */
+    readonly ids?: readonly string[];
+    /** The ids that `--skip` left out. */
+    readonly skipped?: readonly string[];
   };
-  /** What the run ran on. */
+  /** The platform of the run. */
   readonly environment: Environment;
-  /** What was selected, in the order of the suite; one that a subject's report lacks does not apply to it. */
+  /**
+   * The selected requirements in suite order. One that is missing from a subject's report does not
+   * apply to it.
+   */
   readonly requirements: readonly SelectedRequirement[];
-  /** In the order in which they were given. */
+  /** The subjects, in the order given. */
   readonly subjects: readonly SubjectReport[];
 }
 

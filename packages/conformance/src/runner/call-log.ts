@@ -1,4 +1,4 @@
-/** Which calls of a backend are under way, and how long the others took: what a timeout is explained by. */
+/** Tracks a backend's pending and settled calls, so that a timeout can be explained. */
 
 import {
   BackendError,
@@ -14,7 +14,15 @@ import { noteLastCall } from "./last-call.ts";
 import { noteProgress } from "./requirement-scope.ts";
 
 const verbs = [
-  ...["apply", "get", "list", "delete", "watch", "snapshot", "restore", "live", "close"],
+  "apply",
+  "get",
+  "list",
+  "delete",
+  "watch",
+  "snapshot",
+  "restore",
+  "live",
+  "close",
 ] as const;
 type Verb = (typeof verbs)[number];
 
@@ -28,13 +36,15 @@ interface Call {
 export class CallLog {
   readonly #pending = new Set<Call>();
   readonly #settled = new Map<Verb, { count: number; milliseconds: number }>();
-  /** Whether a `close` has given up on a write, which may still be under way. */
+  /** Whether `close` stopped waiting for a write that may still be in flight. */
   hasGivenUp = false;
+  /** The errors of calls that the backend itself gave up on after a long wait. */
+  readonly timeouts: Set<BackendError> = new Set();
 
-  /** The same backend, with its calls noted here. */
+  /** Returns a proxy for the backend that records its calls here. */
   observe(backend: StoreBackend): StoreBackend {
     const noted = new Map<unknown, unknown>();
-    // An object of its own: a proxy may not show other methods than those of a frozen backend.
+    // Proxy a new object, because a proxy cannot replace the methods of a frozen target.
     return new Proxy(Object.create(backend) as StoreBackend, {
       get: (_, key): unknown => {
         const own: unknown = Reflect.get(backend, key);
@@ -54,8 +64,9 @@ export class CallLog {
   }
 
   /**
-   * The oldest call that has waited for so many milliseconds, `apply ConfigMap default/x has been pending for 1 s`, if
-   * there is any. A close waits for the other calls, and so counts only if there are none.
+   * Describes the oldest call that has been pending for at least `leastMs`, such as `apply
+   * ConfigMap default/x has been pending for 1 s`. A `close` waits for the other calls, so it is
+   * named only if there are none.
    */
   pending(leastMs: number): string | undefined {
     const now = performance.now();
@@ -65,7 +76,7 @@ export class CallLog {
     return `${callText(oldest)} has been pending for ${formatDuration(now - oldest.since)}`;
   }
 
-  /** How many calls of the verb that took the most time, and how long each: `700 calls of apply (43 ms each)`. */
+  /** Describes the verb that took the most time, such as `700 calls of apply (43 ms each)`. */
   settled(): string | undefined {
     const [most] = [...this.#settled].toSorted(([, a], [, b]) => b.milliseconds - a.milliseconds);
     if (most === undefined) return undefined;
@@ -73,7 +84,10 @@ export class CallLog {
     return `${count} calls of ${verb} (${formatDuration(milliseconds / count)} each)`;
   }
 
-  /** Whether an older call of another verb waits: clients who read until a writer is done would never be idle. */
+  /**
+   * Whether an older call of another verb is still pending. Such a call is not progress: readers
+   * that poll until a hung writer finishes would otherwise prevent the timeout.
+   */
   #hasOvertaken({ verb, since }: Call): boolean {
     for (const other of this.#pending) {
       if (other.since >= since) return false;
@@ -88,6 +102,7 @@ export class CallLog {
     noteLastCall(verb);
     const end = (result: unknown): void => {
       this.hasGivenUp ||= BackendError.is(result, "closed") && result.outcome === "unknown";
+      if (isTimeout(result, call)) this.timeouts.add(result);
       this.#pending.delete(call);
       if (!this.#hasOvertaken(call)) noteProgress();
       const sum = this.#settled.get(verb) ?? { count: 0, milliseconds: 0 };
@@ -107,7 +122,16 @@ export class CallLog {
   }
 }
 
-/** `apply ConfigMap default/x`, as far as it can be told. */
+/** A call that fails sooner than this was refused; it did not run into a timeout. */
+const shortestTimeoutMs = 1_000;
+
+/** The SDK reports a change stream that stays silent for `feedTimeoutMs` as `unavailable`. */
+function isTimeout(result: unknown, { since }: Call): result is BackendError {
+  const hasCode = BackendError.is(result, "timeout") || BackendError.is(result, "unavailable");
+  return hasCode && performance.now() - since >= shortestTimeoutMs;
+}
+
+/** Describes a call, such as `apply ConfigMap default/x`. */
 function callText({ verb, args }: Call): string {
   const [first, second] = args;
   try {
@@ -116,7 +140,7 @@ function callText({ verb, args }: Call): string {
       return `${verb} ${formatReference(first as ResourceRef)}`;
     if (verb === "list" || verb === "watch") return `${verb} of ${String(first)}`;
   } catch {
-    // A body that is hostile, or has been overwritten since.
+    // The body is deliberately malformed, or the check has overwritten it since.
   }
   return verb;
 }

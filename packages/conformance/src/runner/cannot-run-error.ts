@@ -1,7 +1,10 @@
-/** The error of a run that cannot begin: nothing was judged. */
+/** The error for a run that produces no results. */
 
-/** Why nothing could be judged, in one line: the subject does not open, no requirement was selected. */
+/**
+ * The suite could not run, for example because the subject does not open or no requirement is
+ * selected.
+ */
 export class CannotRunError extends Error {
-  /** Tells it from errors of a subject. */
+  /** Distinguishes it from errors thrown by a subject. */
   override readonly name = "CannotRunError";
 }

@@ -1,4 +1,4 @@
-/** A first look at what a backend claims, so that the suite can rely on its shape. */
+/** Validates the shape of a backend's capabilities before any requirement relies on them. */
 
 import { inspect } from "node:util";
 import type { Capabilities } from "@engenho/sdk";
@@ -48,18 +48,23 @@ const shape: Readonly<Record<keyof Capabilities, Test>> = {
       )),
 };
 
-/** What is wrong with the shape of these claims, in one line; undefined if nothing is. */
-export function capabilitiesFault(claims: unknown): string | undefined {
-  if (typeof claims !== "object" || claims === null) {
-    return `capabilities is ${inspect(claims)}, not an object`;
+/** Describes the first invalid or unknown capability. Returns undefined if all are valid. */
+export function capabilitiesFault(capabilities: unknown): string | undefined {
+  if (typeof capabilities !== "object" || capabilities === null) {
+    return `capabilities is ${inspect(capabilities)}, not an object`;
   }
-  for (const [claim, isValid] of Object.entries(shape)) {
-    const value: unknown = Reflect.get(claims, claim);
+  const names = Object.keys(shape);
+  const unknown = Object.keys(capabilities).find((name) => !names.includes(name));
+  if (unknown !== undefined) {
+    return `capabilities.${unknown} is not a known capability; use one of ${names.join(", ")}`;
+  }
+  for (const [name, isValid] of Object.entries(shape)) {
+    const value: unknown = Reflect.get(capabilities, name);
     if (!isValid(value))
-      return `capabilities.${claim} is ${inspect(value, { breakLength: Infinity })}`;
+      return `capabilities.${name} is invalid: ${inspect(value, { breakLength: Infinity })}`;
   }
   try {
-    structuredClone(claims);
+    structuredClone(capabilities);
   } catch {
     return "capabilities is not plain data: it holds a function or a symbol";
   }

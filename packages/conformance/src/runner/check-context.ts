@@ -1,91 +1,102 @@
-/** What a requirement's check has at hand. */
+/** The API that the runner gives to a requirement's check. */
 
 import type { Capabilities, ResourceRef, StoreBackend } from "@engenho/sdk";
 import type { Script } from "./kill/script.ts";
 import type { LifeSettings } from "./check-settings.ts";
 import type { Damage, OutsideWriter, Sample, Subject } from "./subject.ts";
 
-/** A store that can end at this instant, open or on its way to be. */
+/** A store for which a crash can be simulated, even while it is still opening. */
 export interface Endable {
   /**
-   * Opens, in a place of its own, what a sudden end of the process now, or a loss of power, would leave. It is taken
-   * before this returns. `onStep` hears of the steps in the new place, the opening included. Skips the requirement if
-   * the subject cannot.
+   * Simulates a crash or power loss now, and opens the resulting crash image as a new store. The
+   * image is taken before this method returns. `onStep` receives the new store's steps, including
+   * those of opening it. Skips the requirement if the subject lacks the hook.
    */
   left(by: "crash" | "cutPower", onStep?: StepListener): Promise<Instance>;
 }
 
-/** Told, where a subject has `steps`, before each change to what a store keeps. */
+/** Called before each change to stored data, if the subject sets `steps`. */
 export type StepListener = (store: Endable, kind: "change" | "sync") => void;
 
-/** What is known of a process that was killed while it wrote. */
+/** The result of killing a process while it was writing. */
 export interface Killed {
   /** For each client, how many of its calls were acknowledged. */
   readonly acknowledged: readonly number[];
-  /** Opens what it has left. */
+  /** Opens the store as the killed process left it. */
   open(): Promise<Instance>;
 }
 
-/** One store, open, isolated from every other. */
+/**
+ * One open store, isolated from all others. A method skips the requirement if the subject lacks the
+ * hook that it needs.
+ */
 export interface Instance extends Endable {
-  /** The backend, open on an empty store. */
+  /** The current handle. The store starts out empty. */
   readonly backend: StoreBackend;
-  /** Closes the backend and opens its store again. Skips the requirement if the subject cannot. */
+  /** Closes the handle and opens the store again. */
   reopen(): Promise<StoreBackend>;
-  /** The same, by way of `open` if the subject has no `reopen`: for stores that keep nothing. */
+  /** Like `reopen`, but falls back to `open` if the subject has no `reopen`. */
   openAnew(): Promise<StoreBackend>;
-  /** Opens the store a second time beside the open backend. Skips the requirement if the subject cannot. */
+  /** Opens a second handle while the first stays open. */
   openAgain(): Promise<StoreBackend>;
-  /** Opens what a sudden end of the process now would leave. Skips the requirement if the subject cannot. */
+  /** Simulates a process crash and opens the crash image. */
   crash(): Promise<StoreBackend>;
-  /** Opens what a loss of power now could leave. Skips the requirement if the subject cannot. */
+  /** Simulates power loss and opens the crash image. */
   cutPower(): Promise<StoreBackend>;
-  /** Somebody else who writes to the store. Skips the requirement if the subject has nobody. */
+  /** Returns a writer that bypasses this handle. */
   outside(): Promise<OutsideWriter>;
   /** Breaks the connections of the open handles, as the subject's `disconnect` does. */
   disconnect?(): Promise<(() => Promise<void>) | void>;
-  /** Has the system below the store fail for good. Skips the requirement if the subject cannot. */
+  /** Discards the system's change history, as the subject's `compact` does. */
+  compact?(): Promise<void>;
+  /** Makes the underlying system fail permanently. */
   fail(): Promise<void>;
   /**
-   * Has clients write into this store until their process ends: one of its own that is killed, where the subject says its
-   * module; else this one, by `crash`. Skips the requirement if the subject has neither.
+   * Runs the script's writers in a child process and kills it. If the subject's module is unknown,
+   * runs them here and uses the `crash` hook instead.
    */
   killed(script: Script): Promise<Killed>;
-  /** Closes the backend and damages what is kept of one resource. Skips the requirement if the subject cannot. */
+  /** Closes the handle and corrupts one stored resource. */
   damage(way: Exclude<keyof Damage, "outdate">, ref: ResourceRef): Promise<void>;
-  /** Closes the backend and gives the store a version that nobody knows. Skips the requirement if the subject cannot. */
+  /** Closes the handle and marks the store with an unknown layout version. */
   outdate(): Promise<void>;
-  /** Closes the backend and removes the store, before the end of the check: for checks that open hundreds. */
+  /** Closes and removes the store early. For checks that open hundreds of stores. */
   discard(): Promise<void>;
 }
 
-/** A fresh instance, and what else a check may need. Everything opened here is closed when it ends. */
+/**
+ * A fresh store plus the settings of the run. The runner closes every store when the check ends.
+ */
 export interface CheckContext extends Instance {
-  /** What the backend claims, as it was when the subject was first opened. */
+  /** The capabilities that the backend declared when the subject was first opened. */
   readonly capabilities: Capabilities;
-  /** Manifests that the backend takes: the subject's, or the suite's own. */
+  /** Manifests that the backend accepts: the subject's samples, or generated ones. */
   readonly samples: readonly Sample[];
-  /** Drives every random choice of the check; the same seed repeats it. */
+  /** The seed for every random choice of the check. */
   readonly seed: number;
-  /** Whether the full sizes are wanted (CI) rather than the quick ones. */
+  /** Whether to use the larger case counts (`--full`). */
   readonly full: boolean;
-  /** Whose backend it is: what it has says what can be tried. */
+  /** The subject under test. Its hooks decide what a check can do. */
   readonly subject?: Subject;
-  /** How many random lives are wanted. */
+  /** Which scenarios to run. */
   readonly lives?: LifeSettings;
   /** Whether the subject has `steps`. */
   readonly hasSteps: boolean;
-  /** Another fresh store, isolated from the first. `onStep` hears of its steps, those of the opening included. */
+  /** Opens another fresh store. `onStep` receives its steps, including those of opening it. */
   openAnother(onStep?: StepListener): Promise<Instance>;
   /** Ends the check as skipped. A skipped MUST makes its profile `partial`. */
   skip(reason: string): never;
+  /** Ends the check as not applicable to this backend. This does not affect the verdict. */
+  notApplicable?(reason: string): never;
+  /** Adds a remark to the report, such as "ran 12 of 40 sequences before the time limit". */
+  note?(text: string): void;
 }
 
-/** One that the suite has made: contexts of programs written before there were random lives lack what these need. */
+/** A context created by the runner. Contexts built by older programs lack these members. */
 export type LivingContext = CheckContext & Required<Pick<CheckContext, "subject" | "lives">>;
 
-/** Skips the requirement where the context cannot have stores live. */
+/** Skips the requirement if the context cannot run scenarios. */
 export function assertLiving(context: CheckContext): asserts context is LivingContext {
   if (context.subject === undefined || context.lives === undefined)
-    context.skip("the context is not one that the suite has made");
+    context.skip("this check needs a context created by the suite's runner");
 }

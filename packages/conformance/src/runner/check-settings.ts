@@ -1,76 +1,79 @@
-/** How the requirements of a run are checked, and what holds where nobody says. */
+/** The settings of a run, and their defaults. */
 
-import { type MeasureSlowness, measureSlowness } from "./machine.ts";
+import { measureSlowness } from "./machine.ts";
+import type { MeasureSlowness } from "./requirement-scope.ts";
 
-/** How many random lives of a store a requirement is held against. */
+/** Which scenarios a requirement runs. A scenario is also called a life. */
 export interface LifeSettings {
-  /** So many random ones follow the scripted ones. */
+  /** The number of random scenarios that follow the scripted ones. */
   readonly count: number;
-  /** With it, lives go on for so many seconds. */
+  /** A time budget: keep running scenarios for this many seconds. */
   readonly seconds: number | undefined;
-  /** The one life to repeat, and which of its steps, as a failure has named it. */
+  /** Replay one scenario with only these steps, as a failure printed them. */
   readonly only?: string | undefined;
+  /** Run only the scenario with this number, because other workers run the rest. */
+  readonly scenario?: number | undefined;
 }
 
-/** How every requirement of a run is checked. */
+/** {@link CheckOptions} with the defaults filled in. */
 export interface CheckSettings {
-  /** The seed of the run; each requirement gets one derived from it. */
   readonly seed: number;
-  /** Milliseconds that the stores of one check may be without progress, and those that are closed after it. */
   readonly timeoutMs: number;
-  /** Asked where a limit is hit: on a slow machine, it says nothing of the backend. */
   readonly measureSlowness: MeasureSlowness;
-  /** Whether the full sizes are wanted rather than the quick ones. */
   readonly full: boolean;
   readonly lives: LifeSettings;
 }
 
-/** The same, each with a default. */
+/** Options that apply to every requirement of a run. */
 export interface CheckOptions {
-  /** Every random choice follows from it. Default: 1, so that a run says the same each time. */
+  /** The seed of every random choice. Default: 1, so that runs are repeatable. */
   readonly seed?: number | undefined;
   /**
-   * Milliseconds without progress after which a check is given up, and closing after it: no call of its stores ends, no
-   * event comes, no store opens. Default 30,000; 60,000 with `full`.
+   * Milliseconds that a check may go without progress: no call settles, no event arrives and no
+   * store opens. Default: 30,000, or 60,000 with `full` or `CI=true`.
    */
   readonly timeoutMs?: number | undefined;
   /**
-   * Asked where such a limit is hit. Says in words how slow the machine is, and the requirement is not judged; undefined
-   * where it is not, and the requirement has failed. Default: how long a tenth of a second of work takes.
+   * Called when a timeout expires. Return a description if the machine is overloaded, which makes
+   * the requirement inconclusive, or undefined to fail it. Default: times 100 ms of CPU work.
    */
   readonly measureSlowness?: (() => string | undefined) | undefined;
-  /** Full sizes rather than quick ones. Default: whether the environment says `CI=true`, unless `thoroughSeconds` is below 10. */
+  /**
+   * Run more random cases and more kill tests. Default: true if the environment has `CI=true`,
+   * unless `thoroughSeconds` is below 10.
+   */
   readonly full?: boolean | undefined;
   /**
-   * Seconds for which each profile looks for failures in lives of a store. Below 10 the lives are small and some are left out,
-   * which finds less. Default: every scripted life and a few random ones, however long they take.
+   * Seconds for which each stress requirement runs scenarios. Below 10 selects quick mode, which
+   * runs a few small scenarios and finds fewer bugs. Default: every scripted scenario and two
+   * random ones, however long they take.
    */
   readonly thoroughSeconds?: number | undefined;
-  /** One of those lives only, as a failure has named it. */
+  /** Replay one scenario. Pass the `life` field of a failed requirement's report. */
   readonly life?: string | undefined;
 }
 
-/** A budget of fewer seconds is a quick look. */
-const hurriedSeconds = 10;
+/** A time budget below this many seconds selects quick mode. */
+const quickModeSeconds = 10;
 
+const randomScenarios = 2;
+
+/** Whether the run is in quick mode. */
 export function isQuickLook({ seconds = 0 }: Partial<LifeSettings> = {}): boolean {
-  return seconds > 0 && seconds < hurriedSeconds;
+  return seconds > 0 && seconds < quickModeSeconds;
 }
 
-/** What a requirement is held against by default. */
-const fewLives = 2;
-
-/** Fills in what the options leave out. */
+/** Fills in the defaults. */
 export function resolveSettings(options: CheckOptions): CheckSettings {
   const isCi = process.env["CI"] === "true";
-  const full = options.full ?? (isCi && (options.thoroughSeconds ?? Infinity) >= hurriedSeconds);
+  const full = options.full ?? (isCi && (options.thoroughSeconds ?? Infinity) >= quickModeSeconds);
   return {
     seed: options.seed ?? 1,
     timeoutMs: options.timeoutMs ?? ((options.full ?? isCi) ? 60_000 : 30_000),
     measureSlowness: options.measureSlowness ?? measureSlowness,
     full,
     lives: {
-      count: fewLives,
+      count: randomScenarios,
       seconds: options.thoroughSeconds,
       only: options.life,
     },

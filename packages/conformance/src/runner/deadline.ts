@@ -1,12 +1,12 @@
-/** Bounds how long the engine waits for code that may never settle. */
+/** Timeouts for promises that may never settle. */
 
 import { nextTurn } from "./next-turn.ts";
 import { runOutsideScopes } from "./requirement-scope.ts";
 
-/** What {@link settleWithin} and its like yield once the time is up. */
+/** The result of {@link settleWithin} and {@link settleUnlessIdle} when time runs out. */
 export const timedOut: unique symbol = Symbol("timed out");
 
-/** The promise's outcome, or {@link timedOut} after `milliseconds`; what it does later is ignored. */
+/** Awaits the promise, or returns {@link timedOut} after `milliseconds`. */
 export async function settleWithin<T>(
   promise: Promise<T>,
   milliseconds: number,
@@ -22,19 +22,21 @@ export async function settleWithin<T>(
   }
 }
 
-/** In so many ticks a limit is counted. */
-const ticksOfALimit = 20;
+/** A timeout is counted in this many timer ticks. */
+const ticksPerTimeout = 20;
 
-/** So many turns of the event loop follow them: other checks make turns long, and a store may have to queue for one. */
-const turnsOfALimit = 200;
+/** Event loop turns to wait after the last tick. A response may be queued behind other checks. */
+const graceTurns = 200;
 
-/** No check needs a tenth as much progress: more is a store that never comes to an end. */
+/**
+ * Over ten times the progress that any check needs. Beyond it, a store is producing endless output.
+ */
 export const mostProgress = 100_000;
 
 /**
- * The promise's outcome, or {@link timedOut} once `milliseconds` have gone by, counted in ticks: one that comes late counts
- * once, so that a machine that slept and code that held the event loop take nothing away. They are counted anew from each
- * progress that is noted in the scope, unless that does not end.
+ * Awaits the promise, or returns {@link timedOut} after `milliseconds` without progress in the
+ * scope, or once progress exceeds {@link mostProgress}. Time is counted in timer ticks and a late
+ * tick counts once, so a suspended machine or a blocked event loop does not use up the timeout.
  */
 export async function settleUnlessIdle<T>(
   promise: Promise<T>,
@@ -49,13 +51,13 @@ export async function settleUnlessIdle<T>(
       idle = scope.progress === seen ? idle + 1 : 0;
       seen = scope.progress;
       if (seen > mostProgress + (scope.excused ?? 0)) resolve(timedOut);
-      else if (idle === ticksOfALimit) void giveUp(seen);
+      else if (idle === ticksPerTimeout) void giveUp(seen);
     };
     const giveUp = async (progress: number): Promise<void> => {
-      for (let turn = 0; turn < turnsOfALimit; turn++) await nextTurn();
+      for (let turn = 0; turn < graceTurns; turn++) await nextTurn();
       if (scope.progress === progress) resolve(timedOut);
     };
-    timer = runOutsideScopes(() => setInterval(tick, milliseconds / ticksOfALimit));
+    timer = runOutsideScopes(() => setInterval(tick, milliseconds / ticksPerTimeout));
   });
   try {
     return await Promise.race([promise, limit]);
@@ -64,15 +66,18 @@ export async function settleUnlessIdle<T>(
   }
 }
 
-/** So often a condition is looked at before it counts as failed: time passes unseen while something holds the event loop. */
-const leastLooks = 100;
+/** Minimum number of polls. A blocked event loop can use up the timeout before the first one. */
+const minimumPolls = 100;
 
-/** Waits until a condition holds, for at least two turns of the event loop and about `milliseconds`, longer on a busy loop. */
+/**
+ * Polls until the condition holds or about `milliseconds` pass. Waits at least two event loop
+ * turns.
+ */
 export async function waitUntil(condition: () => boolean, milliseconds: number): Promise<void> {
   const end = performance.now() + milliseconds;
   await nextTurn();
   await nextTurn();
-  for (let looks = 0; !condition() && (looks < leastLooks || performance.now() < end); looks++) {
+  for (let polls = 0; !condition() && (polls < minimumPolls || performance.now() < end); polls++) {
     await new Promise((resolve) => runOutsideScopes(() => setTimeout(resolve, 2)));
   }
 }

@@ -1,4 +1,4 @@
-/** Gives each requirement a seed of its own, whatever else runs beside it. */
+/** Gives each requirement its own seed, independent of which other requirements run. */
 
 /** A seed between 0 and 2^31 - 1 that depends on the run's seed and the requirement's id only (FNV-1a). */
 export function deriveSeed(runSeed: number, id: string): number {

@@ -1,38 +1,68 @@
-/** Turns whatever was thrown into one line that an author can act on. */
+/** Formats any thrown value as one line. */
 
 import { inspect, stripVTControlCharacters } from "node:util";
 import { BackendError } from "@engenho/sdk";
 
-const lengthLimit = 400;
+/** Only a message that embeds a large body is longer. Its middle is dropped, never its end. */
+const lengthLimit = 4_000;
 
-/** One line: the message, with what follows a colon at its end, or a counterexample, drawn in. */
+/** Returns the error's message on one line, with its root cause or its counterexample. */
 export function errorLine(error: unknown): string {
   const message =
     error instanceof Error ? error.message || error.name : inspect(error, { depth: 1 });
   const text = stripVTControlCharacters(message).trim();
-  const line = propertyLine(text, error) ?? likeness(text, error) + firstStatement(text);
-  return line.length > lengthLimit ? `${line.slice(0, lengthLimit - 1)}…` : line;
+  const line =
+    propertyLine(text, error) ??
+    lookalikePrefix(text, error) + withRootCause(firstStatement(text), error);
+  if (line.length <= lengthLimit) return line;
+  return `${line.slice(0, lengthLimit / 2)}…${line.slice(1 - lengthLimit / 2)}`;
 }
 
-/** Everything known of it: stack, causes, fields. */
+/** Formats the error with its stack, causes and fields. */
 export function errorDetails(error: unknown): string {
   return stripVTControlCharacters(inspect(error, { depth: 4 }));
 }
 
-/** What reads like the store's own error and has lost its class would be taken for the answer that was expected. */
-function likeness(text: string, error: unknown): string {
+/** The error followed by its causes, outermost first. */
+export function causeChain(error: unknown): Error[] {
+  const chain: Error[] = [];
+  for (
+    let current = error;
+    current instanceof Error && !chain.includes(current);
+    current = current.cause
+  ) {
+    chain.push(current);
+  }
+  return chain;
+}
+
+/** Clients often wrap the useful part: "fetch failed" has "connect ECONNREFUSED" as its cause. */
+function withRootCause(line: string, error: unknown): string {
+  const root = causeChain(error).slice(1).at(-1);
+  if (root === undefined) return line;
+  const reason = firstStatement(
+    stripVTControlCharacters(BackendError.is(root) ? root.reason : root.message),
+  );
+  return line.includes(reason) ? line : `${line} (caused by: ${reason})`;
+}
+
+/**
+ * Flags an error that is formatted like a BackendError but is not one, which would confuse the
+ * reader.
+ */
+function lookalikePrefix(text: string, error: unknown): string {
   if (!(error instanceof Error) || BackendError.is(error) || !/^\[[a-z_]+\] /.test(text)) return "";
-  return `no BackendError, but ${error.name}: `;
+  return `${error.name}, not a BackendError: `;
 }
 
 function firstStatement(text: string): string {
   const lines = text.split(/\s*\n\s*/).filter((line) => line !== "");
   const first = lines[0] ?? "";
-  // Assertions say what they expected after the colon, on lines of their own.
+  // Node's assertions put the expected and actual values on the lines after a colon.
   return first.endsWith(":") ? lines.join(" ") : first;
 }
 
-/** fast-check's report: what failed, the values it failed for, and the seed and path that repeat it. */
+/** Condenses fast-check's report to the failure, the counterexample, and the seed and path. */
 function propertyLine(text: string, error: unknown): string | undefined {
   const head = /^Property (?:failed after \d+ tests?|interrupted after \d+ tests?)/.exec(text)?.[0];
   if (head === undefined) return undefined;
@@ -46,10 +76,7 @@ function propertyLine(text: string, error: unknown): string | undefined {
   ].join("; ");
 }
 
-/**
- * Records of fast-check may have no prototype, which says nothing about the failure. A schedule goes on for lines, in
- * backquotes: the path that follows repeats it.
- */
+/** Removes noise from a counterexample: null prototypes, and the start of a multi-line schedule. */
 function plain(value: string): string {
   return value
     .replaceAll(/__proto__: ?null(?:, ?)?/g, "")

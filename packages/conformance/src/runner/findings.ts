@@ -1,15 +1,16 @@
-/** What holding a store to one requirement has shown: nothing at all is a pass. */
+/** Collects what happened while one requirement was checked. No findings means a pass. */
 
 import { AssertionError } from "node:assert";
 import { BackendError } from "@engenho/sdk";
-import { errorDetails, errorLine } from "./error-line.ts";
-import type { MeasureSlowness } from "./machine.ts";
+import { causeChain, errorDetails, errorLine } from "./error-line.ts";
+import type { MeasureSlowness } from "./requirement-scope.ts";
+import { NotApplicableSignal, NotJudgedSignal, skipIn } from "./skip-signal.ts";
 import { StoryError } from "./story-error.ts";
-import { NotJudgedSignal, skipIn } from "./skip-signal.ts";
 
 /**
- * How a requirement can fail: an `assertion` of its check; a `rejection` of a verb that the check counts on; any
- * other `error` that was thrown; a `timeout`; a failing `close`; a `leak`; a `stray` error that nobody caught.
+ * How a requirement failed: an `assertion` of its check, the `rejection` of a call that should
+ * have succeeded, any other `error`, a `timeout`, a failed `close`, a `leak`, or a `stray`
+ * (uncaught) error.
  */
 export type FailureKind =
   | "assertion"
@@ -20,54 +21,77 @@ export type FailureKind =
   | "leak"
   | "stray";
 
-/** Collects it. */
 export class Findings {
-  /** What went wrong, a line each. */
+  /** One line per problem. */
   readonly problems: string[] = [];
-  /** Of which kind each of them is. */
+  /** The kind of each problem. */
   readonly kinds: FailureKind[] = [];
   /** Stacks and causes. */
   readonly details: string[] = [];
-  /** What led to it, where the check tells that. */
-  story: Pick<StoryError, "story" | "life"> | undefined;
-  /** Why the check could not be made. */
+  /** Remarks from `context.note`. */
+  readonly notes: Set<string> = new Set();
+  /** The trace of a failed scenario. */
+  trace: Pick<StoryError, "story" | "life"> | undefined;
+  /** Why the check was skipped. */
   skipped: string | undefined;
-  /** The limit that was hit on a slow machine, and how slow it was. */
-  notJudged: string | undefined;
+  /** Why the requirement does not apply. */
+  notApplicable: string | undefined;
+  /** The timeout that expired on an overloaded machine, and the measured slowdown. */
+  inconclusive: string | undefined;
 
-  note(kind: FailureKind, problems: readonly string[]): void {
-    this.problems.push(...problems);
-    for (const _ of problems) this.kinds.push(kind);
-  }
-
-  /** Notes what did not end in time. On a slow machine that is no problem of the backend's, unless it has another one. */
-  noteLate(kind: FailureKind, late: readonly string[], measureSlowness: MeasureSlowness): void {
-    const isOpen = late.length > 0 && this.problems.length === 0;
-    const slowness = isOpen ? measureSlowness() : undefined;
-    if (slowness === undefined) this.note(kind, late);
-    else this.notJudged ??= `${late[0]}; ${slowness}`;
-  }
-
-  /** Notes what a check has thrown. */
-  noteError(error: unknown): void {
-    const skip = skipIn(error);
-    if (skip instanceof NotJudgedSignal) this.notJudged = skip.message;
-    else if (skip !== undefined) this.skipped ??= errorLine(error);
-    else {
-      this.note(kindOf(error), [errorLine(error)]);
-      this.details.push(errorDetails(error));
-      if (error instanceof StoryError) this.story = { story: error.story, life: error.life };
+  add(kind: FailureKind, problems: readonly string[]): void {
+    for (const problem of problems) {
+      this.problems.push(problem);
+      this.kinds.push(kind);
     }
+  }
+
+  /** Adds timeouts. On an overloaded machine they are inconclusive, unless there is another problem. */
+  addTimeouts(kind: FailureKind, late: readonly string[], measureSlowness: MeasureSlowness): void {
+    const isOnlyProblem = late.length > 0 && this.problems.length === 0;
+    const slowness = isOnlyProblem ? measureSlowness() : undefined;
+    if (slowness === undefined) this.add(kind, late);
+    else this.inconclusive ??= `${late[0]}; ${slowness}`;
+  }
+
+  /**
+   * Adds the error that a check threw.
+   *
+   * @param backendTimeouts Errors with which the backend gave up waiting for its own system.
+   */
+  addError(
+    error: unknown,
+    backendTimeouts: ReadonlySet<BackendError>,
+    measureSlowness: MeasureSlowness,
+  ): void {
+    const skip = skipIn(error);
+    if (skip instanceof NotJudgedSignal) this.inconclusive = skip.message;
+    else if (skip instanceof NotApplicableSignal) this.notApplicable = skip.message;
+    else if (skip !== undefined) this.skipped ??= skip.message;
+    if (skip !== undefined) return;
+
+    const line = errorLine(error);
+    // Assertions quote the backend's error instead of keeping it as their cause.
+    const isTimeout = [...backendTimeouts].some(({ reason }) => line.includes(reason));
+    if (isTimeout) this.addTimeouts(kindOf(error), [line], measureSlowness);
+    else this.add(kindOf(error), [line]);
+    this.details.push(errorDetails(error));
+    if (error instanceof StoryError) this.trace = { story: error.story, life: error.life };
+  }
+
+  /** The distinct problems on one line. */
+  summary(): string {
+    const distinct = [...new Set(this.problems)];
+    const shown = distinct.slice(0, 3).join("; ");
+    return distinct.length > 3 ? `${shown}; and ${distinct.length - 3} more` : shown;
   }
 }
 
-/** By the error itself, or by what property tests wrapped. */
+/** Looks at the causes too, because property tests wrap the error. */
 function kindOf(error: unknown): FailureKind {
-  let current = error;
-  for (let depth = 0; depth < 8 && current instanceof Error; depth++) {
-    if (current instanceof AssertionError) return "assertion";
-    if (BackendError.is(current)) return "rejection";
-    current = current.cause;
+  for (const each of causeChain(error)) {
+    if (each instanceof AssertionError) return "assertion";
+    if (BackendError.is(each)) return "rejection";
   }
   return "error";
 }

@@ -1,4 +1,4 @@
-/** Watches what a requirement leaves behind: timers, sockets, servers, watchers, children, workers. */
+/** Detects leaked timers, sockets, servers, file watchers, child processes and worker threads. */
 
 import { createHook } from "node:async_hooks";
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
@@ -6,17 +6,6 @@ import { relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Worker } from "node:worker_threads";
 import { currentScope, type RequirementScope } from "./requirement-scope.ts";
-
-/** Something that lives until it is closed. */
-export interface LiveHandle {
-  /** For messages: `a timer`. */
-  readonly what: string;
-  /** Remembers where it was made; formatted only if it leaks. */
-  readonly origin: { readonly stack?: string };
-  /** Asked where no destruction is announced in time. */
-  readonly isAlive?: () => boolean;
-  readonly timer?: NodeJS.Timeout;
-}
 
 /** Types of asynchronous resources that Node destroys the moment they are closed. */
 const handleTypes: ReadonlyMap<string, string> = new Map([
@@ -32,13 +21,14 @@ const handleTypes: ReadonlyMap<string, string> = new Map([
   ["SIGNALWRAP", "a signal listener"],
 ]);
 
-/** How much of a stack is kept. Clients set a timer for each call, and a timer's caller comes right after Node's own frames. */
-const [timerFrames, mostFrames] = [10, 32];
+/** Stack frames to capture. Fewer for timers, because many clients create one per call. */
+const timerFrames = 10;
+const mostFrames = 32;
 
 const owners = new Map<number, RequirementScope>();
 
 const hook = createHook({
-  // Node 24 can leave promises out, which costs nothing then; Node 22 does not know the option.
+  // Skipping promises makes the hook cheap on Node 24. Node 22 ignores the option.
   trackPromises: false,
   init(asyncId, type, _trigger, resource) {
     const what = handleTypes.get(type);
@@ -58,7 +48,7 @@ const hook = createHook({
   },
 });
 
-// A worker's asynchronous resource lives until it is collected, so its own state is asked instead.
+// A worker's async resource lives until garbage collection, so check the worker's own state.
 function onWorker(message: unknown): void {
   const scope = currentScope();
   if (scope === undefined || scope.ended) return;
@@ -72,10 +62,10 @@ function onWorker(message: unknown): void {
 
 let users = 0;
 
-/** Begins to note the handles of every scope, until the returned function is called. */
+/** Records the handles of every scope until the returned function is called. */
 export function trackHandles(): () => void {
   if (users++ === 0) {
-    // Made at first use, and then for good: they must not be taken for a requirement's.
+    // Node creates these streams on first use. Do that now, so that they are not reported as leaks.
     void [process.stdout, process.stderr];
     hook.enable();
     subscribe("worker_threads", onWorker);
@@ -98,23 +88,33 @@ export function leakedHandles(scope: RequirementScope): string[] {
     if (handle.isAlive?.() === false) continue;
     const frames = stackFrames(handle.origin.stack ?? "");
     if (handle.what === "a timer" ? isRuntimeTimer(frames) : isRuntimePool(frames)) continue;
-    const place = frames.find((frame) => !isInternal(frame));
-    lines.push(place === undefined ? handle.what : `${handle.what} made at ${displayPlace(place)}`);
+    lines.push(handle.what + describeOrigin(frames));
   }
   return lines;
 }
 
-/** The timers that a scope's own code has set. */
+/** The pending timers of a scope, except those that Node or fast-check created. */
 export function pendingTimers({ handles }: RequirementScope): readonly NodeJS.Timeout[] {
   return [...handles.values()].flatMap(({ timer, origin }) =>
     timer === undefined || isRuntimeTimer(stackFrames(origin.stack ?? "")) ? [] : [timer],
   );
 }
 
-/** Stops following a scope whose result stands. */
+/** Stops tracking a scope whose result is final. */
 export function forgetHandles(scope: RequirementScope): void {
   for (const id of scope.handles.keys()) if (typeof id === "number") owners.delete(id);
   scope.handles.clear();
+}
+
+/** Names where a handle was created and, if that is inside a dependency, who called it. */
+function describeOrigin(frames: readonly string[]): string {
+  const places = frames.filter((frame) => !isInternal(frame));
+  const [first] = places;
+  if (first === undefined) return "";
+  const caller = places.find((place) => !place.includes("/node_modules/"));
+  const via =
+    caller === undefined || caller === first ? "" : `, called from ${displayPlace(caller)}`;
+  return ` made at ${displayPlace(first)}${via}`;
 }
 
 function captureOrigin(frames: number): { readonly stack?: string } {
@@ -140,7 +140,10 @@ function isInternal(place: string): boolean {
   return place.startsWith("node:");
 }
 
-/** A timer that Node made for itself (a socket's timeout, AbortSignal.timeout), or fast-check did: nobody can clear it. */
+/**
+ * Whether Node (a socket timeout, AbortSignal.timeout) or fast-check created the timer. A backend
+ * cannot clear those.
+ */
 function isRuntimeTimer(frames: readonly string[]): boolean {
   const caller = frames.find((place) => !/^node:(?:internal\/)?(?:timers|async_hooks)/.test(place));
   return (

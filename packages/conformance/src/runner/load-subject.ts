@@ -2,16 +2,21 @@
 
 import { existsSync, statSync } from "node:fs";
 import { extname, resolve } from "node:path";
-import { pathToFileURL } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { inspect } from "node:util";
 import { register as registerCommonJs } from "tsx/cjs/api";
 import { register as registerModules } from "tsx/esm/api";
 import { CannotRunError } from "./cannot-run-error.ts";
 import { errorLine } from "./error-line.ts";
 import type { Subject } from "./subject.ts";
-import { rememberModule } from "./subject-module.ts";
+import { rememberSource, type SubjectSource } from "./subject-source.ts";
 
-/** The default export of the module. Throws a CannotRunError that says, in one line, why there is none. */
+/** Loads in a child process the subject that the parent has loaded. */
+export async function loadSource(source: SubjectSource): Promise<Subject> {
+  return await loadSubject(fileURLToPath(source.module));
+}
+
+/** Returns the module's default export. Throws a CannotRunError if it is not a valid subject. */
 export async function loadSubject(path: string): Promise<Subject> {
   const file = resolve(path);
   if (!existsSync(file)) throw new CannotRunError(`${path}: there is no such file`);
@@ -22,7 +27,7 @@ export async function loadSubject(path: string): Promise<Subject> {
   const exported = await importModule(path, file);
   const fault = subjectFault(exported);
   if (fault !== undefined) throw new CannotRunError(`${path}: ${fault}`);
-  rememberModule(exported as Subject, pathToFileURL(file).href);
+  rememberSource(exported as Subject, { module: pathToFileURL(file).href });
   return exported as Subject;
 }
 
@@ -57,7 +62,7 @@ function defaultExport(module: Record<string, unknown>): unknown {
   return isWrapped && "default" in exported ? exported.default : exported;
 }
 
-/** A misspelt hook would be a requirement that is skipped. */
+/** Unknown keys are refused, because a misspelled hook would silently skip requirements. */
 const subjectKeys: ReadonlySet<string> = new Set(
   Object.keys({
     name: true,
@@ -67,6 +72,7 @@ const subjectKeys: ReadonlySet<string> = new Set(
     cutPower: true,
     fail: true,
     disconnect: true,
+    compact: true,
     cleanup: true,
     outside: true,
     steps: true,
@@ -78,7 +84,16 @@ const subjectKeys: ReadonlySet<string> = new Set(
   } satisfies Record<keyof Subject, true>),
 );
 
-const hooks = ["reopen", "crash", "cutPower", "fail", "outside", "disconnect", "cleanup"] as const;
+const hooks = [
+  "reopen",
+  "crash",
+  "cutPower",
+  "fail",
+  "outside",
+  "disconnect",
+  "compact",
+  "cleanup",
+] as const;
 
 function subjectFault(exported: unknown): string | undefined {
   if (exported === undefined) {
@@ -89,28 +104,31 @@ function subjectFault(exported: unknown): string | undefined {
   }
   const members = exported as Record<keyof Subject, unknown>;
   const { name, open, samples, knownFailures, damage, manifest, module, steps } = members;
-  const stranger = Object.keys(exported).find((key) => !subjectKeys.has(key));
-  if (stranger !== undefined) {
-    return `a subject has no "${stranger}"; it may have ${[...subjectKeys].join(", ")}`;
+  const unknownKey = Object.keys(exported).find((key) => !subjectKeys.has(key));
+  if (unknownKey !== undefined) {
+    return `unknown subject member "${unknownKey}"; use one of ${[...subjectKeys].join(", ")}`;
   }
   if (typeof name !== "string" || name === "") return "the subject has no name";
   if (typeof open !== "function") return "the subject has no open(): expected a function";
   const hook = hooks.find((key) => !["undefined", "function"].includes(typeof members[key]));
-  if (hook !== undefined) return `the subject's ${hook} is no function`;
-  if (steps !== undefined && steps !== true) return "the subject's steps are not true";
+  if (hook !== undefined) return `the subject's ${hook} is not a function`;
+  if (steps !== undefined && steps !== true) return "the subject's steps must be true or omitted";
   if (module !== undefined && !(typeof module === "string" && URL.canParse(module)))
-    return "the subject's module is no URL; write: module: import.meta.url";
+    return "the subject's module is not a URL; write: module: import.meta.url";
   if (damage !== undefined && !hasMethods(damage, "truncate"))
     return "the subject's damage has no truncate(): expected a function";
   if (manifest !== undefined && !hasMethods(manifest, "write", "read"))
     return "the subject's manifest has no write() and read(): expected two functions";
-  if (samples !== undefined && !Array.isArray(samples)) return "the subject's samples are no array";
-  const isLedger =
+  if (samples !== undefined && !Array.isArray(samples))
+    return "the subject's samples must be an array";
+  const hasValidReasons =
     knownFailures === undefined ||
     (typeof knownFailures === "object" &&
       knownFailures !== null &&
       Object.values(knownFailures).every((reason) => typeof reason === "string"));
-  return isLedger ? undefined : "the subject's knownFailures are no object of reasons";
+  return hasValidReasons
+    ? undefined
+    : "the subject's knownFailures must map requirement ids to reasons";
 }
 
 function hasMethods(value: unknown, ...names: readonly string[]): boolean {

@@ -1,17 +1,14 @@
-/** Tells a slow machine from a store that hangs: by how long a piece of bare work takes. */
+/** Distinguishes an overloaded machine from a hung store by timing a fixed amount of CPU work. */
 
 import { formatDuration } from "./deadline.ts";
 
-/** Says, in words, how slow the machine is at this moment; undefined where it is not. */
-export type MeasureSlowness = () => string | undefined;
-
-/** Long enough that a machine with other things to do interrupts it, in milliseconds of the processor. */
+/** CPU milliseconds to spend: long enough for a busy scheduler to interrupt the thread. */
 const workMs = 100;
 
-/** From this on it is the machine that is slow: a run's own processes and threads together stay below it. */
+/** The slowdown that counts as overload. The suite's own threads and processes cause less. */
 const slowFactor = 2;
 
-/** Works for a tenth of a second of the processor, and compares that with the time that went by. */
+/** Spins for 100 ms of CPU time and compares that with the wall time that passed. */
 export function measureSlowness(): string | undefined {
   const started = performance.now();
   const before = process.threadCpuUsage();

@@ -1,4 +1,4 @@
-/** A first look at the manifests that a subject brings: what is wrong with them is no fault of its backend. */
+/** Validates a subject's `manifest` hook, so that a bug in it is not blamed on the backend. */
 
 import { type Capabilities, formatReference } from "@engenho/sdk";
 import { errorLine } from "./error-line.ts";
@@ -6,12 +6,12 @@ import { Fixtures, type ManifestOptions } from "../fixtures/fixtures.ts";
 import { namedKinds, takesNamespaces } from "../fixtures/kind-claims.ts";
 import type { Subject } from "./subject.ts";
 
-/** Why they cannot be used, in one line; undefined if they can, or there are none. */
+/** Describes what is wrong with the hook. Returns undefined if it works or is absent. */
 export function manifestFault(capabilities: Capabilities, subject: Subject): string | undefined {
   if (subject.manifest === undefined) return undefined;
   const fixtures = new Fixtures(capabilities, subject);
   for (const options of [...eachKind(capabilities, fixtures), ...eachFormat(fixtures)]) {
-    // Two: one that gives the same for everything is found too.
+    // Try two values, to catch a hook that always returns the same one.
     for (const value of ["1", "two"]) {
       const fault = faultOf(fixtures, { ...options, value });
       if (fault !== undefined) return fault;
@@ -41,7 +41,7 @@ function faultOf(fixtures: Fixtures, options: ManifestOptions): string | undefin
     const found = fixtures.valueOf(manifest);
     if (found === options.value) return undefined;
     const which = `${formatReference(manifest.ref)} in ${manifest.format}`;
-    return `the subject's manifest.read() should find the value "${options.value}" in what write() gave for ${which}, it finds ${JSON.stringify(found)}`;
+    return `the subject's manifest.read() returned ${JSON.stringify(found)} instead of "${options.value}" for the body that write() produced for ${which}`;
   } catch (error) {
     return `the subject's manifest.write() failed: ${errorLine(error)}`;
   }

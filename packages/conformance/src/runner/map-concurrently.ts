@@ -1,6 +1,6 @@
-/** Work on many items, with a concurrency limit. */
+/** An asynchronous map with a concurrency limit. */
 
-/** The results in the order of the items; at most `concurrency` are worked on at once. */
+/** Returns the results in item order. At most `concurrency` calls run at once. */
 export async function mapConcurrently<T, R>(
   items: readonly T[],
   concurrency: number,

@@ -1,6 +1,6 @@
-/** Lets everything else that is ready go on. */
+/** Yields to the event loop. */
 
-/** Resolves in the next turn of the event loop, when what the system has answered was handed out. */
+/** Resolves in the next event loop turn, after pending I/O callbacks have run. */
 export function nextTurn(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }

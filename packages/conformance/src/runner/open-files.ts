@@ -5,7 +5,7 @@ import { relative, sep } from "node:path";
 
 const descriptors = "/proc/self/fd";
 
-/** The paths, relative to the directory, of the open files below it; none where there is no /proc. */
+/** Returns the open files as paths relative to the directory. Empty on systems without /proc. */
 export function openFilesBelow(directory: string): string[] {
   const names = attempt(() => readdirSync(descriptors)) ?? [];
   return names.flatMap((name) => {

@@ -1,4 +1,4 @@
-/** The stores that one requirement opens: where they live, and that all of them are closed and removed. */
+/** Owns the stores that one requirement opens, and closes and removes all of them. */
 
 import type { StoreBackend } from "@engenho/sdk";
 import { CallLog } from "./call-log.ts";
@@ -10,15 +10,15 @@ import { rememberSubject } from "../fixtures/fixtures.ts";
 import { noteLastCall } from "./last-call.ts";
 import { openFilesBelow } from "./open-files.ts";
 import { currentScope, noteProgress } from "./requirement-scope.ts";
-import { type InstanceKeeper, StoreInstance } from "./store-instance.ts";
+import { type StoreOwner, StoreInstance } from "./store-instance.ts";
 import type { StoreContext, Subject } from "./subject.ts";
 import { makeTemporaryDirectory, removeTemporaryDirectory } from "./temporary-directories.ts";
 
-/** What closing the stores of a requirement came to, a line for each that did not. */
+/** What went wrong while closing a requirement's stores, one line per problem. */
 export interface Closing {
-  /** Why they did not close. */
+  /** Errors from `close` or `cleanup`. */
   readonly problems: readonly string[];
-  /** Those that had not closed when the time was up. */
+  /** Calls that timed out. */
   readonly late: readonly string[];
 }
 
@@ -27,27 +27,32 @@ export class OpenStores {
   readonly #subject: Subject;
   readonly #seed: number;
   readonly #calls: CallLog;
-  readonly #directories: string[] = [];
+  readonly #directories = new Set<string>();
+  readonly #opening = new Set<Promise<unknown>>();
   readonly #backends: StoreBackend[] = [];
-  readonly #keeper: InstanceKeeper;
+  readonly #owner: StoreOwner;
   readonly #ending = new AbortController();
-  readonly #underWay = new Set<Promise<unknown>>();
+  readonly #childProcesses = new Set<Promise<unknown>>();
   #ended = false;
 
   constructor(subject: Subject, seed: number, calls: CallLog = new CallLog()) {
     this.#subject = subject;
     this.#calls = calls;
     this.#seed = seed;
-    this.#keeper = {
+    this.#owner = {
       subject,
       calls,
-      track: (open) => this.#track(open),
+      track: (open) => {
+        const opening = this.#track(open).finally(() => this.#opening.delete(opening));
+        this.#opening.add(opening);
+        return opening;
+      },
       forget: (backend) => this.#forget(backend),
       whileOpen: (act) => this.#whileOpen(act),
       openInstance: (open, onStep) => this.#openInstance(open, onStep),
       removeDirectory: async (directory) => {
         await this.#cleanUp(directory);
-        this.#directories.splice(this.#directories.indexOf(directory), 1);
+        this.#directories.delete(directory);
         await removeTemporaryDirectory(directory);
       },
     };
@@ -62,20 +67,35 @@ export class OpenStores {
     open: (context: StoreContext) => Promise<StoreBackend>,
     onStep?: StepListener,
   ): Promise<Instance> {
-    // Before the directory is made, which nobody would remove any more.
+    // Check first: a directory created after the end would never be removed.
     if (this.#ended) return Promise.reject(hasEnded());
-    return new StoreInstance(this.#keeper, this.#makeDirectory(), this.#seed, onStep).open(open);
+    return new StoreInstance(this.#owner, this.#makeDirectory(), this.#seed, onStep).open(open);
   }
 
-  /** Closes every backend, the last opened first, and has the subject clean up. Each may be without progress for `boundMs`. */
+  /**
+   * Refuses new stores and waits for those that are still opening. Call it before `close` when a
+   * check is cancelled, or a store could be created after its `cleanup` has run.
+   */
+  async stopOpening(boundMs: number): Promise<void> {
+    this.#ended = true;
+    await settleUnlessIdle(Promise.allSettled(this.#opening), boundMs);
+  }
+
+  /**
+   * Closes every backend in reverse order, then calls the subject's `cleanup`. Each call may go
+   * `boundMs` without progress.
+   */
   async close(boundMs: number): Promise<Closing> {
     this.#ended = true;
     this.#ending.abort();
     const scope = currentScope();
     const problems: string[] = [];
     const late: string[] = [];
-    if ((await settleUnlessIdle(Promise.allSettled(this.#underWay), boundMs, scope)) === timedOut)
-      late.push(`a process that was killed is there after ${formatDuration(boundMs)}`);
+    if (
+      (await settleUnlessIdle(Promise.allSettled(this.#childProcesses), boundMs, scope)) ===
+      timedOut
+    )
+      late.push(`a killed child process is still running after ${formatDuration(boundMs)}`);
     for (const backend of this.#backends.splice(0).toReversed()) {
       try {
         const outcome = await settleUnlessIdle(Promise.resolve(backend.close()), boundMs, scope);
@@ -105,13 +125,14 @@ export class OpenStores {
 
   /** The files still open below the stores' directories. */
   openFiles(): string[] {
-    return this.#directories.flatMap((directory) => openFilesBelow(directory));
+    return [...this.#directories].flatMap((directory) => openFilesBelow(directory));
   }
 
-  /** Removes the directories; one line for each that resists. */
+  /** Removes the directories. Returns one line for each that could not be removed. */
   async remove(): Promise<string[]> {
     const problems: string[] = [];
-    for (const directory of this.#directories.splice(0)) {
+    for (const directory of this.#directories) {
+      this.#directories.delete(directory);
       try {
         await removeTemporaryDirectory(directory);
       } catch (error) {
@@ -122,14 +143,17 @@ export class OpenStores {
     return problems;
   }
 
-  /** A text without the stores' random paths. */
+  /** Replaces the stores' random paths in a message, so that equal failures read the same. */
   withoutPaths(text: string): string {
-    return this.#directories.reduce((line, path) => line.replaceAll(path, "<directory>"), text);
+    return [...this.#directories].reduce(
+      (line, path) => line.replaceAll(path, "<directory>"),
+      text,
+    );
   }
 
   #makeDirectory(): string {
     const directory = makeTemporaryDirectory();
-    this.#directories.push(directory);
+    this.#directories.add(directory);
     return directory;
   }
 
@@ -139,13 +163,13 @@ export class OpenStores {
     const opened: unknown = await open();
     if (!isBackend(opened)) {
       throw new CannotRunError(
-        "what the subject opened is not a StoreBackend: it has no apply() or close()",
+        "the subject returned an object that is not a StoreBackend: it has no apply() or close()",
       );
     }
     noteProgress();
     const backend = this.#calls.observe(opened);
     rememberSubject(backend, this.#subject);
-    // A store that opens after the end has nobody else to close it.
+    // The requirement ended while this store was opening, so close it here.
     if (this.#ended) await backend.close();
     else this.#backends.push(backend);
     return backend;
@@ -153,8 +177,8 @@ export class OpenStores {
 
   async #whileOpen<T>(act: (signal: AbortSignal) => Promise<T>): Promise<T> {
     const done = act(this.#ending.signal);
-    this.#underWay.add(done);
-    return await done.finally(() => this.#underWay.delete(done));
+    this.#childProcesses.add(done);
+    return await done.finally(() => this.#childProcesses.delete(done));
   }
 
   #forget(backend: StoreBackend): void {

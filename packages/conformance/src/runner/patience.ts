@@ -1,4 +1,4 @@
-/** How long a check waits for one thing that must come. It is time, not state: a slow system needs more of it. */
+/** Timeouts for a single expected result, such as a watch event. */
 
 import { AssertionError } from "node:assert";
 import { formatDuration, settleUnlessIdle, timedOut } from "./deadline.ts";
@@ -6,17 +6,21 @@ import { measureSlowness } from "./machine.ts";
 import { currentScope } from "./requirement-scope.ts";
 import { NotJudgedSignal } from "./skip-signal.ts";
 
-/** Whatever the timeout is, in milliseconds. */
+/** A check failed because something that it waited for did not happen in time. */
+export class LimitError extends AssertionError {}
+
+/** The minimum wait in milliseconds, however small `--timeout` is. */
 const leastPatienceMs = 5_000;
 
-/** A sixth of the time that a check may be without progress, so that `--timeout` raises both; in milliseconds. */
+/** Milliseconds to wait for one result: a sixth of `--timeout`, so that the flag raises both. */
 export function patienceMs(): number {
   return Math.max(leastPatienceMs, (currentScope()?.timeoutMs ?? 0) / 6);
 }
 
 /**
- * The promise's result; fails once patience is over. With a `share` it lasts at least that part of the check's timeout, and begins
- * anew at each progress of the check: a call may queue behind many others, also those of another requirement on the same server.
+ * Awaits the promise, and fails the check if it takes too long. With a `share`, waits at least that
+ * fraction of `--timeout` and restarts the wait whenever the check makes progress, because a call
+ * may be queued behind many others on the same server.
  */
 export async function withPatience<T>(promise: Promise<T>, what: string, share = 0): Promise<T> {
   const scope = share > 0 ? currentScope() : undefined;
@@ -26,9 +30,12 @@ export async function withPatience<T>(promise: Promise<T>, what: string, share =
   return hitLimit(`${what} within ${formatDuration(patience)}`);
 }
 
-/** Fails the check for what did not come in time; where the machine is slow, the check ends without a judgement. */
+/**
+ * Fails the check because a wait timed out. On an overloaded machine the check is inconclusive
+ * instead.
+ */
 export function hitLimit(message: string): never {
   const slowness = (currentScope()?.measureSlowness ?? measureSlowness)();
   if (slowness !== undefined) throw new NotJudgedSignal(`${message}; ${slowness}`);
-  throw new AssertionError({ message: `${message} (if it is only slow, raise --timeout)` });
+  throw new LimitError({ message: `${message} (if it is only slow, raise --timeout)` });
 }

@@ -1,7 +1,7 @@
-/** The first look at a subject: what its backend is called and what it claims. */
+/** Opens a subject once to read its backend's name and capabilities. */
 
 import type { Capabilities } from "@engenho/sdk";
-import { cannotJudge } from "./cannot-judge.ts";
+import { whyUntestable } from "./untestable.ts";
 import { CannotRunError } from "./cannot-run-error.ts";
 import { capabilitiesFault } from "./capabilities-fault.ts";
 import type { CheckSettings } from "./check-settings.ts";
@@ -10,18 +10,22 @@ import { errorLine } from "./error-line.ts";
 import { manifestFault } from "./manifest-fault.ts";
 import { OpenStores } from "./open-stores.ts";
 import type { Subject } from "./subject.ts";
+import { rememberSource, sourceOf } from "./subject-source.ts";
+import { wrapSubject } from "./wrap-subject.ts";
 
-/** A subject that opens, and what its backend says of itself. */
+/** A subject that is known to open, with what its backend declares. */
 export interface PreparedSubject {
   readonly subject: Subject;
   /** The backend's name. */
   readonly backend: string;
   readonly capabilities: Capabilities;
+  /** Set if the subject's `cutPower` was removed because it is the same function as `crash`. */
+  readonly cutPowerIsCrash?: true;
 }
 
 /**
- * Opens the subject once and closes it again. Throws a CannotRunError if it does not open, or what
- * it opens makes no claims. How it closes is left to the requirements.
+ * Opens and closes one store. Throws a CannotRunError if that fails or the capabilities are
+ * invalid. Errors from closing are ignored here, because the requirements report them.
  */
 export async function prepareSubject(
   subject: Subject,
@@ -37,9 +41,10 @@ export async function prepareSubject(
     }
     const { name, capabilities } = instance.backend;
     const fault = capabilitiesFault(capabilities);
-    const why = fault ?? cannotJudge(capabilities, subject) ?? manifestFault(capabilities, subject);
+    const why =
+      fault ?? whyUntestable(capabilities, subject) ?? manifestFault(capabilities, subject);
     if (why !== undefined) throw new CannotRunError(why);
-    return { subject, backend: name, capabilities: structuredClone(capabilities) };
+    return { ...usableHooks(subject), backend: name, capabilities: structuredClone(capabilities) };
   } catch (error) {
     const reason =
       error instanceof CannotRunError ? error.message : `open() failed: ${errorLine(error)}`;
@@ -48,4 +53,16 @@ export async function prepareSubject(
     await stores.close(timeoutMs);
     await stores.remove();
   }
+}
+
+/** Removes a `cutPower` hook that only simulates a crash. */
+export function usableHooks(
+  subject: Subject,
+): Pick<PreparedSubject, "subject" | "cutPowerIsCrash"> {
+  if (subject.cutPower === undefined || subject.cutPower !== subject.crash) return { subject };
+  // `wrapSubject` copies every hook except such a `cutPower`.
+  const copy = wrapSubject(subject, (backend) => backend);
+  const source = sourceOf(subject);
+  if (source !== undefined) rememberSource(copy, source);
+  return { subject: copy, cutPowerIsCrash: true };
 }

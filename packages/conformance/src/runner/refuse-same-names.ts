@@ -1,12 +1,12 @@
-/** Refuses subjects that no report could tell apart. */
+/** Refuses subjects with the same name, which a report could not tell apart. */
 
 import { relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { CannotRunError } from "./cannot-run-error.ts";
 import type { Subject } from "./subject.ts";
-import { moduleOf } from "./subject-module.ts";
+import { moduleOf } from "./subject-source.ts";
 
-/** Throws a CannotRunError that says the name, and the files as far as they are known. */
+/** Throws a CannotRunError that gives the duplicate name and, if known, the files. */
 export function refuseSameNames(subjects: readonly Subject[]): void {
   for (const [name, alike] of Map.groupBy(subjects, (subject) => subject.name)) {
     if (alike.length < 2) continue;
@@ -18,7 +18,7 @@ export function refuseSameNames(subjects: readonly Subject[]): void {
   }
 }
 
-/** As somebody in this directory would type it. */
+/** Returns the path relative to the working directory. */
 function pathOf(url: string): string {
   return url.startsWith("file:") ? relative(process.cwd(), fileURLToPath(url)) : url;
 }

@@ -1,31 +1,43 @@
-/** Tells which requirement a callback, a rejection or a handle belongs to while several run at once. */
+/** Attributes callbacks, rejections and handles to a requirement while several run concurrently. */
 
 import { AsyncLocalStorage } from "node:async_hooks";
-import type { LiveHandle } from "./handle-tracker.ts";
-import type { MeasureSlowness } from "./machine.ts";
 
-/** One running requirement (or the first look at a subject), as its asynchronous descendants see it. */
+/** Describes how overloaded the machine is right now. Returns undefined if it is not. */
+export type MeasureSlowness = () => string | undefined;
+
+/** A resource that stays alive until it is closed. */
+export interface LiveHandle {
+  /** For messages: `a timer`. */
+  readonly what: string;
+  /** The stack at creation. It is formatted only if the handle leaks. */
+  readonly origin: { readonly stack?: string };
+  /** For handles whose destruction Node does not report promptly. */
+  readonly isAlive?: () => boolean;
+  readonly timer?: NodeJS.Timeout;
+}
+
+/** The state of one running requirement, visible to all asynchronous work that it starts. */
 export interface RequirementScope {
   readonly id: string;
-  /** How long its stores may be without progress, in milliseconds. */
+  /** Milliseconds that its stores may go without progress. */
   readonly timeoutMs: number;
-  /** Asked where a limit is hit. */
+  /** Called when a timeout expires, to detect an overloaded machine. */
   readonly measureSlowness: MeasureSlowness;
-  /** How often its stores have made progress: a call ended, an event came, a store opened or took a step. */
+  /** Counts progress: a call settled, an event arrived, or a store opened or took a step. */
   progress: number;
-  /** So much of it is no sign of a store that never comes to an end. */
+  /** The amount of progress that does not count towards the limit for endless output. */
   excused?: number;
-  /** What nobody caught: unhandled rejections and uncaught exceptions. */
+  /** Unhandled rejections and uncaught exceptions. */
   readonly strayErrors: unknown[];
-  /** What was made in this scope and is still alive, by asynchronous id. */
+  /** The live timers, sockets and other handles created in this scope, by async id. */
   readonly handles: Map<number | object, LiveHandle>;
-  /** Whether the result stands; what comes later can no longer change it. */
+  /** Whether the result is final. Later errors and handles no longer count. */
   ended: boolean;
 }
 
 const storage = new AsyncLocalStorage<RequirementScope | undefined>();
 
-/** A scope in which nothing has happened yet. */
+/** Creates the scope for a requirement that is about to run. */
 export function createScope(
   id: string,
   { timeoutMs, measureSlowness }: Pick<RequirementScope, "timeoutMs" | "measureSlowness">,
@@ -41,7 +53,7 @@ export function createScope(
   };
 }
 
-/** Notes progress of the stores of a scope: by default, of the one that the present code belongs to. */
+/** Records progress, which restarts the scope's timeout. */
 export function noteProgress(scope: RequirementScope | undefined = currentScope()): void {
   if (scope !== undefined) scope.progress++;
 }
@@ -51,19 +63,19 @@ export function runInScope<T>(scope: RequirementScope, work: () => T): T {
   return storage.run(scope, work);
 }
 
-/** Runs a function so that what it starts belongs to nobody: the engine's own timers. */
+/** Runs a function outside any scope, so that the runner's own timers are not reported as leaks. */
 export function runOutsideScopes<T>(work: () => T): T {
   return storage.run(undefined, work);
 }
 
-/** The scope that the present code belongs to, if any. */
+/** The scope of the calling code, if any. */
 export function currentScope(): RequirementScope | undefined {
   return storage.getStore();
 }
 
 /**
- * The id of the requirement that the running code is called for; undefined outside of any. Several are checked at once: this
- * tells a subject's own log, or a bug that was put there on purpose, which of them a call belongs to.
+ * Returns the id of the requirement that the calling code runs for, or undefined outside any.
+ * Several requirements run concurrently, so use this to label a subject's log lines.
  *
  * @example
  * console.log(currentRequirement(), "put", ref.name); // CORE-001 put web

@@ -1,58 +1,64 @@
-/** Runs the selected requirements against one opened subject, several at a time. */
+/** Runs the selected requirements against one subject, several at a time. */
 
-import { judgeProfiles } from "../report/judge-profiles.ts";
-import type { SubjectReport } from "../report/report.ts";
+import { summarizeProfiles } from "../report/summarize-profiles.ts";
+import { failsRun } from "../report/provisional.ts";
+import type { RequirementReport, SubjectReport } from "../report/report.ts";
 import type { Requirement } from "../requirements/requirement.ts";
-import type { CheckSettings } from "./check-settings.ts";
+import type { LifeSettings } from "./check-settings.ts";
 import { waitUntil } from "./deadline.ts";
+import type { Executor } from "./executor.ts";
 import { mapConcurrently } from "./map-concurrently.ts";
-import { notJudged } from "./not-judged.ts";
+import { missingHooks } from "./missing-hooks.ts";
+import { applyKnownFailures, combine, notRun, type RequirementOutcome } from "./outcome.ts";
 import type { PreparedSubject } from "./prepare-subject.ts";
-import { type RequirementOutcome, runRequirement } from "./run-requirement.ts";
+import { schedule } from "./schedule.ts";
 
-/** What a run tells while it is going on. */
+/** A progress event of a run. */
 export type RunEvent =
   | {
-      /** A subject's requirements are about to be checked. */
+      /** The requirements of a subject are about to run. */
       readonly type: "subject-start";
       /** The subject's name. */
       readonly subject: string;
-      /** How many requirements there are to check. */
+      /** The number of requirements to check. */
       readonly count: number;
-      /** How many more were selected and do not apply. */
+      /** The number of other selected requirements, which do not apply. */
       readonly notApplicable: number;
     }
   | {
-      /** One requirement has ended; they come in the order in which they end. */
+      /** A requirement has finished. Events come in order of completion. */
       readonly type: "requirement-end";
       /** The subject's name. */
       readonly subject: string;
-      /** How it came out. */
+      /** The result. */
       readonly outcome: RequirementOutcome;
     }
   | {
-      /** Every requirement of a subject has ended. */
+      /** All requirements of a subject have finished, or the run was stopped. */
       readonly type: "subject-end";
       /** The subject's name. */
       readonly subject: string;
-      /** Its part of the report. */
+      /** The subject's part of the report. */
       readonly report: SubjectReport;
     };
 
-/** What {@link judgeSubject} needs beside the subject. */
-export interface JudgeOptions extends CheckSettings {
-  /** Those that were asked for, whether they apply or not. */
+export interface SubjectRun {
+  /** The selected requirements, including those that do not apply. */
   readonly selected: readonly Requirement[];
   /** The whole suite, which `knownFailures` may name. */
   readonly suite: readonly Requirement[];
-  /** How many requirements are checked at once. */
-  readonly concurrency: number;
+  readonly lives: LifeSettings;
+  readonly executor: Executor;
+  /** Stops the run. Requirements that have not finished are reported as not run. */
+  readonly signal: AbortSignal;
+  /** Called for each failure that makes the subject not conformant. */
+  readonly onFailure: () => void;
   readonly observe: (event: RunEvent) => void;
-  /** Errors outside any one requirement; read when everything has ended. */
+  /** Errors that belong to no requirement. The caller adds to it during the run. */
   readonly errors: string[];
 }
 
-/** The selected requirements that hold for a backend with these claims, and that its subject has the means for. */
+/** The requirements that apply, given the backend's capabilities and the subject's hooks. */
 export function applicable(
   requirements: readonly Requirement[],
   { capabilities, subject }: PreparedSubject,
@@ -61,54 +67,100 @@ export function applicable(
 }
 
 /** One line for each `knownFailures` entry that can never be checked. */
-export function ledgerFaults(prepared: PreparedSubject, suite: readonly Requirement[]): string[] {
+export function staleKnownFailures(
+  prepared: PreparedSubject,
+  suite: readonly Requirement[],
+): string[] {
   const applying = applicable(suite, prepared);
   return Object.keys(prepared.subject.knownFailures ?? {}).flatMap((id) => {
     const isListed = (requirement: Requirement): boolean => requirement.id === id;
     if (applying.some(isListed)) return [];
     const why = suite.some(isListed)
       ? "does not apply to a backend with these capabilities"
-      : "is no requirement";
+      : "is not a requirement";
     return [`knownFailures lists ${id}, which ${why}: remove it`];
   });
 }
 
-/** The report of one subject; results stand in the order of the suite, however they ended. */
-export async function judgeSubject(
+/** Returns the subject's report, with the results in suite order. */
+export async function runSubject(
   prepared: PreparedSubject,
-  options: JudgeOptions,
+  run: SubjectRun,
 ): Promise<SubjectReport> {
-  const { errors, observe, selected } = options;
+  const { errors, observe, selected } = run;
   const { name } = prepared.subject;
   const started = performance.now();
-  errors.push(...ledgerFaults(prepared, options.suite));
+  errors.push(...staleKnownFailures(prepared, run.suite));
   const chosen = applicable(selected, prepared);
-  const notApplicable = selected.length - chosen.length;
-  observe({ type: "subject-start", subject: name, count: chosen.length, notApplicable });
-  // The run would end with one of those that take long, and nothing beside it.
-  const longFirst = chosen.toSorted(
-    (a, b) => Number(b.isBroad ?? false) - Number(a.isBroad ?? false),
-  );
-  const outcomes = await mapConcurrently(longFirst, options.concurrency, async (requirement) => {
-    const outcome = await runRequirement(prepared, requirement, options);
-    observe({ type: "requirement-end", subject: name, outcome });
-    return outcome;
+  observe({
+    type: "subject-start",
+    subject: name,
+    count: chosen.length,
+    notApplicable: selected.length - chosen.length,
   });
-  // What the last requirement left behind may still surface.
+  const reports = await runTasks(prepared, chosen, run);
+  // Give uncaught errors from the last requirement time to surface.
   await waitUntil(() => true, 0);
-  const reports = new Map(outcomes.map(({ report }) => [report.id, report]));
-  const requirements = chosen.flatMap(({ id }) => reports.get(id) ?? []);
+  errors.push(...run.executor.takeErrors());
+
+  const requirements = reports.filter(({ notApplicable }) => notApplicable !== true);
+  const reasons = reports
+    .filter(({ notApplicable }) => notApplicable === true)
+    .map(({ id, message = "" }) => [id, message] as const);
+  const hooks = missingHooks(prepared, selected);
   const report: SubjectReport = {
     name,
     backend: prepared.backend,
     capabilities: prepared.capabilities,
-    profiles: judgeProfiles(requirements, errors.length > 0, selected),
+    profiles: summarizeProfiles(requirements, errors.length > 0, selected),
     requirements,
-    notApplicable,
-    notJudged: notJudged(prepared, selected),
+    notApplicable: selected.length - requirements.length,
+    ...(reasons.length > 0 && { notApplicableReasons: Object.fromEntries(reasons) }),
+    notJudged: hooks.map(({ hook, untested }) => `${untested} (the subject has no ${hook})`),
     errors: [...errors],
     durationMs: Math.round(performance.now() - started),
   };
   observe({ type: "subject-end", subject: name, report });
   return report;
+}
+
+/** The progress of one requirement, whose scenarios may be separate tasks. */
+interface Progress {
+  tasksLeft: number;
+  outcome: RequirementOutcome | undefined;
+  /** Aborted once the result is final, to cancel the remaining scenarios. */
+  readonly finished: AbortController;
+}
+
+async function runTasks(
+  prepared: PreparedSubject,
+  requirements: readonly Requirement[],
+  { executor, lives, signal, observe, onFailure }: SubjectRun,
+): Promise<RequirementReport[]> {
+  const tasks = schedule(requirements, lives, executor.processes > 1);
+  const states = new Map<Requirement, Progress>();
+  for (const [requirement, own] of Map.groupBy(tasks, (task) => task.requirement)) {
+    const finished = new AbortController();
+    states.set(requirement, { tasksLeft: own.length, outcome: undefined, finished });
+  }
+
+  await mapConcurrently(tasks, executor.concurrency, async (task) => {
+    const state = states.get(task.requirement) as Progress;
+    const cancel = AbortSignal.any([signal, state.finished.signal]);
+    const result = cancel.aborted
+      ? notRun(task.requirement)
+      : await executor.run(prepared, task, cancel);
+    if (state.finished.signal.aborted) return;
+    state.outcome = state.outcome === undefined ? result : combine(state.outcome, result);
+    state.tasksLeft--;
+    if (state.tasksLeft > 0 && result.report.status !== "failed") return;
+
+    state.finished.abort();
+    const outcome = applyKnownFailures(state.outcome, prepared.subject);
+    state.outcome = outcome;
+    if (outcome.report.notRun === true) return;
+    observe({ type: "requirement-end", subject: prepared.subject.name, outcome });
+    if (failsRun(outcome.report)) onFailure();
+  });
+  return requirements.map((each) => (states.get(each)?.outcome ?? notRun(each)).report);
 }

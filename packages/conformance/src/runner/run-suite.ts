@@ -1,33 +1,38 @@
-/** Runs the suite over subjects and makes the report: the engine's front door. */
+/** Runs the suite against one or more subjects and builds the report. */
 
 import { currentEnvironment } from "../report/environment.ts";
 import { kitVersion } from "../report/kit-version.ts";
-import { isProvisional } from "../report/provisional.ts";
-import type { Report, SelectedRequirement, SubjectReport } from "../report/report.ts";
+import type { Report, SubjectReport } from "../report/report.ts";
 import type { Requirement } from "../requirements/requirement.ts";
 import { CannotRunError } from "./cannot-run-error.ts";
 import { type CheckOptions, resolveSettings } from "./check-settings.ts";
-import { errorLine } from "./error-line.ts";
+import { type Executor, inProcessExecutor } from "./executor.ts";
 import { trackHandles } from "./handle-tracker.ts";
+import { describeRequirement } from "./outcome.ts";
 import { type PreparedSubject, prepareSubject } from "./prepare-subject.ts";
-import { applicable, judgeSubject, type RunEvent } from "./run-subject.ts";
 import { refuseSameNames } from "./refuse-same-names.ts";
+import { applicable, type RunEvent, runSubject } from "./run-subject.ts";
 import { type Selection, selectRequirements } from "./select-requirements.ts";
-import { captureStrayErrors } from "./stray-errors.ts";
+import { captureStrayErrors, strayErrorLine } from "./stray-errors.ts";
 import type { Subject } from "./subject.ts";
 
-/** How a run goes; everything has a default. */
+/** The options of {@link runSuite}. All have defaults. */
 export interface RunOptions extends Selection, CheckOptions {
-  /** How many requirements are checked at once. Default 8. */
+  /** The number of requirements checked at once. Default: 8. */
   readonly concurrency?: number | undefined;
-  /** Told of everything as it happens. */
+  /** Receives progress events. */
   readonly observe?: ((event: RunEvent) => void) | undefined;
+  /** Stop at the first failure that makes a subject not conformant. */
+  readonly bail?: boolean | undefined;
+  /** Stops the run. The report then has the results so far, and marks the rest as not run. */
+  readonly signal?: AbortSignal | undefined;
 }
 
+export const defaultConcurrency: number = 8;
+
 /**
- * Holds every subject to the requirements that are selected and apply to it. A subject that falls
- * short makes a report, not an error; rejects with a CannotRunError if nothing can be judged: a
- * subject does not open, no requirement is left.
+ * Checks each subject against the selected requirements that apply to it. Failures go into the
+ * report. Rejects with a CannotRunError if a subject does not open or no requirement applies.
  *
  * @example
  * const report = await runSuite([subject], requirements, { filter: "CORE-012", seed: 123 });
@@ -38,48 +43,70 @@ export async function runSuite(
   suite: readonly Requirement[],
   options: RunOptions = {},
 ): Promise<Report> {
+  const concurrency = options.concurrency ?? defaultConcurrency;
+  const executor = inProcessExecutor(resolveSettings(options), concurrency);
+  return await runSuiteOn(executor, subjects, suite, options);
+}
+
+/** Like {@link runSuite}, with the checks running on the given executor. */
+export async function runSuiteOn(
+  executor: Executor,
+  subjects: readonly Subject[],
+  suite: readonly Requirement[],
+  options: RunOptions,
+): Promise<Report> {
   const date = new Date().toISOString();
   const settings = resolveSettings(options);
   const selected = selectRequirements(suite, options);
   refuseSameNames(subjects);
-  const errors = new Map(subjects.map(({ name }) => [name, [] as string[]]));
+  const bail = new AbortController();
+  const signal = AbortSignal.any([bail.signal, ...(options.signal ? [options.signal] : [])]);
 
-  let current: string[] = [];
+  let currentErrors: string[] = [];
   const stopCapturing = captureStrayErrors((error, scope) => {
-    const origin = scope === undefined ? "outside any requirement" : `after ${scope.id} had ended`;
-    current.push(`nobody caught, ${origin}: ${errorLine(error)}`);
+    currentErrors.push(strayErrorLine(error, scope));
   });
   const stopTracking = trackHandles();
   try {
-    const prepared: PreparedSubject[] = [];
+    const runs: { prepared: PreparedSubject; errors: string[] }[] = [];
     for (const subject of subjects) {
-      current = errors.get(subject.name) ?? [];
-      prepared.push(await prepareSubject(subject, settings));
+      currentErrors = [];
+      runs.push({ prepared: await prepareSubject(subject, settings), errors: currentErrors });
     }
-    if (prepared.every((each) => applicable(selected, each).length === 0)) {
+    if (runs.every(({ prepared }) => applicable(selected, prepared).length === 0)) {
       throw new CannotRunError("no requirement is selected that applies");
     }
     const reports: SubjectReport[] = [];
-    for (const each of prepared) {
-      current = errors.get(each.subject.name) ?? [];
-      reports.push(
-        await judgeSubject(each, {
-          ...settings,
-          selected,
-          suite,
-          concurrency: options.concurrency ?? 8,
-          observe: options.observe ?? (() => {}),
-          errors: current,
-        }),
-      );
+    for (const { prepared, errors } of runs) {
+      currentErrors = errors;
+      const report = await runSubject(prepared, {
+        selected,
+        suite,
+        lives: settings.lives,
+        executor,
+        signal,
+        onFailure: () => (options.bail === true ? bail.abort() : undefined),
+        observe: options.observe ?? (() => {}),
+        errors,
+      });
+      reports.push(report);
     }
+    const isIncomplete = reports.some(({ requirements }) => requirements.some((r) => r.notRun));
     return {
       schema: "engenho.conformance/v1",
       kit: { version: kitVersion() },
       date,
       seed: settings.seed,
       full: settings.full,
-      selection: { profiles: options.profiles ?? null, filter: options.filter ?? null },
+      settings: {
+        ...(settings.full && options.full === undefined && { fullBecauseOfCi: true }),
+        ...(options.thoroughSeconds !== undefined && { scenarioSeconds: options.thoroughSeconds }),
+        ...(options.life !== undefined && { scenario: options.life }),
+        timeoutMs: settings.timeoutMs,
+        workers: executor.processes,
+      },
+      ...(isIncomplete && { stopped: bail.signal.aborted ? "bail" : "interrupted" }),
+      selection: describeSelection(suite, selected, options),
       environment: currentEnvironment(),
       requirements: selected.map(describeRequirement),
       subjects: reports,
@@ -90,8 +117,18 @@ export async function runSuite(
   }
 }
 
-function describeRequirement(requirement: Requirement): SelectedRequirement {
-  const { id, level, profile, title } = requirement;
-  const provisional = isProvisional(requirement) ? ({ provisional: true } as const) : {};
-  return { id, level, ...provisional, profile, title };
+function describeSelection(
+  suite: readonly Requirement[],
+  selected: readonly Requirement[],
+  { profiles, filter, ids }: Selection,
+): Report["selection"] {
+  const skipped = selectRequirements(suite, { profiles, filter, ids })
+    .filter((requirement) => !selected.includes(requirement))
+    .map(({ id }) => id);
+  return {
+    profiles: profiles ?? null,
+    filter: filter ?? null,
+    ...(ids !== undefined && { ids }),
+    ...(skipped.length > 0 && { skipped }),
+  };
 }

@@ -14,8 +14,8 @@ const formats: ReadonlyMap<string, ResourceFormat> = new Map([
 ]);
 
 /**
- * The `*.yaml`, `*.yml`, `*.json` and `*.hcl` files of a directory (a path, or a `file:` URL), by name.
- * Throws Node's own error if it cannot be read.
+ * Reads the `*.yaml`, `*.yml`, `*.json` and `*.hcl` files of a directory, sorted by name. Accepts a
+ * path or a `file:` URL, and throws Node's error if it cannot be read.
  *
  * @example
  * samples: samplesFrom(new URL("./manifests", import.meta.url))

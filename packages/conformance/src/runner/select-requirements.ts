@@ -1,4 +1,4 @@
-/** Narrows the list of requirements to those that were asked for. */
+/** Selects the requirements to run. */
 
 import type { Profile, Requirement } from "../requirements/requirement.ts";
 import { CannotRunError } from "./cannot-run-error.ts";
@@ -13,24 +13,34 @@ export const profiles: readonly Profile[] = [
   "external",
 ];
 
-/** What to select by; a field left out selects everything. */
+/** Which requirements to run. An omitted field selects everything. */
 export interface Selection {
-  /** Requirements of these profiles. */
+  /** Only requirements of these profiles. */
   readonly profiles?: readonly Profile[] | undefined;
-  /** Text found in the id or the title whatever its case, or a regular expression between slashes: `/^CORE-01/`. */
+  /**
+   * Text to find in the id or title, ignoring case, or a regular expression such as `/^CORE-01/`.
+   */
   readonly filter?: string | undefined;
+  /** Leaves out requirements that match any of these patterns, which work like `filter`. */
+  readonly skip?: readonly string[] | undefined;
+  /** Only requirements with exactly these ids. */
+  readonly ids?: readonly string[] | undefined;
 }
 
-/** The requirements that a selection names, in their order. Throws a CannotRunError for a bad filter. */
+/**
+ * Returns the selected requirements in suite order. Throws a CannotRunError for an invalid pattern.
+ */
 export function selectRequirements(
   requirements: readonly Requirement[],
   selection: Selection,
 ): readonly Requirement[] {
   const matches = matcher(selection.filter);
-  return requirements.filter(
-    ({ id, profile, title }) =>
-      (selection.profiles?.includes(profile) ?? true) && (matches(id) || matches(title)),
-  );
+  const skips = (selection.skip ?? []).map(matcher);
+  return requirements
+    .filter(({ profile }) => selection.profiles?.includes(profile) ?? true)
+    .filter(({ id }) => selection.ids?.includes(id) ?? true)
+    .filter(({ id, title }) => matches(id) || matches(title))
+    .filter(({ id, title }) => !skips.some((skip) => skip(id) || skip(title)));
 }
 
 function matcher(filter: string | undefined): (text: string) => boolean {
@@ -45,6 +55,8 @@ function matcher(filter: string | undefined): (text: string) => boolean {
     const expression = new RegExp(source[1] ?? "", (source[2] ?? "").replace(/[gy]/g, ""));
     return (text) => expression.test(text);
   } catch (error) {
-    throw new CannotRunError(`the filter ${filter} is no regular expression`, { cause: error });
+    throw new CannotRunError(`the pattern ${filter} is not a valid regular expression`, {
+      cause: error,
+    });
   }
 }

@@ -1,19 +1,22 @@
-/** How a check says that it cannot be made here. */
+/** Errors that end a check without a pass or a failure. */
 
-/** Thrown by `context.skip`; passes through the wrappers of property tests as a cause. */
+/** Thrown by `context.skip`. Property tests wrap it, so look for it with {@link skipIn}. */
 export class SkipSignal extends Error {
   override readonly name = "SkipSignal";
 }
 
-/** Thrown where a limit is hit on a slow machine: what the backend would have done is not known. */
+/** Thrown when a timeout expires on an overloaded machine. The result is inconclusive. */
 export class NotJudgedSignal extends SkipSignal {}
+
+/** Thrown when a check finds that its requirement does not apply to this backend. */
+export class NotApplicableSignal extends SkipSignal {}
 
 /** Whether an error is a skip, or was caused by one. */
 export function isSkip(error: unknown): boolean {
   return skipIn(error) !== undefined;
 }
 
-/** The skip that an error is, or was caused by. */
+/** Finds the skip signal in an error or its causes. */
 export function skipIn(error: unknown): SkipSignal | undefined {
   let current = error;
   for (let depth = 0; depth < 8 && current instanceof Error; depth++) {

@@ -1,4 +1,4 @@
-/** One store of a subject: its open backend, and every other way in and out of it. */
+/** One test store: its open handle, and the subject's hooks bound to it. */
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError, type ResourceRef, type StoreBackend } from "@engenho/sdk";
@@ -11,41 +11,41 @@ import { runScript, type Script } from "./kill/script.ts";
 import { currentScope, noteProgress } from "./requirement-scope.ts";
 import { isSkip, SkipSignal } from "./skip-signal.ts";
 import type { Damage, OutsideWriter, StoreContext, Subject } from "./subject.ts";
-import { moduleOf } from "./subject-module.ts";
+import { sourceOf } from "./subject-source.ts";
 import { throughHandle } from "../checkers/through-handle.ts";
 
-/** What an instance asks of those who keep track of everything that is open. */
-export interface InstanceKeeper {
+/** The services that an instance needs from the owner of all of a requirement's stores. */
+export interface StoreOwner {
   readonly subject: Subject;
   readonly calls: { readonly hasGivenUp: boolean };
   /** Opens a backend that is closed when the requirement ends. */
   track(open: () => Promise<StoreBackend>): Promise<StoreBackend>;
-  /** Leaves the closing of a backend to others. */
+  /** Stops tracking a backend that the caller has closed. */
   forget(backend: StoreBackend): void;
-  /** Opens an instance in a place of its own. */
+  /** Opens an instance in a new directory. */
   openInstance(
     open: (context: StoreContext) => Promise<StoreBackend>,
     onStep: StepListener | undefined,
   ): Promise<Instance>;
-  /** Does what the end of the requirement aborts and waits for. */
+  /** Runs work that is aborted and awaited when the requirement ends. */
   whileOpen<T>(act: (signal: AbortSignal) => Promise<T>): Promise<T>;
-  /** Removes the place of an instance. */
+  /** Removes an instance's directory and calls the subject's `cleanup`. */
   removeDirectory(directory: string): Promise<void>;
 }
 
-type Way = "open" | "reopen" | "crash" | "cutPower";
+type OpeningHook = "open" | "reopen" | "crash" | "cutPower";
 
-/** A store in its place, as checks get it. */
+/** The implementation of {@link Instance}. */
 export class StoreInstance implements Instance {
-  readonly #keeper: InstanceKeeper;
+  readonly #owner: StoreOwner;
   readonly #context: StoreContext;
   #backend: StoreBackend | undefined;
-  /** Further handles of the store. */
+  /** Additional handles opened by `openAgain`. */
   readonly #others: StoreBackend[] = [];
 
-  constructor(keeper: InstanceKeeper, directory: string, seed: number, onStep?: StepListener) {
-    this.#keeper = keeper;
-    // A subject may call it from wherever its system answers.
+  constructor(owner: StoreOwner, directory: string, seed: number, onStep?: StepListener) {
+    this.#owner = owner;
+    // Captured now, because a subject may call `step` from any asynchronous context.
     const scope = currentScope();
     const step: StoreContext["step"] = (kind = "change") => {
       noteProgress(scope);
@@ -54,9 +54,9 @@ export class StoreInstance implements Instance {
     this.#context = { directory, seed, step };
   }
 
-  /** The first opening; nothing else but `left` works before it. */
+  /** Opens the first handle. Only `left` works before this. */
   async open(open: (context: StoreContext) => Promise<StoreBackend>): Promise<this> {
-    this.#backend = await this.#keeper.track(() => open(this.#context));
+    this.#backend = await this.#owner.track(() => open(this.#context));
     return this;
   }
 
@@ -70,12 +70,12 @@ export class StoreInstance implements Instance {
   }
 
   async openAnew(): Promise<StoreBackend> {
-    return await this.#replace(this.#keeper.subject.reopen === undefined ? "open" : "reopen");
+    return await this.#replace(this.#owner.subject.reopen === undefined ? "open" : "reopen");
   }
 
   async openAgain(): Promise<StoreBackend> {
-    const reopen = this.#reopening();
-    const other = await this.#keeper.track(() => reopen(this.#context));
+    const reopen = this.#reopenHook();
+    const other = await this.#owner.track(() => reopen(this.#context));
     this.#others.push(other);
     return other;
   }
@@ -89,42 +89,49 @@ export class StoreInstance implements Instance {
   }
 
   async left(by: "crash" | "cutPower", onStep?: StepListener): Promise<Instance> {
-    const end = this.#ending(by);
+    const end = this.#crashHook(by);
     return await named(
       by,
-      this.#keeper.openInstance((survivor) => end(this.#context, survivor), onStep),
+      this.#owner.openInstance((survivor) => end(this.#context, survivor), onStep),
     );
   }
 
   async killed(script: Script): Promise<Killed> {
-    const { subject } = this.#keeper;
-    const module = moduleOf(subject);
-    if (module === undefined || subject.reopen === undefined) return await this.#endHere(script);
+    const { subject } = this.#owner;
+    const source = sourceOf(subject);
+    if (source === undefined || subject.reopen === undefined)
+      return await this.#crashInProcess(script);
     await this.backend.close();
-    const acknowledged = await this.#keeper.whileOpen((signal) =>
-      killProcess(module, this.#context, script, signal),
+    const acknowledged = await this.#owner.whileOpen((signal) =>
+      killProcess(source, this.#context, script, signal),
     );
     return { acknowledged, open: () => this.reopen().then(() => this) };
   }
 
   async fail(): Promise<void> {
-    const { subject } = this.#keeper;
+    const { subject } = this.#owner;
     if (subject.fail === undefined) throw new SkipSignal("the subject has no fail()");
     await subject.fail(this.#context);
   }
 
   async disconnect(): Promise<(() => Promise<void>) | void> {
-    const { subject } = this.#keeper;
+    const { subject } = this.#owner;
     if (subject.disconnect === undefined) throw new SkipSignal("the subject has no disconnect()");
     return await subject.disconnect(this.#context);
   }
 
+  async compact(): Promise<void> {
+    const { subject } = this.#owner;
+    if (subject.compact === undefined) throw new SkipSignal("the subject has no compact()");
+    await subject.compact(this.#context);
+  }
+
   async outside(): Promise<OutsideWriter> {
-    const { subject } = this.#keeper;
+    const { subject } = this.#owner;
     if (subject.outside !== undefined) return await subject.outside(this.#context);
     if (this.backend.capabilities.sharing === "shared")
       return throughHandle(await this.openAgain(), this.backend);
-    throw new SkipSignal("nobody else can write: the subject has no outside()");
+    throw new SkipSignal("the subject has no outside(), and the store is not shared");
   }
 
   async damage(way: Exclude<keyof Damage, "outdate">, ref: ResourceRef): Promise<void> {
@@ -138,27 +145,27 @@ export class StoreInstance implements Instance {
   async discard(): Promise<void> {
     for (const backend of [...this.#others, this.backend]) {
       await backend.close();
-      this.#keeper.forget(backend);
+      this.#owner.forget(backend);
     }
-    await this.#keeper.removeDirectory(this.#context.directory);
+    await this.#owner.removeDirectory(this.#context.directory);
   }
 
   async #replace(way: "open" | "reopen"): Promise<StoreBackend> {
-    const { subject } = this.#keeper;
-    const open = way === "open" ? subject.open.bind(subject) : this.#reopening();
+    const { subject } = this.#owner;
+    const open = way === "open" ? subject.open.bind(subject) : this.#reopenHook();
     await this.backend.close();
-    this.#keeper.forget(this.backend);
-    // A write that `close` has given up on may keep the lock: it gets a minute to end.
-    for (let left = this.#keeper.calls.hasGivenUp ? 600 : 0; ; left--, await sleep(100)) {
-      const opening = this.#keeper.track(() => open(this.#context));
+    this.#owner.forget(this.backend);
+    // A write that `close` stopped waiting for may still hold the lock. Retry for a minute.
+    for (let left = this.#owner.calls.hasGivenUp ? 600 : 0; ; left--, await sleep(100)) {
+      const opening = this.#owner.track(() => open(this.#context));
       if (left > 0 && BackendError.is((await rejection(opening))?.value, "locked")) continue;
       return (this.#backend = await named(way, opening));
     }
   }
 
-  /** A sudden end of this process, as far as the subject can show it. */
-  async #endHere(script: Script): Promise<Killed> {
-    this.#ending("crash"); // a skip, if there is none
+  /** Runs the script in this process and simulates its crash with the subject's `crash` hook. */
+  async #crashInProcess(script: Script): Promise<Killed> {
+    this.#crashHook("crash"); // skips if the hook is missing
     const answers = script.clients.map(() => 0);
     let end:
       | { readonly acknowledged: readonly number[]; readonly left: Promise<Instance> }
@@ -166,10 +173,10 @@ export class StoreInstance implements Instance {
     const onAnswer = (client: number): void => void (answers[client] = (answers[client] ?? 0) + 1);
     const onEnd = (): void => {
       end = { acknowledged: [...answers], left: this.left("crash") };
-      end.left.catch(() => {}); // whoever opens it is told
+      end.left.catch(() => {}); // `open()` reports the error
     };
     await runScript(this.backend, script, onAnswer, onEnd);
-    if (end === undefined) throw new Error("the script was over before its end came");
+    if (end === undefined) throw new Error("the script finished before its crash point");
     const { acknowledged, left } = end;
     return { acknowledged, open: () => left };
   }
@@ -178,31 +185,31 @@ export class StoreInstance implements Instance {
     way: keyof Damage,
     act: (damage: Damage) => Promise<void> | undefined,
   ): Promise<void> {
-    const { damage } = this.#keeper.subject;
+    const { damage } = this.#owner.subject;
     if (damage === undefined) throw new SkipSignal("the subject has no damage");
-    this.#reopening();
+    this.#reopenHook();
     await this.backend.close();
     const done = act(damage);
     if (done === undefined) throw new SkipSignal(`the subject's damage has no ${way}()`);
     await done;
   }
 
-  #reopening(): Subject["open"] {
-    const { subject } = this.#keeper;
+  #reopenHook(): Subject["open"] {
+    const { subject } = this.#owner;
     if (subject.reopen === undefined) throw new SkipSignal("the subject has no reopen()");
     return subject.reopen.bind(subject);
   }
 
-  #ending(by: "crash" | "cutPower"): NonNullable<Subject["crash"]> {
-    const { subject } = this.#keeper;
+  #crashHook(by: "crash" | "cutPower"): NonNullable<Subject["crash"]> {
+    const { subject } = this.#owner;
     const end = subject[by];
     if (end === undefined) throw new SkipSignal(`the subject has no ${by}()`);
     return end.bind(subject);
   }
 }
 
-/** Says which of the subject's functions has failed; a skip and a wrong result say so themselves. */
-async function named<T>(way: Way, opening: Promise<T>): Promise<T> {
+/** Adds the name of the failed hook to an error. Skips and CannotRunErrors pass through. */
+async function named<T>(way: OpeningHook, opening: Promise<T>): Promise<T> {
   try {
     return await opening;
   } catch (cause) {

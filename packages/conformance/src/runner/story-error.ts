@@ -1,12 +1,12 @@
-/** A failure that takes more than a line to understand. */
+/** The error of a failed scenario. */
 
 import { AssertionError } from "node:assert";
 
-/** What went wrong, and all that had happened before. */
+/** A failure together with the trace of steps that led to it. */
 export class StoryError extends AssertionError {
-  /** A line for each step, the one that went wrong last. */
+  /** One line per step. The last step is the one that failed. */
   readonly story: readonly string[];
-  /** What the option `--life` of the command takes to repeat these steps alone. */
+  /** The argument of `--scenario` that repeats exactly these steps. */
   readonly life: string;
 
   constructor(message: string, story: readonly string[], life: string) {

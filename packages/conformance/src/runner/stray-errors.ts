@@ -1,10 +1,11 @@
-/** Catches what no code caught, and hands it to the requirement that it belongs to. */
+/** Attributes uncaught exceptions and unhandled rejections to the requirement that caused them. */
 
+import { errorLine } from "./error-line.ts";
 import { currentScope, type RequirementScope } from "./requirement-scope.ts";
 
 /**
- * Takes an error that no running requirement can be blamed for; the scope, if known, is one that has
- * ended. `passOn` hands it to the listeners that the process had before.
+ * Receives an error that belongs to no running requirement. If `scope` is set, that requirement has
+ * already ended. `passOn` forwards the error to the process's original listeners.
  */
 export type StrayErrorHandler = (
   error: unknown,
@@ -19,12 +20,11 @@ const handlers: StrayErrorHandler[] = [];
 const displaced = new Map<string, readonly Listener[]>();
 
 /**
- * Stands in for the process's own listeners (a test runner's, say) until the returned function is
- * called. An error goes to the running requirement it belongs to, once and nowhere else; any other
- * goes to the handler.
+ * Replaces the process's error listeners (a test runner's, for example) until the returned function
+ * is called. An error goes to the running requirement that caused it, or else to the handler.
  *
- * Node emits both events in the asynchronous context of the failed promise or callback (seen on 22.19
- * and 24.21), except on Node 22 for what is thrown in a `queueMicrotask` callback.
+ * Node emits both events in the asynchronous context of the failed promise or callback (seen on
+ * 22.19 and 24.21), except on Node 22 for errors thrown in a `queueMicrotask` callback.
  */
 export function captureStrayErrors(handler: StrayErrorHandler): () => void {
   if (handlers.length === 0) takeOver();
@@ -68,4 +68,10 @@ function receive(event: string, values: readonly unknown[]): void {
   handlers.at(-1)?.(values[0], scope, () => {
     for (const listener of displaced.get(event) ?? []) listener.apply(process, [...values]);
   });
+}
+
+/** Describes an error that a {@link StrayErrorHandler} received. */
+export function strayErrorLine(error: unknown, scope: RequirementScope | undefined): string {
+  const origin = scope === undefined ? "outside any requirement" : `after ${scope.id} had ended`;
+  return `uncaught error ${origin}: ${errorLine(error)}`;
 }

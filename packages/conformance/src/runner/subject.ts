@@ -1,135 +1,148 @@
-/** What the suite judges: a way to open a backend, and what else its author can offer. */
+/** A subject tells the suite how to open a backend, and supplies optional test hooks. */
 
 import type { ResourceFormat, ResourceRef, StoreBackend } from "@engenho/sdk";
 
-/** The place that one requirement's store lives in. The suite makes it and removes it. */
+/** Identifies one test store. The suite creates its directory and removes it afterwards. */
 export interface StoreContext {
-  /** An empty directory, for stores that need one. The same path means the same store. */
+  /** An empty directory for backends that need one. The same path always means the same store. */
   readonly directory: string;
-  /** The seed of the requirement, for subjects that make random choices. */
+  /** The requirement's random seed, for subjects that make random choices. */
   readonly seed: number;
   /**
-   * For subjects that have `steps`: to be called before each single change to what the store keeps (a file made,
-   * written, renamed, removed), and with `"sync"` before each that matters to a loss of power only. The suite may take
-   * there what an end at this instant would leave.
+   * Marks a crash point, for subjects that set `steps`. Call it before each change to stored data
+   * (creating, writing, renaming or removing a file), and with `"sync"` before an operation that
+   * only matters for power loss, such as fsync. The suite may simulate a crash during the call.
    */
   readonly step: (kind?: "change" | "sync") => void;
 }
 
-/** A manifest to try the backend on, beside those that the suite makes. */
+/** A manifest to test with, in addition to those that the suite generates. */
 export interface Sample {
-  /** Names it in messages: a file name. */
+  /** The name shown in failure messages, usually a file name. */
   readonly name: string;
-  /** What the body is written in: one of the formats that the backend claims. */
+  /** The format of the body. The backend must declare it. */
   readonly format: ResourceFormat;
   /** One manifest. */
   readonly body: Uint8Array;
 }
 
-/** A manifest that the suite wants: which resource it is of, and what it says. */
+/** Describes a manifest that the suite needs: its reference and its content. */
 export interface ManifestRequest extends ResourceRef {
-  /** What to write it in: any format that the backend claims for the kind. `native` is left to the suite. */
+  /** A format that the backend declares for the kind. The suite builds `native` bodies itself. */
   readonly format: ResourceFormat;
   /** Letters, digits and `_`, from one to as many as `maxBodyBytes` has room for. It may look like a number: `007`. */
   readonly value: string;
-  /** The same, in a field beside it; without it, there is no such field. */
+  /** A second field with the same alphabet as `value`. If it is undefined, omit the field. */
   readonly extra?: string;
 }
 
 /**
- * Manifests that the subject's system takes: one that checks the contents of its objects refuses those that the suite makes
- * up.
+ * Writes and reads manifests for a system that validates objects and would refuse the suite's own.
  */
 export interface SubjectManifest {
   /**
-   * The body of one manifest; the same request gives the same body. The reference goes into it as it is, also where the
-   * backend is to refuse it: a namespace that the kind cannot have, a name with blanks.
+   * Returns the body of one manifest. The same request must give the same body. Copy the reference
+   * unchanged even if it is invalid (a name with spaces, a namespace on a cluster-scoped kind): the
+   * suite checks that the backend refuses it.
    */
   write(request: ManifestRequest): string | Uint8Array;
-  /** The `value` in a body that the backend has returned; undefined if there is none. What it throws counts as none. */
+  /**
+   * Extracts `value` from a body that the backend returned. Return undefined or throw if it has
+   * none.
+   */
   read(format: ResourceFormat, body: Uint8Array): string | undefined;
 }
 
 /**
- * Writes to a store's system itself, behind its backends' backs. What it writes is the backend's to show: where a backend
- * knows its own resources by a mark (a label, an owner), it writes them with that mark.
+ * Writes directly to the underlying system, bypassing the backend. If the backend recognizes its
+ * resources by a label or an owner, the writer must set it.
  */
 export interface OutsideWriter {
-  /** Creates or replaces the resource of this envelope. Resolves when the system has it. */
+  /** Creates or replaces the resource in this envelope. Resolves once the system has stored it. */
   put(envelope: Uint8Array): Promise<void>;
-  /** Removes a resource that is there. Resolves when the system has no more of it. */
+  /** Removes an existing resource. Resolves once it is gone from the system. */
   remove(ref: ResourceRef): Promise<void>;
 }
 
 /**
- * Ways to damage what a store keeps while it is closed. They go below the backend: to its files, its rows, its objects.
- * Of those that are optional, what is left out does not apply.
+ * Hooks that corrupt a closed store by changing its files, rows or objects directly. Requirements
+ * that need an omitted optional hook do not apply.
  */
 export interface Damage {
-  /** Cuts short what is kept of one resource, so that it cannot be read as one. */
+  /** Truncates the stored data of one resource so that it cannot be decoded. */
   truncate(context: StoreContext, ref: ResourceRef): Promise<void>;
-  /** Makes what is kept of one resource unreadable, though it is there: permissions, an error of the device. */
+  /** Makes reading one resource fail, for example with a permission or I/O error. */
   block?(context: StoreContext, ref: ResourceRef): Promise<void>;
-  /** Changes what is kept of one resource so that it can be read, and only a checksum tells. */
+  /** Changes the stored data of one resource so that only a checksum can detect it. */
   alter?(context: StoreContext, ref: ResourceRef): Promise<void>;
-  /** Has the store say that it is of a version of its layout that the backend does not know. */
+  /** Marks the store with a layout version that the backend does not know. */
   outdate?(context: StoreContext): Promise<void>;
 }
 
-/** One backend under judgement. */
+/** A backend to test. Only `name` and `open` are required; each hook enables more requirements. */
 export interface Subject {
-  /** Names it in every output: `in-memory`, `filesystem`. */
+  /** The name shown in output and reports, such as `filesystem`. */
   readonly name: string;
-  /** Opens a new, empty store. Two contexts never share one. */
+  /** Opens a new, empty store. Different contexts must never share a store. */
   open(context: StoreContext): Promise<StoreBackend>;
-  /** Opens the store of this context once more. A backend that claims durability or sharing needs it. */
+  /**
+   * Opens an existing store again, possibly while it is still open. Needed if the backend declares
+   * durability or sharing.
+   */
   reopen?(context: StoreContext): Promise<StoreBackend>;
   /**
-   * Leaves of this context's store what a sudden end of the process at the instant of the call would: copies it into
-   * the place of `survivor`, which is empty, before it awaits anything, and opens the copy. A server that can only be reached
-   * asynchronously outlives its client: copy what it holds at one later instant, in one transaction, and leave `steps` out.
+   * Simulates a process crash: copies the store to `survivor`, which is empty, and opens the copy.
+   * Finish the copy before the first `await`. For a server, copy the data in one transaction
+   * instead, and do not set `steps`.
    */
   crash?(context: StoreContext, survivor: StoreContext): Promise<StoreBackend>;
   /**
-   * Has the system below this context's open store fail for good, as far as the backend can see: the next write
-   * that the backend hands to it cannot be vouched for. What was acknowledged stays, and `reopen` finds a
-   * system that works again. Default: the requirements about stores that fail do not apply.
+   * Makes the system under an open store fail permanently, like a disk whose fsync fails: the
+   * outcome of the next write is unknown. Acknowledged writes must remain, and `reopen` must find a
+   * working system. Without this hook, requirements about failed stores do not apply.
    */
   fail?(context: StoreContext): Promise<void>;
   /**
-   * Leaves what a loss of power at the instant of the call could: what was written and not synced may be lost, torn or
-   * there. Otherwise as `crash`. It is called more than once: let each call leave something else. A backend that claims
-   * `power-loss` needs it.
+   * Like `crash`, but simulates power loss: data that was not synced may be lost, torn or intact.
+   * It is called repeatedly, so vary the result. Needed if the backend declares `power-loss`.
+   * Passing the same function as `crash` counts as having no hook.
    */
   cutPower?(context: StoreContext, survivor: StoreContext): Promise<StoreBackend>;
   /**
-   * Whether every way of opening a store calls `context.step` as it should. The suite then ends stores at each step.
-   * Default: at turns of the event loop, and while a store is opened not at all.
+   * Set this if every store that the subject opens calls `context.step`. The suite then simulates a
+   * crash at each step. Otherwise it does so between event loop turns, and never during opening.
    */
   readonly steps?: true;
-  /** Damages what is kept. A backend that claims durability needs it. */
+  /** Corrupts stored data. Needed if the backend declares durability. */
   readonly damage?: Damage;
   /**
-   * The URL of the module that has this subject as its default export: `import.meta.url`. With `reopen`, the suite
-   * opens stores in processes of their own and kills those. Default: the module that the command was given; in
-   * vitest none, and `crash` stands in.
+   * The URL of the module whose default export is this subject: `import.meta.url`. The suite
+   * imports it in child processes, opens stores with `reopen`, and kills the processes while they
+   * write. The command fills this in. Under vitest, `crash` is used if it is missing.
    */
   readonly module?: string;
   /**
-   * Gives a way to write to this context's open store behind its backend's back. Default: another handle of it, where
-   * the store is `shared`. A backend that claims `externalWrites` needs the one or the other.
+   * Returns a writer that bypasses the backend. Needed if the backend declares `externalWrites`,
+   * unless the store is `shared`, where the suite uses a second handle.
    */
   outside?(context: StoreContext): Promise<OutsideWriter>;
   /**
-   * Breaks the connections of the handles that are open on this context's store; `outside`, or a handle that is opened afterwards,
-   * still reaches it. If they are kept from connecting again, resolves to the function that ends that.
+   * Breaks the connections of the store's open handles. `outside` and handles opened later must
+   * still work. If the hook also blocks reconnecting, it returns a function that unblocks it.
    */
   disconnect?(context: StoreContext): Promise<(() => Promise<void>) | void>;
-  /** Removes what a store has outside its directory: a schema, keys. Called once for each context, after its handles are closed. */
+  /**
+   * Discards the system's change history for this store, like etcd's `compact` or Redis's `XTRIM`.
+   * The resources stay. The suite then checks that a handle which missed changes notices the gap.
+   */
+  compact?(context: StoreContext): Promise<void>;
+  /**
+   * Removes data kept outside the directory, such as a schema or keys. Called once per store, after
+   * its handles are closed.
+   */
   cleanup?(context: StoreContext): Promise<void>;
   /**
-   * Writes and reads manifests that the backend's system takes. Default: what the suite makes up, for stores that take any
-   * content.
+   * Writes and reads manifests that the system accepts. By default the suite generates its own.
    *
    * @example
    * manifest: {
@@ -139,14 +152,20 @@ export interface Subject {
    * }
    */
   readonly manifest?: SubjectManifest;
-  /** Manifests of the kinds that the backend holds. Default: the suite's own, or those of `manifest`. */
+  /**
+   * Sample manifests that the backend must accept. Default: generated by the suite or by
+   * `manifest`.
+   */
   readonly samples?: readonly Sample[];
-  /** Requirements known to fail, each with the reason. They make a profile `partial`; one that passes is a failure. */
+  /**
+   * Maps the ids of requirements that are known to fail to the reason. A known failure makes its
+   * profile `partial`. A listed requirement that passes is reported as a failure.
+   */
   readonly knownFailures?: Readonly<Record<string, string>>;
 }
 
 /**
- * Gives a subject its type; a subject module exports it as its default.
+ * Type-checks a subject. Use the result as the default export of a subject module.
  *
  * @example
  * export default defineSubject({

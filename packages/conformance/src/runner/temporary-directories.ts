@@ -1,4 +1,4 @@
-/** Directories that are gone when the run is: at the latest when the process exits. */
+/** Temporary directories that are removed when the process exits, at the latest. */
 
 import { lstatSync, mkdtempSync, readdirSync, realpathSync, rmSync, unlinkSync } from "node:fs";
 import { rm, rmdir } from "node:fs/promises";
@@ -7,29 +7,48 @@ import { join } from "node:path";
 
 const present = new Set<string>();
 
-/** Makes an empty directory, at once, and returns its real path. */
+/** Set in a worker process, whose parent cleans up the directories with this prefix. */
+let workerPrefix: string | undefined;
+
+/**
+ * Leaves directories in place when this process exits. If a worker dies, its parent finds them by
+ * their prefix and can still call the subject's `cleanup` for each.
+ */
+export function leaveDirectoriesToParent(prefix: string): void {
+  workerPrefix = prefix;
+}
+
+/** Lists the directories that a worker process with this prefix left behind. */
+export function directoriesWithPrefix(prefix: string): string[] {
+  const parent = realpathSync(tmpdir());
+  return readdirSync(parent)
+    .filter((name) => name.startsWith(prefix))
+    .map((name) => join(parent, name));
+}
+
+/** Creates an empty directory synchronously and returns its real path. */
 export function makeTemporaryDirectory(): string {
-  const directory = mkdtempSync(join(realpathSync(tmpdir()), "conformance-"));
-  if (present.size === 0) process.once("exit", removeAll);
+  const directory = mkdtempSync(join(realpathSync(tmpdir()), workerPrefix ?? "conformance-"));
+  if (present.size === 0 && workerPrefix === undefined) process.once("exit", removeAll);
   present.add(directory);
   return directory;
 }
 
-/** Removes such a directory with all that is in it. */
+/** Removes a temporary directory and its contents. */
 export async function removeTemporaryDirectory(directory: string): Promise<void> {
   try {
     // A subject may have put a link in its place.
     if (lstatSync(directory).isDirectory()) await removeTree(directory);
     else unlinkSync(directory);
   } catch {
-    // Whatever is still writing there gets a moment: the retries are for ENOTEMPTY and EBUSY.
+    // Something may still be writing there. The retries are for ENOTEMPTY and EBUSY.
     await rm(directory, { recursive: true, force: true, maxRetries: 5, retryDelay: 20 });
   }
   present.delete(directory);
   if (present.size === 0) process.off("exit", removeAll);
 }
 
-/** At a fraction of the cost of `rm`, which hands each file to a thread twice. Only directories wait for the disk. */
+/** Much cheaper than `rm`, which sends each file to the thread pool twice. */
 async function removeTree(directory: string): Promise<void> {
   for (const entry of readdirSync(directory, { withFileTypes: true }))
     if (entry.isDirectory()) await removeTree(join(directory, entry.name));
@@ -42,7 +61,7 @@ function removeAll(): void {
     try {
       rmSync(directory, { recursive: true, force: true });
     } catch {
-      // The process is ending: there is nobody left to tell.
+      // The process is exiting, so the error cannot be reported.
     }
   }
 }

@@ -1,12 +1,36 @@
-/** Lets minutes pass at once for the stores of one requirement. */
+/** Simulates a long idle period for the stores of one requirement. */
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { pendingTimers } from "./handle-tracker.ts";
 import { currentScope, noteProgress, type RequirementScope } from "./requirement-scope.ts";
+import { SkipSignal } from "./skip-signal.ts";
 
-/** How far ahead the clocks are for each scope. */
+/** Milliseconds by which the clocks are ahead, per scope. */
 const jumps = new Map<RequirementScope | undefined, number>();
 let restoreClocks = (): void => {};
+
+/** Node has no public way to read or shorten a delay, so this uses a private field. */
+function fireEarly(timer: NodeJS.Timeout, delay: number): void {
+  Reflect.set(timer, "_idleTimeout", 1);
+  timer.refresh();
+  Reflect.set(timer, "_idleTimeout", delay);
+}
+
+/** Tries the private fields on a real timer. Without them, a jump would silently test nothing. */
+async function canFireTimersEarly(): Promise<boolean> {
+  const delay = 3_600_000;
+  let hasFired = false;
+  const timer = setTimeout(() => (hasFired = true), delay);
+  try {
+    if (Reflect.get(timer, "_idleTimeout") !== delay) return false;
+    if (typeof Reflect.get(timer, "_idleStart") !== "number") return false;
+    fireEarly(timer, delay);
+    await sleep(5);
+    return hasFired;
+  } finally {
+    clearTimeout(timer);
+  }
+}
 
 function shiftClocks(): () => void {
   const clocks = [Date, performance].map((clock: { now: () => number }) => {
@@ -18,10 +42,12 @@ function shiftClocks(): () => void {
 }
 
 /**
- * Waits for `realMs`, then runs `act` with the clocks `jumpMs` ahead. Timers that were pending all the while and are due by then
- * fire first. Other requirements keep their timers and see the true time.
+ * Waits `realMs`, then runs `act` with the clocks `jumpMs` ahead. Timers that stayed pending and
+ * would be due by then fire first. Other requirements are not affected. Skips the requirement if
+ * this version of Node does not let timers fire early.
  *
- * @param shiftsClocks False where only timers fire: a server, or a client that stores share, keeps the true time.
+ * @param shiftsClocks Pass false to fire the timers only, because a server or a shared client keeps
+ * real time.
  */
 export async function afterTimeJump(
   realMs: number,
@@ -29,6 +55,11 @@ export async function afterTimeJump(
   act: () => Promise<void>,
   shiftsClocks: boolean = true,
 ): Promise<void> {
+  if (!(await canFireTimersEarly())) {
+    throw new SkipSignal(
+      `the suite cannot fire timers early on Node ${process.versions.node}; use Node 22 or 24`,
+    );
+  }
   const scope = currentScope();
   const timers = scope === undefined ? [] : pendingTimers(scope);
   for (let left = realMs; left > 0; left -= 100) await sleep(100).then(() => noteProgress(scope));
@@ -37,13 +68,11 @@ export async function afterTimeJump(
     Number(Reflect.get(timer, "_idleStart")) + Number(Reflect.get(timer, "_idleTimeout"));
   try {
     for (const timer of timers.toSorted((a, b) => dueOf(a) - dueOf(b))) {
-      // Node has no public way to read or shorten a delay. It is -1 once the timer is cleared.
+      // The delay is -1 once the timer is cleared.
       const delay: unknown = Reflect.get(timer, "_idleTimeout");
       const isDue = typeof delay === "number" && delay > realMs && delay <= jumpMs;
       if (!isDue || Reflect.get(timer, "_destroyed") === true) continue;
-      Reflect.set(timer, "_idleTimeout", 1);
-      timer.refresh();
-      Reflect.set(timer, "_idleTimeout", delay);
+      fireEarly(timer, delay);
     }
     await sleep(20);
     await act();

@@ -1,17 +1,16 @@
-/** A subject whose every backend goes through a wrapper: what judges wrappers. */
+/** Tests a wrapper, such as a cache or a proxy, by wrapping every backend that a subject opens. */
 
 import type { StoreBackend } from "@engenho/sdk";
 import type { Subject } from "./subject.ts";
 
-/** Puts something around a backend: a cache, a tracer, a client and its server. */
+/** Wraps a backend, for example in a cache, a tracer, or a server with its client. */
 export type BackendWrapper = (backend: StoreBackend) => StoreBackend | Promise<StoreBackend>;
 
 /**
- * The subject with `wrap` around every backend that it opens, opens again, or opens after a crash or a loss of power. A wrapper that
- * promises the contract passes whatever the subject passes. If it throws, the backend is closed. The subject's
- * `module` is not the wrapped one's: that has to say its own.
+ * Returns a subject that applies `wrap` to every backend that `subject` opens. If `wrap` throws,
+ * the inner backend is closed. `module` is not copied, because it would load the unwrapped subject.
  *
- * @param name Where it should differ, to judge both in one run. Default: the subject's.
+ * @param name Default: the inner subject's name. Set it to test both in one run.
  *
  * @example
  * import { traceBackend } from "@engenho/sdk/tracing";
@@ -32,9 +31,11 @@ export function wrapSubject(
       throw error;
     }
   };
-  const { reopen, crash, cutPower, fail, outside, steps, damage } = subject;
+  const { reopen, crash, fail, outside, compact, steps, damage } = subject;
+  // A crash keeps unsynced data, so it does not test power loss.
+  const cutPower = subject.cutPower === crash ? undefined : subject.cutPower;
   const { disconnect, cleanup, manifest, samples, knownFailures } = subject;
-  // Called as methods: a subject may be an object of a class.
+  // Call the hooks as methods, because a subject may be a class instance.
   return {
     name,
     open: (context) => wrapped(subject.open(context)),
@@ -44,6 +45,7 @@ export function wrapSubject(
     ...(fail && { fail: (context) => fail.call(subject, context) }),
     ...(outside && { outside: (context) => outside.call(subject, context) }),
     ...(disconnect && { disconnect: (context) => disconnect.call(subject, context) }),
+    ...(compact && { compact: (context) => compact.call(subject, context) }),
     ...(cleanup && { cleanup: (context) => cleanup.call(subject, context) }),
     ...(steps && { steps }),
     ...(damage && { damage }),

@@ -1,29 +1,38 @@
-/** The suite as tests of vitest: one test for each requirement. */
+/** Runs the suite under vitest, as one test per requirement. */
 
+import { relative } from "node:path";
+import { fileURLToPath } from "node:url";
 import { beforeAll, describe, test, vi } from "vitest";
-import { type CheckOptions, resolveSettings } from "../runner/check-settings.ts";
+import { failsRun } from "../report/provisional.ts";
+import { replayOptions } from "../report/replay-command.ts";
+import type { RequirementReport } from "../report/report.ts";
+import { shellQuote } from "../report/shell-quote.ts";
+import { traceLines } from "../report/trace-lines.ts";
+import { requirements as suite } from "../requirements/index.ts";
+import type { Requirement } from "../requirements/requirement.ts";
+import {
+  type CheckOptions,
+  type CheckSettings,
+  resolveSettings,
+} from "../runner/check-settings.ts";
 import { trackHandles } from "../runner/handle-tracker.ts";
 import { prepareSubject } from "../runner/prepare-subject.ts";
 import { runRequirement } from "../runner/run-requirement.ts";
-import { applicable, ledgerFaults } from "../runner/run-subject.ts";
-import { decides } from "../report/provisional.ts";
+import { applicable, staleKnownFailures } from "../runner/run-subject.ts";
 import { profiles } from "../runner/select-requirements.ts";
 import { captureStrayErrors } from "../runner/stray-errors.ts";
 import type { Subject } from "../runner/subject.ts";
-import { requirements as suite } from "../requirements/index.ts";
-import type { Requirement } from "../requirements/requirement.ts";
 
-/** What a test file may choose; everything has a default. */
+/** The options of {@link conformance}. All have defaults. */
 export interface ConformanceOptions extends CheckOptions {
-  /** Default: all of them. */
+  /** The requirements to run. Default: all. */
   readonly requirements?: readonly Requirement[] | undefined;
 }
 
 /**
- * Declares a `describe` with the subject's name and a test for each requirement that applies to it,
- * named `CORE-001 MUST …` and grouped by profile. Known failures and skipped requirements are shown as
- * skipped, with the reason, and so are SHOULDs and provisional requirements that fail, and what was not judged since the
- * machine was slow; one that passes although it is listed fails.
+ * Declares a `describe` block for the subject, with one test per requirement that applies, grouped
+ * by profile. A test fails only if its result makes the subject not conformant. Other results that
+ * are not a pass appear as skipped tests with the reason.
  *
  * @example
  * import { conformance } from "@engenho/conformance/vitest";
@@ -40,7 +49,7 @@ export function conformance(subject: Subject, options: ConformanceOptions = {}):
 
     beforeAll(() => {
       const stopTracking = trackHandles();
-      // What belongs to none of these tests goes on to vitest, which fails the run for it.
+      // Errors that belong to none of these tests go to vitest, which fails the run.
       const stopCapturing = captureStrayErrors((_error, _scope, passOn) => passOn());
       return () => {
         stopTracking();
@@ -48,9 +57,9 @@ export function conformance(subject: Subject, options: ConformanceOptions = {}):
       };
     });
 
-    for (const fault of ledgerFaults(prepared, requirements)) {
+    for (const problem of staleKnownFailures(prepared, requirements)) {
       test("knownFailures", () => {
-        throw new Error(fault);
+        throw new Error(problem);
       });
     }
     const applying = applicable(requirements, prepared);
@@ -58,28 +67,15 @@ export function conformance(subject: Subject, options: ConformanceOptions = {}):
       const members = applying.filter((requirement) => requirement.profile === profile);
       if (members.length === 0) continue;
       describe(profile, () => {
-        // A check may take as long as its store makes progress, which vitest cannot see: 0 is no limit.
+        // The runner has its own progress-based timeout, so turn vitest's off.
         const limits = { concurrent: true, timeout: 0 };
         for (const requirement of members) {
           const name = `${requirement.id} ${requirement.level} ${requirement.title}`;
           test(name, limits, async ({ skip }) => {
             refuseFakeTimers();
             const { report, details } = await runRequirement(prepared, requirement, settings);
-            if (report.status === "known-failure") skip(`known failure: ${report.reason}`);
-            if (report.notJudged === true) skip(`not judged: ${report.message}`);
-            if (report.status === "skipped") skip(report.message);
-            const binds = decides(report) || report.unexpectedPass === true;
-            if (report.status === "failed" && !binds) {
-              skip(
-                `decides nothing${report.provisional ? " yet" : ""}, but failed: ${report.message}`,
-              );
-            }
-            if (report.status === "failed") {
-              const story = (report.story ?? []).map((step, i) => `\n  ${i + 1}. ${step}`).join("");
-              throw new Error(`${report.message} (seed ${settings.seed})${story}`, {
-                cause: details,
-              });
-            }
+            if (failsRun(report)) throw failure(report, details, subject, settings);
+            if (report.status !== "passed") skip(skipReason(report));
           });
         }
       });
@@ -87,8 +83,38 @@ export function conformance(subject: Subject, options: ConformanceOptions = {}):
   });
 }
 
-/** @throws Error where a check would wait for ever. */
+function skipReason(report: RequirementReport): string | undefined {
+  const { status, message } = report;
+  if (status === "known-failure") return `known failure: ${report.reason}`;
+  if (status === "failed") return `failed, but does not affect the verdict: ${message}`;
+  if (report.notJudged === true) return `inconclusive: ${message}`;
+  if (report.notApplicable === true) return `not applicable: ${message}`;
+  return message;
+}
+
+function failure(
+  report: RequirementReport,
+  details: string | undefined,
+  { module }: Subject,
+  { seed, full, lives }: CheckSettings,
+): Error {
+  const path = module?.startsWith("file:")
+    ? shellQuote(relative(process.cwd(), fileURLToPath(module)))
+    : "<subject file>";
+  const options = replayOptions(report, { seed, full, scenarioSeconds: lives.seconds });
+  const message = [
+    `${report.message} (seed ${seed})`,
+    ...traceLines(report).map((line) => `  ${line}`),
+    `Repeat: npx conformance ${path} ${options}`,
+  ].join("\n");
+  // The stack of a failed assertion points into the suite. Other stacks may point at the bug.
+  const error = new Error(message, report.failureKind === "assertion" ? {} : { cause: details });
+  error.stack = `Error: ${message}`;
+  return error;
+}
+
+/** With fake timers, a check would wait forever. */
 function refuseFakeTimers(): void {
   if (!vi.isFakeTimers()) return;
-  throw new Error("the suite waits for real time: call vi.useRealTimers() before it");
+  throw new Error("the suite needs real timers: call vi.useRealTimers() before it");
 }

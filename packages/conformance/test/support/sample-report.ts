@@ -2,7 +2,7 @@
 
 import { defaultCapabilities } from "@engenho/sdk";
 import { profiles } from "../../src/runner/select-requirements.ts";
-import { judgeProfiles } from "../../src/report/judge-profiles.ts";
+import { summarizeProfiles } from "../../src/report/summarize-profiles.ts";
 import type {
   Report,
   RequirementReport,
@@ -78,7 +78,7 @@ function judged(
     module: `./backends/${index}/conformance.ts`,
     backend: name,
     capabilities: defaultCapabilities,
-    profiles: judgeProfiles(requirements, false, suiteOfRun),
+    profiles: summarizeProfiles(requirements, false, suiteOfRun),
     requirements,
     notApplicable: suiteOfRun.length - requirements.length,
     errors: [],

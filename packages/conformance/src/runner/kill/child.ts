@@ -1,31 +1,35 @@
 /**
- * The process that is killed: `node child.js <module> <directory> <seed>`. It reads its script from descriptor 4 and
- * answers on 3; its standard input tells it, by its end, that nobody is there any more to kill it.
+ * The child process of a kill test: `node child.js <directory> <seed>`. It reads the subject's
+ * source and the script from descriptor 4, and reports on descriptor 3. It kills itself when stdin
+ * closes, which means that the parent is gone.
  */
 
 import { readFileSync, writeSync } from "node:fs";
-import { fileURLToPath } from "node:url";
 import { deserialize } from "node:v8";
 import { errorLine } from "../error-line.ts";
-import { loadSubject } from "../load-subject.ts";
+import { loadSource } from "../load-subject.ts";
+import type { SubjectSource } from "../subject-source.ts";
 import { runScript, type Script } from "./script.ts";
 
-const [module = "", directory = "", seed = ""] = process.argv.slice(2);
+const [directory = "", seed = ""] = process.argv.slice(2);
 const end = (): void => void process.kill(process.pid, "SIGKILL");
 process.stdin.on("end", end).on("error", end).resume().unref();
-const script = deserialize(readFileSync(4)) as Script;
+const { source, script } = deserialize(readFileSync(4)) as {
+  source: SubjectSource;
+  script: Script;
+};
 try {
-  const subject = await loadSubject(fileURLToPath(module));
+  const subject = await loadSource(source);
   if (subject.reopen === undefined) throw new Error("the subject has no reopen()");
   const context = { directory, seed: Number(seed), step: () => {} };
   await runScript(
     await subject.reopen(context),
     script,
-    // Written before anything else happens: what is acknowledged here, the parent knows.
+    // Write synchronously, so that the parent learns of every acknowledged call.
     (client) => void writeSync(3, `${client}\n`),
     end,
   );
-  throw new Error("the script was over before it was killed");
+  throw new Error("the script finished before its crash point");
 } catch (error) {
   writeSync(3, `error ${errorLine(error)}\n`);
 }

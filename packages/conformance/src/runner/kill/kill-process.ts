@@ -1,4 +1,4 @@
-/** Runs a script in a process of its own, which is killed in the middle of it. */
+/** Runs a script of writes in a child process that is killed partway through. */
 
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -6,32 +6,35 @@ import type { Readable, Writable } from "node:stream";
 import { fileURLToPath } from "node:url";
 import { serialize } from "node:v8";
 import { CannotRunError } from "../cannot-run-error.ts";
+import { childNodeOptions } from "../child-node-options.ts";
 import { noteProgress } from "../requirement-scope.ts";
 import type { StoreContext } from "../subject.ts";
+import type { SubjectSource } from "../subject-source.ts";
 import type { Script } from "./script.ts";
 
-/** In the package as published, TypeScript has become JavaScript. */
+/** The published package contains JavaScript instead of TypeScript. */
 const child = fileURLToPath(
   new URL(import.meta.url.endsWith(".ts") ? "./child.ts" : "./child.js", import.meta.url),
 );
 
-/** Killed when this process exits. If that cannot be, since it is killed itself, their standard input tells them. */
+/**
+ * Running children, killed when this process exits. If it is killed first, they see their stdin
+ * close.
+ */
 const present = new Set<ChildProcess>();
 
 /**
- * Has a process of its own open the store of this context by the module's `reopen`, carry out the script, and end by
- * SIGKILL where the script says, or when the signal is aborted. Resolves, when the process is gone, with the number of
- * calls of each client that it saw acknowledged. Throws a CannotRunError if it ends otherwise.
+ * Starts a child process that opens the store with the subject's `reopen` and runs the script. The
+ * child dies by SIGKILL at the script's crash point, or when the signal aborts. Resolves to the
+ * number of acknowledged calls per client. Throws a CannotRunError if the child ends any other way.
  */
 export async function killProcess(
-  module: string,
+  source: SubjectSource,
   { directory, seed }: StoreContext,
   script: Script,
   signal: AbortSignal,
 ): Promise<readonly number[]> {
-  // A debugger's port is taken already.
-  const options = process.execArgv.filter((option) => !option.startsWith("--inspect"));
-  const running = spawn(process.execPath, [...options, child, module, directory, String(seed)], {
+  const running = spawn(process.execPath, [...childNodeOptions(), child, directory, String(seed)], {
     stdio: ["pipe", "ignore", "pipe", "pipe", "pipe"],
   });
   if (present.size === 0) process.once("exit", killAll);
@@ -47,8 +50,8 @@ export async function killProcess(
       Readable,
       Writable,
     ];
-    for (const pipe of [stdin, orders]) pipe.on("error", () => {}); // it may be gone already
-    orders.end(serialize(script));
+    for (const pipe of [stdin, orders]) pipe.on("error", () => {}); // the child may have exited
+    orders.end(serialize({ source, script }));
     const [answered, said, [, by]] = await Promise.all([
       collect(answers),
       collect(stderr),
@@ -57,7 +60,9 @@ export async function killProcess(
     signal.throwIfAborted();
     if (by !== "SIGKILL") {
       const why = reasonOf(answered, said);
-      throw new CannotRunError(`the process that opens ${module} did not come to its end: ${why}`);
+      throw new CannotRunError(
+        `the child process for the kill test exited before its crash point: ${why}`,
+      );
     }
     return script.clients.map((_, client) => countOf(answered, client));
   } finally {
@@ -71,7 +76,7 @@ function killAll(): void {
   for (const running of present) running.kill("SIGKILL");
 }
 
-/** What the process itself gave as its reason; else the last that stands in its standard error, behind any warnings. */
+/** The error that the child reported, or else the last line of its stderr. */
 function reasonOf(answered: string, said: string): string {
   const reason = /^error (.+)$/m.exec(answered)?.[1];
   return reason ?? said.trim().split("\n").at(-1) ?? "";
@@ -86,7 +91,7 @@ async function collect(stream: Readable): Promise<string> {
   return chunks.join("");
 }
 
-/** Each answer is a line with the client's number, but for a reason. */
+/** The child writes one line with the client's number for each acknowledged call. */
 function countOf(answers: string, client: number): number {
   return answers.split("\n").filter((line) => line === String(client)).length;
 }

@@ -1,4 +1,4 @@
-/** Claims that are legal and that the suite has no manifests for: it says so rather than fail the backend. */
+/** Detects valid capabilities for which the suite cannot generate manifests. */
 
 import type { Capabilities } from "@engenho/sdk";
 import { Fixtures, leastBodyBytes } from "../fixtures/fixtures.ts";
@@ -6,27 +6,27 @@ import { longestName, takesNamespaces, takesPlainNames } from "../fixtures/kind-
 import { suiteFormats } from "../fixtures/suite-manifest.ts";
 import type { Subject } from "./subject.ts";
 
-/** Why a backend with these claims cannot be judged yet, in one line; undefined if it can. */
-export function cannotJudge(capabilities: Capabilities, subject: Subject): string | undefined {
+/** Explains in one line why the suite cannot test this backend. Returns undefined if it can. */
+export function whyUntestable(capabilities: Capabilities, subject: Subject): string | undefined {
   const { formats, kinds, maxBodyBytes } = capabilities;
-  // No kind or format at all is no legal claim: CORE-010 says so.
+  // An empty list of kinds or formats is invalid, and CORE-010 reports it.
   if (formats.length === 0 || (kinds !== "any" && kinds.length === 0)) return undefined;
   if (new Fixtures(capabilities, subject).formats.length === 0) {
-    return `these claims are legal, but the suite cannot judge them yet: ${whatIsMissing(kinds)}`;
+    return `these capabilities are valid, but the suite cannot test them yet: ${whatIsMissing(kinds)}`;
   }
   const limits = kinds === "any" ? [] : kinds.map((domain) => domain.maxBodyBytes ?? maxBodyBytes);
   const least = Math.min(maxBodyBytes, ...limits);
   if (least >= leastBodyBytes) return undefined;
-  return `these claims are legal, but the suite cannot judge them yet: maxBodyBytes is ${least}, and its manifests need up to ${leastBodyBytes}`;
+  return `these capabilities are valid, but the suite cannot test them yet: maxBodyBytes is ${least}, and its manifests need up to ${leastBodyBytes}`;
 }
 
-/** Why there is no kind that the suite can write. */
+/** Explains why the suite cannot write any of the declared kinds. */
 function whatIsMissing(kinds: Capabilities["kinds"]): string {
   const listed = kinds === "any" ? [] : kinds;
   const namespaced = listed.filter(takesNamespaces);
   if (listed.length > 0 && namespaced.length === 0)
     return "every kind is cluster-scoped, and the suite's manifests have namespaces";
   if (namespaced.length > 0 && !namespaced.some(takesPlainNames))
-    return `no kind with namespaces takes the suite's names (up to ${longestName} lower-case letters, digits and hyphens)`;
-  return `no kind with namespaces is taken in a format that the suite writes (${suiteFormats.join(", ")}; hcl for Job only)`;
+    return `no namespaced kind accepts the suite's names (up to ${longestName} lower-case letters, digits and hyphens)`;
+  return `no namespaced kind accepts a format that the suite writes (${suiteFormats.join(", ")}; hcl for Job only)`;
 }
