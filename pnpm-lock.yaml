@@ -418,6 +418,9 @@ importers:
       '@engenho/sdk':
         specifier: workspace:^
         version: link:../sdk
+      tsx:
+        specifier: 'catalog:'
+        version: 4.23.15
     devDependencies:
       '@engenho/backend-raft':
         specifier: workspace:^

@@ -1,26 +1,15 @@
 /** The filesystem backend under judgement. */
 
-import {
-  existsSync,
-  lstatSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  readlinkSync,
-  rmSync,
-  statSync,
-  symlinkSync,
-  utimesSync,
-  writeFileSync,
-} from "node:fs";
+import { existsSync, lstatSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { chmod, readFile, stat, truncate, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { defineSubject, samplesFrom, type StoreContext, type Subject } from "@engenho/conformance";
 import { decodeEnvelope, type ResourceRef, type StoreBackend } from "@engenho/sdk";
 import { inProcessRunner } from "./src/commit/job-runners.ts";
+import { copyAtOneInstant, copyTree } from "./src/copy-tree.ts";
 import type { Disk } from "./src/disk.ts";
 import { gatherEvidence } from "./src/evidence/gather-evidence.ts";
-import { type FileOperations, modifiedOf, secondsOf } from "./src/file-operations.ts";
+import { type FileOperations, modifiedOf } from "./src/file-operations.ts";
 import { createFsBackend, type FsBackendOptions } from "./src/index.ts";
 import { storePath } from "./src/layout.ts";
 import { openFsBackend } from "./src/open-fs-backend.ts";
@@ -73,7 +62,7 @@ function fsSubject(name: string, options: Options): Subject {
     },
     async crash(context, survivor) {
       // A recorded disk is written by this thread alone.
-      const copy = disks.has(context.directory) ? copyTree : copyInstant;
+      const copy = disks.has(context.directory) ? copyTree : copyAtOneInstant;
       if (existsSync(rootOf(context))) copy(rootOf(context), rootOf(survivor));
       copies.add(survivor.directory);
       return await openObserved(survivor, options, directOperations);
@@ -176,46 +165,3 @@ const readAsAnybody: typeof readRegularFile = async (path, limit) => {
   if (!stats.isFile() || stats.size > limit) return await readRegularFile(path, limit);
   return { bytes: readFileSync(path), modified: modifiedOf(stats) };
 };
-
-/**
- * Copies a tree as it is at one instant. While this runs no JavaScript does, so that the store starts
- * nothing new, but what its threads have begun goes on: copy until nothing has moved.
- */
-function copyInstant(from: string, to: string): void {
-  for (let before = fingerprint(from), settled = false; !settled;) {
-    rmSync(to, { recursive: true, force: true });
-    try {
-      copyTree(from, to);
-    } catch (error) {
-      if (fingerprint(from) === before) throw error; // nothing moved: it is no file that went away
-    }
-    const after = fingerprint(from);
-    settled = after === before;
-    before = after;
-  }
-}
-
-/** With times of modification to the microsecond, which Node's own copies cut. */
-function copyTree(from: string, to: string): void {
-  mkdirSync(to);
-  for (const entry of readdirSync(from, { withFileTypes: true })) {
-    const [source, target] = [join(from, entry.name), join(to, entry.name)];
-    if (entry.isDirectory()) copyTree(source, target);
-    else if (entry.isSymbolicLink()) symlinkSync(readlinkSync(source), target);
-    else {
-      // Not copyFileSync, which truncates: ext4 then flushes each copy.
-      writeFileSync(target, readFileSync(source), { mode: statSync(source).mode });
-      const seconds = secondsOf(Number(statSync(source, { bigint: true }).mtimeNs / 1_000n));
-      utimesSync(target, seconds, seconds);
-    }
-  }
-}
-
-function fingerprint(directory: string): string {
-  const paths = readdirSync(directory, { recursive: true, encoding: "utf8" }).sort();
-  const lines = paths.map((path) => {
-    const stats = statSync(join(directory, path), { bigint: true, throwIfNoEntry: false });
-    return `${path} ${stats?.ino} ${stats?.size} ${stats?.mtimeNs}`;
-  });
-  return lines.join("\n");
-}

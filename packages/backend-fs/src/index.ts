@@ -20,6 +20,7 @@ export type { FsDiagnostics } from "./fs-driver.ts";
 export type { FoundProblem, SkippedFiles } from "./load-tree.ts";
 export type { OpenProgress, OpenReport } from "./open-report.ts";
 export { type FsReadOnlyOptions, openFsReadOnly } from "./open-read-only.ts";
+export { plugin } from "./plugin.ts";
 
 /** How others' writes are looked for. */
 export interface ExternalWritesOptions {

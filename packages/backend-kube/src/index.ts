@@ -2,3 +2,4 @@
 
 export type { KubeBackendOptions } from "./kube-options.ts";
 export { createKubeBackend } from "./open-kube-backend.ts";
+export { plugin } from "./plugin.ts";

@@ -2,3 +2,4 @@
 
 export { createNomadBackend } from "./create-nomad-backend.ts";
 export type { NomadBackendOptions } from "./nomad-options.ts";
+export { plugin } from "./plugin.ts";

@@ -3,3 +3,4 @@
 export * from "./create-supervised-backend.ts";
 export * from "./create-systemd-backend.ts";
 export type { UnitStoreOptions } from "./open-units.ts";
+export { plugin } from "./plugin.ts";

@@ -11,6 +11,8 @@ export interface Terminal {
   /** Replaces the line of progress; an empty one removes it. Missing where the output is a log. */
   readonly status?: (line: string) => void;
   readonly environment: NodeJS.ProcessEnv;
+  /** The values of `--backend`. */
+  readonly backends?: readonly string[];
   /** Resolves when the process is told to end. A command that does not call it is ended at once, as every program is. */
   readonly untilEnded: () => Promise<void>;
 }

@@ -1,4 +1,5 @@
-/** Opens stores by their addresses, as the command `engenho` does. */
+/** Opens stores by their addresses, as the `engenho` command does. */
 
+export type { OpenOptions } from "./open-options.ts";
 export { openStore } from "./open-store.ts";
-export type { OpenOptions } from "./store-address.ts";
+export type { PluginSources } from "./plugins.ts";

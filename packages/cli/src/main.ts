@@ -2,7 +2,15 @@
 
 import { parseArgs } from "node:util";
 import { BackendError } from "@engenho/sdk";
-import { type Command, Findings, textOption, type Terminal, UsageError } from "./command.ts";
+import {
+  type Command,
+  Findings,
+  listOption,
+  type Options,
+  textOption,
+  type Terminal,
+  UsageError,
+} from "./command.ts";
 import { apply } from "./commands/apply.ts";
 import { completionOf } from "./commands/completion.ts";
 import { remove } from "./commands/delete.ts";
@@ -13,7 +21,7 @@ import { runSuite } from "./commands/run-suite.ts";
 import { serve } from "./commands/serve.ts";
 import { copy, restore, snapshot } from "./commands/snapshots.ts";
 import { watch } from "./commands/watch.ts";
-import { addressHelp } from "./store-address.ts";
+import { addressHelp, backendOption, pluginsOf } from "./plugins.ts";
 import { alignedRows } from "./table-text.ts";
 import { visible } from "./visible.ts";
 
@@ -31,20 +39,21 @@ export type ExitStatus = keyof typeof exitCodes;
 
 /** Runs the command to its exit status. */
 export async function main(args: readonly string[], terminal: Terminal): Promise<ExitStatus> {
-  const [name = "--help", ...rest] = args;
-  if (name === "--help" || name === "-h" || name === "help") {
-    terminal.print(overview());
-    return 0;
-  }
+  const [name = "--help", ...rest] = withCommandFirst(args);
   const command = commands.find((one) => one.name === name);
   try {
+    if (name === "--help" || name === "-h" || name === "help") {
+      const { values } = parse(rest, { backend: backendOption });
+      terminal.print(await overview(withBackends(terminal, values)));
+      return 0;
+    }
     if (command === undefined) throw new UsageError(`there is no command ${name}`);
     if (command.passesArguments) {
       await command.run(rest, {}, terminal);
       return 0;
     }
     const help = { type: "boolean", short: "h", help: "shows this" } as const;
-    const options = { ...command.options, help };
+    const options = { ...command.options, backend: backendOption, help };
     const parsed = parse(rest, options);
     if (parsed.values["help"] === true) {
       terminal.print(helpOf({ ...command, options }));
@@ -55,7 +64,7 @@ export async function main(args: readonly string[], terminal: Terminal): Promise
       if (value !== undefined && choices?.includes(value) === false)
         throw new UsageError(`--${long} takes ${choices.join(", ")}`);
     }
-    await command.run(parsed.positionals, parsed.values, terminal);
+    await command.run(parsed.positionals, parsed.values, withBackends(terminal, parsed.values));
     return 0;
   } catch (error) {
     const start = `engenho${command === undefined ? "" : ` ${name}`}`;
@@ -69,6 +78,24 @@ export async function main(args: readonly string[], terminal: Terminal): Promise
   }
 }
 
+/** Lets `--backend` come before the command's name too. */
+function withCommandFirst(args: readonly string[]): readonly string[] {
+  let index = 0;
+  while (/^--backend(?:=|$)/.test(args[index] ?? "")) index += args[index] === "--backend" ? 2 : 1;
+  return [args[index] ?? "--help", ...args.toSpliced(index, 1)];
+}
+
+/** @throws UsageError For a malformed `--backend` or `ENGENHO_BACKENDS`. */
+function withBackends(terminal: Terminal, options: Options): Terminal {
+  const extended = { ...terminal, backends: listOption(options, "backend") };
+  try {
+    pluginsOf(extended);
+  } catch (cause) {
+    throw new UsageError(BackendError.from(cause).reason, { cause });
+  }
+  return extended;
+}
+
 function parse(
   args: readonly string[],
   options: Command["options"],
@@ -80,14 +107,18 @@ function parse(
   }
 }
 
-function overview(): string {
+async function overview(terminal: Terminal): Promise<string> {
   const list = commands.map(({ name, usage, help }) => [`  engenho ${name} ${usage}`, help]);
-  const addresses = addressHelp.map(([address, meaning]) => [`  ${address}`, meaning]);
+  const addresses = [
+    ...(await addressHelp(terminal)),
+    ["cluster.yaml#face", "the store of a face in a cluster file"],
+  ].map(([address, meaning]) => [`  ${visible(address)}`, visible(meaning)]);
   return [
     "Works on stores of Kubernetes-like resources.\n",
     ...alignedRows(list),
     "\nStores have addresses:\n",
     ...alignedRows(addresses),
+    "\nAdd a scheme with --backend SCHEME=MODULE, or install the package engenho-backend-SCHEME.",
     "\nExit codes:\n",
     ...Object.entries(exitCodes).map(([code, meaning]) => `  ${code}   ${meaning}`),
     "\nengenho COMMAND --help shows the options of a command.",

@@ -1,15 +1,16 @@
 /** Opens a single store or a face of a cluster file. */
 
-import { BackendError, type StoreBackend } from "@engenho/sdk";
+import { BackendError, redactAddress, type StoreBackend } from "@engenho/sdk";
 import { openFace } from "./cluster-file/open-face.ts";
 import { isClusterFile, readClusterFile } from "./cluster-file/read-cluster-file.ts";
 import type { Terminal } from "./command.ts";
+import { openLocation, type OpenOptions } from "./open-options.ts";
+import { pluginsOf } from "./plugins.ts";
 import { withProgress } from "./progress.ts";
-import { openAddress, type OpenOptions, parseAddress } from "./store-address.ts";
 
 /**
- * Opens the store at an address: a path, `memory:`, `etcd://host:2379/prefix`, `kube:context`, `nomad://host:4646`, `systemd:` or
- * `cluster.yaml#face`.
+ * Opens the store at an address: a path, `memory:`, `etcd://host:2379/prefix`, `kube:context`, `nomad://host:4646`, `systemd:`,
+ * `cluster.yaml#face`, or an address of a plugin.
  *
  * @throws BackendError `invalid_reference` for a malformed address, `unsupported` for a backend that is not installed,
  * and the backend's own errors.
@@ -17,9 +18,11 @@ import { openAddress, type OpenOptions, parseAddress } from "./store-address.ts"
  * await using store = await openStore("./data");
  */
 export async function openStore(address: string, options: OpenOptions = {}): Promise<StoreBackend> {
-  const { environment = process.env } = options;
-  if (!isClusterFile(address)) return openAddress(parseAddress(address, environment), options);
-  const [face, ...others] = await readClusterFile(address, environment);
+  if (!isClusterFile(address)) {
+    const { location } = await pluginsOf(options).resolve(address);
+    return await openLocation(location, options);
+  }
+  const [face, ...others] = await readClusterFile(address, options);
   if (face !== undefined && others.length === 0) return openFace(face, options);
   throw new BackendError(
     "invalid_reference",
@@ -36,8 +39,8 @@ export function openFor(
   address: string,
   mode: OpenMode,
 ): Promise<StoreBackend> {
-  const { environment } = terminal;
-  return withProgress(terminal, `opening ${address}`, (onProgress) =>
-    openStore(address, { create: mode === "create", environment, onProgress }),
+  const { environment, backends } = terminal;
+  return withProgress(terminal, `opening ${redactAddress(address)}`, (onProgress) =>
+    openStore(address, { create: mode === "create", environment, backends, onProgress }),
   );
 }

@@ -116,7 +116,7 @@ test.each([
   ["8: an item of kinds must be a kind", routed("{ kinds: [jobs], store: ./jobs }")],
   ["8: an item of routes needs kinds or namespaces", routed("store: ./jobs")],
   ["9: store is already used", plain + face("data/", "two")],
-  ["9: ftp: is no address", plain + face("ftp:x", "two")],
+  ["9: unknown scheme ftp:", plain + face("ftp:x", "two")],
 ])("line %s, and nothing is created", async (message, text) => {
   const file = await fileWith("cluster.yaml", text);
   const told = expect.stringMatching(`cluster.yaml:${message}`);

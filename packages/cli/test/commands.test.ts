@@ -173,7 +173,7 @@ test.each([
   [["completion", "csh"], 2, "bash, zsh or fish"],
   [["get", "job.nomad/a/b", "-s", "memory:"], 1, '"a/b" not found'],
   [["nothing"], 2, "there is no command nothing"],
-  [["get", "pods", "-s", "ftp:x"], 1, "is no address of a store"],
+  [["get", "pods", "-s", "ftp:x"], 1, "unknown scheme ftp:"],
   [["get", "pods", "-s", "etcd://host:2379"], 1, "etcd://host:2379/prefix"],
   [["apply", "-f", "no\u001b[31m.yaml", "-s", "memory:"], 1, String.raw`no\u001b[31m.yaml`],
 ])("%j ends with %i", async (args, status, message) => {

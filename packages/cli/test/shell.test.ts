@@ -3,7 +3,6 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { checkInstalled } from "../src/optional-packages.ts";
 import { withProgress } from "../src/progress.ts";
 import { engenho, fileWith } from "./support.ts";
 
@@ -45,10 +44,6 @@ test.each([
   );
   vi.advanceTimersByTime(60_000);
   expect(lines).toEqual(expected);
-});
-
-test("a package that is missing is named", () => {
-  expect(() => checkInstalled("@engenho/none")).toThrow("npm install @engenho/none");
 });
 
 test.each([

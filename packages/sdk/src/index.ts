@@ -12,3 +12,5 @@ export * from "./codec/index.ts";
 export * from "./adapters/index.ts";
 export * from "./backend/index.ts";
 export { createInMemoryBackend } from "./memory/create-in-memory-backend.ts";
+export { plugin } from "./memory/plugin.ts";
+export * from "./plugin/index.ts";

@@ -23,9 +23,9 @@ const reference = [...contract, "sdk/reference"];
 const codec = [...reference, "sdk/codec"];
 const adapters = [...codec, "sdk/adapters"];
 const backend = [...adapters, "sdk/backend"];
-const everything = [...backend, "sdk/memory", "sdk/stub"];
+const everything = [...backend, "sdk/plugin", "sdk/memory", "sdk/stub"];
 /** Subpaths of their own, which the main entry may not import. */
-const nodeOnly = ["sdk/files", "sdk/sealed", "sdk/tracing"];
+const nodeOnly = ["sdk/files", "sdk/sealed", "sdk/tracing", "sdk/plugins", "sdk/internal"];
 
 /** What the rest of conformance (command, vitest entry) builds on. */
 const judging = ["conformance/requirements", "conformance/harness", "conformance/report"];
@@ -42,7 +42,10 @@ export const layers: readonly Layer[] = [
   sdkLayer("codec", reference),
   sdkLayer("adapters", codec),
   sdkLayer("backend", adapters),
-  sdkLayer("memory", backend),
+  sdkLayer("plugin", contract),
+  sdkLayer("plugins", [...contract, "sdk/plugin"]),
+  sdkLayer("internal", [...contract, "sdk/plugin"]),
+  sdkLayer("memory", [...backend, "sdk/plugin"]),
   sdkLayer("stub", backend),
   sdkLayer("files", contract),
   sdkLayer("sealed", [...adapters, "sdk/files"]),

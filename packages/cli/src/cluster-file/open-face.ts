@@ -1,14 +1,9 @@
 /** Starts one face of a cluster file on its store. */
 
 import { Face, mix, type Route } from "@engenho/faces";
-import { BackendError, type StoreBackend } from "@engenho/sdk";
+import { BackendError, type StoreBackend, type StoreLocation } from "@engenho/sdk";
+import { defaultNamespace, openLocation, type OpenOptions } from "../open-options.ts";
 import { at } from "../read-input.ts";
-import {
-  defaultNamespace,
-  openAddress,
-  type OpenOptions,
-  type StoreAddress,
-} from "../store-address.ts";
 import type { FacePlan, Placed } from "./read-cluster-file.ts";
 
 /** @throws BackendError With the line of the store at fault; nothing stays open. */
@@ -17,11 +12,10 @@ export async function openFace(
   options: OpenOptions,
 ): Promise<Face> {
   // Routes to the same address share a handle: with two, each resource would be listed twice.
-  const parts = new Map<string, StoreBackend>();
-  const open = async ({ place, value }: Placed<StoreAddress>): Promise<StoreBackend> => {
-    const key = JSON.stringify(value);
-    const part = parts.get(key) ?? (await at(place, () => openAddress(value, options)));
-    parts.set(key, part);
+  const parts = new Map<StoreLocation, StoreBackend>();
+  const open = async ({ place, value }: Placed<StoreLocation>): Promise<StoreBackend> => {
+    const part = parts.get(value) ?? (await at(place, () => openLocation(value, options)));
+    parts.set(value, part);
     return part;
   };
   try {

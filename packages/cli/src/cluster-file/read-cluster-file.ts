@@ -1,12 +1,15 @@
 /** Reads and checks a whole cluster file, and opens no store. */
 
+import { existsSync } from "node:fs";
 import { dirname, isAbsolute, join } from "node:path";
 import { type FaceDeclaration, faces, type Route } from "@engenho/faces";
-import { BackendError } from "@engenho/sdk";
+import { BackendError, type StoreLocation } from "@engenho/sdk";
+import { hasScheme, type PluginRegistry } from "@engenho/sdk/plugins";
 import { defaultPort, isPort, type Listener, listenerKeys } from "../listener.ts";
+import { pluginsOf, type PluginSources } from "../plugins.ts";
 import { at, readText } from "../read-input.ts";
-import { parseAddress, type StoreAddress } from "../store-address.ts";
 import { Setting } from "./setting.ts";
+import { StoreTable } from "./store-table.ts";
 
 /** A value with its `file:line`. */
 export interface Placed<T> {
@@ -25,8 +28,8 @@ export interface FacePlan {
 
 /** A single store has no routes. */
 interface StorePlan {
-  readonly routes: readonly (Omit<Route, "backend"> & { readonly store: Placed<StoreAddress> })[];
-  readonly otherwise: Placed<StoreAddress>;
+  readonly routes: readonly (Omit<Route, "backend"> & { readonly store: Placed<StoreLocation> })[];
+  readonly otherwise: Placed<StoreLocation>;
   readonly misplaced: "refuse" | "move";
 }
 
@@ -42,16 +45,18 @@ const protocols = Object.keys(declarers) as (keyof typeof declarers)[];
 const fileAndFace = /^(.*\.ya?ml)(?:#(.*))?$/i;
 
 export function isClusterFile(address: string): boolean {
-  return fileAndFace.test(address);
+  const file = fileAndFace.exec(address)?.[1];
+  // A plugin's address may end in .yaml too.
+  return file !== undefined && (!hasScheme(file) || existsSync(file));
 }
 
 /** All faces of `cluster.yaml`, or the one of `cluster.yaml#name`. @throws BackendError With file and line. */
 export async function readClusterFile(
   address: string,
-  environment: NodeJS.ProcessEnv,
+  sources: PluginSources,
 ): Promise<readonly FacePlan[]> {
   const [, file = address, wanted] = fileAndFace.exec(address) ?? [];
-  const reader = new FaceReader(dirname(file), environment);
+  const reader = new FaceReader(dirname(file), pluginsOf(sources));
   const root = Setting.parse(file, await readText(file)).fields(["faces"]);
   const plans: FacePlan[] = [];
   for (const face of root.faces.items()) plans.push(await reader.read(face));
@@ -64,14 +69,15 @@ export async function readClusterFile(
 
 class FaceReader {
   readonly #base: string;
-  readonly #environment: NodeJS.ProcessEnv;
-  /** The face of each name and store. */
+  readonly #plugins: PluginRegistry;
+  readonly #stores = new StoreTable();
+  /** The face of each name. */
   readonly #owners = new Map<string, Setting>();
   #nextPort = defaultPort;
 
-  constructor(base: string, environment: NodeJS.ProcessEnv) {
+  constructor(base: string, plugins: PluginRegistry) {
     this.#base = base;
-    this.#environment = environment;
+    this.#plugins = plugins;
   }
 
   async read(face: Setting): Promise<FacePlan> {
@@ -132,7 +138,7 @@ class FaceReader {
     return { routes, otherwise: await this.#address(mix.otherwise, face), misplaced };
   }
 
-  async #address(setting: Setting, face: Setting): Promise<Placed<StoreAddress>> {
+  async #address(setting: Setting, face: Setting): Promise<Placed<StoreLocation>> {
     const text = setting.text();
     if (isClusterFile(text)) throw setting.wrong("cannot be another cluster file");
     // `store: memory` would quietly make a directory of that name.
@@ -140,9 +146,8 @@ class FaceReader {
       throw setting.wrong(
         `is ambiguous: write ./${text} for a directory, or an address with its colon`,
       );
-    const value = await at(setting.place, () => parseAddress(text, this.#environment, this.#base));
-    if (value.backend !== "memory") this.#reserve(JSON.stringify(value), setting, face);
-    return { place: setting.place, value };
+    const resolved = await at(setting.place, () => this.#plugins.resolve(text, this.#base));
+    return { place: setting.place, value: this.#stores.add(resolved, setting, face) };
   }
 
   #path(setting: Setting): string {

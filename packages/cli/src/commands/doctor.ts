@@ -2,13 +2,21 @@
 
 import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
-import { BackendError, decodeSnapshot, formatReference, type StoreBackend } from "@engenho/sdk";
+import {
+  BackendError,
+  decodeSnapshot,
+  formatReference,
+  redactAddress,
+  type StoreBackend,
+} from "@engenho/sdk";
+import type { SchemeStatus } from "@engenho/sdk/plugins";
 import { isClusterFile, readClusterFile } from "../cluster-file/read-cluster-file.ts";
 import { type Command, Findings, type Terminal } from "../command.ts";
 import { liveState } from "../kinds/system-kinds.ts";
 import { openFor } from "../open-store.ts";
-import { isInstalled, optionalPackages } from "../optional-packages.ts";
+import { pluginsOf } from "../plugins.ts";
 import { withProgress } from "../progress.ts";
+import { isSuiteInstalled, suitePackage } from "../suite-package.ts";
 import { counted } from "../table-text.ts";
 import { visible } from "../visible.ts";
 
@@ -27,6 +35,7 @@ export const doctor: Command = {
       terminal.print(visible(`${result.padEnd(9)}${text}`));
     };
     for (const check of installation(terminal)) show(check);
+    for (const status of await pluginsOf(terminal).schemes()) show(checkOfScheme(status));
     for (const address of values.length === 0 && usual ? [usual] : values)
       for await (const check of examine(address, terminal)) show(check);
     if (problems > 0) throw new Findings(counted(problems, "problem"));
@@ -41,15 +50,25 @@ function* installation({ environment }: Terminal): Generator<Check> {
   yield kubectl
     ? ["ok", kubectl]
     : ["note", "kubectl is not on PATH; apply, get, watch and delete work without it"];
-  for (const [name, use] of Object.entries(optionalPackages))
-    yield isInstalled(name) ? ["ok", name] : ["note", `"${use}" needs: npm install ${name}`];
+  yield isSuiteInstalled()
+    ? ["ok", suitePackage]
+    : ["note", `engenho test needs the package ${suitePackage}, which is not installed`];
+}
+
+function checkOfScheme({ scheme, origin, plugin, error }: SchemeStatus): Check {
+  if (error !== undefined) return ["problem", `${scheme}: ${error.reason}`];
+  if (plugin === undefined) {
+    return ["note", `${scheme}: needs the package ${origin.module}, which is not installed`];
+  }
+  const example = plugin.help?.find(([address]) => address.startsWith(`${scheme}:`))?.[0];
+  const usage = example === undefined || example === `${scheme}:` ? "" : `, as in ${example}`;
+  return ["ok", `${scheme}: from ${origin.module} (${origin.source})${usage}`];
 }
 
 async function* examine(address: string, terminal: Terminal): AsyncGenerator<Check> {
+  const name = redactAddress(address);
   try {
-    const faces = isClusterFile(address)
-      ? await readClusterFile(address, terminal.environment)
-      : [];
+    const faces = isClusterFile(address) ? await readClusterFile(address, terminal) : [];
     if (faces.length > 1) {
       for (const { declaration } of faces)
         yield* examine(`${address}#${declaration.name}`, terminal);
@@ -59,12 +78,12 @@ async function* examine(address: string, terminal: Terminal): AsyncGenerator<Che
     const { durability, sharing } = store.capabilities;
     yield [
       "ok",
-      `${address}: ${counted(store.resourceCount(), "resource")}, durability ${durability}, ${sharing}`,
+      `${name}: ${counted(store.resourceCount(), "resource")}, durability ${durability}, ${sharing}`,
     ];
-    const problems = await withProgress(terminal, `checking ${address}`, (report) =>
+    const problems = await withProgress(terminal, `checking ${name}`, (report) =>
       problemsOf(store, report),
     );
-    for (const problem of problems) yield ["problem", `${address}: ${problem}`];
+    for (const problem of problems) yield ["problem", `${name}: ${problem}`];
   } catch (error) {
     yield ["problem", BackendError.from(error).reason];
   }

@@ -4,10 +4,9 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { dirname, extname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { BackendError } from "@engenho/sdk";
 import { type Command, Findings, UsageError } from "../command.ts";
-import { checkInstalled } from "../optional-packages.ts";
-
-const suite = "@engenho/conformance";
+import { isSuiteInstalled, suitePackage } from "../suite-package.ts";
 
 export const runSuite: Command = {
   name: "test",
@@ -18,8 +17,11 @@ export const runSuite: Command = {
   async run(values, _, { environment, untilEnded }) {
     if (values.length === 0)
       throw new UsageError("it takes a subject file; engenho test init makes one");
-    checkInstalled(suite);
-    const main = fileURLToPath(import.meta.resolve(suite));
+    if (!isSuiteInstalled()) {
+      const reason = `engenho test needs the package ${suitePackage}: install it where this command is installed`;
+      throw new BackendError("unsupported", reason);
+    }
+    const main = fileURLToPath(import.meta.resolve(suitePackage));
     const program = join(dirname(main), `cli/bin${extname(main)}`);
     // In its own process: the suite takes over signals, uncaught errors and the exit.
     const child = spawn(process.execPath, [...process.execArgv, program, ...values], {

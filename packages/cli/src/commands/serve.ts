@@ -66,7 +66,7 @@ export const serve: Command = {
       throw new UsageError(
         `--${flag} does not go with a cluster file: each face has its settings there`,
       );
-    const plans = await readClusterFile(address, terminal.environment);
+    const plans = await readClusterFile(address, terminal);
     return start(await Promise.all(plans.map((plan) => ofPlan(plan, terminal))), [], terminal);
   },
 };

@@ -5,7 +5,7 @@ import type { ReadableStream } from "node:stream/web";
 import type { KubeApi, KubeRequest } from "@engenho/kube-face";
 import { BackendError } from "@engenho/sdk";
 import { UsageError } from "../command.ts";
-import { defaultNamespace } from "../store-address.ts";
+import { defaultNamespace } from "../open-options.ts";
 import type { Kind, KindEvent, Query } from "./kind.ts";
 
 type Fetch = KubeApi["fetch"];

@@ -1,0 +1,96 @@
+/** Addresses of directories: `./data`, and `dir:./data?durability=process`. */
+
+import { existsSync, realpathSync } from "node:fs";
+import { rm } from "node:fs/promises";
+import { dirname, join, relative, resolve } from "node:path";
+import {
+  BackendError,
+  type BackendPlugin,
+  invalidAddress,
+  parameter,
+  parseAddress,
+} from "@engenho/sdk";
+import { copyAtOneInstant } from "./copy-tree.ts";
+import { disk } from "./disk.ts";
+import { metaFile } from "./meta-file.ts";
+import { openFsBackend } from "./open-fs-backend.ts";
+
+interface Directory {
+  readonly root: string;
+  readonly settings: {
+    readonly durability?: "power-loss" | "process";
+    readonly journal?: boolean;
+  };
+}
+
+/** Opens a directory by its path, or by `dir:PATH` with the parameters `durability` and `journal`. */
+export const plugin: BackendPlugin = {
+  version: 1,
+  help: [
+    ["./data", "a directory"],
+    ["dir:./data?journal=true", "a directory with parameters: durability, journal"],
+  ],
+  parse(address, { base }) {
+    const { root, settings } = parseDirectory(address, base);
+    return {
+      key: canonicalPath(root),
+      settings,
+      async open({ create, defaultNamespace, onProgress }) {
+        if (!create && !existsSync(join(root, metaFile))) {
+          throw new BackendError("not_found", `there is no store in ${root}`, { verb: "open" });
+        }
+        return await openFsBackend(
+          {
+            ...settings,
+            root,
+            defaultNamespace,
+            onProgress: ({ read, found }) => onProgress?.(`${read} of ${found} files`),
+          },
+          disk,
+        );
+      },
+    };
+  },
+  testing: {
+    scratch(address, name) {
+      const { root, settings } = parseDirectory(address, ".");
+      // Inside the directory, which may be a mount point. A store ignores hidden names.
+      const path = join(nearestExisting(root), `.engenho-scratch-${name}`);
+      const query = Object.entries(settings).map(([key, value]) => `${key}=${value}`);
+      return `dir:${path.replaceAll(/[%?]/g, encodeURIComponent)}?${query.join("&")}`;
+    },
+    async destroy(address) {
+      await rm(parseDirectory(address, ".").root, { recursive: true, force: true });
+    },
+    async copy(from, to) {
+      const source = parseDirectory(from, ".").root;
+      if (existsSync(source)) copyAtOneInstant(source, parseDirectory(to, ".").root);
+    },
+  },
+};
+
+function parseDirectory(address: string, base: string): Directory {
+  if (!/^[a-z][a-z0-9+.-]+:/.test(address)) return { root: resolve(base, address), settings: {} };
+  const { target, parameters } = parseAddress(address, {
+    durability: parameter.oneOf("power-loss", "process"),
+    journal: parameter.boolean,
+  });
+  // dir:///srv/data is dir:/srv/data. With two slashes, dir://data would silently mean /data.
+  if (target === "" || /^\/\/[^/]/.test(target)) {
+    throw invalidAddress("dir: needs a path: write dir:./data or dir:/srv/data");
+  }
+  if (/^~(?:\/|$)/.test(target))
+    throw invalidAddress("~ is not expanded here: write the whole path");
+  const path = target.replaceAll(/%(?:25|3f|20)/gi, decodeURIComponent);
+  return { root: resolve(base, path), settings: parameters };
+}
+
+/** Resolves symbolic links, so that two paths to one directory have one key, also before the directory exists. */
+function canonicalPath(path: string): string {
+  const existing = nearestExisting(path);
+  return join(realpathSync(existing), relative(existing, path));
+}
+
+function nearestExisting(path: string): string {
+  return existsSync(path) || path === dirname(path) ? path : nearestExisting(dirname(path));
+}

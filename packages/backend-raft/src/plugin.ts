@@ -1,0 +1,131 @@
+/** Addresses of etcd clusters: `etcd://host:2379/prefix`, and `etcds://` for TLS. */
+
+import { type BackendPlugin, invalidAddress, parameter, parseAddress } from "@engenho/sdk";
+import { readFileOfVariable, withoutUndefined } from "@engenho/sdk/internal";
+import { EtcdClient } from "./etcd/etcd-client.ts";
+import { rangeCall, txnCall } from "./etcd/messages.ts";
+import { layoutOf } from "./layout.ts";
+import { createRaftBackend } from "./open-raft-backend.ts";
+import type { RaftBackendOptions } from "./raft-options.ts";
+import { removeKeys } from "./remove-keys.ts";
+
+type Environment = Readonly<Record<string, string | undefined>>;
+
+/** For copying and removing scratch stores, which can be large. */
+const SCRATCH_TIMEOUT_MS = 30_000;
+
+/**
+ * Opens `etcd://one:2379,two:2379/prefix` and `etcds://…`, with the parameters `timeout` and `reads`. Credentials come from
+ * etcdctl's variables: `ETCDCTL_USER`, `ETCDCTL_PASSWORD`, and for `etcds:` also `ETCDCTL_CACERT`, `ETCDCTL_CERT` and `ETCDCTL_KEY`.
+ */
+export const plugin: BackendPlugin = {
+  version: 1,
+  help: [
+    [
+      "etcd://host:2379/prefix",
+      "an etcd cluster; separate members by commas; parameters: timeout, reads",
+    ],
+    [
+      "etcds://host:2379/prefix",
+      "etcd over TLS; certificates and user come from the ETCDCTL_* variables",
+    ],
+  ],
+  parse(address, { environment }) {
+    const options = optionsOf(address, environment);
+    const { endpoints, prefix, timeoutMs, reads } = options;
+    const hosts = endpoints.map((endpoint) => endpoint.replace(/^\w+:\/\//, "").toLowerCase());
+    return {
+      key: `etcd://${hosts.toSorted().join(",")}/${prefix}`,
+      settings: { timeoutMs, reads },
+      open: ({ defaultNamespace }) => createRaftBackend({ ...options, defaultNamespace }),
+    };
+  },
+  testing: {
+    // Stores with different prefixes never share keys, even if one prefix starts with the other.
+    scratch: (address, name) => address.replace(/(?=\?)|$/, `/scratch-${name}`),
+    destroy: (address) => withClient(address, removeStore),
+    copy: (from, to) =>
+      withClient(from, (client, prefix) =>
+        copyStore(client, prefix, optionsOf(to, process.env).prefix),
+      ),
+  },
+};
+
+function optionsOf(address: string, environment: Environment): RaftBackendOptions {
+  if (/^[^?]*@/.test(address)) {
+    throw invalidAddress(
+      "an etcd address cannot hold a user or password: set ETCDCTL_USER and ETCDCTL_PASSWORD instead",
+    );
+  }
+  const { scheme, target, parameters } = parseAddress(address, {
+    timeout: parameter.duration,
+    reads: parameter.oneOf("linearizable", "read-your-writes"),
+  });
+  const [, hostList = "", prefix = ""] = /^\/\/([^/]+)\/(.+)$/.exec(target) ?? [];
+  const hosts = hostList.split(",");
+  if (!hosts.every((host) => /:\d+$/.test(host) && URL.canParse(`http://${host}`))) {
+    throw invalidAddress(
+      `an etcd address needs a host, a port and a prefix: ${scheme}://host:2379/prefix`,
+    );
+  }
+  layoutOf(prefix); // Throws for an invalid prefix.
+  const isSecure = scheme === "etcds";
+  return {
+    endpoints: hosts.map((host) => `${isSecure ? "https" : "http"}://${host}`),
+    prefix,
+    ...withoutUndefined({
+      timeoutMs: parameters.timeout,
+      reads: parameters.reads,
+      auth: authOf(environment),
+      tls: isSecure ? tlsOf(environment) : undefined,
+    }),
+  };
+}
+
+/** As with etcdctl, `ETCDCTL_USER` is `user:password` unless `ETCDCTL_PASSWORD` is set. */
+function authOf(environment: Environment): RaftBackendOptions["auth"] {
+  const { ETCDCTL_USER: user, ETCDCTL_PASSWORD: password } = environment;
+  if (!user) return undefined;
+  if (password) return { username: user, password };
+  const colon = user.indexOf(":");
+  if (colon === -1) throw invalidAddress("ETCDCTL_USER has no password: set ETCDCTL_PASSWORD too");
+  return { username: user.slice(0, colon), password: user.slice(colon + 1) };
+}
+
+function tlsOf(environment: Environment): RaftBackendOptions["tls"] {
+  const cert = readFileOfVariable(environment, "ETCDCTL_CERT");
+  const key = readFileOfVariable(environment, "ETCDCTL_KEY");
+  if ((cert === undefined) !== (key === undefined)) {
+    throw invalidAddress("only one of ETCDCTL_CERT and ETCDCTL_KEY is set: set both or neither");
+  }
+  return withoutUndefined({ ca: readFileOfVariable(environment, "ETCDCTL_CACERT"), cert, key });
+}
+
+async function withClient(
+  address: string,
+  action: (client: EtcdClient, prefix: string) => Promise<void>,
+): Promise<void> {
+  const options = optionsOf(address, process.env);
+  const client = new EtcdClient({ ...options, timeoutMs: SCRATCH_TIMEOUT_MS });
+  try {
+    await action(client, options.prefix);
+  } finally {
+    await client.close();
+  }
+}
+
+async function removeStore(client: EtcdClient, prefix: string): Promise<void> {
+  const range = layoutOf(prefix).all;
+  await removeKeys(client, range);
+  // removeKeys works in batches and ignores errors. This removes what it left, or reports why it cannot.
+  await client.ask(txnCall, { success: [{ deleteRange: range }] });
+}
+
+/** One range request reads all keys at one revision. */
+async function copyStore(client: EtcdClient, from: string, to: string): Promise<void> {
+  const { kvs } = await client.ask(rangeCall, layoutOf(from).all);
+  for (const { key, value } of kvs) {
+    const copied = Buffer.concat([Buffer.from(to), key.subarray(from.length)]);
+    await client.ask(txnCall, { success: [{ put: { key: copied, value: [value] } }] });
+  }
+}

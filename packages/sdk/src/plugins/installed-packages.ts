@@ -1,0 +1,40 @@
+/** Looks for packages where the command is installed. The working directory and NODE_PATH are never searched. */
+
+import { existsSync, readdirSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { isSchemeName, packagePrefix } from "./schemes.ts";
+
+/** Whether a module at the URL `from` can import the package. */
+export function isInstalled(name: string, from: string): boolean {
+  return moduleDirectories(from).some((directory) =>
+    existsSync(join(directory, name, "package.json")),
+  );
+}
+
+/** The schemes of all `engenho-backend-<scheme>` packages that a module at the URL `from` can import. */
+export function installedSchemes(from: string): readonly string[] {
+  const schemes = moduleDirectories(from)
+    .flatMap(entriesOf)
+    .filter((name) => name.startsWith(packagePrefix))
+    .map((name) => name.slice(packagePrefix.length))
+    .filter(isSchemeName);
+  return [...new Set(schemes)].toSorted();
+}
+
+function moduleDirectories(from: string): readonly string[] {
+  const directories: string[] = [];
+  for (let path = fileURLToPath(from); path !== dirname(path); path = dirname(path)) {
+    directories.push(join(dirname(path), "node_modules"));
+  }
+  return directories;
+}
+
+function entriesOf(directory: string): readonly string[] {
+  try {
+    return readdirSync(directory);
+  } catch {
+    // Most ancestors have no node_modules, and some cannot be read.
+    return [];
+  }
+}

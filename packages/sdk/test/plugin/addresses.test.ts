@@ -1,0 +1,70 @@
+/** The helpers with which plugins parse addresses and hide their secrets. */
+
+import { expect, test } from "vitest";
+import { parameter, parseAddress, redactAddress, redactMessage } from "../../src/index.ts";
+
+const types = {
+  db: parameter.integer,
+  adopt: parameter.boolean,
+  kinds: parameter.list,
+  timeout: parameter.duration,
+  store: parameter.text,
+  mode: parameter.oneOf("fast", "safe"),
+};
+
+test("an address is split into scheme, target and typed parameters", () => {
+  const address = "db://a:1,b:2/x?db=2&adopt&kinds=A,B.c&timeout=1.5s&store=a%26b&mode=safe";
+  expect(parseAddress(address, types)).toEqual({
+    scheme: "db",
+    target: "//a:1,b:2/x",
+    parameters: {
+      db: 2,
+      adopt: true,
+      kinds: ["A", "B.c"],
+      timeout: 1_500,
+      store: "a&b",
+      mode: "safe",
+    },
+  });
+});
+
+test.each([
+  ["pasword=hunter2", "db, adopt, kinds, timeout, store, mode"],
+  ["hunter2@host", "unknown parameter"],
+  ["__proto__=hunter2", "unknown parameter"],
+  ["db=hunter2", "db"],
+  ["db=1&db=2", "twice"],
+  ["timeout=30", "30s"],
+  ["timeout=0s", "30s"],
+  ["timeout=9999h", "30s"],
+  ["kinds=A,,B", "kinds"],
+  ["store=", "store"],
+  ["store=hunter2%", "%25"],
+  ["mode=hunter2", "fast or safe"],
+])("?%s is refused without its value", (query, hint) => {
+  const parse = () => parseAddress(`db://host?${query}`, types);
+  expect(parse).toThrow(expect.objectContaining({ code: "invalid_reference" }));
+  expect(parse).toThrow(hint);
+  expect(parse).not.toThrow("hunter2");
+});
+
+test.each([
+  ["redis://app:hunter2@host/shop?db=2", "redis://***@host/shop?db=2"],
+  ["redis://:hun/ter@2?@host", "redis://***@host"],
+  ["redis://hunter2@host", "redis://***@host"],
+  ["mysql:app:hunter2@tcp(host)/db", "mysql:***@tcp(host)/db"],
+  ["pg://host?sslPassword=hun@ter2&db=1", "pg://host?sslPassword=***&db=1"],
+  ["mssql://host;Pwd=hunter2", "mssql://host;Pwd=***"],
+  ["kube:admin@production?adopt=true", "kube:admin@production?adopt=true"],
+  ["app:hunter2@host:6379", "***@host:6379"],
+  ["./backups/a@b", "./backups/a@b"],
+])("%s is shown as %s", (address, shown) => {
+  expect(redactAddress(address)).toBe(shown);
+});
+
+test("a message loses the password, also in its decoded form", () => {
+  const address = "redis://app:hun%20ter@host";
+  expect(redactMessage(`cannot reach ${address} with "hun ter"`, address)).toBe(
+    'cannot reach redis://***@host with "***"',
+  );
+});
