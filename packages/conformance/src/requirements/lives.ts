@@ -110,10 +110,9 @@ const overlaps = (["create", "replace", "delete", "restore"] as const).map(overl
 export const lifeRequirements: readonly Requirement[] = [
   concurrencyMust({
     id: "CONC-003",
-    title:
-      "Whatever one client calls one after another, each answer is the one that follows from those before it.",
-    why: "Bugs of state need two or three calls to show: a body that comes back, a delete after a conflict.",
-    fix: "Read the calls that the failure tells one by one; the last answer is the wrong one.",
+    title: "In any sequence of calls by one client, each result follows from the calls before it.",
+    why: "State bugs often need several calls to appear, such as rewriting an earlier body or deleting after a conflict.",
+    fix: "Read the trace step by step. The last result is the wrong one.",
     isBroad: true,
     check: living(
       [
@@ -140,10 +139,9 @@ export const lifeRequirements: readonly Requirement[] = [
   }),
   concurrencyMust({
     id: "CONC-011",
-    title:
-      "However calls overlap in the life of a store (reads of one resource, writes that are not waited for, calls that are aborted), it holds what its answers have said.",
-    why: "What two calls do to each other once is found in a third, weeks later.",
-    fix: "Look at what calls of one resource share: caches, queues, signals.",
+    title: "The store stays consistent with its results however calls overlap, including concurrent reads, unawaited writes and aborted calls.",
+    why: "Two overlapping calls can corrupt state that only a much later call reveals.",
+    fix: "Check what concurrent calls on one resource share: caches, queues and signals.",
     isBroad: true,
     check: living(
       [
@@ -182,10 +180,9 @@ export const lifeRequirements: readonly Requirement[] = [
   }),
   concurrencyMust({
     id: "CONC-012",
-    title:
-      "A store with more than a thousand resources, or after more than a thousand overlapping writes, keeps every promise that a small one keeps.",
-    why: "Reads in pages and compactions take several steps, and only a large store has writes between them.",
-    fix: "Read all pages at one version of the store; keep the writes that arrive while a log is compacted.",
+    title: "Every guarantee still holds with more than a thousand resources, and after more than a thousand overlapping writes.",
+    why: "Paged reads and compactions have several steps, and writes can land between those steps only in a large store.",
+    fix: "Read all pages at one version of the store. Keep the writes that arrive while a log is being compacted.",
     isBroad: true,
     check: living(
       [
@@ -212,10 +209,9 @@ export const lifeRequirements: readonly Requirement[] = [
   }),
   watchMust({
     id: "WATCH-038",
-    title:
-      "After a long silence a watch delivers the next change, or rejects with `unavailable` or `timeout`; it never ends or falls behind without a word.",
-    why: "Most watches are silent for most of their time, and their readers take silence for no change.",
-    fix: "Look at idle timeouts and at what expires by age. A connection that is made anew goes on from the last position.",
+    title: "After a long idle period, a watch delivers the next change or rejects with `unavailable` or `timeout`. It never ends or misses changes silently.",
+    why: "Most watches are idle most of the time, and their readers assume that no events means no changes.",
+    fix: "Check idle timeouts and anything that expires with age. After reconnecting, continue from the last position.",
     check: (context) => {
       const isThorough = (context.lives?.seconds ?? 0) >= 120;
       const seconds = isQuickLook(context.lives) ? 1 : isThorough ? 65 : 5;
@@ -224,10 +220,9 @@ export const lifeRequirements: readonly Requirement[] = [
   }),
   watchMust({
     id: "WATCH-034",
-    title:
-      "Whatever is written and however slowly it reads, a reader that follows the rules of `WatchEvent` ends up with the listed state.",
-    why: "This is the promise that everything built on a watch rests on: follow the rules, and your copy is true.",
-    fix: "Run it alone with the seed of the failure, and follow the one watch that the message names.",
+    title: "A reader that follows the rules of `WatchEvent` ends up with the state that `list` returns, whatever is written and however slowly it reads.",
+    why: "Every user of a watch depends on its copy converging to the store's state.",
+    fix: "Repeat the failing scenario with the printed command, and follow the watch named in the failure.",
     isBroad: true,
     check: living(
       [
@@ -280,10 +275,9 @@ export const lifeRequirements: readonly Requirement[] = [
   }),
   snapshotMust({
     id: "SNAP-024",
-    title:
-      "However many resources a store has had, restored, deleted and been given again, its lists, snapshots and counts are those of what is there.",
-    why: "Pages, batches and caches are right for ten resources and wrong for the thousand and first.",
-    fix: "Look at what is cut into parts: pages of lists, batches of a restore, and what is left of the state before it.",
+    title: "Lists, snapshots and counts stay correct in large stores and across any sequence of restores, deletes and recreations.",
+    why: "Paging, batching and caching that work for ten resources often fail beyond a thousand.",
+    fix: "Check everything that is split into parts: list pages, restore batches, and the cleanup of the previous state.",
     appliesTo: restores,
     isBroad: true,
     check: living(
@@ -327,10 +321,9 @@ export const lifeRequirements: readonly Requirement[] = [
   }),
   durabilityMust({
     id: "DUR-024",
-    title:
-      "However often a store is closed, cut off, damaged and opened anew, it has what it has acknowledged since its beginning.",
-    why: "What one opening leaves behind is met by the next but one.",
-    fix: "Look at what is kept beside the resources: counters, positions, logs, and what clears them.",
+    title: "A store keeps every acknowledged write across any sequence of closes, crashes, corruption and reopens.",
+    why: "State left by one run may cause a failure only two restarts later.",
+    fix: "Check what is stored in addition to the resources (counters, positions, logs) and what clears it.",
     isBroad: true,
     check: living(
       [
@@ -423,10 +416,9 @@ export const lifeRequirements: readonly Requirement[] = [
   }),
   externalMust({
     id: "EXT-013",
-    title:
-      "However many handles a store has, and however many other clients write to it, each handle comes to know the same state.",
-    why: "A client that acts on a copy that has missed one change undoes what others did.",
-    fix: "Look at how a handle that opens joins its first load to the changes that follow it.",
+    title: "All handles of a store converge on the same state, however many handles and other clients write to it.",
+    why: "A client whose copy has missed a change undoes other clients' work.",
+    fix: "Check how a newly opened handle joins its initial load to the change stream. No change may fall between them.",
     isBroad: true,
     check: living(
       [
@@ -484,10 +476,9 @@ export const lifeRequirements: readonly Requirement[] = [
   }),
   externalMust({
     id: "EXT-014",
-    title:
-      "A handle whose connection breaks and comes back shows what others wrote meanwhile; its watches deliver it, start over, or reject with `unavailable` or `timeout`.",
-    why: "Notifications that are sent while a client is away are lost, and its cache would stay wrong for good.",
-    fix: "After connecting again, go on from the last position that was seen, or load everything anew.",
+    title: "After its connection breaks and recovers, a handle shows what other clients wrote in the meantime. Its watches deliver those changes, reset, or reject with `unavailable` or `timeout`.",
+    why: "Notifications sent while a client is disconnected are lost, which would leave its cache wrong permanently.",
+    fix: "After reconnecting, continue from the last position seen, or reload everything.",
     appliesTo: (_, subject) => subject?.disconnect !== undefined,
     check: scripted(
       fill,

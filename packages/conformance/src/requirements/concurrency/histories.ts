@@ -41,45 +41,41 @@ import {
 export const concurrencyHistoryRequirements: readonly Requirement[] = [
   concurrencyMust({
     id: "CONC-001",
-    title:
-      "Whatever several clients apply, get and delete at once, one order of their calls explains every answer, and what was answered before a call began comes before it.",
-    why: "Two controllers that are told different stories undo each other's work; no test with one client shows it.",
-    fix: "Read from one place, and answer a read with what is there at some moment after it was asked: never share the answer to an earlier one.",
+    title: "With `reads: \"linearizable\"`, concurrent applies, gets and deletes are linearizable: one order of the calls, consistent with real time, explains every result.",
+    why: "Controllers that see inconsistent histories undo each other's work. Tests with a single client cannot find this.",
+    fix: "Answer each read with a state from after the read was called. Never reuse the result of a read that started earlier.",
     check: answersHaveAnOrder,
     appliesTo: ({ reads }) => reads === "linearizable",
   }),
   concurrencyMust({
     id: "CONC-002",
-    title:
-      "Where `reads` is `read-your-writes`, one order explains what writes were told, and a client that reads sees its own writes or newer ones and never a revision that it had seen replaced.",
-    why: "A client that has seen its write, and then the state before it, writes again.",
-    fix: "Keep a client at one replica, or have a replica wait until it knows what that client has seen.",
+    title: "With `reads: \"read-your-writes\"`, writes are linearizable, a client sees its own writes or newer ones, and its reads never go back to an older revision.",
+    why: "A client that sees its write and then the previous state repeats the write.",
+    fix: "Keep each client on one replica, or make a replica wait until it has everything that the client has seen.",
     check: sessionsGoForward,
     appliesTo: ({ reads }) => reads === "read-your-writes",
   }),
   concurrencyMust({
     id: "CONC-006",
-    title:
-      "A list that is taken beside writers has its place in the order of their writes: of each resource it shows what a `get` in its place would.",
-    why: "A controller that lists after a write was acknowledged relies on finding it.",
-    fix: "Answer each list with a state from after it was asked; a list that is under way began too early to be shared.",
+    title: "With linearizable reads, a list during concurrent writes shows each resource as a `get` at that point would.",
+    why: "A controller that lists after an acknowledged write expects to find that write.",
+    fix: "Answer each list with a state from after it was called. Do not share the result of a list that is already in flight.",
     check: scripted(fill, [beside("list"), 4], ...times(3, overlap("replace"))),
     appliesTo: isLinearizable,
   }),
   concurrencyMust({
     id: "CONC-007",
-    title: "A list that is taken beside writers shows all of its resources at one instant.",
-    why: "Two resources that were never there together are compared by who reads the list.",
-    fix: "Take all items from one version of the store: an immutable map, a read transaction, the system's own list call.",
+    title: "With linearizable reads, a list during concurrent writes shows all of its resources at a single point in time.",
+    why: "Otherwise a caller compares versions of resources that never existed together.",
+    fix: "Read all items from one version of the store: an immutable map, a read transaction or a single list call to the system.",
     check: scripted(fill, ...times(2, [beside("list"), 4])),
     appliesTo: isLinearizable,
   }),
   concurrencyMust({
     id: "CONC-008",
-    title:
-      "A snapshot that is taken beside writers has what was acknowledged before it was asked for, and nothing that was written after it was answered.",
-    why: "A backup without the write that was acknowledged before it loses that write.",
-    fix: "Begin the snapshot after it was asked for, and never answer with one that was begun for somebody else.",
+    title: "With linearizable reads, a snapshot during concurrent writes includes every write acknowledged before it was called, and no write called after it resolved.",
+    why: "A backup that omits an earlier acknowledged write loses that write.",
+    fix: "Start the snapshot after it is called. Do not share the result of a snapshot that is already in flight.",
     check: scripted(fill, [beside("snapshot"), 4], ...times(3, overlap("replace"))),
     appliesTo: (capabilities) =>
       isLinearizable(capabilities) &&
@@ -88,37 +84,33 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
   }),
   concurrencyMust({
     id: "CONC-004",
-    title:
-      "Of several applies and deletes over one revision at once, exactly one takes effect; the others are `conflict`, a delete of what is deleted `not_found`.",
-    why: "One client is told that it has deleted what another is told to have replaced.",
-    fix: "Compare the revision and write in one step, under the lock or in the statement that also changes it.",
+    title: "Of several concurrent applies and deletes with the same `ifRevision`, exactly one takes effect. The others reject with `conflict`, or `not_found` for a delete of a deleted resource.",
+    why: "Otherwise one client is told that it deleted a resource while another is told that it replaced it.",
+    fix: "Compare the revision and write atomically, under one lock or in one statement.",
     check: scripted(fill, ...times(8, [race, 4])),
     appliesTo: takesConditions("replace", "delete"),
   }),
   concurrencyMust({
     id: "CONC-009",
-    title:
-      "While several clients write the same resources, a watch delivers one event for each write that was acknowledged, with its body and revision, in an order that explains what the writers were told.",
-    why: "A reader that keeps the state by events ends up with what nobody wrote, or with writes in another order.",
-    fix: "Make the event from the entry that was written, inside the turn of the write, and not from a read after it.",
+    title: "When several clients write the same resources, a watch delivers one event per acknowledged write, with its body and revision, in an order consistent with the writers' results.",
+    why: "Otherwise a reader ends up with a state that no client wrote, or applies writes in the wrong order.",
+    fix: "Build the event from the written entry while the write still holds its lock, not from a later read.",
     check: scripted(calm, [follow, 4], [parallel, 12], stall, ...times(3, [parallel, 12])),
     appliesTo: ({ verbs }) => verbs.includes("watch"),
   }),
   concurrencyMust({
     id: "CONC-010",
-    title:
-      "A watch since the cursor of a list that was taken beside writers continues that list: nothing is missing between them.",
-    why: "List, then watch, is how every controller starts: what falls between the two is never seen.",
-    fix: "Take items and cursor from the same version of the store, the cursor first where that cannot be.",
+    title: "A watch resumed from the cursor of a list taken during concurrent writes misses nothing after that list.",
+    why: "Controllers list and then watch. A change that falls between the two is never seen.",
+    fix: "Get the items and the cursor from the same version of the store. If that is impossible, get the cursor first.",
     check: scripted(fill, ...times(3, [beside("list"), 6])),
     appliesTo: ({ verbs, resume }) => verbs.includes("watch") && resume,
   }),
   concurrencyMust({
     id: "CONC-005",
-    title:
-      "A write whose outcome is `unknown` has taken effect by the time a later write of its resource is acknowledged, or never does; one whose outcome is `none` never does.",
-    why: "A delete that was given up and arrives late removes what its caller has created since.",
-    fix: "Before the next write of the resource, wait for the earlier one or find out what became of it; give each write the revision that it expects.",
+    title: "A write with outcome `unknown` takes effect before the next write to that resource is acknowledged, or never. A write with outcome `none` never takes effect.",
+    why: "An abandoned delete that arrives late removes what its caller has created since.",
+    fix: "Before the next write to the resource, wait for the earlier one or find out its result. Send each write with the revision that it expects.",
     check: scripted(abortEach(true), linger, compare, fill, ...times(10, abort)),
   }),
 ];

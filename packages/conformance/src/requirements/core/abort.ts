@@ -12,18 +12,16 @@ import type { Requirement } from "../requirement.ts";
 export const abortRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-055",
-    title:
-      "Every verb called with a signal that is aborted already rejects with `aborted`, outcome `none`, and has no effect.",
-    why: "A caller that has given up must be able to rely on nothing happening.",
-    fix: "Look at `signal.aborted` before anything else, in every verb.",
+    title: "Every verb called with an already aborted signal rejects with `aborted` and outcome `none`, and has no effect.",
+    why: "A caller that has cancelled must be sure that nothing happens.",
+    fix: "Check `signal.aborted` first in every verb, before any cache lookup.",
     check: abortedSignalsReject,
   }),
   coreMust({
     id: "CORE-056",
-    title:
-      "An `apply` or `delete` that is aborted on its way tells the truth: resolved means done, outcome `none` means not done, now or later, and what is there is the old body or what was to come.",
-    why: "A caller that aborts decides by the outcome whether it must look again.",
-    fix: "Say `none` only while the write has not been handed to the system, and `unknown` from then on; never stop halfway through a write.",
+    title: "An `apply` or `delete` that is aborted in flight reports its outcome correctly. If it resolves, it took effect. If the outcome is `none`, it never takes effect. The resource is always in its old or its new state.",
+    why: "A caller that aborts a write uses the outcome to decide whether to read the resource again.",
+    fix: "Report `none` only until the write is sent to the system, and `unknown` after that. Never stop halfway through a write.",
     check: scripted(abortEach(false), linger),
   }),
 ];

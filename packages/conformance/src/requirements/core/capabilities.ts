@@ -33,50 +33,44 @@ import type { Requirement } from "../requirement.ts";
 export const capabilityRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-010",
-    title:
-      "`capabilities` has every claim of contract 1, each with one of its values, no two of them at odds, `apply`, `get`, `list` and `delete` among its verbs, and never changes while the backend is open.",
-    why: "Callers and this suite decide by the claims alone; one that is missing, contradictory or changing makes them decide wrongly.",
-    fix: "Start from `defaultCapabilities`, change what differs, and build the object once when the store opens.",
+    title: "`capabilities` declares every capability of contract 1 with a valid value and without contradictions, includes the verbs `apply`, `get`, `list` and `delete`, and does not change while the backend is open.",
+    why: "Callers and this suite rely on the declared capabilities alone. A missing, contradictory or changing value misleads them.",
+    fix: "Start from `defaultCapabilities`, override what differs, and build the object once in `open`.",
     check: claimsAreComplete,
   }),
   coreMust({
     id: "CORE-011",
-    title:
-      "A verb that is not among `capabilities.verbs`, a snapshot or restore claimed to be `none`, rejects with `unsupported`, naming the verb and the backend; every other one does not.",
-    why: "A verb that is not there must say so, or a caller takes doing nothing for success.",
-    fix: "Either take the claim away from `verbs`, `snapshot` or `restore`, or make the verb work; without it, reject with `unsupported`.",
+    title: "A verb that is not in `capabilities.verbs`, or whose `snapshot` or `restore` capability is `none`, rejects with `unsupported` and names the verb and the backend. Every declared verb works.",
+    why: "If a missing verb resolves without doing anything, the caller takes that for success.",
+    fix: "Implement the verb, or remove it from the capabilities and reject it with `unsupported`.",
     check: unclaimedVerbsAreUnsupported,
   }),
   coreMust({
     id: "CORE-012",
-    title:
-      "`apply` and `get` take every format of `capabilities.formats` that the suite can write, and every verb refuses any other with `unsupported_format`, naming it.",
-    why: "A format that is claimed and refused breaks callers, and one that is guessed at stores bodies that nobody can read.",
-    fix: "Compare `formats` with the adapters that you pass, and refuse what is in neither before the body is read.",
+    title: "`apply` and `get` accept every format in `capabilities.formats`. Every verb rejects any other format with `unsupported_format` and names the format.",
+    why: "A declared format that is rejected breaks callers. A guessed format stores bodies that cannot be read back.",
+    fix: "Make `formats` match the adapters that you pass, and reject other formats before reading the body.",
     check: formatsAreAsClaimed,
   }),
   coreMust({
     id: "CORE-013",
-    title:
-      "A body of `capabilities.maxBodyBytes` is taken and comes back; one byte more is `too_large` and changes nothing.",
-    why: "Callers split or refuse what is too large by this number; a system's own limit below it loses data late.",
-    fix: "Set `maxBodyBytes` to what your system holds (a row, a message, a value), and compare with `>` rather than `>=`.",
+    title: "A body of exactly `capabilities.maxBodyBytes` is accepted and can be read back. One more byte is rejected with `too_large` and changes nothing.",
+    why: "Callers size their writes by this number. A lower limit in the underlying system loses data later.",
+    fix: "Set `maxBodyBytes` to what your system can hold in a row, message or value. Count bytes, not characters, and compare with `>`, not `>=`.",
     check: bodySizeIsLimited,
   }),
   coreMust({
     id: "CORE-014",
-    title:
-      "A backend whose `kinds` is `any` takes a kind that nobody has heard of, and so does one with an entry `*`; one with a list takes each kind on it, and otherwise refuses any other with `invalid_reference`, field `kind`.",
-    why: "A kind that is taken and cannot be listed, or refused although it is claimed, makes a resource that nobody can manage.",
-    fix: 'Claim `kinds: "any"` only if the system stores any text as a kind; otherwise list each one, and refuse others with field `kind`.',
+    title: "If `kinds` is `any` or has a `*` entry, the backend accepts any kind. Otherwise it accepts each listed kind and rejects others with `invalid_reference` and field `kind`.",
+    why: "A resource cannot be managed if its kind is declared but rejected, or accepted but not listable.",
+    fix: "Declare `kinds: \"any\"` only if the system can store any string as a kind. Otherwise list the kinds and reject the rest.",
     check: kindsAreAsClaimed,
   }),
   coreMust({
     id: "CORE-015",
-    title:
-      "A precondition that is not among the `preconditions` of its kind, or else of the backend, is `unsupported` and nothing is written.",
-    why: "A precondition that is ignored lets two clients overwrite each other while both believe that they were guarded.",
-    fix: "Refuse an `ifRevision` that you cannot honour with `unsupported` before anything is written.",
+    title: "A write with an undeclared precondition is rejected with `unsupported` and changes nothing. A kind's `preconditions` override the backend's.",
+    why: "If a precondition is ignored, two clients overwrite each other while both believe that they are protected.",
+    fix: "Reject an `ifRevision` that you cannot enforce before you write anything.",
     appliesTo: ({ preconditions, kinds }) =>
       preconditions.length < 3 ||
       (kinds !== "any" && kinds.some((kind) => (kind.preconditions?.length ?? 3) < 3)),
@@ -84,10 +78,9 @@ export const capabilityRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-019",
-    title:
-      "With `fidelity` `bytes`, `get` returns exactly the bytes that were applied; with `semantic`, every applied field has an equal value.",
-    why: "Comments, signatures and hashes live in bytes; a caller that is promised bytes compares them.",
-    fix: 'Store the body that was applied beside what you parse from it, or claim `fidelity: "semantic"`.',
+    title: "With `fidelity: \"bytes\"`, `get` returns exactly the bytes that were applied. With `\"semantic\"`, every applied field has an equal value.",
+    why: "Comments, signatures and hashes depend on the exact bytes.",
+    fix: "Store the original body in addition to anything that you parse from it, or declare `fidelity: \"semantic\"`.",
     check: scripted(everyFormat("reads")),
   }),
 ];

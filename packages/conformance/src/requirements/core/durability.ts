@@ -36,18 +36,17 @@ const wide = Array.from({ length: 300 }, (_, i) => ({
 export const durabilityRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-100",
-    title:
-      "A durable store that is closed and opened again has the same resources, with the same bytes, as before.",
-    why: "A store that loses or changes resources over a restart is a cache.",
-    fix: "Look at what `close` flushes, what `load` filters out, and whether both use the same place.",
+    title: "After a durable store is closed and reopened, it has the same resources with the same bytes.",
+    why: "Users rely on a durable store to keep their data across restarts.",
+    fix: "Check what `close` flushes, what `load` filters out, and that both use the same location.",
     appliesTo: isDurable,
     check: stateSurvivesReopen,
   }),
   coreMust({
     id: "CORE-101",
-    title: "So do references that no file system or database would take as a name.",
-    why: "A reference may live well in memory and still be lost by the name that it gets on disk.",
-    fix: "Name what is stored by a hash of `referenceKey`, which fits every system, and read the reference from the envelope.",
+    title: "A durable store keeps references that are not valid file names or database identifiers when it is closed and reopened.",
+    why: "A reference can work in memory and still be lost because of the name that it gets in storage.",
+    fix: "Name stored objects by a hash of `referenceKey`, and read the reference from the envelope.",
     appliesTo: (...setup) => isDurable(setup[0]) && takesAnything(setup, "native"),
     check: scriptedWith(
       "reopen",
@@ -63,37 +62,33 @@ export const durabilityRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-102",
-    title:
-      "An apply or delete that has resolved survives the sudden end of the process at that very moment.",
-    why: "Acknowledged means that the caller has thrown its own copy away.",
-    fix: "Resolve after the write has reached the system, not when it was queued; no write-behind, no commit by timer.",
+    title: "An `apply` or `delete` that has resolved survives an immediate crash of the process.",
+    why: "Once a write is acknowledged, the caller may discard its own copy.",
+    fix: "Resolve after the system has the write, not when it is queued. Do not write behind or commit on a timer.",
     appliesTo: isDurable,
     check: scriptedWith("crash", ...times(2, [acknowledge(), 4]), climb, fall, kill),
   }),
   coreMust({
     id: "CORE-103",
-    title:
-      "Whatever a sudden end interrupts is old or new when the store is opened again: never torn, never anything else, and no other resource is affected.",
-    why: "A half-written entry is worse than an old one: it is neither what was nor what is.",
-    fix: "Write aside and rename, or use a transaction; never truncate in place.",
+    title: "After a crash during a write, the resource is in its old or its new state, never torn, and no other resource is affected.",
+    why: "A half-written entry destroys both the old and the new version.",
+    fix: "Write to a temporary file and rename it, or use a transaction. Never truncate in place.",
     appliesTo: isDurable,
     check: scriptedWith("crash", fill, ...times(4, [crash, 12])),
   }),
   coreMust({
     id: "CORE-104",
-    title:
-      "No revision from before a store was opened again is valid for a resource that has changed since, and none is given out again.",
-    why: "A client that held a revision over the restart would overwrite a newer change.",
-    fix: "Store the counter or the revisions with the entries, or begin each opening with a fresh random part.",
+    title: "After a reopen, no earlier revision of a resource is issued again, and none is accepted once the resource has changed.",
+    why: "A client that holds a revision across a restart could overwrite a newer change.",
+    fix: "Persist the revision counter, or add a new random component to revisions each time the store opens.",
     appliesTo: isDurable,
     check: scriptedWith("reopen", climb, restart, fall, climb, restart, fall, restart, [climb, 3]),
   }),
   coreMust({
     id: "CORE-106",
-    title:
-      "References whose fields, joined by any usual separator or cut to any length, make the same text are kept apart by what is stored: each is there after the store is opened anew, and deleting one leaves the others.",
-    why: "`a/b` + `c` and `a` + `b/c` make the same joined key, and one overwrites the other.",
-    fix: "Encode the separator inside fields, or keep the fields in columns or directories of their own; where a name has a limit, use a hash beyond it, with the reference stored inside.",
+    title: "References that become equal when their fields are joined with a common separator, or truncated, are stored separately. Each survives a reopen, and deleting one leaves the others.",
+    why: "`a/b` + `c` and `a` + `b/c` produce the same joined key, so one resource overwrites the other.",
+    fix: "Escape the separator inside fields, or store the fields in separate columns or directories. Hash keys that exceed a length limit, and store the reference in the value.",
     appliesTo: (...setup) => isDurable(setup[0]) && takesAnything(setup, "native"),
     check: scriptedWith(
       "reopen",
@@ -118,10 +113,9 @@ export const durabilityRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-105",
-    title:
-      "An apply or delete that has resolved survives the loss of power, where `durability` is `power-loss`.",
-    why: "What sits in the operating system's cache when power is lost is gone, although it was acknowledged.",
-    fix: 'Call fsync on the file and on the directory that holds it before resolving, or claim `durability: "process"`.',
+    title: "With `durability: \"power-loss\"`, an `apply` or `delete` that has resolved survives a power loss.",
+    why: "Data in the operating system's cache is lost when the power fails, even if it was acknowledged.",
+    fix: "Call fsync on the file and on its directory before resolving, or declare `durability: \"process\"`.",
     appliesTo: ({ durability }) => durability === "power-loss",
     check: scriptedWith("cutPower", ...times(6, [acknowledge(), 3])),
   }),

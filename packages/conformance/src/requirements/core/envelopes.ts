@@ -24,20 +24,18 @@ const encoder = new TextEncoder();
 export const envelopeRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-064",
-    title:
-      "`get` as `native` is the envelope: the full reference, the format that was applied, and the applied bytes.",
-    why: "The envelope is how resources travel between backends, and it must say by itself what it is.",
-    fix: "Store the envelope, or build it from the full reference, the format and the bytes as they were applied.",
+    title: "`get` as `native` returns the envelope: the full reference, the applied format and the applied bytes.",
+    why: "Resources move between backends as envelopes, so an envelope must be self-describing.",
+    fix: "Store the envelope, or build it from the full reference and the original format and bytes.",
     appliesTo: (...setup) =>
       setup[0].fidelity === "bytes" && alsoNative(setup[0], new Fixtures(...setup)).length > 0,
     check: scripted(everyFormat("reads")),
   }),
   coreMust({
     id: "CORE-065",
-    title:
-      "A native envelope that was applied is kept byte for byte, in whatever spelling and with whatever other keys it has.",
-    why: "Other implementations keep keys of their own in envelopes, and check bytes that they have written.",
-    fix: "Store a native body as it came; decode it for checks only, and do not encode it anew.",
+    title: "An applied native envelope is preserved byte for byte, including its CBOR encoding and any unknown keys.",
+    why: "Other implementations add their own keys to envelopes and verify the bytes that they wrote.",
+    fix: "Store a native body as received. Decode it only to validate it, and do not re-encode it.",
     appliesTo: (...setup) =>
       setup[0].fidelity === "bytes" &&
       (takesAnything(setup, "native") || bringsOwn(setup, "native")),
@@ -45,10 +43,9 @@ export const envelopeRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-066",
-    title:
-      "An envelope without a format whose payload is a manifest of its own reference is read in the format that the payload is in.",
-    why: "Envelopes of older writers carry no format, and their manifests should still be readable.",
-    fix: "Use the SDK's `detectFormat` when reading, and write nothing of what it finds into the envelope.",
+    title: "If an envelope has no format and its payload is a manifest with the same reference, the resource can be read in the payload's format.",
+    why: "Envelopes from older writers have no format, and their manifests must stay readable.",
+    fix: "Call the SDK's `detectFormat` when reading. Do not write the result into the envelope.",
     appliesTo: (...setup) =>
       ["json", "yaml"].some(
         (text) => takesAnything(setup, "native", text) || bringsOwn(setup, "native", text),
@@ -57,52 +54,47 @@ export const envelopeRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-067",
-    title:
-      "An envelope without a format whose payload is anything else, a manifest of another reference too, is opaque: read as `native` only.",
-    why: "A body that only looks like a manifest, or is another resource's, would be shown as this one's.",
-    fix: "Compare the reference of the detected manifest with the envelope's before rendering it.",
+    title: "If an envelope has no format and its payload is not a manifest with the same reference, the resource can be read only as `native`.",
+    why: "Otherwise arbitrary data, or another resource's manifest, is returned as this resource's manifest.",
+    fix: "Compare the detected manifest's reference with the envelope's before rendering it.",
     appliesTo: (...setup) => ["json", "yaml"].some((text) => takesAnything(setup, "native", text)),
     check: otherPayloadsAreOpaque,
   }),
   coreMust({
     id: "CORE-068",
-    title:
-      "An applied native body that is no well-formed envelope (duplicate keys, a date tag, invalid UTF-8, trailing bytes) is `invalid_manifest`.",
-    why: "An envelope that readers understand differently is two resources in one.",
-    fix: "Decode with the SDK's `decodeEnvelope`; general CBOR libraries take duplicate keys, tags and trailing bytes.",
+    title: "A native body that is not a well-formed envelope (duplicate keys, a date tag, invalid UTF-8, trailing bytes) is rejected with `invalid_manifest`.",
+    why: "Different readers would interpret such an envelope differently.",
+    fix: "Decode with the SDK's `decodeEnvelope`. General CBOR libraries accept duplicate keys, tags and trailing bytes.",
     appliesTo: (...setup) => takesAnything(setup, "native") || bringsOwn(setup, "native"),
     check: damagedEnvelopesAreRefused,
   }),
   coreMust({
     id: "CORE-047",
-    title:
-      "`apply` copies the caller's bytes before it returns: what happens to them afterwards changes nothing, and they are not changed.",
-    why: "Callers use buffers again; a store that keeps a view of one changes its content afterwards.",
-    fix: "Copy with `slice()` before the first `await`; `subarray` and `Buffer.from(arrayBuffer)` share memory.",
+    title: "`apply` copies the caller's buffer before it returns and never modifies it. Later changes to the buffer do not affect the store.",
+    why: "Callers reuse buffers. If the store keeps a view of one, the stored content changes.",
+    fix: "Copy with `new Uint8Array(body)` before the first `await`. `subarray` and a Buffer's `slice` share memory.",
     check: scripted(overwrite, everyFormat("reads"), fill),
   }),
   coreMust({
     id: "CORE-048",
-    title:
-      "The bytes that `get` and `list` return are the reader's: overwriting them changes neither the store nor another read.",
-    why: "A reader that parses in place or redacts would change what everybody else reads.",
-    fix: "Copy the body in each read, or keep what you hand out apart from what you store.",
+    title: "The bodies that `get` and `list` return belong to the caller: overwriting them affects neither the store nor other reads.",
+    why: "A caller that parses or redacts in place would change what every other caller reads.",
+    fix: "Return a copy of the body from each read.",
     check: scripted(overwrite, everyFormat("reads"), compare),
   }),
   coreMust({
     id: "CORE-057",
-    title:
-      "An empty payload is a payload: a native envelope with one is a resource like any other.",
-    why: "An empty payload is legal, and a truth test on its length makes the resource disappear.",
-    fix: "Compare with `undefined` rather than by truth, and mind systems that read an empty value as a missing one.",
+    title: "A native envelope with an empty payload is a valid resource.",
+    why: "An empty payload is legal. A truthiness check on its length makes the resource disappear.",
+    fix: "Compare with `undefined` explicitly. Check whether your system treats an empty value as a missing one.",
     appliesTo: (...setup) => takesAnything(setup, "native"),
     check: emptyPayloadIsAResource,
   }),
   coreMust({
     id: "CORE-058",
-    title: "Whatever bytes a native envelope has as its payload, they come back exactly.",
-    why: "Payloads are bytes; a detour through text changes those that are not UTF-8.",
-    fix: "Store binary (a BLOB, a byte column, base64 where only text is taken), never a string made by `TextDecoder`.",
+    title: "The payload of a native envelope may be any bytes, and is returned exactly.",
+    why: "Converting a payload to a string corrupts bytes that are not valid UTF-8.",
+    fix: "Store binary data (a BLOB, or base64 if the system needs text). Do not pass it through `TextDecoder`.",
     appliesTo: (...setup) => takesAnything(setup, "native") && setup[0].fidelity === "bytes",
     check: scripted([sizes, 5]),
   }),

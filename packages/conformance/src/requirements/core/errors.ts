@@ -26,34 +26,30 @@ import type { Requirement } from "../requirement.ts";
 export const errorRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-090",
-    title:
-      "An argument of a wrong type makes the verb reject with a TypeError; nothing throws synchronously, nothing changes.",
-    why: "A synchronous throw passes by the caller's `catch` on the promise and ends the process.",
-    fix: "Make every verb an `async` function, and check the arguments' types before anything else.",
+    title: "A verb called with an argument of the wrong type rejects with a TypeError. It does not throw synchronously, and nothing changes.",
+    why: "A synchronous throw bypasses the caller's `.catch()` and can crash the process.",
+    fix: "Make every verb an `async` function, and check argument types first.",
     check: wrongTypesReject,
   }),
   coreMust({
     id: "CORE-091",
-    title:
-      "Every other failure is a BackendError whose message begins with its code, on one line, and which says the verb, the backend, the outcome and whether a retry can help.",
-    why: "Callers and operators decide by code, outcome and `retryable`; an error without them leaves only guessing.",
-    fix: "Turn whatever the system throws into a `BackendError` at one place around all verbs; keep the original as `cause`.",
+    title: "Except for wrong argument types, every failure is a BackendError with a one-line message that starts with its code. The error has `verb`, `backend`, `outcome` and `retryable`.",
+    why: "Callers and operators act on the code, the outcome and `retryable`. Without them they must guess.",
+    fix: "Convert the system's errors to `BackendError` in one wrapper around all verbs, and keep the original as `cause`.",
     check: errorsAreComplete,
   }),
   coreMust({
     id: "CORE-092",
-    title:
-      "No error message, and none of its causes', repeats what a manifest keeps in its values.",
-    why: "Manifests hold passwords, and error messages end up in logs.",
-    fix: "Say where the fault is (field, line, column) rather than what is there; parsers' messages often quote their input.",
+    title: "No error message, including those of its causes, contains a value from a manifest.",
+    why: "Manifests contain passwords, and error messages end up in logs.",
+    fix: "Report the location (field, line, column), not the content. Parser messages often quote their input.",
     check: messagesKeepSecrets,
   }),
   coreMust({
     id: "CORE-093",
-    title:
-      "Failures of different causes have different codes: a missing resource, a bad reference, a bad manifest and an unknown format can be told apart.",
-    why: "A caller creates on `not_found`, mends on `invalid_manifest` and gives up on `unsupported_format`; one code for all makes it do the wrong one.",
-    fix: "Check reference, format and body one after the other, each with its own code.",
+    title: "A missing resource, an invalid reference, an invalid manifest and an unknown format each have their own error code.",
+    why: "A caller creates on `not_found`, corrects its input on `invalid_manifest` and gives up on `unsupported_format`. It cannot choose if the codes are the same.",
+    fix: "Validate the reference, the format and the body separately, each with its own code.",
     check: scripted(refuse),
   }),
 ];

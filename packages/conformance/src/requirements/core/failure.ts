@@ -15,28 +15,25 @@ import { assertVerbsWork } from "./verbs-work.ts";
 export const failureRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-114",
-    title:
-      "Once a store has failed, every verb rejects with `unavailable`, outcome `none`, and says that a retry does not help.",
-    why: "After a failure nobody can vouch for what is stored, and a write that seems to work makes it worse.",
+    title: "Once a store has failed, every verb rejects with `unavailable`, outcome `none` and `retryable: false`.",
+    why: "After a failure the stored state is unknown, and further writes can make it worse.",
     fix: "Throw a `StoreFailedError` from the driver, or set a failed state that every verb checks first.",
     appliesTo: canFail,
     check: failedVerbsReject,
   }),
   coreMust({
     id: "CORE-115",
-    title:
-      "A store that has failed says so: `diagnostics` has the state `failed` and a `lastError`, and the counts still answer.",
-    why: "An operator must find out from outside that the store needs to be opened anew.",
-    fix: "Keep the state and the error's one line for `diagnostics` when the store fails.",
+    title: "After a store has failed, `diagnostics` reports the state `failed` and a `lastError`, and the counts still work.",
+    why: "Operators need to see that the store must be reopened.",
+    fix: "When the store fails, save the state and the error message for `diagnostics`.",
     appliesTo: canFail,
     check: failedStoresSaySo,
   }),
   coreMust({
     id: "CORE-116",
-    title:
-      "A store that has failed can be closed; opened anew, it has every write that was acknowledged and takes every verb.",
-    why: "A store that cannot be closed after a failure cannot be repaired without killing the process.",
-    fix: "Let `close` free everything without writing, and let `open` recover what was acknowledged.",
+    title: "A failed store can be closed. After it is reopened, it has every acknowledged write and every verb works.",
+    why: "If a failed store cannot be closed, recovery requires killing the process.",
+    fix: "Make `close` release everything without writing, and make `open` recover acknowledged writes.",
     appliesTo: canFail,
     check: failedStoresOpenAnew,
   }),

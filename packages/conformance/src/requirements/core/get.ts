@@ -27,36 +27,32 @@ const encoder = new TextEncoder();
 export const getRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-060",
-    title:
-      "`get` and `delete` of a resource that is not there are `not_found`; the error carries the reference, the verb and the backend.",
-    why: 'Controllers take `not_found` for "create it", and any other code for trouble.',
-    fix: 'Map only the system\'s own "not there" to `not_found`; a refused permission or a timeout is something else.',
+    title: "`get` and `delete` of a missing resource reject with `not_found`. The error includes the reference, the verb and the backend.",
+    why: "Controllers create a resource on `not_found` and treat every other code as a fault.",
+    fix: "Map only the system's own not-found result to `not_found`. A permission error or a timeout needs another code.",
     check: missingIsNotFound,
   }),
   coreMust({
     id: "CORE-061",
-    title:
-      "Every sample manifest, applied, is read back under its reference with its bytes as they were (every field, if `fidelity` is `semantic`).",
-    why: "This is the least that a store is for: manifests as people write them come back.",
-    fix: "Compare the sample that the message names with what your system returns for it.",
+    title: "Every sample manifest can be applied and read back under its reference, with the same bytes (or the same fields, if `fidelity` is `semantic`).",
+    why: "Storing real manifests and returning them is the basic job of a store.",
+    fix: "Compare the sample named in the failure with what your system returns for it.",
     check: async (context) => assertSamples(context.backend, await applySamples(context)),
   }),
   coreMust({
     id: "CORE-062",
-    title:
-      "`get` in another format translates between YAML and JSON and loses nothing: integers above 2^53, long decimals, text that looks like a number, order and unusual keys survive.",
-    why: "A number that is rounded or a text that turns into a boolean on its way changes what runs.",
-    fix: "Use the SDK's `transcode`; `JSON.parse` rounds integers above 2^53, and Kubernetes reads `on` without quotes as true.",
+    title: "`get` translates between YAML and JSON without loss. Integers above 2^53, long decimals, strings that look like numbers, key order and unusual keys are preserved.",
+    why: "A rounded number, or a string that turns into a boolean, changes what gets deployed.",
+    fix: "Use the SDK's `transcode`. `JSON.parse` rounds integers above 2^53, and Kubernetes reads an unquoted `on` as true.",
     appliesTo: (...setup) =>
       takesAnything(setup, "yaml", "json") || bringsOwn(setup, "yaml", "json"),
     check: translationIsLossless,
   }),
   coreMust({
     id: "CORE-063",
-    title:
-      "`get` never returns a body in a format other than the one asked for: what the other format cannot say is `unsupported_format`, with the reason.",
-    why: "A caller parses what it asked for, and fails far away on anything else.",
-    fix: "Reject with `unsupported_format` and the reason where there is no translation; do not return the stored body.",
+    title: "`get` returns a body only in the requested format. If the body cannot be translated, it rejects with `unsupported_format` and gives the reason.",
+    why: "A caller parses the format that it requested, so any other format fails later and far from the cause.",
+    fix: "Reject with `unsupported_format` when translation fails. Do not fall back to the stored body.",
     appliesTo: (...setup) => takesAnything(setup, "yaml", "json"),
     check: untranslatableIsUnsupported,
   }),

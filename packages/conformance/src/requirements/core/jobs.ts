@@ -25,28 +25,25 @@ const takesAnyJob: AppliesTo = (...setup) =>
 export const jobRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-038",
-    title:
-      "The reference of a Nomad job in HCL is the kind `Job`, the job's `id` or else its label, and its `namespace`; what nested blocks, strings, heredocs and comments say is not the job's.",
-    why: "A job that is stored under the name of one of its tasks or of a comment is never found again.",
-    fix: "Use the SDK's HCL adapter, or read `id` and `namespace` from the body of the `job` block only.",
+    title: "A Nomad job in HCL has the kind `Job`, its `id` (or else its label) as the name, and its `namespace`. Text in nested blocks, strings, heredocs and comments does not affect the reference.",
+    why: "A job stored under a name taken from a task or a comment cannot be found again.",
+    fix: "Use the SDK's HCL adapter, or read `id` and `namespace` only from the top level of the `job` block.",
     appliesTo: takesAnyJob,
     check: jobsAreFound,
   }),
   coreMust({
     id: "CORE-039",
-    title:
-      "A job in HCL whose `id` or `namespace` would have to be evaluated is `invalid_manifest`, with the argument as `field`, and leaves nothing behind.",
-    why: "A name that Nomad would evaluate later is unknown now; a guess stores the job under a name that it will not have.",
-    fix: "Refuse an `id` or `namespace` that is anything but a plain string or null.",
+    title: "A job in HCL whose `id` or `namespace` is an expression is rejected with `invalid_manifest`, with that argument as `field`, and nothing is written.",
+    why: "Nomad evaluates the expression later. Guessing its value would store the job under the wrong name.",
+    fix: "Reject an `id` or `namespace` that is not a plain string or null.",
     appliesTo: takesJobs,
     check: expressionsAreRefused,
   }),
   coreMust({
     id: "CORE-069",
-    title:
-      "A job in HCL comes back with its comments, blanks, line ends and byte order mark as they were applied.",
-    why: "Jobs are written and reviewed by people, whose comments and layout carry meaning.",
-    fix: "Keep the bytes; do not trim, strip the byte order mark, change line ends or format.",
+    title: "A job in HCL is returned with its comments, whitespace, line endings and byte order mark unchanged.",
+    why: "People write and review jobs, and their comments and layout matter.",
+    fix: "Keep the original bytes. Do not trim, reformat, convert line endings or strip the byte order mark.",
     appliesTo: (...setup) => takesAnyJob(...setup) && keepsBytes(setup[0], "Job"),
     check: jobsComeBackExactly,
   }),

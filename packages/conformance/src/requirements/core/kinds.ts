@@ -33,29 +33,26 @@ import type { Requirement } from "../requirement.ts";
 export const kindRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-022",
-    title:
-      "A kind whose `scope` is `cluster` takes no reference with a namespace, one that is `namespaced` and has no `defaultNamespace` none without: `apply`, `get` and `delete` refuse it with `invalid_reference`, field `namespace`, and nothing is written.",
-    why: "A client that asks `kinds` where a resource belongs must not find it somewhere else, or twice: once with a namespace and once without.",
-    fix: "Check the namespace of every reference against the kind's `scope` before anything else; `createBackend` does it from `kinds`.",
+    title: "A `cluster` kind rejects references with a namespace. A `namespaced` kind without a `defaultNamespace` rejects references without one. `apply`, `get` and `delete` fail with `invalid_reference` and field `namespace`, and write nothing.",
+    why: "Clients use `scope` to locate a resource. They must not find it elsewhere, or find two copies.",
+    fix: "Check every reference against the kind's `scope` first. `createBackend` does this from `kinds`.",
     appliesTo: (...setup) => narrowed(setup[0], new Fixtures(...setup), misplaced).length > 0,
     check: scopesAreAsClaimed,
   }),
   coreMust({
     id: "CORE-023",
-    title:
-      "Where a kind has a `defaultNamespace`, whatever names no namespace is in that one: what is applied without it is read and deleted with it, and the other way round.",
-    why: "The same job, named with its default namespace and without, is one job to the system; two references for it make a get miss what an apply wrote.",
-    fix: "Put the `defaultNamespace` into every reference without one, also into the reference that you return; `createBackend` does it from `kinds`.",
+    title: "If a kind has a `defaultNamespace`, a reference without a namespace and one with that namespace identify the same resource in every verb.",
+    why: "The system treats both references as one object. If the backend does not, `get` misses what `apply` wrote.",
+    fix: "Fill in the `defaultNamespace` in every reference, including the ones that you return. `createBackend` does this from `kinds`.",
     appliesTo: (...setup) =>
       narrowed(setup[0], new Fixtures(...setup), defaultNamespaceOf).length > 0,
     check: defaultNamespacesAreAsClaimed,
   }),
   coreMust({
     id: "CORE-024",
-    title:
-      "A name that a kind's `names` do not match is refused by `apply`, `get` and `delete` with `invalid_reference`, field `name`, and nothing is written.",
-    why: "A name that the system cannot have fails later, in the system's own words, or is taken for another one; the claim lets clients ask before.",
-    fix: "Match names against `names` (with the `u` flag, at both ends) before anything is written; `createBackend` does it from `kinds`.",
+    title: "`apply`, `get` and `delete` reject a name that does not match the kind's `names` with `invalid_reference` and field `name`, and write nothing.",
+    why: "Otherwise the system rejects the name later with its own error, or confuses it with another name.",
+    fix: "Match the whole name against `names`, with the `u` flag, before writing. `createBackend` does this from `kinds`.",
     appliesTo: (...setup) => narrowed(setup[0], new Fixtures(...setup), refusedName).length > 0,
     check: namesAreAsClaimed,
   }),

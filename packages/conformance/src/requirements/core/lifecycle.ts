@@ -23,25 +23,23 @@ import type { Requirement } from "../requirement.ts";
 export const lifecycleRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-001",
-    title:
-      "Two stores in different places share nothing: what one is told, the other does not know.",
-    why: "Stores that leak into each other show one tenant's resources to another, and make every other result here worthless.",
-    fix: "Look for state outside what `open` makes (a module-level Map, a table or prefix that every store uses), and for an `open` that ignores its `directory`.",
+    title: "Two stores opened in different locations are isolated: a resource written to one is not visible in the other.",
+    why: "Stores that share state expose one tenant's resources to another. They also invalidate every other result of this suite.",
+    fix: "Look for state that outlives `open`, such as a module-level Map or a shared table or key prefix. Check that `open` uses its `directory`.",
     check: twoStoresShareNothing,
   }),
   coreMust({
     id: "CORE-002",
-    title: "A new store is empty: it counts no resources, lists none and finds none.",
-    why: "Whoever opens a place for the first time takes what is in it for their own resources.",
-    fix: "Look at what `open` leaves behind from a run before, and at files of your own (a lock, metadata) that are listed as resources.",
+    title: "A new store is empty: `resourceCount` is 0, `list` returns no items and `get` finds nothing.",
+    why: "A caller treats everything in a newly opened store as its own resources.",
+    fix: "Check that `open` does not pick up data from an earlier run, and that internal files such as locks and metadata are not listed as resources.",
     check: scripted(compare),
   }),
   coreMust({
     id: "CORE-003",
-    title:
-      "`close` can be called any number of times, at once or one after another, and resolves each time.",
-    why: "Shutdown paths overlap (a signal handler, `await using`, a supervisor), and a second `close` that throws or hangs keeps the process from ending.",
-    fix: "Keep the promise of the first `close` and return it from every later one.",
+    title: "`close` is idempotent: every call resolves, whether the calls are concurrent or sequential.",
+    why: "Signal handlers, `await using` and supervisors may all close the same store. A second `close` that throws or hangs stops the process from exiting.",
+    fix: "Save the promise of the first `close` and return it from every later call.",
     check: async ({ backend }) => {
       const both = Promise.all([backend.close(), backend.close()]);
       await assertResolves(both, "each of two calls of close at once");
@@ -50,16 +48,16 @@ export const lifecycleRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-004",
-    title: "After `close` every verb rejects with `closed` and has no effect.",
-    why: "A write that slips in after `close` is never flushed, or lands in a store that somebody else has opened meanwhile.",
-    fix: "Check the state first in every verb, before anything is awaited; a whole backend must do it itself, `createBackend` does.",
+    title: "After `close`, every verb rejects with `closed` and has no effect.",
+    why: "A write accepted after `close` is never flushed, or it changes a store that another process now owns.",
+    fix: "Check the state at the start of every verb, before the first `await`. `createBackend` does this for you.",
     check: ({ backend }) => closedVerbsReject(backend, () => backend.close()),
   }),
   coreMust({
     id: "CORE-005",
-    title: "After `close`, `diagnostics` still answers and says that the state is `closed`.",
-    why: "Monitoring asks when things are down, and a `diagnostics` that throws then hides why.",
-    fix: "Answer from fields in memory, and let `close` set the state rather than take them away.",
+    title: "After `close`, `diagnostics` still works and reports the state `closed`.",
+    why: "Monitoring calls `diagnostics` when a service is down. If it throws, the cause stays hidden.",
+    fix: "Build the result from fields in memory. In `close`, set the state and keep those fields.",
     check: async ({ backend }) => {
       await backend.close();
       const { state, contract, backend: name } = backend.diagnostics();
@@ -69,17 +67,16 @@ export const lifecycleRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-006",
-    title:
-      "`close` waits for the writes that were accepted before it; none of them is left without an answer.",
-    why: "A caller whose promise never settles hangs, and one whose write was dropped silently believes that it is stored.",
-    fix: "Count the writes that were accepted, let `close` wait for them, and reject what is left after a bound with `closed` and outcome `unknown`.",
+    title: "`close` completes every accepted write before it resolves. A write is accepted, at the latest, once the backend has answered any write that was called in the same tick. A write called before `close` but not yet accepted may reject with `closed` and outcome `none`. If `close` reaches its own time limit, writes in flight reject with `closed` and outcome `unknown`. Every write settles.",
+    why: "A caller hangs if its promise never settles. If an acknowledged write is dropped, the caller wrongly believes that it is stored.",
+    fix: "Register each write when it is called, and make `close` wait for all registered writes, including queued ones.",
     check: closeWaitsForWrites,
   }),
   coreMust({
     id: "CORE-007",
     title: "Leaving an `await using` block closes the backend.",
-    why: "`await using` is how most code closes a store; one that it leaves open keeps its lock and its timers.",
-    fix: "Let `[Symbol.asyncDispose]` call `close` and return its promise.",
+    why: "Most code closes a store with `await using`. A store left open keeps its lock and its timers.",
+    fix: "Make `[Symbol.asyncDispose]` call `close` and return its promise.",
     check: async ({ backend }) => {
       await closedVerbsReject(backend, async () => {
         await backend[Symbol.asyncDispose]();
@@ -89,10 +86,9 @@ export const lifecycleRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-008",
-    title:
-      "`diagnostics` gives, without any I/O, the contract, the backend's name, its state and the counts of resources, watches and damaged entries.",
-    why: "Health checks call `diagnostics` all the time, and must not wait for a slow system or disagree with what the store holds.",
-    fix: "Return the fields of `Diagnostics` from memory; the counts must be those of `resourceCount` and `subscriberCount`.",
+    title: "`diagnostics` synchronously returns the contract version, the backend's name, its state, and the numbers of resources, watches and corrupt entries.",
+    why: "Health checks call `diagnostics` often. They must not wait for a slow system or disagree with the store.",
+    fix: "Return the `Diagnostics` fields from memory. The counts must equal `resourceCount` and `subscriberCount`.",
     check: diagnosticsAreTrue,
   }),
 ];

@@ -13,37 +13,33 @@ import { assertVerbsWork } from "./verbs-work.ts";
 export const sharingRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-016",
-    title:
-      "A store whose `durability` is `none` may be empty when it is opened anew, or not; it takes every verb, and whatever it shows is as it was applied.",
-    why: "Its user expects to lose everything, and not to find half a manifest, or a store that cannot be opened any more.",
-    fix: "Drop in `load` what cannot be read whole; or let `open` begin with nothing.",
+    title: "A store with `durability: \"none\"` may lose resources when it is reopened, but every verb works and any remaining resource is intact.",
+    why: "Users of such a store expect to lose data. They do not expect half a manifest or a store that cannot be opened.",
+    fix: "In `load`, drop entries that cannot be read completely, or always start empty.",
     appliesTo: ({ durability }) => durability === "none",
     check: whatIsKeptIsWhole,
   }),
   coreMust({
     id: "CORE-017",
-    title:
-      "While an `exclusive` store is open, opening it again is `locked`; once it is closed, it opens.",
-    why: "Two writers of a store that is made for one corrupt it.",
-    fix: "Take a lock of the system's (a kernel lock, an exclusive transaction) in `open`, throw `locked` when it is held, and free it in `close` and when opening fails.",
+    title: "Opening an `exclusive` store that is already open fails with `locked`. After `close`, it can be opened again.",
+    why: "Two writers corrupt a store that was designed for one.",
+    fix: "Acquire a lock from the system in `open`, such as a kernel lock or an exclusive transaction. Throw `locked` if it is held. Release it in `close` and when `open` fails.",
     appliesTo: ({ sharing }) => sharing === "exclusive",
     check: scriptedWith("reopen", join(), join(), restart),
   }),
   coreMust({
     id: "CORE-018",
-    title:
-      "A `shared` store can be opened twice, and each handle sees what the other one has written: at once if `reads` is `linearizable`.",
-    why: "Replicas of a service share a store to see each other's writes; a stale mirror makes each of them undo the others' work.",
-    fix: 'Read from the system rather than from memory, or claim `sharing: "exclusive"`, or `reads: "read-your-writes"`.',
+    title: "A `shared` store can be opened twice, and each handle sees the other's writes: immediately if `reads` is `linearizable`, otherwise eventually.",
+    why: "Replicas share a store in order to see each other's writes. With stale caches they undo each other's work.",
+    fix: "Read from the system or follow its changes. Otherwise declare `sharing: \"exclusive\"` or `reads: \"read-your-writes\"`.",
     appliesTo: ({ sharing }) => sharing === "shared",
     check: scriptedWith("reopen", join(), [chorus, 4]),
   }),
   coreMust({
     id: "CORE-020",
-    title:
-      "With `externalWrites`, what another handle of the store writes is seen by this one's reads and watches, without anything being asked of it.",
-    why: "A controller that misses what others change acts on a world that is gone.",
-    fix: "Feed the system's own change notification into reads and watches, or claim `externalWrites: false`.",
+    title: "With `externalWrites`, a handle's reads and watches show writes made through other handles, without any call to prompt it.",
+    why: "A controller that misses other clients' changes acts on outdated state.",
+    fix: "Feed the system's change notifications into reads and watches, or declare `externalWrites: false`.",
     // Where nobody else has a handle, the subject's `outside` is who writes: the profile `external` asks.
     appliesTo: ({ externalWrites, sharing }, { outside }) =>
       externalWrites && (sharing === "shared" || outside === undefined),
@@ -51,10 +47,9 @@ export const sharingRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-021",
-    title:
-      "Opening a `private` store again while it is open is `locked`, or makes a store of its own: neither handle sees, changes or loses what the other one writes.",
-    why: "Two programs on one directory that nobody locks overwrite each other's files, and nothing tells either of them.",
-    fix: 'If handles meet in one place (a directory, a table), take a lock in `open`, throw `new BackendError("locked", …)` while somebody else holds it, and claim `sharing: "exclusive"`; where others\' writes are followed, claim `shared`.',
+    title: "Opening a `private` store that is already open either fails with `locked` or creates a separate store. Neither handle sees, changes or loses the other's writes.",
+    why: "Two programs that use one unlocked directory silently overwrite each other's files.",
+    fix: "If handles use the same directory or table, take a lock in `open`, throw `new BackendError(\"locked\", …)` while it is held, and declare `sharing: \"exclusive\"`. If handles follow each other's writes, declare `shared`.",
     appliesTo: ({ sharing, durability }, { reopen }) =>
       sharing === "private" && (reopen !== undefined || durability !== "none"),
     check: privateStoresAreApart,

@@ -33,42 +33,39 @@ import { assertVerbsWork } from "./verbs-work.ts";
 export const stateRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-009",
-    title:
-      "While `close` is under way every verb rejects with `closed`, outcome `none`, and has no effect.",
-    why: "Between the call of `close` and its end a new write would be neither waited for nor refused.",
-    fix: "Set the state to closing in `close` before its first `await`.",
+    title: "While `close` is in progress, every verb rejects with `closed` and outcome `none`, and has no effect.",
+    why: "Otherwise a write that starts during `close` is neither awaited nor rejected.",
+    fix: "Set the state to `closing` in `close`, before its first `await`.",
     check: closingVerbsReject,
   }),
   coreMust({
     id: "CORE-110",
-    title: "Every verb works as the first one that is called on a new store.",
-    why: "Lazy preparation in one verb makes all others fail until somebody happens to call that one.",
-    fix: "Prepare (tables, directories, the mirror) in `open`.",
+    title: "Every verb works as the first call on a new store.",
+    why: "If only one verb initialises the store, the others fail until it is called.",
+    fix: "Create tables, directories and caches in `open`.",
     check: scripted(
       ...[apply, climb, mark, remove, follow, snapshot, rollBack].flatMap((act) => [act, anew]),
     ),
   }),
   coreMust({
     id: "CORE-111",
-    title:
-      "`resourceCount`, `subscriberCount` and `diagnostics` answer before, during and after `close`, agree with each other, and count no watch once it has resolved.",
-    why: "A supervisor reads the counts during shutdown to know whether it may go on.",
-    fix: "Keep the counts in memory, and take watches out when they end, not when they are collected.",
+    title: "`resourceCount`, `subscriberCount` and `diagnostics` work and agree before, during and after `close`. After `close` they count no watches.",
+    why: "Supervisors read these counts during shutdown.",
+    fix: "Keep the counts in memory. Remove a watch when it ends, not when it is garbage-collected.",
     check: countsAnswerInEveryState,
   }),
   coreMust({
     id: "CORE-112",
-    title: "A store that is opened anew takes every verb; the handle that was closed stays closed.",
-    why: "A handle that comes back to life beside a new one writes into a store that it no longer owns.",
-    fix: "Keep the state in the handle; no connection or registry that both share.",
+    title: "After a store is reopened, every verb works on the new handle and the old handle stays closed.",
+    why: "A closed handle that works again writes to a store that it no longer owns.",
+    fix: "Keep the open or closed state in the handle, not in a connection or registry that handles share.",
     check: closedHandlesStayClosed,
   }),
   coreMust({
     id: "CORE-113",
-    title:
-      "While another handle of the store is open, and after one was refused or closed, every verb works as before and watches go on.",
-    why: "A second opener, even one that is refused, must not disturb who is at work.",
-    fix: "Look at what a failed `open` cleans up (locks, temporary files), and at resources that handles share without counting.",
+    title: "Opening or closing a second handle, or failing to open one, does not affect the first handle's verbs and watches.",
+    why: "A second process must not disturb the one that is already using the store.",
+    fix: "Check what a failed `open` cleans up (locks, temporary files), and look for shared resources without reference counts.",
     appliesTo: ({ sharing }) => sharing !== "private",
     check: scriptedWith(
       "reopen",

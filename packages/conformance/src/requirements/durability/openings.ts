@@ -25,10 +25,9 @@ const hasSteps: NonNullable<Requirement["appliesTo"]> = (_, { steps }) => steps 
 export const durabilityOpeningRequirements: readonly Requirement[] = [
   durabilityMust({
     id: "DUR-005",
-    title:
-      "What a store shows when it is opened after a sudden end, and what it acknowledges from then on, is there after the next one; nothing from before comes back.",
-    why: "A store that crashes once often crashes twice, and a journal that is played again brings back what was replaced since.",
-    fix: "Forget a journal or an intent, durably, once it has been carried out and before the first write after it.",
+    title: "What a store shows after recovering from a crash, and every write that it acknowledges afterwards, survives the next crash. Older data does not reappear.",
+    why: "Crashes often repeat, and replaying a journal twice restores data that has since been replaced.",
+    fix: "Durably clear a journal or intent record after applying it and before the next write.",
     check: scriptedWith(
       "crash",
       recover("writes", 1),
@@ -38,19 +37,17 @@ export const durabilityOpeningRequirements: readonly Requirement[] = [
   }),
   durabilityMust({
     id: "DUR-009",
-    title:
-      "A sudden end at any step of making a new store leaves a store that opens, empty, and takes writes.",
-    why: "A store that was half made can be neither opened nor made anew, and its directory is no longer empty.",
-    fix: "Write the file that says that this is a store aside, and rename it into place as the last step.",
+    title: "A crash at any step of creating a store leaves a store that opens, is empty and accepts writes.",
+    why: "A half-created store can be neither opened nor created again, because its directory is no longer empty.",
+    fix: "Write the store's marker file under a temporary name, and rename it into place as the last step.",
     check: newStoresEndAnywhere,
     appliesTo: hasSteps,
   }),
   durabilityMust({
     id: "DUR-010",
-    title:
-      "A sudden end at any step of opening a store that had ended suddenly loses nothing: what was acknowledged is there, and what was under way is done or not done.",
-    why: "Recovery runs when things have gone wrong already, and a machine that reboots in a loop ends it in the middle.",
-    fix: "Make every step of recovery one that can be made again, and take the journal away last.",
+    title: "A crash at any step of recovery from an earlier crash loses nothing: acknowledged writes are present, and the in-flight write is either complete or absent.",
+    why: "A machine in a reboot loop interrupts recovery again and again.",
+    fix: "Make every recovery step idempotent, and remove the journal last.",
     check: recoveriesEndAnywhere,
     appliesTo: hasSteps,
   }),

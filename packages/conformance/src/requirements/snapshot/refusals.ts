@@ -25,44 +25,41 @@ import { restores } from "../../fixtures/snapshot-claims.ts";
 export const snapshotRefusalRequirements: readonly Requirement[] = [
   snapshotMust({
     id: "SNAP-008",
-    title:
-      "Bytes that are no snapshot (none at all, cut short anywhere, with more behind, of another shape, with tags) are `corrupt` with outcome `none`; they change nothing and make no event.",
-    why: "A restore of a truncated download must not leave an empty or a half store.",
-    fix: "Decode and check the whole snapshot before the first change.",
+    title: "A restore rejects bytes that are not a snapshot (empty, truncated, with trailing data, of the wrong shape, or tagged) with `corrupt` and outcome `none`. Nothing changes and no event is sent.",
+    why: "Restoring a truncated download must not leave the store empty or half restored.",
+    fix: "Decode and validate the whole snapshot before the first change.",
     appliesTo: restores,
     check: otherBytesAreRefused,
   }),
   snapshotMust({
     id: "SNAP-009",
-    title:
-      "A snapshot with one bad entry (a reference twice, an envelope of another resource, a traversal, an envelope that cannot be read) is refused whole, naming it.",
-    why: "Half of a backup in place of a whole store is worse than none.",
-    fix: "Check each entry's reference, and its envelope's, with duplicates, before anything is written.",
+    title: "A snapshot with one invalid entry (a duplicate reference, a mismatched or unreadable envelope, a path traversal) is rejected as a whole, and the error names the entry.",
+    why: "Replacing a complete store with part of a backup loses data.",
+    fix: "Before writing anything, validate each entry's reference and envelope, and check for duplicates.",
     appliesTo: restores,
     check: oneBadEntryIsRefused,
   }),
   snapshotMust({
     id: "SNAP-010",
-    title: "A refused snapshot's error names every one of a few bad entries, not only the first.",
-    why: "Whoever mends a snapshot wants all of its faults, not one a try.",
-    fix: "Gather the bad entries and name up to ten in the message.",
+    title: "If a snapshot has a few invalid entries, the error names all of them, not only the first.",
+    why: "A person who repairs a snapshot needs to see all of its problems at once.",
+    fix: "Collect the invalid entries, and name up to ten in the message.",
     appliesTo: restores,
     check: everyBadEntryIsNamed,
   }),
   snapshotMust({
     id: "SNAP-021",
-    title:
-      "A snapshot with an entry in a format that the backend does not take is `unsupported_format` and refused whole.",
-    why: "A resource that nobody can read or write would sit in the store.",
-    fix: "Check each envelope's format against `capabilities.formats` before anything is written.",
+    title: "A snapshot with an entry in an undeclared format is rejected as a whole with `unsupported_format`.",
+    why: "The store would contain a resource that no client can read or write.",
+    fix: "Check each envelope's format against `capabilities.formats` before writing anything.",
     appliesTo: restores,
     check: unknownFormatsAreRefused,
   }),
   snapshotMust({
     id: "SNAP-022",
-    title: "A snapshot with a payload larger than `maxBodyBytes` is `too_large` and refused whole.",
-    why: "A restore must not be a way around the limit that `apply` keeps.",
-    fix: "Check the payload's length of every entry, by its kind's own limit if it has one.",
+    title: "A snapshot with a payload larger than `maxBodyBytes` is rejected as a whole with `too_large`.",
+    why: "A restore must not bypass the limit that `apply` enforces.",
+    fix: "Check the payload length of every entry. Use the kind's own limit if it has one.",
     appliesTo: (...setup) =>
       restores(setup[0]) &&
       maxBodyBytesOf(setup[0], new Fixtures(...setup).kind) <= largestTriedBody,
@@ -70,10 +67,9 @@ export const snapshotRefusalRequirements: readonly Requirement[] = [
   }),
   snapshotMust({
     id: "SNAP-023",
-    title:
-      "Hostile bytes (giant announced lengths, deep nesting, reserved or unfinished values) are refused as `corrupt` at once, wherever in a snapshot they stand.",
-    why: "A few bytes from outside must not take the process's memory or its time.",
-    fix: "Decode with the SDK's reader, or compare announced lengths with what is left and bound the depth.",
+    title: "A restore promptly rejects malicious input (huge declared lengths, deep nesting, reserved or unterminated values) with `corrupt`, wherever it appears in the snapshot.",
+    why: "A few untrusted bytes must not exhaust the process's memory or CPU time.",
+    fix: "Decode with the SDK's reader. Or compare declared lengths with the remaining input, and limit the nesting depth.",
     appliesTo: restores,
     check: hostileBytesAreRefused,
   }),

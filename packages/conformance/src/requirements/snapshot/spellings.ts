@@ -13,10 +13,9 @@ import { restores } from "../../fixtures/snapshot-claims.ts";
 export const snapshotSpellingRequirements: readonly Requirement[] = [
   snapshotMust({
     id: "SNAP-007",
-    title:
-      "A restore reads every well-formed spelling (bytes as an array of integers, indefinite lengths, long lengths, tag 64 on bytes, empty text for no namespace) and ignores unknown keys; an envelope in an unusual spelling stays byte for byte as it is.",
-    why: "The Rust implementation and older writers spell the same content otherwise, and their checksums cover the bytes.",
-    fix: "Use the SDK's `decodeSnapshot`, and keep an envelope's bytes rather than encoding it anew.",
+    title: "A restore accepts every well-formed CBOR encoding (bytes as integer arrays, indefinite or oversized lengths, tag 64 on bytes, an empty string for no namespace) and ignores unknown keys. Envelopes are preserved byte for byte.",
+    why: "The Rust implementation and older writers encode the same content differently, and their checksums cover the bytes.",
+    fix: "Use the SDK's `decodeSnapshot`, and do not re-encode envelopes.",
     appliesTo: restores,
     check: everySpellingIsRead,
   }),

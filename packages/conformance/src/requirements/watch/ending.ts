@@ -13,57 +13,52 @@ import type { Requirement } from "../requirement.ts";
 export const watchEndingRequirements: readonly Requirement[] = [
   watchMust({
     id: "WATCH-022",
-    title:
-      "Closing a watch ends its iteration for good, whether or not it is waiting for an event; closing it again does nothing.",
-    why: "A `for await` that never ends keeps its task and its memory alive.",
-    fix: "Settle the pending `next()` with `done` when the watch is closed, and keep it at `done`.",
+    title: "Closing a watch ends its iteration permanently, even while `next` is pending. Closing it again has no effect.",
+    why: "A `for await` loop that never ends leaks its task and its memory.",
+    fix: "On close, resolve the pending `next()` with `done`, and return `done` from then on.",
     check: closeEndsTheIteration,
   }),
   watchMust({
     id: "WATCH-023",
-    title:
-      "Aborting its signal ends a watch's iteration; with a signal that is aborted already, `watch` rejects with `aborted`.",
-    why: "Signals are how callers stop things, and one that is ignored leaks a watch.",
-    fix: "Look at `signal.aborted` before opening, listen for `abort`, and take the listener off at the end.",
+    title: "Aborting a watch's signal ends its iteration. If the signal is already aborted, `watch` rejects with `aborted`.",
+    why: "Callers stop work with signals. Ignoring the signal leaks the watch.",
+    fix: "Check `signal.aborted` before opening. Listen for `abort`, and remove the listener when the watch ends.",
     check: abortEndsTheIteration,
   }),
   watchMust({
     id: "WATCH-024",
     title: "Closing the backend ends the iteration of every watch.",
-    why: "A process cannot end while loops over watches of a closed store still wait.",
-    fix: "End every open watch in `close`, also those whose reader waits.",
+    why: "A process cannot shut down while loops still wait on a closed store.",
+    fix: "End every open watch in `close`, including those with a pending `next`.",
     check: closingTheBackendEndsEveryWatch,
   }),
   watchMust({
     id: "WATCH-025",
-    title: "Leaving a `for await` over a watch closes it.",
-    why: "`break` is how readers leave; a watch that stays open then fills its queue for nobody.",
-    fix: "Give the iterator a `return` that closes the watch.",
+    title: "Leaving a `for await` loop over a watch closes the watch.",
+    why: "Readers leave with `break`. A watch that stays open keeps queueing events that are never read.",
+    fix: "Give the iterator a `return` method that closes the watch.",
     check: leavingTheLoopClosesTheWatch,
   }),
   watchMust({
     id: "WATCH-026",
-    title:
-      "`subscriberCount` is the number of open watches: it rises with each and falls back when one is closed, aborted or left.",
-    why: "It is how leaks of watches are found, if it is right.",
-    fix: "Use the size of the set of open watches, and take one out on every way to its end.",
+    title: "`subscriberCount` is the number of open watches. It decreases when a watch is closed or aborted, or when its loop is left.",
+    why: "Operators use this count to find leaked watches.",
+    fix: "Return the size of the set of open watches, and remove a watch however it ends.",
     check: subscribersAreCounted,
   }),
   watchMust({
     id: "WATCH-036",
-    title:
-      "A store that fails rejects the iteration of every watch with `unavailable`, and counts none of them any more.",
-    why: "A reader that waits on a failed store waits for ever and believes that all is quiet.",
-    fix: "Reject the pending `next()` of every watch with the failure, and count none of them.",
+    title: "When a store fails, the iteration of every watch rejects with `unavailable`, and `subscriberCount` drops to 0.",
+    why: "Otherwise a reader waits forever and assumes that nothing has changed.",
+    fix: "Reject the pending `next()` of every watch with the failure, and remove the watches from the count.",
     check: failureRejectsEveryWatch,
     appliesTo: canFail,
   }),
   watchMust({
     id: "WATCH-037",
-    title:
-      "Leaving a watch by its iterator's `return` closes it at once, and ends a `next` that waits.",
-    why: "A stream around a watch calls `return` when it is destroyed, most often while it waits for an event; until that event comes the watch would stay open.",
-    fix: "Do not use an async generator as the iterator: its `return` queues behind the pending `next()`. Write an object whose `return` closes the watch.",
+    title: "Calling `return` on a watch's iterator closes the watch immediately and ends a pending `next`.",
+    why: "A stream calls `return` when it is destroyed, usually while waiting for an event. The watch would stay open until the next event.",
+    fix: "Do not use an async generator as the iterator, because its `return` waits for the pending `next()`. Write an iterator object whose `return` closes the watch.",
     check: returnEndsAWaitingNext,
   }),
 ];
