@@ -460,22 +460,6 @@ importers:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.9.1)(@types/node@24.19.2)(vite@8.3.8(@types/node@24.19.2)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
 
-  packages/conformance-mutants:
-    dependencies:
-      '@engenho/conformance':
-        specifier: workspace:^
-        version: link:../conformance
-      '@engenho/sdk':
-        specifier: workspace:^
-        version: link:../sdk
-    devDependencies:
-      fast-check:
-        specifier: 'catalog:'
-        version: 4.10.2
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.1(@opentelemetry/api@1.9.1)(@types/node@24.19.2)(vite@8.3.8(@types/node@24.19.2)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
-
   packages/faces:
     dependencies:
       '@engenho/sdk':

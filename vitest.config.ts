@@ -46,7 +46,6 @@ const projects: readonly TestProjectInlineConfiguration[] = [
   project("packages/sdk", { ...mockable, setupFiles, isolate: false }),
   // Whole suites, several of them in some tests: in a shared process the suite's code is compiled once.
   project("packages/conformance", { testTimeout: hangsMs, isolate: false }),
-  project("packages/conformance-mutants", { testTimeout: hangsMs, setupFiles, isolate: false }),
   ...sharingProcesses("packages/backend-fs", {
     // They replace modules, or timers before a module is loaded.
     isolated: ["command", "external-writes", "fake-timers", "many", "replaced-lock", "threads"],

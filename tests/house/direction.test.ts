@@ -6,7 +6,6 @@ import { manifestProblems } from "../../tools/check/direction/manifest-problems.
 
 const SDK = "packages/sdk/src";
 const KIT = "packages/conformance/src";
-const MUTANTS = "packages/conformance-mutants/src";
 const FS = "packages/backend-fs";
 
 describe("against the direction", () => {
@@ -40,8 +39,6 @@ describe("against the direction", () => {
     [`${KIT}/runner/x.ts`, `import { a } from "../cli/bin.ts";`],
     [`${KIT}/runner/x.ts`, `import { a } from "../../../sdk/src/index.ts";`],
     [`${KIT}/report/x.ts`, `import { a } from "@engenho/backend-fs";`],
-    [`${KIT}/cli/x.ts`, `import { a } from "@engenho/conformance-mutants";`],
-    [`${MUTANTS}/x.ts`, `import { a } from "../../conformance/src/index.ts";`],
     [`${FS}/src/x.ts`, `import { a } from "@engenho/conformance";`],
     [`${FS}/src/x.ts`, `import { a } from "@engenho/conformance/vitest";`],
     [`${FS}/src/x.ts`, `import { a } from "@engenho/testbed";`],
@@ -82,7 +79,6 @@ describe("with the direction", () => {
     [`${KIT}/requirements/x.ts`, `import { a } from "@engenho/sdk";`],
     [`${KIT}/runner/x.ts`, `import { createHook } from "node:async_hooks";`],
     [`${KIT}/cli/bin.ts`, `import { a } from "../runner/run-suite.ts";`],
-    [`${MUTANTS}/x.ts`, `import { a } from "@engenho/conformance";`],
     ["packages/conformance/subjects/x.ts", `import { a } from "@engenho/conformance";`],
     [`${FS}/src/x.ts`, `import { open } from "node:fs/promises";`],
     [`${FS}/conformance.ts`, `import { a } from "@engenho/conformance";`],

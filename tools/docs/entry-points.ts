@@ -17,11 +17,6 @@ export interface EntryPoint {
   readonly readme: string | undefined;
 }
 
-/** The sources of subpaths that another package is compiled into. */
-const foreignSources: Readonly<Record<string, string>> = {
-  "@engenho/conformance/mutants": "../conformance-mutants/src/index.ts",
-};
-
 /** Every entry point of every package that is published. */
 export function entryPoints(repository: string): readonly EntryPoint[] {
   return publishedPackages(repository).flatMap(ofPackage);
@@ -32,7 +27,7 @@ function ofPackage({ directory, manifest }: PublishedPackage): readonly EntryPoi
   return Object.entries(exports).flatMap(([subpath, target]) => {
     if (typeof target === "string") return []; // package.json itself
     const specifier = posix.join(packageName, subpath);
-    const source = target["@engenho/source"] ?? foreignSources[specifier];
+    const source = target["@engenho/source"];
     if (source === undefined) throw new Error(`${specifier} names no source`);
     const readme = subpath === "." ? join(directory, "README.md") : undefined;
     return [{ specifier, packageName, directory, source: join(directory, source), readme }];

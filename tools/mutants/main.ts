@@ -1,9 +1,14 @@
 /**
- * `npm run mutants`: the suite on every known-bad backend, and on sound ones. Ends with 1 if a mutant survives a
- * requirement that it names, fails one that it does not name, or is too crude; if a requirement is proven by no mutant;
- * if a sound backend fails.
+ * `npm run mutants`: runs the suite on every mutant and on the correct subjects that they are built from. Exits with 1
+ * if a mutant survives a requirement that it names, fails one that it does not name, or fails too many; if no mutant
+ * fails some requirement; or if a correct subject fails.
+ *
+ * --filter TEXT   only mutants with this text, or /pattern/, in their id, title or requirements
+ * --named         run each mutant only against the requirements that it names, and no correct subjects (much faster)
+ * --workers N     the number of processes (default: one more than the number of cores)
  */
 
+import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 import { align } from "../../packages/conformance/src/cli/align.ts";
 import { requirements } from "../../packages/conformance/src/index.ts";
@@ -11,11 +16,24 @@ import {
   type Mutant,
   mutants,
   soundSubjects,
-} from "../../packages/conformance-mutants/src/index.ts";
+} from "../../packages/conformance/src/mutants/index.ts";
 import { runJobs } from "./run-jobs.ts";
 import type { Job, Verdict } from "./verdict.ts";
 
-const { values } = parseArgs({ options: { filter: { type: "string" } } });
+const { values } = parseArgs({
+  options: {
+    filter: { type: "string" },
+    named: { type: "boolean", default: false },
+    workers: { type: "string" },
+  },
+});
+// One more than the cores, because a mutant that hangs uses no CPU.
+const workers = Number(values.workers ?? availableParallelism() + 1);
+if (!Number.isInteger(workers) || workers < 1) {
+  console.error("--workers must be a positive integer");
+  process.exit(2);
+}
+const namedOnly = values.named;
 const chosen = mutants.filter(matcher(values.filter));
 if (chosen.length === 0) {
   console.error(
@@ -24,18 +42,22 @@ if (chosen.length === 0) {
   process.exit(2);
 }
 const jobs: readonly Job[] = [
-  ...soundSubjects.map(({ name }): Job => ({ type: "sound", id: name })),
-  ...chosen.map(({ id }): Job => ({ type: "mutant", id })),
+  ...(namedOnly ? [] : soundSubjects).map(({ name }): Job => ({
+    type: "correct",
+    id: name,
+    namedOnly,
+  })),
+  ...chosen.map(({ id }): Job => ({ type: "mutant", id, namedOnly })),
 ];
 
 const started = performance.now();
 const elapsed = (): string => `${Math.round((performance.now() - started) / 1_000)} s`;
 let done = 0;
 let wrong = 0;
-const verdicts = await runJobs(jobs, ({ isRight }) => {
+const verdicts = await runJobs(jobs, workers, ({ isRight }) => {
   done++;
   if (!isRight) wrong++;
-  const line = `${done}/${jobs.length} judged, ${wrong} not as they should be, ${elapsed()}`;
+  const line = `${done}/${jobs.length} done, ${wrong} unexpected, ${elapsed()}`;
   if (process.stderr.isTTY) process.stderr.write(`\r${line}\u001b[K`);
   else if (done % 25 === 0) process.stderr.write(`${line}\n`);
 });
@@ -44,7 +66,7 @@ if (process.stderr.isTTY) process.stderr.write("\r\u001b[K");
 const judged = verdicts.filter(({ type }) => type === "mutant");
 const rows = judged.map((verdict) => [
   verdict.id,
-  verdict.isRight ? "killed" : "NOT AS NAMED",
+  verdict.isRight ? "killed" : "UNEXPECTED",
   `${verdict.passed}/${verdict.checked}`,
   `${verdict.durationMs} ms`,
   verdict.kills.map(({ id }) => id).join(" "),
@@ -53,14 +75,15 @@ const head = ["mutant", "result", "passes", "time", "killed by"];
 console.log(align([head, ...rows], [2, 3]).join("\n"));
 
 const unnamed = judged.filter(({ others }) => others.length > 0);
-if (unnamed.length > 0) console.log("\nFailed besides, by chance or as a consequence:");
+if (unnamed.length > 0)
+  console.log("\nOther requirements that failed, by chance or as a side effect:");
 for (const { id, others } of unnamed)
   console.log(`  ${id}: ${others.map((other) => other.id).join(" ")}`);
 
 const bad = verdicts.filter(({ isRight }) => !isRight);
 if (bad.length > 0) console.log("");
 for (const { id, type, faults } of bad) {
-  console.log(type === "sound" ? `${id}, which is sound:` : `${id}:`);
+  console.log(type === "correct" ? `${id}, a correct subject:` : `${id}:`);
   for (const fault of faults) console.log(`  ${fault}`);
 }
 
@@ -71,13 +94,13 @@ const proven = new Set(judged.flatMap(({ kills }) => kills.map(({ id }) => id)))
 const unproven = requirements.filter(({ id }) => !proven.has(id)).map(({ id }) => id);
 console.log(`
 killed ${countOf("mutant", right)} of ${countOf("mutant")}
-sound backends that pass: ${countOf("sound", right)} of ${countOf("sound")}
+correct subjects that pass: ${countOf("correct", right)} of ${countOf("correct")}
 requirements proven: ${requirements.length - unproven.length} of ${requirements.length} (${elapsed()})`);
 const isWhole = chosen.length === mutants.length;
 if (isWhole && unproven.length > 0) console.log(`not proven: ${unproven.join(" ")}`);
 if (bad.length > 0 || (isWhole && unproven.length > 0)) process.exitCode = 1;
 
-/** Text anywhere in the id, the title or a named requirement, or a regular expression between slashes. */
+/** Matches text, or a regular expression between slashes, against the id, the title and the named requirements. */
 function matcher(filter: string | undefined): (mutant: Mutant) => boolean {
   if (filter === undefined) return () => true;
   const source = /^\/(.+)\/$/s.exec(filter)?.[1];

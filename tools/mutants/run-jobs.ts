@@ -1,22 +1,20 @@
-/** Spreads jobs over worker processes, and outlives those that a mutant takes down. */
+/** Distributes jobs over worker processes, and replaces a worker that a mutant crashes. */
 
 import { type ChildProcess, fork } from "node:child_process";
 import { statSync } from "node:fs";
-import { availableParallelism, tmpdir } from "node:os";
+import { tmpdir } from "node:os";
 import type { Job, Verdict } from "./verdict.ts";
 
-/** No mutant takes this long, unless it keeps its process from answering. */
-const patienceMs = 120_000;
+/** Only a mutant that blocks its process takes this long. */
+const jobTimeoutMs = 120_000;
 
-/**
- * Memory that takes directories, on Linux. Each mutant is given a directory for each of its thousand stores and keeps nothing
- * in any; on a disk, making and removing them was a third of the work.
- */
+/** A tmpfs on Linux. Each mutant gets about a thousand store directories, and on a disk they take a third of the time. */
 const memory = "/dev/shm";
 
-/** Every job's verdict, in the order of the jobs; `observe` is told of each as it comes. */
+/** Returns the verdicts in job order, and calls `observe` with each one as it arrives. */
 export async function runJobs(
   jobs: readonly Job[],
+  workers: number,
   observe: (verdict: Verdict) => void,
 ): Promise<readonly Verdict[]> {
   const verdicts: Verdict[] = [];
@@ -24,7 +22,7 @@ export async function runJobs(
   const lane = async (): Promise<void> => {
     let worker = startWorker();
     try {
-      // The lanes share one iterator: each takes the next job that nobody has taken.
+      // The workers share one iterator, so each job runs once.
       for (const [index, job] of queue) {
         const answer = await ask(worker, job);
         verdicts[index] = answer.verdict;
@@ -35,8 +33,7 @@ export async function runJobs(
       worker.kill();
     }
   };
-  // One more than cores, since what hangs does nothing but wait.
-  const lanes = Math.min(availableParallelism() + 1, jobs.length);
+  const lanes = Math.min(workers, jobs.length);
   await Promise.all(Array.from({ length: lanes }, lane));
   return verdicts;
 }
@@ -62,8 +59,8 @@ async function ask(
     resolve(`its process ended with ${signal ?? code}`);
   const timer = setTimeout(() => {
     worker.kill("SIGKILL");
-    resolve(`its process did not answer within ${patienceMs / 1_000} s`);
-  }, patienceMs);
+    resolve(`its process did not answer within ${jobTimeoutMs / 1_000} s`);
+  }, jobTimeoutMs);
   worker.once("message", resolve);
   worker.once("exit", onExit);
   worker.send(job);

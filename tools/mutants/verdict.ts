@@ -1,17 +1,19 @@
-/** What the command and its workers tell each other. */
+/** The messages between `npm run mutants` and its worker processes. */
 
-import type { MutantFailure } from "../../packages/conformance-mutants/src/index.ts";
+import type { MutantFailure } from "../../packages/conformance/src/mutants/index.ts";
 
-/** What a worker is to judge. */
+/** One backend for a worker to test. */
 export interface Job {
-  readonly type: "mutant" | "sound";
-  /** The mutant's id, or the sound subject's name. */
+  readonly type: "mutant" | "correct";
+  /** The mutant's id, or the correct subject's name. */
   readonly id: string;
+  /** Whether a mutant runs only against the requirements that it names. */
+  readonly namedOnly: boolean;
 }
 
-/** How it came out. */
+/** The result of a job. */
 export interface Verdict extends Job {
-  /** Whether a mutant was killed as it should be, or a sound subject passed everything. */
+  /** Whether the mutant was killed as it describes, or the correct subject passed everything. */
   readonly isRight: boolean;
   readonly faults: readonly string[];
   readonly kills: readonly MutantFailure[];

@@ -1,16 +1,16 @@
-/** Judges the mutants and sound subjects that it is told to, one at a time, in a process of its own. */
+/** A worker process of `npm run mutants`. It tests one mutant or correct subject at a time. */
 
 import { requirements, runSuite } from "../../packages/conformance/src/index.ts";
 import {
   judgeMutant,
   mutants,
   soundSubjects,
-} from "../../packages/conformance-mutants/src/index.ts";
+} from "../../packages/conformance/src/mutants/index.ts";
 import type { Job, Verdict } from "./verdict.ts";
 
 process.on("message", (job: Job) => {
-  const judging = job.type === "mutant" ? judge(job.id) : check(job.id);
-  judging.then(
+  const result = job.type === "mutant" ? testMutant(job) : testCorrectSubject(job);
+  result.then(
     (verdict) => process.send?.(verdict),
     (error: unknown) => {
       console.error(error);
@@ -19,17 +19,21 @@ process.on("message", (job: Job) => {
   );
 });
 
-async function judge(id: string): Promise<Verdict> {
+async function testMutant(job: Job): Promise<Verdict> {
+  const { id, namedOnly } = job;
   const mutant = mutants.find((each) => each.id === id);
   if (mutant === undefined) throw new Error(`there is no mutant ${id}`);
-  const { isKilled, ...verdict } = await judgeMutant(mutant, requirements);
-  return { ...verdict, type: "mutant", id, isRight: isKilled };
+  const { isKilled, ...verdict } = await judgeMutant(mutant, requirements, {
+    extent: namedOnly ? "named" : "whole",
+  });
+  return { ...verdict, ...job, isRight: isKilled };
 }
 
-/** A sound subject is right if it passes everything that applies to it. */
-async function check(id: string): Promise<Verdict> {
+/** A correct subject must pass every requirement that applies to it. */
+async function testCorrectSubject(job: Job): Promise<Verdict> {
+  const { id } = job;
   const subject = soundSubjects.find(({ name }) => name === id);
-  if (subject === undefined) throw new Error(`there is no sound subject ${id}`);
+  if (subject === undefined) throw new Error(`there is no correct subject ${id}`);
   const started = performance.now();
   const { subjects } = await runSuite([subject], requirements, { seed: 1, full: false });
   const judged = subjects.flatMap((report) => report.requirements);
@@ -39,8 +43,7 @@ async function check(id: string): Promise<Verdict> {
     ...wrong.map((each) => `${each.status} ${each.id}: ${each.message}`),
   ];
   return {
-    type: "sound",
-    id,
+    ...job,
     isRight: faults.length === 0,
     faults,
     kills: [],

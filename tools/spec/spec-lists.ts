@@ -1,34 +1,32 @@
-/** Fills in the lists of docs/specification.md: the requirements of each section, and the mutants that prove them. */
+/** Generates the requirement lists of docs/specification.md. */
 
 import { type Requirement, requirements } from "../../packages/conformance/src/index.ts";
-import { mutants } from "../../packages/conformance-mutants/src/index.ts";
 
-/** Stands above a list and says what is in it; the list ends where the next text begins. */
-const mark = /(<!-- npm run spec: (.+) -->\n)(?:\n?(?:- .*\n(?: .*\n)*)+)?/g;
+/** Matches a marker comment and the generated list below it. */
+const marker = /(<!-- npm run spec: (.+) -->\n)(?:\n?(?:- .*\n(?: .*\n)*)+)?/g;
 
 /**
- * The text with each list as it should be. The requirements from one number on go into the list that says so, up to
- * the number with which another list begins. Throws if there is no list for one, or if a mark says something else.
+ * Returns the page with every list regenerated. A marker names the first id of its list, and the list ends before the
+ * next marker's id. Throws if a requirement belongs to no list or a marker is invalid.
  */
 export function withLists(spec: string, all: readonly Requirement[] = requirements): string {
-  const firsts = [...spec.matchAll(mark)].flatMap(([, , what = ""]) => firstId(what) ?? []);
+  const firsts = [...spec.matchAll(marker)].flatMap(([, , text = ""]) => firstId(text) ?? []);
   const lists = Map.groupBy(all, ({ id }) => listOf(id, firsts));
-  return spec.replace(mark, (_, line: string, what: string) => {
-    const first = firstId(what);
-    if (first === undefined && what !== "mutants")
+  return spec.replace(marker, (_, line: string, text: string) => {
+    const first = firstId(text);
+    if (first === undefined)
       throw new Error(
-        `docs/specification.md asks for "${what}": it can have "mutants" or "requirements from CORE-001"`,
+        `docs/specification.md asks for "${text}"; write a marker as "requirements from CORE-001"`,
       );
-    const items = first === undefined ? all.map(mutantItem) : (lists.get(first) ?? []).map(item);
-    return `${line}\n${items.join("\n")}\n`;
+    return `${line}\n${(lists.get(first) ?? []).map(listItem).join("\n")}\n`;
   });
 }
 
-function firstId(what: string): string | undefined {
-  return /^requirements from ([A-Z]+-\d{3})$/.exec(what)?.[1];
+function firstId(text: string): string | undefined {
+  return /^requirements from ([A-Z]+-\d{3})$/.exec(text)?.[1];
 }
 
-/** The nearest number below, or this one, with which a list begins. */
+/** The first id of the list that `id` belongs to. */
 function listOf(id: string, firsts: readonly string[]): string {
   const chapter = id.slice(0, id.indexOf("-") + 1);
   const found = firsts
@@ -37,21 +35,11 @@ function listOf(id: string, firsts: readonly string[]): string {
     .at(-1);
   if (found === undefined)
     throw new Error(
-      `docs/specification.md has no list for ${id}: put <!-- npm run spec: requirements from ${id} --> where it belongs`,
+      `docs/specification.md has no list for ${id}; add <!-- npm run spec: requirements from ${id} --> to its section`,
     );
   return found;
 }
 
-function item({ id, level, since, title }: Requirement): string {
+function listItem({ id, level, since, title }: Requirement): string {
   return `- **${id}** ${level}${since === undefined ? "" : ` (since ${since})`}: ${title}`;
-}
-
-/** The mutants that are made for a requirement, and how many others it kills besides. */
-function mutantItem({ id }: Requirement): string {
-  const all = mutants.filter(({ breaks }) => breaks.includes(id));
-  const own = all.filter(({ breaks }) => breaks[0] === id);
-  const shown = own.length > 0 ? own : all;
-  const more = all.length - shown.length;
-  const others = more === 0 ? "" : `, and ${more} more`;
-  return `- ${id}: ${shown.map((mutant) => mutant.id).join(", ")}${others}`;
 }

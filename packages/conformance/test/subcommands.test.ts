@@ -3,6 +3,7 @@
 import { describe, expect, test } from "vitest";
 import { explainLines } from "../src/cli/explain/explain-lines.ts";
 import { knownBugs } from "../src/cli/explain/known-bugs.ts";
+import { mutants } from "../src/mutants/index.ts";
 import { nearestIds } from "../src/cli/explain/nearest-ids.ts";
 import { listLines } from "../src/cli/list/list-lines.ts";
 import { createPaint } from "../src/cli/paint.ts";
@@ -27,7 +28,9 @@ describe("explain", () => {
       expect(flowing(stdout)).toContain(title);
       expect(flowing(stdout)).toContain(why);
       expect(flowing(stdout)).toContain(fix);
-      expect(flowing(stdout)).toContain(`finds a backend that ${knownBugs[id]}`);
+      expect(flowing(stdout)).toContain(
+        `finds a backend that ${knownBugs(id, mutants).join("; ")}`,
+      );
       expect(stdout).toMatch(new RegExp(`^  run  .* ./my-backend.ts --filter ${id}$`, "m"));
     }
     expect(flowing(stdout)).toContain("applies where `verbs` has `watch`, ");
@@ -37,7 +40,7 @@ describe("explain", () => {
     const { status, stdout, stderr } = await runHere(["explain", "WATCH-007", "WATCH-077"]);
     expect(stdout).toBe("");
     expect(stderr).toBe(
-      "conformance: WATCH-077 is no requirement; the nearest are WATCH-007, WATCH-017, WATCH-027 " +
+      "conformance: WATCH-077 is not a requirement; the closest ids are WATCH-007, WATCH-017, WATCH-027 " +
         "(see conformance explain --help)\n",
     );
     expect(status).toBe(2);
@@ -78,7 +81,7 @@ describe("list", () => {
     ]);
     const explained = both.map((each) => explainLines(each, "npx conformance", createPaint(false)));
     expect(flowing(explained.flat().join(" "))).toContain(
-      `provisional came with ${since}; it decides nothing before the next major version`,
+      `provisional added in ${since}; does not affect the result until the next major version`,
     );
   });
 

@@ -101,20 +101,6 @@ export const layers: readonly Layer[] = [
     node: true,
   },
   {
-    name: "mutants",
-    files: /^packages\/conformance-mutants\/src\//,
-    uses: [],
-    packages: [SDK, CONFORMANCE],
-    node: true,
-  },
-  {
-    name: "mutants tests",
-    files: /^packages\/conformance-mutants\//,
-    uses: ["mutants"],
-    packages: [SDK, CONFORMANCE],
-    node: true,
-  },
-  {
     // They hold what clients are told against each other.
     name: "testbed/faults",
     files: /^packages\/testbed\/src\/faults\//,

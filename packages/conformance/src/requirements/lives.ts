@@ -139,7 +139,8 @@ export const lifeRequirements: readonly Requirement[] = [
   }),
   concurrencyMust({
     id: "CONC-011",
-    title: "The store stays consistent with its results however calls overlap, including concurrent reads, unawaited writes and aborted calls.",
+    title:
+      "The store stays consistent with its results however calls overlap, including concurrent reads, unawaited writes and aborted calls.",
     why: "Two overlapping calls can corrupt state that only a much later call reveals.",
     fix: "Check what concurrent calls on one resource share: caches, queues and signals.",
     isBroad: true,
@@ -180,7 +181,8 @@ export const lifeRequirements: readonly Requirement[] = [
   }),
   concurrencyMust({
     id: "CONC-012",
-    title: "Every guarantee still holds with more than a thousand resources, and after more than a thousand overlapping writes.",
+    title:
+      "Every guarantee still holds with more than a thousand resources, and after more than a thousand overlapping writes.",
     why: "Paged reads and compactions have several steps, and writes can land between those steps only in a large store.",
     fix: "Read all pages at one version of the store. Keep the writes that arrive while a log is being compacted.",
     isBroad: true,
@@ -209,7 +211,8 @@ export const lifeRequirements: readonly Requirement[] = [
   }),
   watchMust({
     id: "WATCH-038",
-    title: "After a long idle period, a watch delivers the next change or rejects with `unavailable` or `timeout`. It never ends or misses changes silently.",
+    title:
+      "After a long idle period, a watch delivers the next change or rejects with `unavailable` or `timeout`. It never ends or misses changes silently.",
     why: "Most watches are idle most of the time, and their readers assume that no events means no changes.",
     fix: "Check idle timeouts and anything that expires with age. After reconnecting, continue from the last position.",
     check: (context) => {
@@ -220,7 +223,8 @@ export const lifeRequirements: readonly Requirement[] = [
   }),
   watchMust({
     id: "WATCH-034",
-    title: "A reader that follows the rules of `WatchEvent` ends up with the state that `list` returns, whatever is written and however slowly it reads.",
+    title:
+      "A reader that follows the rules of `WatchEvent` ends up with the state that `list` returns, whatever is written and however slowly it reads.",
     why: "Every user of a watch depends on its copy converging to the store's state.",
     fix: "Repeat the failing scenario with the printed command, and follow the watch named in the failure.",
     isBroad: true,
@@ -275,7 +279,8 @@ export const lifeRequirements: readonly Requirement[] = [
   }),
   snapshotMust({
     id: "SNAP-024",
-    title: "Lists, snapshots and counts stay correct in large stores and across any sequence of restores, deletes and recreations.",
+    title:
+      "Lists, snapshots and counts stay correct in large stores and across any sequence of restores, deletes and recreations.",
     why: "Paging, batching and caching that work for ten resources often fail beyond a thousand.",
     fix: "Check everything that is split into parts: list pages, restore batches, and the cleanup of the previous state.",
     appliesTo: restores,
@@ -321,7 +326,8 @@ export const lifeRequirements: readonly Requirement[] = [
   }),
   durabilityMust({
     id: "DUR-024",
-    title: "A store keeps every acknowledged write across any sequence of closes, crashes, corruption and reopens.",
+    title:
+      "A store keeps every acknowledged write across any sequence of closes, crashes, corruption and reopens.",
     why: "State left by one run may cause a failure only two restarts later.",
     fix: "Check what is stored in addition to the resources (counters, positions, logs) and what clears it.",
     isBroad: true,
@@ -416,7 +422,8 @@ export const lifeRequirements: readonly Requirement[] = [
   }),
   externalMust({
     id: "EXT-013",
-    title: "All handles of a store converge on the same state, however many handles and other clients write to it.",
+    title:
+      "All handles of a store converge on the same state, however many handles and other clients write to it.",
     why: "A client whose copy has missed a change undoes other clients' work.",
     fix: "Check how a newly opened handle joins its initial load to the change stream. No change may fall between them.",
     isBroad: true,
@@ -476,7 +483,8 @@ export const lifeRequirements: readonly Requirement[] = [
   }),
   externalMust({
     id: "EXT-014",
-    title: "After its connection breaks and recovers, a handle shows what other clients wrote in the meantime. Its watches deliver those changes, reset, or reject with `unavailable` or `timeout`.",
+    title:
+      "After its connection breaks and recovers, a handle shows what other clients wrote in the meantime. Its watches deliver those changes, reset, or reject with `unavailable` or `timeout`.",
     why: "Notifications sent while a client is disconnected are lost, which would leave its cache wrong permanently.",
     fix: "After reconnecting, continue from the last position seen, or reload everything.",
     appliesTo: (_, subject) => subject?.disconnect !== undefined,

@@ -1,4 +1,4 @@
-/** Writes what is known about one requirement. */
+/** Formats the explanation of one requirement. */
 
 import { existsSync } from "node:fs";
 import { isProvisional } from "../../report/provisional.ts";
@@ -6,33 +6,36 @@ import type { Requirement } from "../../requirements/requirement.ts";
 import type { Paint } from "../paint.ts";
 import { wrap } from "../wrap.ts";
 import { applicability } from "./applicability.ts";
-import { knownBugs } from "./known-bugs.ts";
 
-/** Columns of the text; a terminal that is narrower wraps by itself. */
+/** The line width. A narrower terminal wraps the lines again. */
 const width = 92;
 
-/** Sentence, when it applies, why it is there, where to look, and how to run it alone. */
-export function explainLines(requirement: Requirement, command: string, paint: Paint): string[] {
+/** The requirement's sentence, when it applies, its reason, its fix, the bugs that it finds, and the command that runs it. */
+export function explainLines(
+  requirement: Requirement,
+  command: string,
+  paint: Paint,
+  bugs: readonly string[] = [],
+): string[] {
   const { id, level, profile, title, since, why, fix } = requirement;
-  // As `conformance init` calls it; anybody else's has a name that is not known here.
+  // `conformance init` creates conformance.ts. Any other file name is unknown, so show a placeholder.
   const subject = existsSync("conformance.ts") ? "./conformance.ts" : "./my-backend.ts";
-  const bugs = knownBugs[id];
   const standing = isProvisional(requirement)
-    ? `came with ${since}; it decides nothing before the next major version`
+    ? `added in ${since}; does not affect the result until the next major version`
     : undefined;
   const fields: readonly (readonly [string, string | undefined])[] = [
     ["applies", applicability(requirement)],
     ["provisional", standing],
     ["why", why],
     ["to fix", fix],
-    ["finds", bugs === undefined ? undefined : `a backend that ${bugs}`],
+    ["finds", bugs.length === 0 ? undefined : `a backend that ${bugs.join("; ")}`],
   ];
   return [
     `${paint.bold(id)} ${level}, profile ${profile}`,
     ...wrap(title, width, "  "),
     "",
     ...fields.flatMap(([name, text]) => (text === undefined ? [] : field(name, text, paint))),
-    // In one piece, to be copied.
+    // Not wrapped, so that it can be copied.
     `${heading("run", paint)}${command} ${subject} --filter ${id}`,
   ];
 }

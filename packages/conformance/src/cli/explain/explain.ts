@@ -8,22 +8,23 @@ import { readOptions } from "../read-options.ts";
 import type { Subcommand } from "../subcommand.ts";
 import { UsageError } from "../usage-error.ts";
 import { explainLines } from "./explain-lines.ts";
+import { knownBugs } from "./known-bugs.ts";
 import { nearestIds } from "./nearest-ids.ts";
 
 const help = `Usage: conformance explain <id or profile…>
 
-Says of each requirement what it demands, of which backends, why, and where to look when it fails.
-Of a profile (watch, or WATCH) it lists the requirements.
+For each requirement, prints what it demands, which backends it applies to, why, and how to fix a failure.
+For a profile (watch or WATCH), lists its requirements.
 
 Options:
-  --help           print this
+  --help           print this help
 
 Example: conformance explain WATCH-007 SNAP-013`;
 
 export const explain: Subcommand = {
   name: "explain",
   parameters: "<id…>",
-  summary: "say why a requirement is there, and where to look when it fails",
+  summary: "explain a requirement and how to fix a failure",
   async run(args, terminal) {
     const { values, positionals } = readOptions(args, { help: { type: "boolean", short: "h" } });
     if (values.help) {
@@ -37,18 +38,22 @@ export const explain: Subcommand = {
       for (const line of listLines(all)) terminal.line(line);
       return 0;
     }
-    // All of them first: an answer to half of a question with an error behind it is read as one.
+    // Resolve every id first, so that an unknown one fails before anything is printed.
     const wanted = positionals.map(requirementNamed);
     const command = commandAsRun(process.argv[1]);
+    // Loaded on demand: no other command needs the mutants.
+    const { mutants } = await import("../../mutants/index.ts");
     for (const [index, requirement] of wanted.entries()) {
       if (index > 0) terminal.line("");
-      for (const line of explainLines(requirement, command, terminal.paint)) terminal.line(line);
+      const bugs = knownBugs(requirement.id, mutants);
+      for (const line of explainLines(requirement, command, terminal.paint, bugs))
+        terminal.line(line);
     }
     return 0;
   },
 };
 
-/** By its name, or by what its ids begin with. */
+/** Finds a profile by its name or by the prefix of its ids. */
 function profileMeant(text = ""): Profile | undefined {
   const prefix = `${text.toUpperCase()}-`;
   return requirements.find(
@@ -56,7 +61,7 @@ function profileMeant(text = ""): Profile | undefined {
   )?.profile;
 }
 
-/** `WATCH-007`, or `watch-7` as people type it. */
+/** Accepts `WATCH-007` and short forms such as `watch-7`. */
 function requirementNamed(text: string): Requirement {
   const id = text
     .toUpperCase()
@@ -65,5 +70,5 @@ function requirementNamed(text: string): Requirement {
   if (found !== undefined) return found;
   const ids = requirements.map((requirement) => requirement.id);
   const nearest = nearestIds(text, ids);
-  throw new UsageError(`${text} is no requirement; the nearest are ${nearest.join(", ")}`);
+  throw new UsageError(`${text} is not a requirement; the closest ids are ${nearest.join(", ")}`);
 }

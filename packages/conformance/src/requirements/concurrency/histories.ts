@@ -41,7 +41,8 @@ import {
 export const concurrencyHistoryRequirements: readonly Requirement[] = [
   concurrencyMust({
     id: "CONC-001",
-    title: "With `reads: \"linearizable\"`, concurrent applies, gets and deletes are linearizable: one order of the calls, consistent with real time, explains every result.",
+    title:
+      'With `reads: "linearizable"`, concurrent applies, gets and deletes are linearizable: one order of the calls, consistent with real time, explains every result.',
     why: "Controllers that see inconsistent histories undo each other's work. Tests with a single client cannot find this.",
     fix: "Answer each read with a state from after the read was called. Never reuse the result of a read that started earlier.",
     check: answersHaveAnOrder,
@@ -49,7 +50,8 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
   }),
   concurrencyMust({
     id: "CONC-002",
-    title: "With `reads: \"read-your-writes\"`, writes are linearizable, a client sees its own writes or newer ones, and its reads never go back to an older revision.",
+    title:
+      'With `reads: "read-your-writes"`, writes are linearizable, a client sees its own writes or newer ones, and its reads never go back to an older revision.',
     why: "A client that sees its write and then the previous state repeats the write.",
     fix: "Keep each client on one replica, or make a replica wait until it has everything that the client has seen.",
     check: sessionsGoForward,
@@ -57,7 +59,8 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
   }),
   concurrencyMust({
     id: "CONC-006",
-    title: "With linearizable reads, a list during concurrent writes shows each resource as a `get` at that point would.",
+    title:
+      "With linearizable reads, a list during concurrent writes shows each resource as a `get` at that point would.",
     why: "A controller that lists after an acknowledged write expects to find that write.",
     fix: "Answer each list with a state from after it was called. Do not share the result of a list that is already in flight.",
     check: scripted(fill, [beside("list"), 4], ...times(3, overlap("replace"))),
@@ -65,7 +68,8 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
   }),
   concurrencyMust({
     id: "CONC-007",
-    title: "With linearizable reads, a list during concurrent writes shows all of its resources at a single point in time.",
+    title:
+      "With linearizable reads, a list during concurrent writes shows all of its resources at a single point in time.",
     why: "Otherwise a caller compares versions of resources that never existed together.",
     fix: "Read all items from one version of the store: an immutable map, a read transaction or a single list call to the system.",
     check: scripted(fill, ...times(2, [beside("list"), 4])),
@@ -73,7 +77,8 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
   }),
   concurrencyMust({
     id: "CONC-008",
-    title: "With linearizable reads, a snapshot during concurrent writes includes every write acknowledged before it was called, and no write called after it resolved.",
+    title:
+      "With linearizable reads, a snapshot during concurrent writes includes every write acknowledged before it was called, and no write called after it resolved.",
     why: "A backup that omits an earlier acknowledged write loses that write.",
     fix: "Start the snapshot after it is called. Do not share the result of a snapshot that is already in flight.",
     check: scripted(fill, [beside("snapshot"), 4], ...times(3, overlap("replace"))),
@@ -84,7 +89,8 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
   }),
   concurrencyMust({
     id: "CONC-004",
-    title: "Of several concurrent applies and deletes with the same `ifRevision`, exactly one takes effect. The others reject with `conflict`, or `not_found` for a delete of a deleted resource.",
+    title:
+      "Of several concurrent applies and deletes with the same `ifRevision`, exactly one takes effect. The others reject with `conflict`, or `not_found` for a delete of a deleted resource.",
     why: "Otherwise one client is told that it deleted a resource while another is told that it replaced it.",
     fix: "Compare the revision and write atomically, under one lock or in one statement.",
     check: scripted(fill, ...times(8, [race, 4])),
@@ -92,7 +98,8 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
   }),
   concurrencyMust({
     id: "CONC-009",
-    title: "When several clients write the same resources, a watch delivers one event per acknowledged write, with its body and revision, in an order consistent with the writers' results.",
+    title:
+      "When several clients write the same resources, a watch delivers one event per acknowledged write, with its body and revision, in an order consistent with the writers' results.",
     why: "Otherwise a reader ends up with a state that no client wrote, or applies writes in the wrong order.",
     fix: "Build the event from the written entry while the write still holds its lock, not from a later read.",
     check: scripted(calm, [follow, 4], [parallel, 12], stall, ...times(3, [parallel, 12])),
@@ -100,7 +107,8 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
   }),
   concurrencyMust({
     id: "CONC-010",
-    title: "A watch resumed from the cursor of a list taken during concurrent writes misses nothing after that list.",
+    title:
+      "A watch resumed from the cursor of a list taken during concurrent writes misses nothing after that list.",
     why: "Controllers list and then watch. A change that falls between the two is never seen.",
     fix: "Get the items and the cursor from the same version of the store. If that is impossible, get the cursor first.",
     check: scripted(fill, ...times(3, [beside("list"), 6])),
@@ -108,7 +116,8 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
   }),
   concurrencyMust({
     id: "CONC-005",
-    title: "A write with outcome `unknown` takes effect before the next write to that resource is acknowledged, or never. A write with outcome `none` never takes effect.",
+    title:
+      "A write with outcome `unknown` takes effect before the next write to that resource is acknowledged, or never. A write with outcome `none` never takes effect.",
     why: "An abandoned delete that arrives late removes what its caller has created since.",
     fix: "Before the next write to the resource, wait for the earlier one or find out its result. Send each write with the revision that it expects.",
     check: scripted(abortEach(true), linger, compare, fill, ...times(10, abort)),

@@ -12,14 +12,16 @@ import type { Requirement } from "../requirement.ts";
 export const abortRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-055",
-    title: "Every verb called with an already aborted signal rejects with `aborted` and outcome `none`, and has no effect.",
+    title:
+      "Every verb called with an already aborted signal rejects with `aborted` and outcome `none`, and has no effect.",
     why: "A caller that has cancelled must be sure that nothing happens.",
     fix: "Check `signal.aborted` first in every verb, before any cache lookup.",
     check: abortedSignalsReject,
   }),
   coreMust({
     id: "CORE-056",
-    title: "An `apply` or `delete` that is aborted in flight reports its outcome correctly. If it resolves, it took effect. If the outcome is `none`, it never takes effect. The resource is always in its old or its new state.",
+    title:
+      "An `apply` or `delete` that is aborted in flight reports its outcome correctly. If it resolves, it took effect. If the outcome is `none`, it never takes effect. The resource is always in its old or its new state.",
     why: "A caller that aborts a write uses the outcome to decide whether to read the resource again.",
     fix: "Report `none` only until the write is sent to the system, and `unknown` after that. Never stop halfway through a write.",
     check: scripted(abortEach(false), linger),

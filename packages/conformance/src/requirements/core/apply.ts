@@ -30,14 +30,16 @@ import type { Requirement } from "../requirement.ts";
 export const applyRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-040",
-    title: "`apply` returns the operation (`created`, `replaced` or `unchanged`), the full reference, and the revision that later reads show.",
+    title:
+      "`apply` returns the operation (`created`, `replaced` or `unchanged`), the full reference, and the revision that later reads show.",
     why: "Callers report the operation and use the revision in their next conditional write. A wrong revision causes false conflicts.",
     fix: "Return the stored revision, and the reference with the kind's default namespace filled in.",
     check: scripted(fill, repeat, shorten),
   }),
   coreMust({
     id: "CORE-041",
-    title: "Applying the stored bytes again returns `unchanged` and keeps the revision. Applying the same bytes in another format replaces the resource.",
+    title:
+      "Applying the stored bytes again returns `unchanged` and keeps the revision. Applying the same bytes in another format replaces the resource.",
     why: "Reconcilers apply the same manifest every few seconds. A new revision each time would wake every watcher for nothing.",
     fix: "Compare the new envelope, including its format, with the stored one. Do it after checking preconditions and before writing.",
     check: scripted(fill, repeat, respell),
@@ -51,14 +53,16 @@ export const applyRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-043",
-    title: "Every change gives a resource a revision that it never had before, even if the content changes back or the resource is deleted and recreated.",
+    title:
+      "Every change gives a resource a revision that it never had before, even if the content changes back or the resource is deleted and recreated.",
     why: "If a revision repeats, a stale `ifRevision` is accepted and an update is lost.",
     fix: "Use a store-wide counter that never decreases, or random bits. Do not use a hash of the body or a counter per resource.",
     check: scripted(back, back),
   }),
   coreMust({
     id: "CORE-049",
-    title: "A body that is not a valid manifest is rejected with `invalid_manifest` and outcome `none`. This covers syntax errors, multiple documents, duplicate keys, alias bombs, empty bodies, and a missing apiVersion, kind or name.",
+    title:
+      "A body that is not a valid manifest is rejected with `invalid_manifest` and outcome `none`. This covers syntax errors, multiple documents, duplicate keys, alias bombs, empty bodies, and a missing apiVersion, kind or name.",
     why: "An invalid manifest can never be read back correctly, and only the writer can fix it.",
     fix: "Use the SDK's adapters. By default, many parsers accept duplicate keys, multiple documents and alias bombs.",
     check: malformedManifestsAreRefused,
@@ -72,35 +76,40 @@ export const applyRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-051",
-    title: "Once `apply` or `delete` has resolved, every later `get`, `list` and `resourceCount` on that handle reflects it.",
+    title:
+      "Once `apply` or `delete` has resolved, every later `get`, `list` and `resourceCount` on that handle reflects it.",
     why: "A caller that cannot see its own write repeats it.",
     fix: "Resolve only after the cache or index that serves reads has the change. Invalidate cached reads on every write.",
     check: scripted(everyFormat("reads"), fill, compare, [unload, 5]),
   }),
   coreMust({
     id: "CORE-052",
-    title: "Concurrent writes to one resource through one handle take effect in the order of the calls.",
+    title:
+      "Concurrent writes to one resource through one handle take effect in the order of the calls.",
     why: "A caller that writes v1 and then v2 without waiting expects v2 to remain.",
     fix: "Queue the writes to each resource in call order. An `await` before the queue can reorder them.",
     check: scripted(...times(3, [parallel, 12])),
   }),
   coreMust({
     id: "CORE-080",
-    title: "Once `delete` has resolved, the resource is absent from `get`, `list` and `resourceCount`. Deleting it again rejects with `not_found`.",
+    title:
+      "Once `delete` has resolved, the resource is absent from `get`, `list` and `resourceCount`. Deleting it again rejects with `not_found`.",
     why: "If a resolved delete is still pending, the next create fails or is removed.",
     fix: "Resolve only when the system has removed the resource. If removal is asynchronous, wait for it to finish.",
     check: scripted(climb, fall, fall),
   }),
   coreMust({
     id: "CORE-081",
-    title: "`delete` removes only the given resource, not resources with the same name in another namespace or kind.",
+    title:
+      "`delete` removes only the given resource, not resources with the same name in another namespace or kind.",
     why: "A delete that matches too much loses data.",
     fix: "Delete by the full key: kind, namespace and name. Treat a missing namespace as a distinct value.",
     check: scripted(namesakes),
   }),
   coreMust({
     id: "CORE-082",
-    title: "`delete` with `ifRevision` succeeds only if the resource has that revision. Otherwise it rejects with `conflict`, includes the reference, and keeps the resource.",
+    title:
+      "`delete` with `ifRevision` succeeds only if the resource has that revision. Otherwise it rejects with `conflict`, includes the reference, and keeps the resource.",
     why: "Without this, a cleanup job can delete a resource that another client has just recreated.",
     fix: "Compare the revision and delete atomically, as for `apply`.",
     appliesTo: takesConditions("delete"),
@@ -108,7 +117,8 @@ export const applyRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-083",
-    title: "Applying a deleted resource returns `created`, and nothing of the deleted resource remains.",
+    title:
+      "Applying a deleted resource returns `created`, and nothing of the deleted resource remains.",
     why: "A recreated resource must start clean, or old fields reappear.",
     fix: "Look for tombstones and caches that are keyed only by the reference.",
     check: scripted(back, back),

@@ -33,42 +33,48 @@ import type { Requirement } from "../requirement.ts";
 export const capabilityRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-010",
-    title: "`capabilities` declares every capability of contract 1 with a valid value and without contradictions, includes the verbs `apply`, `get`, `list` and `delete`, and does not change while the backend is open.",
+    title:
+      "`capabilities` declares every capability of contract 1 with a valid value and without contradictions, includes the verbs `apply`, `get`, `list` and `delete`, and does not change while the backend is open.",
     why: "Callers and this suite rely on the declared capabilities alone. A missing, contradictory or changing value misleads them.",
     fix: "Start from `defaultCapabilities`, override what differs, and build the object once in `open`.",
     check: claimsAreComplete,
   }),
   coreMust({
     id: "CORE-011",
-    title: "A verb that is not in `capabilities.verbs`, or whose `snapshot` or `restore` capability is `none`, rejects with `unsupported` and names the verb and the backend. Every declared verb works.",
+    title:
+      "A verb that is not in `capabilities.verbs`, or whose `snapshot` or `restore` capability is `none`, rejects with `unsupported` and names the verb and the backend. Every declared verb works.",
     why: "If a missing verb resolves without doing anything, the caller takes that for success.",
     fix: "Implement the verb, or remove it from the capabilities and reject it with `unsupported`.",
     check: unclaimedVerbsAreUnsupported,
   }),
   coreMust({
     id: "CORE-012",
-    title: "`apply` and `get` accept every format in `capabilities.formats`. Every verb rejects any other format with `unsupported_format` and names the format.",
+    title:
+      "`apply` and `get` accept every format in `capabilities.formats`. Every verb rejects any other format with `unsupported_format` and names the format.",
     why: "A declared format that is rejected breaks callers. A guessed format stores bodies that cannot be read back.",
     fix: "Make `formats` match the adapters that you pass, and reject other formats before reading the body.",
     check: formatsAreAsClaimed,
   }),
   coreMust({
     id: "CORE-013",
-    title: "A body of exactly `capabilities.maxBodyBytes` is accepted and can be read back. One more byte is rejected with `too_large` and changes nothing.",
+    title:
+      "A body of exactly `capabilities.maxBodyBytes` is accepted and can be read back. One more byte is rejected with `too_large` and changes nothing.",
     why: "Callers size their writes by this number. A lower limit in the underlying system loses data later.",
     fix: "Set `maxBodyBytes` to what your system can hold in a row, message or value. Count bytes, not characters, and compare with `>`, not `>=`.",
     check: bodySizeIsLimited,
   }),
   coreMust({
     id: "CORE-014",
-    title: "If `kinds` is `any` or has a `*` entry, the backend accepts any kind. Otherwise it accepts each listed kind and rejects others with `invalid_reference` and field `kind`.",
+    title:
+      "If `kinds` is `any` or has a `*` entry, the backend accepts any kind. Otherwise it accepts each listed kind and rejects others with `invalid_reference` and field `kind`.",
     why: "A resource cannot be managed if its kind is declared but rejected, or accepted but not listable.",
-    fix: "Declare `kinds: \"any\"` only if the system can store any string as a kind. Otherwise list the kinds and reject the rest.",
+    fix: 'Declare `kinds: "any"` only if the system can store any string as a kind. Otherwise list the kinds and reject the rest.',
     check: kindsAreAsClaimed,
   }),
   coreMust({
     id: "CORE-015",
-    title: "A write with an undeclared precondition is rejected with `unsupported` and changes nothing. A kind's `preconditions` override the backend's.",
+    title:
+      "A write with an undeclared precondition is rejected with `unsupported` and changes nothing. A kind's `preconditions` override the backend's.",
     why: "If a precondition is ignored, two clients overwrite each other while both believe that they are protected.",
     fix: "Reject an `ifRevision` that you cannot enforce before you write anything.",
     appliesTo: ({ preconditions, kinds }) =>
@@ -78,9 +84,10 @@ export const capabilityRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-019",
-    title: "With `fidelity: \"bytes\"`, `get` returns exactly the bytes that were applied. With `\"semantic\"`, every applied field has an equal value.",
+    title:
+      'With `fidelity: "bytes"`, `get` returns exactly the bytes that were applied. With `"semantic"`, every applied field has an equal value.',
     why: "Comments, signatures and hashes depend on the exact bytes.",
-    fix: "Store the original body in addition to anything that you parse from it, or declare `fidelity: \"semantic\"`.",
+    fix: 'Store the original body in addition to anything that you parse from it, or declare `fidelity: "semantic"`.',
     check: scripted(everyFormat("reads")),
   }),
 ];

@@ -36,7 +36,8 @@ const wide = Array.from({ length: 300 }, (_, i) => ({
 export const durabilityRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-100",
-    title: "After a durable store is closed and reopened, it has the same resources with the same bytes.",
+    title:
+      "After a durable store is closed and reopened, it has the same resources with the same bytes.",
     why: "Users rely on a durable store to keep their data across restarts.",
     fix: "Check what `close` flushes, what `load` filters out, and that both use the same location.",
     appliesTo: isDurable,
@@ -44,7 +45,8 @@ export const durabilityRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-101",
-    title: "A durable store keeps references that are not valid file names or database identifiers when it is closed and reopened.",
+    title:
+      "A durable store keeps references that are not valid file names or database identifiers when it is closed and reopened.",
     why: "A reference can work in memory and still be lost because of the name that it gets in storage.",
     fix: "Name stored objects by a hash of `referenceKey`, and read the reference from the envelope.",
     appliesTo: (...setup) => isDurable(setup[0]) && takesAnything(setup, "native"),
@@ -70,7 +72,8 @@ export const durabilityRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-103",
-    title: "After a crash during a write, the resource is in its old or its new state, never torn, and no other resource is affected.",
+    title:
+      "After a crash during a write, the resource is in its old or its new state, never torn, and no other resource is affected.",
     why: "A half-written entry destroys both the old and the new version.",
     fix: "Write to a temporary file and rename it, or use a transaction. Never truncate in place.",
     appliesTo: isDurable,
@@ -78,7 +81,8 @@ export const durabilityRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-104",
-    title: "After a reopen, no earlier revision of a resource is issued again, and none is accepted once the resource has changed.",
+    title:
+      "After a reopen, no earlier revision of a resource is issued again, and none is accepted once the resource has changed.",
     why: "A client that holds a revision across a restart could overwrite a newer change.",
     fix: "Persist the revision counter, or add a new random component to revisions each time the store opens.",
     appliesTo: isDurable,
@@ -86,7 +90,8 @@ export const durabilityRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-106",
-    title: "References that become equal when their fields are joined with a common separator, or truncated, are stored separately. Each survives a reopen, and deleting one leaves the others.",
+    title:
+      "References that become equal when their fields are joined with a common separator, or truncated, are stored separately. Each survives a reopen, and deleting one leaves the others.",
     why: "`a/b` + `c` and `a` + `b/c` produce the same joined key, so one resource overwrites the other.",
     fix: "Escape the separator inside fields, or store the fields in separate columns or directories. Hash keys that exceed a length limit, and store the reference in the value.",
     appliesTo: (...setup) => isDurable(setup[0]) && takesAnything(setup, "native"),
@@ -113,9 +118,10 @@ export const durabilityRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-105",
-    title: "With `durability: \"power-loss\"`, an `apply` or `delete` that has resolved survives a power loss.",
+    title:
+      'With `durability: "power-loss"`, an `apply` or `delete` that has resolved survives a power loss.',
     why: "Data in the operating system's cache is lost when the power fails, even if it was acknowledged.",
-    fix: "Call fsync on the file and on its directory before resolving, or declare `durability: \"process\"`.",
+    fix: 'Call fsync on the file and on its directory before resolving, or declare `durability: "process"`.',
     appliesTo: ({ durability }) => durability === "power-loss",
     check: scriptedWith("cutPower", ...times(6, [acknowledge(), 3])),
   }),

@@ -24,7 +24,8 @@ const encoder = new TextEncoder();
 export const envelopeRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-064",
-    title: "`get` as `native` returns the envelope: the full reference, the applied format and the applied bytes.",
+    title:
+      "`get` as `native` returns the envelope: the full reference, the applied format and the applied bytes.",
     why: "Resources move between backends as envelopes, so an envelope must be self-describing.",
     fix: "Store the envelope, or build it from the full reference and the original format and bytes.",
     appliesTo: (...setup) =>
@@ -33,7 +34,8 @@ export const envelopeRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-065",
-    title: "An applied native envelope is preserved byte for byte, including its CBOR encoding and any unknown keys.",
+    title:
+      "An applied native envelope is preserved byte for byte, including its CBOR encoding and any unknown keys.",
     why: "Other implementations add their own keys to envelopes and verify the bytes that they wrote.",
     fix: "Store a native body as received. Decode it only to validate it, and do not re-encode it.",
     appliesTo: (...setup) =>
@@ -43,7 +45,8 @@ export const envelopeRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-066",
-    title: "If an envelope has no format and its payload is a manifest with the same reference, the resource can be read in the payload's format.",
+    title:
+      "If an envelope has no format and its payload is a manifest with the same reference, the resource can be read in the payload's format.",
     why: "Envelopes from older writers have no format, and their manifests must stay readable.",
     fix: "Call the SDK's `detectFormat` when reading. Do not write the result into the envelope.",
     appliesTo: (...setup) =>
@@ -54,7 +57,8 @@ export const envelopeRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-067",
-    title: "If an envelope has no format and its payload is not a manifest with the same reference, the resource can be read only as `native`.",
+    title:
+      "If an envelope has no format and its payload is not a manifest with the same reference, the resource can be read only as `native`.",
     why: "Otherwise arbitrary data, or another resource's manifest, is returned as this resource's manifest.",
     fix: "Compare the detected manifest's reference with the envelope's before rendering it.",
     appliesTo: (...setup) => ["json", "yaml"].some((text) => takesAnything(setup, "native", text)),
@@ -62,7 +66,8 @@ export const envelopeRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-068",
-    title: "A native body that is not a well-formed envelope (duplicate keys, a date tag, invalid UTF-8, trailing bytes) is rejected with `invalid_manifest`.",
+    title:
+      "A native body that is not a well-formed envelope (duplicate keys, a date tag, invalid UTF-8, trailing bytes) is rejected with `invalid_manifest`.",
     why: "Different readers would interpret such an envelope differently.",
     fix: "Decode with the SDK's `decodeEnvelope`. General CBOR libraries accept duplicate keys, tags and trailing bytes.",
     appliesTo: (...setup) => takesAnything(setup, "native") || bringsOwn(setup, "native"),
@@ -70,14 +75,16 @@ export const envelopeRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-047",
-    title: "`apply` copies the caller's buffer before it returns and never modifies it. Later changes to the buffer do not affect the store.",
+    title:
+      "`apply` copies the caller's buffer before it returns and never modifies it. Later changes to the buffer do not affect the store.",
     why: "Callers reuse buffers. If the store keeps a view of one, the stored content changes.",
     fix: "Copy with `new Uint8Array(body)` before the first `await`. `subarray` and a Buffer's `slice` share memory.",
     check: scripted(overwrite, everyFormat("reads"), fill),
   }),
   coreMust({
     id: "CORE-048",
-    title: "The bodies that `get` and `list` return belong to the caller: overwriting them affects neither the store nor other reads.",
+    title:
+      "The bodies that `get` and `list` return belong to the caller: overwriting them affects neither the store nor other reads.",
     why: "A caller that parses or redacts in place would change what every other caller reads.",
     fix: "Return a copy of the body from each read.",
     check: scripted(overwrite, everyFormat("reads"), compare),

@@ -26,14 +26,16 @@ import type { Requirement } from "../requirement.ts";
 export const errorRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-090",
-    title: "A verb called with an argument of the wrong type rejects with a TypeError. It does not throw synchronously, and nothing changes.",
+    title:
+      "A verb called with an argument of the wrong type rejects with a TypeError. It does not throw synchronously, and nothing changes.",
     why: "A synchronous throw bypasses the caller's `.catch()` and can crash the process.",
     fix: "Make every verb an `async` function, and check argument types first.",
     check: wrongTypesReject,
   }),
   coreMust({
     id: "CORE-091",
-    title: "Except for wrong argument types, every failure is a BackendError with a one-line message that starts with its code. The error has `verb`, `backend`, `outcome` and `retryable`.",
+    title:
+      "Except for wrong argument types, every failure is a BackendError with a one-line message that starts with its code. The error has `verb`, `backend`, `outcome` and `retryable`.",
     why: "Callers and operators act on the code, the outcome and `retryable`. Without them they must guess.",
     fix: "Convert the system's errors to `BackendError` in one wrapper around all verbs, and keep the original as `cause`.",
     check: errorsAreComplete,
@@ -47,7 +49,8 @@ export const errorRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-093",
-    title: "A missing resource, an invalid reference, an invalid manifest and an unknown format each have their own error code.",
+    title:
+      "A missing resource, an invalid reference, an invalid manifest and an unknown format each have their own error code.",
     why: "A caller creates on `not_found`, corrects its input on `invalid_manifest` and gives up on `unsupported_format`. It cannot choose if the codes are the same.",
     fix: "Validate the reference, the format and the body separately, each with its own code.",
     check: scripted(refuse),

@@ -15,7 +15,8 @@ import { assertVerbsWork } from "./verbs-work.ts";
 export const failureRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-114",
-    title: "Once a store has failed, every verb rejects with `unavailable`, outcome `none` and `retryable: false`.",
+    title:
+      "Once a store has failed, every verb rejects with `unavailable`, outcome `none` and `retryable: false`.",
     why: "After a failure the stored state is unknown, and further writes can make it worse.",
     fix: "Throw a `StoreFailedError` from the driver, or set a failed state that every verb checks first.",
     appliesTo: canFail,
@@ -23,7 +24,8 @@ export const failureRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-115",
-    title: "After a store has failed, `diagnostics` reports the state `failed` and a `lastError`, and the counts still work.",
+    title:
+      "After a store has failed, `diagnostics` reports the state `failed` and a `lastError`, and the counts still work.",
     why: "Operators need to see that the store must be reopened.",
     fix: "When the store fails, save the state and the error message for `diagnostics`.",
     appliesTo: canFail,
@@ -31,7 +33,8 @@ export const failureRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-116",
-    title: "A failed store can be closed. After it is reopened, it has every acknowledged write and every verb works.",
+    title:
+      "A failed store can be closed. After it is reopened, it has every acknowledged write and every verb works.",
     why: "If a failed store cannot be closed, recovery requires killing the process.",
     fix: "Make `close` release everything without writing, and make `open` recover acknowledged writes.",
     appliesTo: canFail,

@@ -27,21 +27,24 @@ const encoder = new TextEncoder();
 export const getRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-060",
-    title: "`get` and `delete` of a missing resource reject with `not_found`. The error includes the reference, the verb and the backend.",
+    title:
+      "`get` and `delete` of a missing resource reject with `not_found`. The error includes the reference, the verb and the backend.",
     why: "Controllers create a resource on `not_found` and treat every other code as a fault.",
     fix: "Map only the system's own not-found result to `not_found`. A permission error or a timeout needs another code.",
     check: missingIsNotFound,
   }),
   coreMust({
     id: "CORE-061",
-    title: "Every sample manifest can be applied and read back under its reference, with the same bytes (or the same fields, if `fidelity` is `semantic`).",
+    title:
+      "Every sample manifest can be applied and read back under its reference, with the same bytes (or the same fields, if `fidelity` is `semantic`).",
     why: "Storing real manifests and returning them is the basic job of a store.",
     fix: "Compare the sample named in the failure with what your system returns for it.",
     check: async (context) => assertSamples(context.backend, await applySamples(context)),
   }),
   coreMust({
     id: "CORE-062",
-    title: "`get` translates between YAML and JSON without loss. Integers above 2^53, long decimals, strings that look like numbers, key order and unusual keys are preserved.",
+    title:
+      "`get` translates between YAML and JSON without loss. Integers above 2^53, long decimals, strings that look like numbers, key order and unusual keys are preserved.",
     why: "A rounded number, or a string that turns into a boolean, changes what gets deployed.",
     fix: "Use the SDK's `transcode`. `JSON.parse` rounds integers above 2^53, and Kubernetes reads an unquoted `on` as true.",
     appliesTo: (...setup) =>
@@ -50,7 +53,8 @@ export const getRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-063",
-    title: "`get` returns a body only in the requested format. If the body cannot be translated, it rejects with `unsupported_format` and gives the reason.",
+    title:
+      "`get` returns a body only in the requested format. If the body cannot be translated, it rejects with `unsupported_format` and gives the reason.",
     why: "A caller parses the format that it requested, so any other format fails later and far from the cause.",
     fix: "Reject with `unsupported_format` when translation fails. Do not fall back to the stored body.",
     appliesTo: (...setup) => takesAnything(setup, "yaml", "json"),

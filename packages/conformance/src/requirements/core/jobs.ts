@@ -25,7 +25,8 @@ const takesAnyJob: AppliesTo = (...setup) =>
 export const jobRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-038",
-    title: "A Nomad job in HCL has the kind `Job`, its `id` (or else its label) as the name, and its `namespace`. Text in nested blocks, strings, heredocs and comments does not affect the reference.",
+    title:
+      "A Nomad job in HCL has the kind `Job`, its `id` (or else its label) as the name, and its `namespace`. Text in nested blocks, strings, heredocs and comments does not affect the reference.",
     why: "A job stored under a name taken from a task or a comment cannot be found again.",
     fix: "Use the SDK's HCL adapter, or read `id` and `namespace` only from the top level of the `job` block.",
     appliesTo: takesAnyJob,
@@ -33,7 +34,8 @@ export const jobRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-039",
-    title: "A job in HCL whose `id` or `namespace` is an expression is rejected with `invalid_manifest`, with that argument as `field`, and nothing is written.",
+    title:
+      "A job in HCL whose `id` or `namespace` is an expression is rejected with `invalid_manifest`, with that argument as `field`, and nothing is written.",
     why: "Nomad evaluates the expression later. Guessing its value would store the job under the wrong name.",
     fix: "Reject an `id` or `namespace` that is not a plain string or null.",
     appliesTo: takesJobs,
@@ -41,7 +43,8 @@ export const jobRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-069",
-    title: "A job in HCL is returned with its comments, whitespace, line endings and byte order mark unchanged.",
+    title:
+      "A job in HCL is returned with its comments, whitespace, line endings and byte order mark unchanged.",
     why: "People write and review jobs, and their comments and layout matter.",
     fix: "Keep the original bytes. Do not trim, reformat, convert line endings or strip the byte order mark.",
     appliesTo: (...setup) => takesAnyJob(...setup) && keepsBytes(setup[0], "Job"),

@@ -33,7 +33,8 @@ import type { Requirement } from "../requirement.ts";
 export const kindRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-022",
-    title: "A `cluster` kind rejects references with a namespace. A `namespaced` kind without a `defaultNamespace` rejects references without one. `apply`, `get` and `delete` fail with `invalid_reference` and field `namespace`, and write nothing.",
+    title:
+      "A `cluster` kind rejects references with a namespace. A `namespaced` kind without a `defaultNamespace` rejects references without one. `apply`, `get` and `delete` fail with `invalid_reference` and field `namespace`, and write nothing.",
     why: "Clients use `scope` to locate a resource. They must not find it elsewhere, or find two copies.",
     fix: "Check every reference against the kind's `scope` first. `createBackend` does this from `kinds`.",
     appliesTo: (...setup) => narrowed(setup[0], new Fixtures(...setup), misplaced).length > 0,
@@ -41,7 +42,8 @@ export const kindRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-023",
-    title: "If a kind has a `defaultNamespace`, a reference without a namespace and one with that namespace identify the same resource in every verb.",
+    title:
+      "If a kind has a `defaultNamespace`, a reference without a namespace and one with that namespace identify the same resource in every verb.",
     why: "The system treats both references as one object. If the backend does not, `get` misses what `apply` wrote.",
     fix: "Fill in the `defaultNamespace` in every reference, including the ones that you return. `createBackend` does this from `kinds`.",
     appliesTo: (...setup) =>
@@ -50,7 +52,8 @@ export const kindRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-024",
-    title: "`apply`, `get` and `delete` reject a name that does not match the kind's `names` with `invalid_reference` and field `name`, and write nothing.",
+    title:
+      "`apply`, `get` and `delete` reject a name that does not match the kind's `names` with `invalid_reference` and field `name`, and write nothing.",
     why: "Otherwise the system rejects the name later with its own error, or confuses it with another name.",
     fix: "Match the whole name against `names`, with the `u` flag, before writing. `createBackend` does this from `kinds`.",
     appliesTo: (...setup) => narrowed(setup[0], new Fixtures(...setup), refusedName).length > 0,

@@ -23,21 +23,24 @@ import type { Requirement } from "../requirement.ts";
 export const lifecycleRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-001",
-    title: "Two stores opened in different locations are isolated: a resource written to one is not visible in the other.",
+    title:
+      "Two stores opened in different locations are isolated: a resource written to one is not visible in the other.",
     why: "Stores that share state expose one tenant's resources to another. They also invalidate every other result of this suite.",
     fix: "Look for state that outlives `open`, such as a module-level Map or a shared table or key prefix. Check that `open` uses its `directory`.",
     check: twoStoresShareNothing,
   }),
   coreMust({
     id: "CORE-002",
-    title: "A new store is empty: `resourceCount` is 0, `list` returns no items and `get` finds nothing.",
+    title:
+      "A new store is empty: `resourceCount` is 0, `list` returns no items and `get` finds nothing.",
     why: "A caller treats everything in a newly opened store as its own resources.",
     fix: "Check that `open` does not pick up data from an earlier run, and that internal files such as locks and metadata are not listed as resources.",
     check: scripted(compare),
   }),
   coreMust({
     id: "CORE-003",
-    title: "`close` is idempotent: every call resolves, whether the calls are concurrent or sequential.",
+    title:
+      "`close` is idempotent: every call resolves, whether the calls are concurrent or sequential.",
     why: "Signal handlers, `await using` and supervisors may all close the same store. A second `close` that throws or hangs stops the process from exiting.",
     fix: "Save the promise of the first `close` and return it from every later call.",
     check: async ({ backend }) => {
@@ -67,7 +70,8 @@ export const lifecycleRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-006",
-    title: "`close` completes every accepted write before it resolves. A write is accepted, at the latest, once the backend has answered any write that was called in the same tick. A write called before `close` but not yet accepted may reject with `closed` and outcome `none`. If `close` reaches its own time limit, writes in flight reject with `closed` and outcome `unknown`. Every write settles.",
+    title:
+      "`close` completes every accepted write before it resolves. A write is accepted, at the latest, once the backend has answered any write that was called in the same tick. A write called before `close` but not yet accepted may reject with `closed` and outcome `none`. If `close` reaches its own time limit, writes in flight reject with `closed` and outcome `unknown`. Every write settles.",
     why: "A caller hangs if its promise never settles. If an acknowledged write is dropped, the caller wrongly believes that it is stored.",
     fix: "Register each write when it is called, and make `close` wait for all registered writes, including queued ones.",
     check: closeWaitsForWrites,
@@ -86,7 +90,8 @@ export const lifecycleRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-008",
-    title: "`diagnostics` synchronously returns the contract version, the backend's name, its state, and the numbers of resources, watches and corrupt entries.",
+    title:
+      "`diagnostics` synchronously returns the contract version, the backend's name, its state, and the numbers of resources, watches and corrupt entries.",
     why: "Health checks call `diagnostics` often. They must not wait for a slow system or disagree with the store.",
     fix: "Return the `Diagnostics` fields from memory. The counts must equal `resourceCount` and `subscriberCount`.",
     check: diagnosticsAreTrue,

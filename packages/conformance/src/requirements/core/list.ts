@@ -28,7 +28,8 @@ export const listRequirements: readonly Requirement[] = [
     id: "CORE-077",
     level: "SHOULD",
     profile: "core",
-    title: "If a backend has `kinds()`, it returns the kinds that have resources, in snapshot order.",
+    title:
+      "If a backend has `kinds()`, it returns the kinds that have resources, in snapshot order.",
     why: "Tools that copy or serve a store find its resources by kind.",
     check: scripted(askKinds, fill, askKinds, [unload, 20], askKinds),
   },
@@ -36,7 +37,8 @@ export const listRequirements: readonly Requirement[] = [
     id: "CORE-078",
     level: "SHOULD",
     profile: "core",
-    title: "With `selection`, `list` returns at most `limit` items that match `labelSelector` and sort after `after`, and `more` says whether further items follow.",
+    title:
+      "With `selection`, `list` returns at most `limit` items that match `labelSelector` and sort after `after`, and `more` says whether further items follow.",
     why: "A caller that trusts this capability does not filter again, and may delete everything that it receives.",
     fix: "Filter before you apply the limit. A wrapper must forward the options and `more`, or declare `selection: false`.",
     appliesTo: ({ selection }) => selection === true,
@@ -44,7 +46,8 @@ export const listRequirements: readonly Requirement[] = [
   },
   coreMust({
     id: "CORE-079",
-    title: "With `position`, every change has a higher position than all earlier changes, and a list's position is at least that of its items. This also holds after a delete, a crash and a reopen.",
+    title:
+      "With `position`, every change has a higher position than all earlier changes, and a list's position is at least that of its items. This also holds after a delete, a crash and a reopen.",
     why: "A client discards a change whose position it has already passed.",
     fix: "Persist the counter itself. The highest position among the resources decreases when the newest one is deleted.",
     appliesTo: ({ position }) => position === true,
@@ -52,7 +55,8 @@ export const listRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-070",
-    title: "`list` with a namespace returns the kind's resources in that namespace. Without one, it returns those in all namespaces and the cluster-scoped ones.",
+    title:
+      "`list` with a namespace returns the kind's resources in that namespace. Without one, it returns those in all namespaces and the cluster-scoped ones.",
     why: "Controllers list a kind to decide what to do, and tear down whatever is missing from the list.",
     fix: "Without a namespace, include all namespaces and cluster-scoped resources. In SQL, `namespace = NULL` matches nothing.",
     appliesTo: (...setup) => takesAnything(setup) || bringsOwn(setup),
@@ -60,7 +64,8 @@ export const listRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-071",
-    title: "`list` never returns resources of another kind or namespace, however similar the names are.",
+    title:
+      "`list` never returns resources of another kind or namespace, however similar the names are.",
     why: "A prefix that matches too much shows one tenant's resources to another.",
     fix: "Compare fields for equality, or end the prefix with the separator. In SQL, `LIKE` treats `_` and `%` as wildcards.",
     appliesTo: (...setup) => takesAnything(setup, "native"),
@@ -68,7 +73,8 @@ export const listRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-072",
-    title: "`list` orders items by namespace (cluster-scoped first) and then by name, comparing UTF-8 bytes.",
+    title:
+      "`list` orders items by namespace (cluster-scoped first) and then by name, comparing UTF-8 bytes.",
     why: "Clients compare, page and hash lists across backends, which requires one order.",
     fix: "Sort with the SDK's `compareReferences`. JavaScript sorts by UTF-16 code units, and databases sort by collation.",
     appliesTo: (...setup) => takesAnything(setup, "native") || bringsOwn(setup),
@@ -83,7 +89,8 @@ export const listRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-074",
-    title: "A list item that cannot be translated to the requested format is returned in its own format, with `format` set accordingly. Other items are unaffected.",
+    title:
+      "A list item that cannot be translated to the requested format is returned in its own format, with `format` set accordingly. Other items are unaffected.",
     why: "One manifest that cannot be expressed in JSON must not make the whole list fail.",
     fix: "Catch translation errors for each item, and return that item in its stored format.",
     appliesTo: (...setup) => ["json", "yaml"].some((text) => takesAnything(setup, "native", text)),

@@ -12,7 +12,8 @@ import { takesConditions } from "../takes-anything.ts";
 export const preconditionRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-044",
-    title: "`apply` with `ifRevision` succeeds only if the resource has that revision. If the revision differs or the resource is missing, it rejects with `conflict`, includes the reference, and changes nothing.",
+    title:
+      "`apply` with `ifRevision` succeeds only if the resource has that revision. If the revision differs or the resource is missing, it rejects with `conflict`, includes the reference, and changes nothing.",
     why: "This prevents lost updates when two clients read, modify and write a resource.",
     fix: "Compare and write atomically: in one transaction, in one conditional call to the system, or under a per-resource lock.",
     appliesTo: takesConditions("replace"),
@@ -20,7 +21,8 @@ export const preconditionRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-045",
-    title: "`apply` with `ifRevision: \"absent\"` only creates. If the resource exists, it rejects with `conflict`, includes the reference, and changes nothing.",
+    title:
+      '`apply` with `ifRevision: "absent"` only creates. If the resource exists, it rejects with `conflict`, includes the reference, and changes nothing.',
     why: "Leader election and name reservations depend on there being exactly one creator.",
     fix: "Use the system's create-if-absent operation, or check and write under a per-resource lock. A corrupt entry counts as existing.",
     appliesTo: takesConditions("create"),
@@ -28,7 +30,8 @@ export const preconditionRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-046",
-    title: "`ifRevision` is checked before bodies are compared: applying identical bytes with a stale revision is a `conflict`.",
+    title:
+      "`ifRevision` is checked before bodies are compared: applying identical bytes with a stale revision is a `conflict`.",
     why: "A caller must learn that its view is stale, even if it writes what is already stored.",
     fix: "Check `ifRevision` before the shortcut for identical bytes.",
     appliesTo: takesConditions("replace"),
@@ -36,7 +39,8 @@ export const preconditionRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-053",
-    title: "Of several concurrent applies with `ifRevision: \"absent\"`, exactly one creates the resource. The others reject with `conflict`.",
+    title:
+      'Of several concurrent applies with `ifRevision: "absent"`, exactly one creates the resource. The others reject with `conflict`.',
     why: "If two callers win the race, both believe that they own the resource.",
     fix: "Make the existence check and the write atomic, also between calls in the same process.",
     appliesTo: takesConditions("create"),
@@ -44,7 +48,8 @@ export const preconditionRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-054",
-    title: "When several clients increment a counter by reading it and writing it with `ifRevision`, no increment is lost.",
+    title:
+      "When several clients increment a counter by reading it and writing it with `ifRevision`, no increment is lost.",
     why: "A lost update can overdraw a quota or assign one address twice.",
     fix: "Hold the resource's lock or transaction from the `ifRevision` comparison until the write completes.",
     appliesTo: takesConditions("replace"),

@@ -15,7 +15,8 @@ import { bringsOwn, takesAnything } from "../takes-anything.ts";
 export const referenceRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-030",
-    title: "Distinct well-formed names of up to 253 code points never collide. This includes names with slashes, percent signs, different case, combining marks, reserved words and control characters.",
+    title:
+      "Distinct well-formed names of up to 253 code points never collide. This includes names with slashes, percent signs, different case, combining marks, reserved words and control characters.",
     why: "Names come from users and other systems. If two names collide, one resource is lost.",
     fix: "Encode names reversibly before using them in paths, keys or queries. Encode the escape character too, and hash long names.",
     appliesTo: (...setup) => takesAnything(setup, "native"),
@@ -23,7 +24,8 @@ export const referenceRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-031",
-    title: "Distinct well-formed namespaces of up to 253 code points never collide. `_cluster` is an ordinary namespace and does not mean cluster scope.",
+    title:
+      "Distinct well-formed namespaces of up to 253 code points never collide. `_cluster` is an ordinary namespace and does not mean cluster scope.",
     why: "If a namespace is confused with another one, or with no namespace, a resource becomes visible to the wrong tenant.",
     fix: "Store cluster-scoped resources under a key that no encoded namespace can produce.",
     appliesTo: (...setup) => takesAnything(setup, "native"),
@@ -31,7 +33,8 @@ export const referenceRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-032",
-    title: "Distinct well-formed kinds of up to 253 code points never collide. A kind that looks like an internal file, such as `_meta.json` or `_cluster`, is an ordinary kind.",
+    title:
+      "Distinct well-formed kinds of up to 253 code points never collide. A kind that looks like an internal file, such as `_meta.json` or `_cluster`, is an ordinary kind.",
     why: "A kind named like one of the store's internal files or tables would overwrite it.",
     fix: "Keep internal data under names that no encoded kind can produce.",
     appliesTo: (...setup) => takesAnything(setup, "native"),
@@ -47,7 +50,8 @@ export const referenceRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-034",
-    title: "`apply` rejects a manifest whose kind, name or namespace has a `..` segment with `invalid_reference`, mentions \"traversal\" in the message, and writes nothing.",
+    title:
+      '`apply` rejects a manifest whose kind, name or namespace has a `..` segment with `invalid_reference`, mentions "traversal" in the message, and writes nothing.',
     why: "An untrusted manifest with `..` in its name could be written outside the store.",
     fix: "Validate the reference after decoding the body and before building a path. The SDK's `checkReference` does this.",
     appliesTo: (...setup) => takesAnything(setup, "json") || bringsOwn(setup, "json"),
@@ -55,22 +59,25 @@ export const referenceRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-035",
-    title: "Every verb rejects a reference with an empty, overlong, ill-formed, traversing or NUL-containing field with `invalid_reference`, and names the field.",
+    title:
+      "Every verb rejects a reference with an empty, overlong, ill-formed, traversing or NUL-containing field with `invalid_reference`, and names the field.",
     why: "If only `apply` validates references, `get` and `delete` can read and remove data outside the store.",
     fix: "Call `checkReference` first in every verb that accepts a reference, kind or namespace.",
     check: invalidReferencesAreRefused,
   }),
   coreMust({
     id: "CORE-036",
-    title: "A manifest with an empty or null namespace has no namespace: the resource is cluster-scoped.",
-    why: "Templates write `namespace: \"\"` for cluster-scoped resources. Treating that as a name creates a second copy that no client finds.",
+    title:
+      "A manifest with an empty or null namespace has no namespace: the resource is cluster-scoped.",
+    why: 'Templates write `namespace: ""` for cluster-scoped resources. Treating that as a name creates a second copy that no client finds.',
     fix: "Treat an empty or null namespace as missing.",
     appliesTo: (...setup) => takesAnything(setup, "json"),
     check: emptyNamespaceIsNone,
   }),
   coreMust({
     id: "CORE-037",
-    title: "A manifest from an API group outside Kubernetes has the kind `Kind.group`, so equal kind names in different groups do not collide.",
+    title:
+      "A manifest from an API group outside Kubernetes has the kind `Kind.group`, so equal kind names in different groups do not collide.",
     why: "An Ingress in one API group is unrelated to an Ingress in another, and must not replace it.",
     fix: "Get the kind from the SDK's `manifestReference`, not from the manifest's `kind` field alone.",
     appliesTo: (...setup) => takesAnything(setup, "json"),

@@ -13,7 +13,8 @@ import { assertVerbsWork } from "./verbs-work.ts";
 export const sharingRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-016",
-    title: "A store with `durability: \"none\"` may lose resources when it is reopened, but every verb works and any remaining resource is intact.",
+    title:
+      'A store with `durability: "none"` may lose resources when it is reopened, but every verb works and any remaining resource is intact.',
     why: "Users of such a store expect to lose data. They do not expect half a manifest or a store that cannot be opened.",
     fix: "In `load`, drop entries that cannot be read completely, or always start empty.",
     appliesTo: ({ durability }) => durability === "none",
@@ -21,7 +22,8 @@ export const sharingRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-017",
-    title: "Opening an `exclusive` store that is already open fails with `locked`. After `close`, it can be opened again.",
+    title:
+      "Opening an `exclusive` store that is already open fails with `locked`. After `close`, it can be opened again.",
     why: "Two writers corrupt a store that was designed for one.",
     fix: "Acquire a lock from the system in `open`, such as a kernel lock or an exclusive transaction. Throw `locked` if it is held. Release it in `close` and when `open` fails.",
     appliesTo: ({ sharing }) => sharing === "exclusive",
@@ -29,15 +31,17 @@ export const sharingRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-018",
-    title: "A `shared` store can be opened twice, and each handle sees the other's writes: immediately if `reads` is `linearizable`, otherwise eventually.",
+    title:
+      "A `shared` store can be opened twice, and each handle sees the other's writes: immediately if `reads` is `linearizable`, otherwise eventually.",
     why: "Replicas share a store in order to see each other's writes. With stale caches they undo each other's work.",
-    fix: "Read from the system or follow its changes. Otherwise declare `sharing: \"exclusive\"` or `reads: \"read-your-writes\"`.",
+    fix: 'Read from the system or follow its changes. Otherwise declare `sharing: "exclusive"` or `reads: "read-your-writes"`.',
     appliesTo: ({ sharing }) => sharing === "shared",
     check: scriptedWith("reopen", join(), [chorus, 4]),
   }),
   coreMust({
     id: "CORE-020",
-    title: "With `externalWrites`, a handle's reads and watches show writes made through other handles, without any call to prompt it.",
+    title:
+      "With `externalWrites`, a handle's reads and watches show writes made through other handles, without any call to prompt it.",
     why: "A controller that misses other clients' changes acts on outdated state.",
     fix: "Feed the system's change notifications into reads and watches, or declare `externalWrites: false`.",
     // Where nobody else has a handle, the subject's `outside` is who writes: the profile `external` asks.
@@ -47,9 +51,10 @@ export const sharingRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-021",
-    title: "Opening a `private` store that is already open either fails with `locked` or creates a separate store. Neither handle sees, changes or loses the other's writes.",
+    title:
+      "Opening a `private` store that is already open either fails with `locked` or creates a separate store. Neither handle sees, changes or loses the other's writes.",
     why: "Two programs that use one unlocked directory silently overwrite each other's files.",
-    fix: "If handles use the same directory or table, take a lock in `open`, throw `new BackendError(\"locked\", …)` while it is held, and declare `sharing: \"exclusive\"`. If handles follow each other's writes, declare `shared`.",
+    fix: 'If handles use the same directory or table, take a lock in `open`, throw `new BackendError("locked", …)` while it is held, and declare `sharing: "exclusive"`. If handles follow each other\'s writes, declare `shared`.',
     appliesTo: ({ sharing, durability }, { reopen }) =>
       sharing === "private" && (reopen !== undefined || durability !== "none"),
     check: privateStoresAreApart,

@@ -33,7 +33,8 @@ import { assertVerbsWork } from "./verbs-work.ts";
 export const stateRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-009",
-    title: "While `close` is in progress, every verb rejects with `closed` and outcome `none`, and has no effect.",
+    title:
+      "While `close` is in progress, every verb rejects with `closed` and outcome `none`, and has no effect.",
     why: "Otherwise a write that starts during `close` is neither awaited nor rejected.",
     fix: "Set the state to `closing` in `close`, before its first `await`.",
     check: closingVerbsReject,
@@ -49,21 +50,24 @@ export const stateRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-111",
-    title: "`resourceCount`, `subscriberCount` and `diagnostics` work and agree before, during and after `close`. After `close` they count no watches.",
+    title:
+      "`resourceCount`, `subscriberCount` and `diagnostics` work and agree before, during and after `close`. After `close` they count no watches.",
     why: "Supervisors read these counts during shutdown.",
     fix: "Keep the counts in memory. Remove a watch when it ends, not when it is garbage-collected.",
     check: countsAnswerInEveryState,
   }),
   coreMust({
     id: "CORE-112",
-    title: "After a store is reopened, every verb works on the new handle and the old handle stays closed.",
+    title:
+      "After a store is reopened, every verb works on the new handle and the old handle stays closed.",
     why: "A closed handle that works again writes to a store that it no longer owns.",
     fix: "Keep the open or closed state in the handle, not in a connection or registry that handles share.",
     check: closedHandlesStayClosed,
   }),
   coreMust({
     id: "CORE-113",
-    title: "Opening or closing a second handle, or failing to open one, does not affect the first handle's verbs and watches.",
+    title:
+      "Opening or closing a second handle, or failing to open one, does not affect the first handle's verbs and watches.",
     why: "A second process must not disturb the one that is already using the store.",
     fix: "Check what a failed `open` cleans up (locks, temporary files), and look for shared resources without reference counts.",
     appliesTo: ({ sharing }) => sharing !== "private",

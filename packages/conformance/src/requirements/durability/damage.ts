@@ -28,7 +28,8 @@ const offers =
 export const durabilityDamageRequirements: readonly Requirement[] = [
   durabilityMust({
     id: "DUR-021",
-    title: "A stored resource that the system refuses to read, for example because of permissions, is reported as `corrupt`, not as missing. `apply` repairs it.",
+    title:
+      "A stored resource that the system refuses to read, for example because of permissions, is reported as `corrupt`, not as missing. `apply` repairs it.",
     why: "If EACCES is treated like ENOENT, one wrong `chmod` makes the store look empty and controllers refill it.",
     fix: "Treat only the system's own not-found result (ENOENT, no row) as missing.",
     check: scriptedWith("reopen", damage("apply", [getDamaged, listDamaged], "block")),
@@ -36,7 +37,8 @@ export const durabilityDamageRequirements: readonly Requirement[] = [
   }),
   durabilityMust({
     id: "DUR-022",
-    title: "If a store keeps checksums, a resource that was altered in storage is reported as `corrupt`, and none of its bytes are returned.",
+    title:
+      "If a store keeps checksums, a resource that was altered in storage is reported as `corrupt`, and none of its bytes are returned.",
     why: "A flipped bit in a number produces a manifest that still parses but that no client wrote.",
     fix: "Verify the checksum on every read, before using the bytes.",
     check: scriptedWith("reopen", damage("apply", [getDamaged, listDamaged], "alter")),
@@ -52,21 +54,24 @@ export const durabilityDamageRequirements: readonly Requirement[] = [
   }),
   durabilityMust({
     id: "DUR-012",
-    title: "A store with a corrupt resource still opens, and `get`, `apply` and `delete` work for all other resources.",
+    title:
+      "A store with a corrupt resource still opens, and `get`, `apply` and `delete` work for all other resources.",
     why: "One bad sector must not make a thousand resources unavailable.",
     fix: "In a Driver's `load`, add unreadable entries to `damaged` and continue. Fill in `known` with the kind, namespace (null for none) and name from the key or path. If `known` is incomplete, other resources count as possibly corrupt, and a write cannot repair the entry.",
     check: scriptedWith("damage", fill, damage("apply")),
   }),
   durabilityMust({
     id: "DUR-013",
-    title: "`get` of a corrupt resource rejects with `corrupt` and includes the reference. It never rejects with `not_found`.",
+    title:
+      "`get` of a corrupt resource rejects with `corrupt` and includes the reference. It never rejects with `not_found`.",
     why: "On `not_found`, a controller recreates the resource and overwrites data that could have been recovered.",
     fix: "Use `not_found` only for missing entries. Report every other read problem as `corrupt`, with the reference.",
     check: scriptedWith("damage", damage("apply", [getDamaged])),
   }),
   durabilityMust({
     id: "DUR-014",
-    title: "A list, watch or snapshot that would include a corrupt resource rejects with `corrupt` and names the resource. It never omits the resource silently.",
+    title:
+      "A list, watch or snapshot that would include a corrupt resource rejects with `corrupt` and names the resource. It never omits the resource silently.",
     why: "A controller deletes what a list omits, and a backup that omits a resource is incomplete.",
     fix: "Reject the whole call, and put the entry's name, path or key in the message.",
     check: scriptedWith("damage", damage("apply", [listDamaged])),
@@ -83,21 +88,24 @@ export const durabilityDamageRequirements: readonly Requirement[] = [
   },
   durabilityMust({
     id: "DUR-016",
-    title: "`diagnostics` counts corrupt resources in `counts.damaged`, and `resourceCount` counts only readable ones.",
+    title:
+      "`diagnostics` counts corrupt resources in `counts.damaged`, and `resourceCount` counts only readable ones.",
     why: "Operators should learn of corruption from metrics before a client hits it.",
     fix: "Count unreadable entries separately in `load`. Give each a complete `known`, so that a repair removes it from the count.",
     check: scriptedWith("damage", apply, damage("apply")),
   }),
   durabilityMust({
     id: "DUR-017",
-    title: "`apply` repairs a corrupt resource: afterwards the resource has the applied body and all reads work.",
+    title:
+      "`apply` repairs a corrupt resource: afterwards the resource has the applied body and all reads work.",
     why: "The manifest usually still exists in a repository, so applying it again is the natural repair.",
     fix: "Overwrite the entry without reading it first, and clear its corrupt state once the write succeeds.",
     check: scriptedWith("damage", damage("apply")),
   }),
   durabilityMust({
     id: "DUR-018",
-    title: "`apply` with `ifRevision: \"absent\"` on a corrupt resource rejects with `conflict`, because the resource exists.",
+    title:
+      '`apply` with `ifRevision: "absent"` on a corrupt resource rejects with `conflict`, because the resource exists.',
     why: "Clients use create-only writes to be sure that they overwrite nothing.",
     fix: "Treat a corrupt entry as existing when you check preconditions.",
     check: scriptedWith("damage", damage("apply", [createDamaged])),
@@ -112,7 +120,8 @@ export const durabilityDamageRequirements: readonly Requirement[] = [
   }),
   durabilityMust({
     id: "DUR-020",
-    title: "A restore repairs all corrupt resources, including those that are not in the snapshot. Afterwards the store matches the snapshot and all reads work.",
+    title:
+      "A restore repairs all corrupt resources, including those that are not in the snapshot. Afterwards the store matches the snapshot and all reads work.",
     why: "Backups are restored when corruption is widespread.",
     fix: "Treat corrupt entries like others in a restore: overwrite those in the snapshot and remove the rest.",
     check: scriptedWith("damage", apply, damage("restore")),

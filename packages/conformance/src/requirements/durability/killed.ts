@@ -14,14 +14,16 @@ import { afterWrite, assertState, type State, stateOf, type Write } from "./stor
 export const durabilityKilledRequirements: readonly Requirement[] = [
   durabilityMust({
     id: "DUR-001",
-    title: "If the process is killed while several clients write, every acknowledged write is present after a reopen. In addition, at most one in-flight write per client is present.",
+    title:
+      "If the process is killed while several clients write, every acknowledged write is present after a reopen. In addition, at most one in-flight write per client is present.",
     why: "Writers share queues, batches and flushes, so one client's write can be acknowledged while it still waits for another's flush.",
     fix: "Resolve each write only when its own batch has reached the system. Check writes that arrive during a flush.",
     check: writersAreKilled,
   }),
   durabilityMust({
     id: "DUR-002",
-    title: "After its process is killed, a store can be opened and every verb works. No lock of the dead process blocks it.",
+    title:
+      "After its process is killed, a store can be opened and every verb works. No lock of the dead process blocks it.",
     why: "A service must restart after a crash without an operator removing a stale lock.",
     fix: "Use a lock that the kernel or the system releases when the process or its connection ends. A lock file or a key with an expiry time is not enough.",
     check: killedStoresOpen,

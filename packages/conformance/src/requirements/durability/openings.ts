@@ -25,7 +25,8 @@ const hasSteps: NonNullable<Requirement["appliesTo"]> = (_, { steps }) => steps 
 export const durabilityOpeningRequirements: readonly Requirement[] = [
   durabilityMust({
     id: "DUR-005",
-    title: "What a store shows after recovering from a crash, and every write that it acknowledges afterwards, survives the next crash. Older data does not reappear.",
+    title:
+      "What a store shows after recovering from a crash, and every write that it acknowledges afterwards, survives the next crash. Older data does not reappear.",
     why: "Crashes often repeat, and replaying a journal twice restores data that has since been replaced.",
     fix: "Durably clear a journal or intent record after applying it and before the next write.",
     check: scriptedWith(
@@ -37,7 +38,8 @@ export const durabilityOpeningRequirements: readonly Requirement[] = [
   }),
   durabilityMust({
     id: "DUR-009",
-    title: "A crash at any step of creating a store leaves a store that opens, is empty and accepts writes.",
+    title:
+      "A crash at any step of creating a store leaves a store that opens, is empty and accepts writes.",
     why: "A half-created store can be neither opened nor created again, because its directory is no longer empty.",
     fix: "Write the store's marker file under a temporary name, and rename it into place as the last step.",
     check: newStoresEndAnywhere,
@@ -45,7 +47,8 @@ export const durabilityOpeningRequirements: readonly Requirement[] = [
   }),
   durabilityMust({
     id: "DUR-010",
-    title: "A crash at any step of recovery from an earlier crash loses nothing: acknowledged writes are present, and the in-flight write is either complete or absent.",
+    title:
+      "A crash at any step of recovery from an earlier crash loses nothing: acknowledged writes are present, and the in-flight write is either complete or absent.",
     why: "A machine in a reboot loop interrupts recovery again and again.",
     fix: "Make every recovery step idempotent, and remove the journal last.",
     check: recoveriesEndAnywhere,

@@ -36,14 +36,16 @@ import {
 export const durabilitySequenceRequirements: readonly Requirement[] = [
   durabilityMust({
     id: "DUR-008",
-    title: "After a crash at any point in any sequence of up to three applies, deletes and restores, every acknowledged write is present. The in-flight write is either complete or absent (per resource, for a resumable restore), and can be repeated.",
+    title:
+      "After a crash at any point in any sequence of up to three applies, deletes and restores, every acknowledged write is present. The in-flight write is either complete or absent (per resource, for a resumable restore), and can be repeated.",
     why: "Each step of a write leaves a different state in storage, and recovery often overlooks one of them.",
     fix: "Make one step the commit point. Recovery discards everything before it and repeats everything after it.",
     check: (context) => endEverySequence(context, "crash", 3),
   }),
   durabilityMust({
     id: "DUR-011",
-    title: "With `durability: \"power-loss\"`, after a power loss at any point in a short sequence of applies, deletes and restores, every acknowledged write is present. The in-flight write is either complete or absent, and can be repeated.",
+    title:
+      'With `durability: "power-loss"`, after a power loss at any point in a short sequence of applies, deletes and restores, every acknowledged write is present. The in-flight write is either complete or absent, and can be repeated.',
     why: "After a power loss, a rename can be on disk while the renamed file's contents are not.",
     fix: "Sync the file, then rename it, then sync the directory.",
     // Twice at each moment, for luck: three writes are for the full size.
@@ -52,7 +54,8 @@ export const durabilitySequenceRequirements: readonly Requirement[] = [
   }),
   durabilityMust({
     id: "DUR-003",
-    title: "A crash during a write leaves the complete old body or the complete new body, however large it is.",
+    title:
+      "A crash during a write leaves the complete old body or the complete new body, however large it is.",
     why: "Bodies larger than a page, chunk or row use a separate code path that is rarely tested.",
     fix: "Store the parts first, then make them visible with one final write.",
     check: endLargeWrites,
@@ -67,14 +70,16 @@ export const durabilitySequenceRequirements: readonly Requirement[] = [
   }),
   durabilityMust({
     id: "DUR-006",
-    title: "After a crash, no earlier revision of a resource is issued again, and none is accepted once the resource has changed.",
+    title:
+      "After a crash, no earlier revision of a resource is issued again, and none is accepted once the resource has changed.",
     why: "A counter that is saved only at `close` restarts from an old value, so a client's stale revision matches a newer change.",
     fix: "Persist the counter with each write, or add a new random component to revisions each time the store opens.",
     check: scriptedWith("crash", [climb, 3], kill, [climb, 3], fall, kill, [climb, 3]),
   }),
   durabilityMust({
     id: "DUR-007",
-    title: "A watch resumed from a cursor issued before a crash delivers the missed changes, or a `reset` and the current state. It never leaves a gap.",
+    title:
+      "A watch resumed from a cursor issued before a crash delivers the missed changes, or a `reset` and the current state. It never leaves a gap.",
     why: "A controller resumes from its saved cursor without knowing that the store crashed.",
     fix: "Put an identifier of the current run in every cursor, and answer other runs' cursors with a `reset`.",
     check: scriptedWith("crash", climb, mark, [load, 4], kill, [climb, 8], [resume, 2]),

@@ -36,7 +36,8 @@ import type { Requirement } from "../requirement.ts";
 export const externalWriteRequirements: readonly Requirement[] = [
   externalMust({
     id: "EXT-008",
-    title: "A conditional write rejects with `conflict` and changes nothing if another client has since replaced (even with the same bytes), removed or created the resource, whether or not the handle has seen that change. A delete of a removed resource may reject with `not_found`. A write with the new revision succeeds.",
+    title:
+      "A conditional write rejects with `conflict` and changes nothing if another client has since replaced (even with the same bytes), removed or created the resource, whether or not the handle has seen that change. A delete of a removed resource may reject with `not_found`. A write with the new revision succeeds.",
     why: "Preconditions exist for competing writers. Checking only the handle's cache lets a stale writer win.",
     fix: "Compare in the system, in the same operation that writes: a transaction condition, a `resourceVersion` or a check-and-set index.",
     check: scriptedWith("outside", contend),
@@ -44,14 +45,16 @@ export const externalWriteRequirements: readonly Requirement[] = [
   }),
   externalMust({
     id: "EXT-009",
-    title: "The results of `apply` and `delete` (`created`, `replaced`, `unchanged`, `not_found`) reflect other clients' writes: immediately if `reads` is `linearizable`, otherwise eventually.",
+    title:
+      "The results of `apply` and `delete` (`created`, `replaced`, `unchanged`, `not_found`) reflect other clients' writes: immediately if `reads` is `linearizable`, otherwise eventually.",
     why: "A caller that receives `unchanged` believes that its manifest is in effect.",
     fix: "Check the system before rejecting a write or reporting it as unchanged. Make the write conditional on the state that you checked.",
     check: scriptedWith("outside", meet),
   }),
   externalMust({
     id: "EXT-010",
-    title: "Once a handle's write is acknowledged, no later read or event shows an older change by another client.",
+    title:
+      "Once a handle's write is acknowledged, no later read or event shows an older change by another client.",
     why: "Otherwise a reader ends up with the state from before a write that succeeded.",
     fix: "Apply changes only in the system's order, and resolve a write when its own change arrives in the stream.",
     check: scriptedWith("outside", follow, [overtake, 8], stall, [overtake, 8], linger),
@@ -59,7 +62,8 @@ export const externalWriteRequirements: readonly Requirement[] = [
   }),
   externalMust({
     id: "EXT-011",
-    title: "A restore also replaces what other clients wrote. Their writes during the restore may or may not remain. A watch receives a `reset` and ends up with the state that `list` returns.",
+    title:
+      "A restore also replaces what other clients wrote. Their writes during the restore may or may not remain. A watch receives a `reset` and ends up with the state that `list` returns.",
     why: "A restore that keeps other clients' additions produces a state that was never backed up.",
     fix: "Compare the snapshot with the system's current contents, not with what the handle loaded when it opened.",
     check: scriptedWith("outside", follow, [outside, 6], [restore, 3], [intrude, 6], [outside, 3]),
@@ -70,14 +74,16 @@ export const externalWriteRequirements: readonly Requirement[] = [
   }),
   externalMust({
     id: "EXT-001",
-    title: "`get`, `list` and `resourceCount` show what other clients create, replace and remove: immediately if `reads` is `linearizable`, otherwise eventually.",
+    title:
+      "`get`, `list` and `resourceCount` show what other clients create, replace and remove: immediately if `reads` is `linearizable`, otherwise eventually.",
     why: "A controller that sees only its own writes works against every other client.",
     fix: "Follow the system's changes. For linearizable reads, get the system's current position before each read and wait for it (a Driver's `sync`).",
     check: scriptedWith("outside", ...times(3, [outside, 8])),
   }),
   externalMust({
     id: "EXT-002",
-    title: "A resource that another client changes or recreates gets a revision that it never had. `get`, `list` and watches all show that revision.",
+    title:
+      "A resource that another client changes or recreates gets a revision that it never had. `get`, `list` and watches all show that revision.",
     why: "If the revision stays or repeats, a client can overwrite a change that it never saw.",
     fix: "Use the system's own version, such as a modify index or resourceVersion. A per-resource counter restarts when the resource is recreated.",
     check: scriptedWith("outside", follow, ...times(3, [outside, 12]), undo),
@@ -85,7 +91,8 @@ export const externalWriteRequirements: readonly Requirement[] = [
   }),
   externalMust({
     id: "EXT-003",
-    title: "A snapshot includes other clients' writes, and restoring it into another store reproduces them.",
+    title:
+      "A snapshot includes other clients' writes, and restoring it into another store reproduces them.",
     why: "A backup that omits other clients' writes loses them.",
     fix: "Build the snapshot from the state that reads show, not from this handle's own writes.",
     check: scriptedWith("outside", snapshot, [outside, 6], snapshot, move),
@@ -93,7 +100,8 @@ export const externalWriteRequirements: readonly Requirement[] = [
   }),
   externalMust({
     id: "EXT-004",
-    title: "Watches deliver other clients' creates, replaces and deletes as `added`, `modified` and `deleted`, with the body. `deleted` has the last body and revision.",
+    title:
+      "Watches deliver other clients' creates, replaces and deletes as `added`, `modified` and `deleted`, with the body. `deleted` has the last body and revision.",
     why: "A controller cannot react to changes that it is not told about.",
     fix: "Choose `added` or `modified` from the previous state. Keep the last body for `deleted`, because many systems report only the name.",
     check: scriptedWith("outside", fill, follow, ...times(2, [outside, 12])),
@@ -101,7 +109,8 @@ export const externalWriteRequirements: readonly Requirement[] = [
   }),
   externalMust({
     id: "EXT-005",
-    title: "While the handle and other clients write different resources, a watch delivers one event per write, and its reader ends up with the state that `list` returns.",
+    title:
+      "While the handle and other clients write different resources, a watch delivers one event per write, and its reader ends up with the state that `list` returns.",
     why: "If an event is lost under load, the reader stays wrong until that resource changes again.",
     fix: "Feed watches from one change stream that includes the handle's own writes. A change emitted by both the write and the stream arrives twice.",
     check: scriptedWith("outside", calm, follow, ...times(2, [alongside, 15])),
@@ -109,7 +118,8 @@ export const externalWriteRequirements: readonly Requirement[] = [
   }),
   externalMust({
     id: "EXT-006",
-    title: "Other clients' changes reach only the watches on their kind and namespace, in the format that each watch requested.",
+    title:
+      "Other clients' changes reach only the watches on their kind and namespace, in the format that each watch requested.",
     why: "Otherwise a watch on one tenant's namespace shows another tenant's resources.",
     fix: "Apply the same filtering and translation to external changes as to the handle's own writes.",
     check: scriptedWith("outside", [follow, 3], [flood, 8], [outside, 12]),
@@ -117,7 +127,8 @@ export const externalWriteRequirements: readonly Requirement[] = [
   }),
   externalMust({
     id: "EXT-007",
-    title: "A watch resumed from the cursor of a list or event delivers other clients' changes after that cursor, and none from before it.",
+    title:
+      "A watch resumed from the cursor of a list or event delivers other clients' changes after that cursor, and none from before it.",
     why: "A reader that resumes after a pause must see what other clients did during the pause.",
     fix: "Put all changes in one ordered history and derive cursors from it. Send a `reset` if that part of the history is gone.",
     check: scriptedWith(
@@ -137,7 +148,8 @@ export const externalWriteRequirements: readonly Requirement[] = [
     id: "EXT-012",
     level: "MUST",
     profile: "external",
-    title: "With `externalWrites: false`, the reads and watches of an open store show only its own writes, whatever other clients do to the system.",
+    title:
+      "With `externalWrites: false`, the reads and watches of an open store show only its own writes, whatever other clients do to the system.",
     why: "If reads show changes that watches do not deliver, callers get two different views of the store.",
     fix: "Serve reads and watches from the same state, or follow the system and declare `externalWrites`.",
     appliesTo: ({ externalWrites, verbs }, subject) =>

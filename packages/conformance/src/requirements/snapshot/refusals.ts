@@ -25,7 +25,8 @@ import { restores } from "../../fixtures/snapshot-claims.ts";
 export const snapshotRefusalRequirements: readonly Requirement[] = [
   snapshotMust({
     id: "SNAP-008",
-    title: "A restore rejects bytes that are not a snapshot (empty, truncated, with trailing data, of the wrong shape, or tagged) with `corrupt` and outcome `none`. Nothing changes and no event is sent.",
+    title:
+      "A restore rejects bytes that are not a snapshot (empty, truncated, with trailing data, of the wrong shape, or tagged) with `corrupt` and outcome `none`. Nothing changes and no event is sent.",
     why: "Restoring a truncated download must not leave the store empty or half restored.",
     fix: "Decode and validate the whole snapshot before the first change.",
     appliesTo: restores,
@@ -33,7 +34,8 @@ export const snapshotRefusalRequirements: readonly Requirement[] = [
   }),
   snapshotMust({
     id: "SNAP-009",
-    title: "A snapshot with one invalid entry (a duplicate reference, a mismatched or unreadable envelope, a path traversal) is rejected as a whole, and the error names the entry.",
+    title:
+      "A snapshot with one invalid entry (a duplicate reference, a mismatched or unreadable envelope, a path traversal) is rejected as a whole, and the error names the entry.",
     why: "Replacing a complete store with part of a backup loses data.",
     fix: "Before writing anything, validate each entry's reference and envelope, and check for duplicates.",
     appliesTo: restores,
@@ -41,7 +43,8 @@ export const snapshotRefusalRequirements: readonly Requirement[] = [
   }),
   snapshotMust({
     id: "SNAP-010",
-    title: "If a snapshot has a few invalid entries, the error names all of them, not only the first.",
+    title:
+      "If a snapshot has a few invalid entries, the error names all of them, not only the first.",
     why: "A person who repairs a snapshot needs to see all of its problems at once.",
     fix: "Collect the invalid entries, and name up to ten in the message.",
     appliesTo: restores,
@@ -49,7 +52,8 @@ export const snapshotRefusalRequirements: readonly Requirement[] = [
   }),
   snapshotMust({
     id: "SNAP-021",
-    title: "A snapshot with an entry in an undeclared format is rejected as a whole with `unsupported_format`.",
+    title:
+      "A snapshot with an entry in an undeclared format is rejected as a whole with `unsupported_format`.",
     why: "The store would contain a resource that no client can read or write.",
     fix: "Check each envelope's format against `capabilities.formats` before writing anything.",
     appliesTo: restores,
@@ -57,7 +61,8 @@ export const snapshotRefusalRequirements: readonly Requirement[] = [
   }),
   snapshotMust({
     id: "SNAP-022",
-    title: "A snapshot with a payload larger than `maxBodyBytes` is rejected as a whole with `too_large`.",
+    title:
+      "A snapshot with a payload larger than `maxBodyBytes` is rejected as a whole with `too_large`.",
     why: "A restore must not bypass the limit that `apply` enforces.",
     fix: "Check the payload length of every entry. Use the kind's own limit if it has one.",
     appliesTo: (...setup) =>
@@ -67,7 +72,8 @@ export const snapshotRefusalRequirements: readonly Requirement[] = [
   }),
   snapshotMust({
     id: "SNAP-023",
-    title: "A restore promptly rejects malicious input (huge declared lengths, deep nesting, reserved or unterminated values) with `corrupt`, wherever it appears in the snapshot.",
+    title:
+      "A restore promptly rejects malicious input (huge declared lengths, deep nesting, reserved or unterminated values) with `corrupt`, wherever it appears in the snapshot.",
     why: "A few untrusted bytes must not exhaust the process's memory or CPU time.",
     fix: "Decode with the SDK's reader. Or compare declared lengths with the remaining input, and limit the nesting depth.",
     appliesTo: restores,

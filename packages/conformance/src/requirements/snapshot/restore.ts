@@ -37,7 +37,8 @@ import { bringsOwn } from "../takes-anything.ts";
 export const snapshotRestoreRequirements: readonly Requirement[] = [
   snapshotMust({
     id: "SNAP-004",
-    title: "Restoring a snapshot into another store gives that store the same resources and the same snapshot.",
+    title:
+      "Restoring a snapshot into another store gives that store the same resources and the same snapshot.",
     why: "Snapshots are how a store is moved.",
     fix: "Restore the envelopes unchanged, including their formats.",
     appliesTo: doesBoth,
@@ -45,7 +46,8 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
   }),
   snapshotMust({
     id: "SNAP-005",
-    title: "A restore replaces the whole store: resources in the snapshot are written, and all others are removed.",
+    title:
+      "A restore replaces the whole store: resources in the snapshot are written, and all others are removed.",
     why: "After a rollback, resources created since the snapshot must not keep running.",
     fix: "Remove resources that are not in the snapshot. A loop of `apply` calls only merges.",
     appliesTo: restores,
@@ -61,7 +63,8 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
   }),
   snapshotMust({
     id: "SNAP-011",
-    title: "A resource changed by a restore gets a revision that it never had. Conditional writes with its earlier revisions reject with `conflict`.",
+    title:
+      "A resource changed by a restore gets a revision that it never had. Conditional writes with its earlier revisions reject with `conflict`.",
     why: "A client that read before the restore could overwrite the restored content.",
     fix: "Issue new revisions during a restore. Do not take them from the snapshot or reset the counter.",
     appliesTo: restores,
@@ -69,7 +72,8 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
   }),
   snapshotMust({
     id: "SNAP-012",
-    title: "The bytes that `snapshot` returns belong to the caller, and `restore` copies its input. Overwriting either buffer does not affect the store.",
+    title:
+      "The bytes that `snapshot` returns belong to the caller, and `restore` copies its input. Overwriting either buffer does not affect the store.",
     why: "Callers stream, encrypt and reuse these buffers.",
     fix: "Return a copy from `snapshot`. In `restore`, copy the input before the first `await`.",
     appliesTo: doesBoth,
@@ -77,7 +81,8 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
   }),
   snapshotMust({
     id: "SNAP-014",
-    title: "After a restore and a reopen, a durable store has exactly the restored resources. Resources from earlier runs do not reappear.",
+    title:
+      "After a restore and a reopen, a durable store has exactly the restored resources. Resources from earlier runs do not reappear.",
     why: "A restore that only changes memory is undone by the next restart.",
     fix: "Persist restored and removed resources in the same way as `apply` and `delete`.",
     appliesTo: (capabilities) => restores(capabilities) && capabilities.durability !== "none",
@@ -85,7 +90,8 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
   }),
   snapshotMust({
     id: "SNAP-016",
-    title: "Every sample manifest reads the same after it is moved to another store through a snapshot.",
+    title:
+      "Every sample manifest reads the same after it is moved to another store through a snapshot.",
     why: "Real manifests must survive a migration.",
     fix: "Compare the sample named in the failure in both stores.",
     appliesTo: doesBoth,
@@ -101,7 +107,8 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
   }),
   snapshotMust({
     id: "SNAP-020",
-    title: "A snapshot preserves each manifest's format, even if the body would also parse in another format.",
+    title:
+      "A snapshot preserves each manifest's format, even if the body would also parse in another format.",
     why: "JSON is valid YAML, so detecting the format after a restore can change it.",
     fix: "Keep the envelope's `format` key.",
     appliesTo: (...setup) => doesBoth(setup[0]) && new Fixtures(...setup).takes("yaml"),
@@ -117,7 +124,8 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
   }),
   snapshotMust({
     id: "SNAP-002",
-    title: "A snapshot is a deterministically encoded CBOR array of `[ref, envelope]`, ordered by kind, namespace (cluster-scoped first) and name, comparing UTF-8 bytes. Each envelope is what `get` returns as `native`.",
+    title:
+      "A snapshot is a deterministically encoded CBOR array of `[ref, envelope]`, ordered by kind, namespace (cluster-scoped first) and name, comparing UTF-8 bytes. Each envelope is what `get` returns as `native`.",
     why: "Snapshots are compared by hash across backends and implementations, which requires one encoding and one order.",
     fix: "Use the SDK's `encodeSnapshot`, which also sorts. CBOR libraries are rarely deterministic by default.",
     appliesTo: snapshots,
@@ -125,7 +133,8 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
   }),
   snapshotMust({
     id: "SNAP-003",
-    title: "Stores with the same resources produce identical snapshot bytes, regardless of their history.",
+    title:
+      "Stores with the same resources produce identical snapshot bytes, regardless of their history.",
     why: "Replicas compare snapshots to prove that they agree.",
     fix: "Keep revisions, timestamps and insertion order out of the snapshot.",
     appliesTo: snapshots,
@@ -133,9 +142,10 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
   }),
   snapshotMust({
     id: "SNAP-013",
-    title: "With `restore: \"atomic\"`, a crash during a restore leaves the complete old state or the complete new state. Once the restore has resolved, it leaves the new state.",
+    title:
+      'With `restore: "atomic"`, a crash during a restore leaves the complete old state or the complete new state. Once the restore has resolved, it leaves the new state.',
     why: "A machine that crashes during a rollback must not restart with a mixture of two states.",
-    fix: "Write the new state separately and switch to it in one step, such as a transaction or a rename. Or declare `restore: \"resumable\"`.",
+    fix: 'Write the new state separately and switch to it in one step, such as a transaction or a rename. Or declare `restore: "resumable"`.',
     appliesTo: (capabilities) =>
       restores(capabilities) &&
       capabilities.restore === "atomic" &&
@@ -144,15 +154,17 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
   }),
   snapshotMust({
     id: "SNAP-018",
-    title: "With `restore: \"atomic\"`, reads during a restore see the complete old state or the complete new state.",
+    title:
+      'With `restore: "atomic"`, reads during a restore see the complete old state or the complete new state.',
     why: "A controller that lists a half-restored store deletes objects that only appear to be unneeded.",
-    fix: "Switch reads to the new state in one step after everything is written, or declare `restore: \"resumable\"`.",
+    fix: 'Switch reads to the new state in one step after everything is written, or declare `restore: "resumable"`.',
     appliesTo: (capabilities) => restores(capabilities) && capabilities.restore === "atomic",
     check: scripted(fill, [restore, 20], [restore, 6]),
   }),
   snapshotMust({
     id: "SNAP-015",
-    title: "A write called during a restore takes effect entirely before or after the restore, and its result is consistent with that order.",
+    title:
+      "A write called during a restore takes effect entirely before or after the restore, and its result is consistent with that order.",
     why: "Otherwise the restore can discard a write that was acknowledged as coming after it.",
     fix: "Make a restore exclude writes: earlier writes finish first, and later writes wait.",
     appliesTo: restores,
@@ -160,9 +172,10 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
   }),
   snapshotMust({
     id: "SNAP-017",
-    title: "A snapshot taken during writes shows a single point in time: for the whole store with `snapshot: \"consistent\"`, and for each kind with `\"per-kind\"`.",
+    title:
+      'A snapshot taken during writes shows a single point in time: for the whole store with `snapshot: "consistent"`, and for each kind with `"per-kind"`.',
     why: "A backup that mixes two points in time can refer to resources that it does not contain.",
-    fix: "Take the snapshot from an immutable view or in one read transaction, or declare `snapshot: \"per-kind\"`.",
+    fix: 'Take the snapshot from an immutable view or in one read transaction, or declare `snapshot: "per-kind"`.',
     appliesTo: (...setup) => snapshots(setup[0]) && (setup[0].kinds === "any" || bringsOwn(setup)),
     check: scripted(fill, ...times(2, [beside("snapshot"), 4])),
   }),

@@ -13,7 +13,8 @@ import { restores } from "../../fixtures/snapshot-claims.ts";
 export const snapshotSpellingRequirements: readonly Requirement[] = [
   snapshotMust({
     id: "SNAP-007",
-    title: "A restore accepts every well-formed CBOR encoding (bytes as integer arrays, indefinite or oversized lengths, tag 64 on bytes, an empty string for no namespace) and ignores unknown keys. Envelopes are preserved byte for byte.",
+    title:
+      "A restore accepts every well-formed CBOR encoding (bytes as integer arrays, indefinite or oversized lengths, tag 64 on bytes, an empty string for no namespace) and ignores unknown keys. Envelopes are preserved byte for byte.",
     why: "The Rust implementation and older writers encode the same content differently, and their checksums cover the bytes.",
     fix: "Use the SDK's `decodeSnapshot`, and do not re-encode envelopes.",
     appliesTo: restores,

@@ -13,14 +13,16 @@ import type { Requirement } from "../requirement.ts";
 export const watchEndingRequirements: readonly Requirement[] = [
   watchMust({
     id: "WATCH-022",
-    title: "Closing a watch ends its iteration permanently, even while `next` is pending. Closing it again has no effect.",
+    title:
+      "Closing a watch ends its iteration permanently, even while `next` is pending. Closing it again has no effect.",
     why: "A `for await` loop that never ends leaks its task and its memory.",
     fix: "On close, resolve the pending `next()` with `done`, and return `done` from then on.",
     check: closeEndsTheIteration,
   }),
   watchMust({
     id: "WATCH-023",
-    title: "Aborting a watch's signal ends its iteration. If the signal is already aborted, `watch` rejects with `aborted`.",
+    title:
+      "Aborting a watch's signal ends its iteration. If the signal is already aborted, `watch` rejects with `aborted`.",
     why: "Callers stop work with signals. Ignoring the signal leaks the watch.",
     fix: "Check `signal.aborted` before opening. Listen for `abort`, and remove the listener when the watch ends.",
     check: abortEndsTheIteration,
@@ -41,14 +43,16 @@ export const watchEndingRequirements: readonly Requirement[] = [
   }),
   watchMust({
     id: "WATCH-026",
-    title: "`subscriberCount` is the number of open watches. It decreases when a watch is closed or aborted, or when its loop is left.",
+    title:
+      "`subscriberCount` is the number of open watches. It decreases when a watch is closed or aborted, or when its loop is left.",
     why: "Operators use this count to find leaked watches.",
     fix: "Return the size of the set of open watches, and remove a watch however it ends.",
     check: subscribersAreCounted,
   }),
   watchMust({
     id: "WATCH-036",
-    title: "When a store fails, the iteration of every watch rejects with `unavailable`, and `subscriberCount` drops to 0.",
+    title:
+      "When a store fails, the iteration of every watch rejects with `unavailable`, and `subscriberCount` drops to 0.",
     why: "Otherwise a reader waits forever and assumes that nothing has changed.",
     fix: "Reject the pending `next()` of every watch with the failure, and remove the watches from the count.",
     check: failureRejectsEveryWatch,
@@ -56,7 +60,8 @@ export const watchEndingRequirements: readonly Requirement[] = [
   }),
   watchMust({
     id: "WATCH-037",
-    title: "Calling `return` on a watch's iterator closes the watch immediately and ends a pending `next`.",
+    title:
+      "Calling `return` on a watch's iterator closes the watch immediately and ends a pending `next`.",
     why: "A stream calls `return` when it is destroyed, usually while waiting for an event. The watch would stay open until the next event.",
     fix: "Do not use an async generator as the iterator, because its `return` waits for the pending `next()`. Write an iterator object whose `return` closes the watch.",
     check: returnEndsAWaitingNext,

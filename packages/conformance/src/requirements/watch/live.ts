@@ -48,7 +48,8 @@ const resumes = (claims: Capabilities): boolean => claims.resume;
 export const watchLiveRequirements: readonly Requirement[] = [
   watchMust({
     id: "WATCH-003",
-    title: "A create, a replace and a delete are delivered as `added`, `modified` and `deleted`, with the write's reference, body and revision.",
+    title:
+      "A create, a replace and a delete are delivered as `added`, `modified` and `deleted`, with the write's reference, body and revision.",
     why: "Readers act on the event type. A wrong type makes them create what exists or keep what was deleted.",
     fix: "Derive the type from what was stored before the write. Use the body and revision of the write itself.",
     check: scripted(calm, follow, back, fill),
@@ -90,14 +91,16 @@ export const watchLiveRequirements: readonly Requirement[] = [
   }),
   watchMust({
     id: "WATCH-033",
-    title: "A resource that is deleted and recreated is delivered as `deleted` and then `added`, with a new revision.",
+    title:
+      "A resource that is deleted and recreated is delivered as `deleted` and then `added`, with a new revision.",
     why: "A recreated resource is a different object, with its own owner, address and history.",
     fix: "Do not merge queued events by reference, and issue a new revision for each creation.",
     check: scripted(calm, follow, climb, fall, climb),
   }),
   watchMust({
     id: "WATCH-001",
-    title: "A watch first delivers the current state as `added` events in list order, followed by a bookmark.",
+    title:
+      "A watch first delivers the current state as `added` events in list order, followed by a bookmark.",
     why: "A reader builds its copy from the initial state, and starts work when the bookmark says that the copy is complete.",
     fix: "Read the state and subscribe to changes atomically. Deliver the state in list order, then the bookmark.",
     check: scripted(calm, fill, [load, 12], follow),
@@ -111,21 +114,24 @@ export const watchLiveRequirements: readonly Requirement[] = [
   }),
   watchMust({
     id: "WATCH-011",
-    title: "There is no gap and no duplicate between the initial state and the live events, even if writes are in flight when the watch opens.",
+    title:
+      "There is no gap and no duplicate between the initial state and the live events, even if writes are in flight when the watch opens.",
     why: "A gap is a change that is never processed. A duplicate is processed twice.",
     fix: "Read the state and subscribe in one synchronous step. Or subscribe first, and drop events that the state already includes.",
     check: scripted(calm, fill, [beside("watch"), 3]),
   }),
   watchMust({
     id: "WATCH-027",
-    title: "The bodies that a watch delivers belong to the reader: overwriting one affects neither the store nor other watches.",
+    title:
+      "The bodies that a watch delivers belong to the reader: overwriting one affects neither the store nor other watches.",
     why: "A reader that modifies a body in place would change what every other reader sees.",
     fix: "Copy the body for each event and each watch.",
     check: scripted(fill, overwrite, [follow, 4], [follow, 4], shorten, [unload, 3]),
   }),
   watchMust({
     id: "WATCH-028",
-    title: "Once an event has been delivered, `get` returns the state in that event or a newer one.",
+    title:
+      "Once an event has been delivered, `get` returns the state in that event or a newer one.",
     why: "Controllers read a resource when they are notified of it. If they see the old state, they undo the change.",
     fix: "Update the state that serves reads before you notify watches.",
     check: scripted(calm, follow, [climb, 10], fall),
@@ -133,7 +139,8 @@ export const watchLiveRequirements: readonly Requirement[] = [
   }),
   watchMust({
     id: "WATCH-030",
-    title: "In a durable store, an event is delivered only after its change would survive a crash of the process.",
+    title:
+      "In a durable store, an event is delivered only after its change would survive a crash of the process.",
     why: "Otherwise a reader acts on a change that a restart undoes.",
     fix: "Notify watches once the write is as durable as declared, not while it is buffered.",
     check: scriptedWith("crash", announce),
@@ -141,7 +148,8 @@ export const watchLiveRequirements: readonly Requirement[] = [
   }),
   watchMust({
     id: "WATCH-007",
-    title: "Event bodies are in the format that the watch requested: in the initial state, in live events and in `deleted` events.",
+    title:
+      "Event bodies are in the format that the watch requested: in the initial state, in live events and in `deleted` events.",
     why: "A reader that requests JSON parses every event as JSON.",
     fix: "Render all events with one function. `deleted` events are the most often forgotten.",
     check: scripted(everyFormat("watches"), translate),
@@ -149,7 +157,8 @@ export const watchLiveRequirements: readonly Requirement[] = [
   }),
   watchMust({
     id: "WATCH-008",
-    title: "A resource that cannot be translated to the watch's format is delivered in its own format, with `format` set accordingly.",
+    title:
+      "A resource that cannot be translated to the watch's format is delivered in its own format, with `format` set accordingly.",
     why: "Dropping an event that cannot be translated leaves a gap.",
     fix: "Fall back to the stored format, and set the resource's `format` to it.",
     check: scripted(everyFormat("watches")),
@@ -157,21 +166,24 @@ export const watchLiveRequirements: readonly Requirement[] = [
   }),
   watchMust({
     id: "WATCH-009",
-    title: "A watch on a kind and namespace delivers nothing from other kinds or namespaces, however similar the names are.",
+    title:
+      "A watch on a kind and namespace delivers nothing from other kinds or namespaces, however similar the names are.",
     why: "A watch for one tenant must not show another tenant's resources.",
     fix: "Compare the kind and the namespace for equality, not by prefix or pattern.",
     check: scripted(fill, follow, [alike("namespace"), 15], [alike("kind"), 15], shorten),
   }),
   watchMust({
     id: "WATCH-010",
-    title: "A watch without a namespace delivers resources from all namespaces and cluster-scoped resources.",
+    title:
+      "A watch without a namespace delivers resources from all namespaces and cluster-scoped resources.",
     why: "A cluster-wide controller must see every resource of its kind.",
     fix: "Make a watch without a namespace match everything, in the initial state and in live events.",
     check: scripted(fill, follow, namesakes),
   }),
   watchMust({
     id: "WATCH-014",
-    title: "A watch resumed from a list's cursor delivers exactly the changes after that list, then a bookmark, then live events.",
+    title:
+      "A watch resumed from a list's cursor delivers exactly the changes after that list, then a bookmark, then live events.",
     why: "Every informer starts with a list followed by a watch, and must miss nothing between them.",
     fix: "Make the list's cursor identify the point at which its items were read, and replay the change log from there.",
     check: scripted(calm, fill, climb, mark, fall, namesakes, [resume, 2], [resume, 2]),
@@ -179,7 +191,8 @@ export const watchLiveRequirements: readonly Requirement[] = [
   }),
   watchMust({
     id: "WATCH-015",
-    title: "A watch resumed from an event's cursor delivers the changes after that event, but not the event itself.",
+    title:
+      "A watch resumed from an event's cursor delivers the changes after that event, but not the event itself.",
     why: "A reader resumes from its last event after a disconnect, and would process that event twice.",
     fix: "Replay changes whose position is greater than the cursor's, not greater or equal.",
     check: scripted(calm, follow, [load, 3], [climb, 2], fall, retrace),
@@ -187,7 +200,8 @@ export const watchLiveRequirements: readonly Requirement[] = [
   }),
   watchMust({
     id: "WATCH-016",
-    title: "A watch resumed from a bookmark's cursor delivers exactly the changes after that bookmark.",
+    title:
+      "A watch resumed from a bookmark's cursor delivers exactly the changes after that bookmark.",
     why: "Bookmarks let an idle watch resume cheaply.",
     fix: "Give a bookmark the cursor of the last change delivered before it.",
     check: scripted(calm, [load, 2], follow, retrace, climb, retrace),
@@ -195,7 +209,8 @@ export const watchLiveRequirements: readonly Requirement[] = [
   }),
   watchMust({
     id: "WATCH-017",
-    title: "A watch resumed from an unknown cursor starts with a `reset`, the full current state and a bookmark.",
+    title:
+      "A watch resumed from an unknown cursor starts with a `reset`, the full current state and a bookmark.",
     why: "With an unknown cursor, the reader may have missed changes. Continuing from the present would hide that.",
     fix: "Check that the cursor belongs to this store and is still in the change log. If not, send a reset and the state.",
     check: scripted(
@@ -206,7 +221,8 @@ export const watchLiveRequirements: readonly Requirement[] = [
   }),
   watchMust({
     id: "WATCH-018",
-    title: "With `resume: false`, a watch resumed from any cursor starts with a `reset`, the full current state and a bookmark.",
+    title:
+      "With `resume: false`, a watch resumed from any cursor starts with a `reset`, the full current state and a bookmark.",
     why: "A backend that cannot resume must tell the reader, not skip the missed changes.",
     fix: "Respond to every `since` with a reset, the state and a bookmark.",
     check: scripted([write, 5], follow, [load, 2], mark, startOver()),
@@ -214,7 +230,8 @@ export const watchLiveRequirements: readonly Requirement[] = [
   }),
   watchMust({
     id: "WATCH-031",
-    title: "In a durable store, a watch resumed from a cursor issued before a reopen delivers the missed changes, or a `reset` and the current state. It never leaves a gap.",
+    title:
+      "In a durable store, a watch resumed from a cursor issued before a reopen delivers the missed changes, or a `reset` and the current state. It never leaves a gap.",
     why: "Readers outlive restarts of the store, and a silent gap is worse than a reset.",
     fix: "Put an identifier of the current run in every cursor. Unless the change log is persistent, answer other runs' cursors with a reset.",
     check: scriptedWith("reopen", climb, mark, [load, 4], restart, [climb, 8], [resume, 2]),
@@ -222,7 +239,8 @@ export const watchLiveRequirements: readonly Requirement[] = [
   }),
   watchMust({
     id: "WATCH-032",
-    title: "The bookmark after the initial state precedes every live event. A watch resumed from its cursor delivers all those events, however late the bookmark was read.",
+    title:
+      "The bookmark after the initial state precedes every live event. A watch resumed from its cursor delivers all those events, however late the bookmark was read.",
     why: "If a bookmark's cursor is ahead of undelivered events, a reader that resumes from it misses them.",
     fix: "Set the bookmark's cursor when the state is read, not when the bookmark is delivered.",
     check: scripted(calm, [backlog(0), 8], calm, retrace),
@@ -230,14 +248,16 @@ export const watchLiveRequirements: readonly Requirement[] = [
   }),
   watchMust({
     id: "WATCH-035",
-    title: "A watch resumed from the cursor of an `added` event in the initial state omits nothing that followed that event.",
+    title:
+      "A watch resumed from the cursor of an `added` event in the initial state omits nothing that followed that event.",
     why: "A reader may stop partway through the initial state, and has not seen the rest.",
     fix: "Give initial-state events a cursor that causes a reset when it is resumed.",
     check: scripted([load, 3], follow, retrace),
   }),
   watchMust({
     id: "WATCH-019",
-    title: "A stalled reader does not block writers. When more than `bufferLimit` events are waiting, it receives a `reset` followed by the current state.",
+    title:
+      "A stalled reader does not block writers. When more than `bufferLimit` events are waiting, it receives a `reset` followed by the current state.",
     why: "One stuck reader must not stop the store or exhaust its memory.",
     fix: "Limit each watch's queue. On overflow, replace its contents with a reset, and never wait for the reader.",
     check: scripted([backlog(8), 4]),
@@ -258,7 +278,8 @@ export const watchLiveRequirements: readonly Requirement[] = [
   }),
   watchMust({
     id: "WATCH-029",
-    title: "A restore sends each watch exactly one `reset`, followed by the restored state and a bookmark.",
+    title:
+      "A restore sends each watch exactly one `reset`, followed by the restored state and a bookmark.",
     why: "A restore can invalidate everything that a reader knows, and the reader cannot detect that by itself.",
     fix: "Once the restored state is in place, send a reset and the full state to every watch.",
     check: scripted(fill, resetOnce, resetOnce),

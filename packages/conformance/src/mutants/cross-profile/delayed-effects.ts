@@ -1,0 +1,168 @@
+/** Mutants that answer one call rightly, and leave something behind that a later one trips over. */
+
+import { setImmediate as nextTurn } from "node:timers/promises";
+import {
+  BackendError,
+  decodeEnvelope,
+  type LoadedEntry,
+  referenceKey,
+  type Resource,
+} from "@engenho/sdk";
+import { inMemory } from "../subjects/bug.ts";
+import { type Disk, type DriverBug, durable, putAll } from "../subjects/durable-memory.ts";
+import type { Mutant } from "../mutant.ts";
+
+export const aftermathMutants: readonly Mutant[] = [
+  {
+    id: "staging-never-cleared",
+    title: "adds what an interrupted restore had staged to the next one",
+    breaks: ["DUR-024"],
+    make: durable(undefined, (disk, reached) => {
+      const staged = (): string[] => [...disk.keys()].filter((key) => key.startsWith("\0"));
+      return {
+        load: async () => ({
+          entries: [...disk].flatMap(([key, entry]) => (key.startsWith("\0") ? [] : [entry])),
+        }),
+        replaceAll: async (entries) => {
+          if (staged().length > 0) reached();
+          for (const entry of entries) disk.set(`\0${referenceKey(entry.ref)}`, entry);
+          for (let turn = 0; turn < 2; turn++) await nextTurn();
+          const next = staged().flatMap((key) => disk.get(key) ?? []);
+          disk.clear();
+          for (const entry of next) disk.set(referenceKey(entry.ref), entry);
+        },
+      };
+    }),
+  },
+  {
+    id: "compaction-undoes-restore",
+    title: "brings back at a compaction what a restore has removed",
+    breaks: ["DUR-024"],
+    make: durable(undefined, (disk, reached) => {
+      let removed: (readonly [string, LoadedEntry])[] = [];
+      return {
+        ...compacting(disk, () =>
+          removed.forEach(([key, entry]) => (reached(), disk.set(key, entry))),
+        ),
+        replaceAll: async (entries) => {
+          const before = [...disk];
+          disk.clear();
+          putAll(disk, entries);
+          removed = before.filter(([key]) => !disk.has(key));
+        },
+      };
+    }),
+  },
+  {
+    id: "compaction-drops-damage",
+    title: "leaves out at a compaction what it cannot read",
+    breaks: ["DUR-024"],
+    says: /damaged entries/,
+    make: durable(undefined, (disk, reached) =>
+      compacting(disk, () => {
+        for (const [key, { envelope }] of disk)
+          try {
+            decodeEnvelope(envelope);
+          } catch {
+            reached();
+            disk.delete(key);
+          }
+      }),
+    ),
+  },
+  {
+    id: "failed-delete-goes-on",
+    title: "stays open after a delete has met the failure of its system",
+    breaks: ["DUR-024"],
+    says: /on a failed store/,
+    make: durable(undefined, (disk, reached) => ({
+      remove: async (ref) => {
+        if (!disk.isFailing) return void disk.delete(referenceKey(ref));
+        reached();
+        throw new BackendError("internal", "the memory has failed");
+      },
+    })),
+  },
+  {
+    id: "aborted-write-leaves-cache",
+    title: "goes on showing in get what was there before a write that was aborted and has landed",
+    breaks: ["CONC-011"],
+    says: /after an aborted write|get shows the older revision/,
+    make: durable((sound, reached) => {
+      const stale = new Map<string, Resource | undefined>();
+      return {
+        apply: async (...args) => {
+          const result = await sound.apply(...args);
+          stale.delete(referenceKey(result.ref));
+          return result;
+        },
+        delete: async (ref, options) => {
+          if (options?.signal === undefined) return sound.delete(ref, options);
+          const before = sound.get(ref, "native").catch(() => undefined);
+          await sound.delete(ref, options).catch(async (error: unknown) => {
+            if (BackendError.is(error) && error.outcome === "unknown")
+              stale.set(referenceKey(ref), await before);
+            throw error;
+          });
+        },
+        get: async (ref, format, options) => {
+          const old =
+            stale.size > 0 && format === "native" ? stale.get(referenceKey(ref)) : undefined;
+          if (old !== undefined) reached();
+          return old ?? sound.get(ref, format, options);
+        },
+      };
+    }),
+  },
+  {
+    id: "unchanged-by-decoded-envelope",
+    title: "takes an envelope in another spelling for the one that it was given last",
+    breaks: ["CORE-041"],
+    make: inMemory((sound, reached) => {
+      let last: Uint8Array = new Uint8Array();
+      return {
+        apply: (format, body, options) => {
+          if (format !== "native" || !(body instanceof Uint8Array))
+            return sound.apply(format, body, options);
+          if (body[0] === 0xbf && Buffer.compare(body.subarray(1, -1), last.subarray(1)) === 0)
+            reached();
+          else last = new Uint8Array(body);
+          return sound.apply(format, last, options);
+        },
+      };
+    }),
+  },
+  {
+    id: "errors-cause-of-json-parse",
+    title: "gives the error of JSON.parse as a cause, which quotes ten letters",
+    breaks: ["CORE-092"],
+    make: inMemory((sound, reached) => ({
+      apply: (format, body, options) =>
+        sound.apply(format, body, options).catch((error: unknown) => {
+          if (format !== "json" || !BackendError.is(error, "invalid_manifest")) throw error;
+          try {
+            JSON.parse(new TextDecoder().decode(body));
+          } catch (cause) {
+            reached();
+            throw new BackendError(error.code, error.reason, {
+              verb: "apply",
+              backend: sound.name,
+              cause,
+            });
+          }
+          throw error;
+        }),
+    })),
+  },
+];
+
+/** Compacts after every 128 puts of one opening. */
+function compacting(disk: Disk, compact: () => void): ReturnType<DriverBug> {
+  let count = 0;
+  return {
+    put: async (entry) => {
+      putAll(disk, [entry]);
+      if (++count % 128 === 0) compact();
+    },
+  };
+}

@@ -1,0 +1,254 @@
+/** Mutants whose bugs show only in a large store, after many changes, after a long time, or where calls meet. */
+
+import { setImmediate as nextTurn } from "node:timers/promises";
+import {
+  type ApplyResult,
+  decodeSnapshot,
+  encodeSnapshot,
+  referenceKey,
+  type Revision,
+} from "@engenho/sdk";
+import { inMemory } from "../subjects/bug.ts";
+import { durable, putAll } from "../subjects/durable-memory.ts";
+import { followed } from "../subjects/followed-memory.ts";
+import type { Mutant } from "../mutant.ts";
+import { distorting, watchWith } from "../subjects/watch-bug.ts";
+
+export const longLifeMutants: readonly Mutant[] = [
+  {
+    id: "revisions-from-highest-stored",
+    title: "counts revisions on from the highest one among its resources",
+    breaks: ["CORE-104", "DUR-006"],
+    says: /that it had before/,
+    make: durable(undefined, (disk, reached) => {
+      let last = Math.max(0, ...[...disk.values()].map(({ revision }) => Number(revision)));
+      reached();
+      return { mintRevision: () => String(++last) as Revision };
+    }),
+  },
+  {
+    id: "equal-applies-merged",
+    title: "answers an apply with an equal one that is under way, whatever came between them",
+    breaks: ["CONC-011"],
+    says: /call \d of "apply A/,
+    make: inMemory((sound, reached) => {
+      const underWay = new Map<string, Promise<ApplyResult>>();
+      return {
+        apply: async (format, body, options) => {
+          if (options !== undefined || !(body instanceof Uint8Array))
+            return sound.apply(format, body, options);
+          const key = `${format} ${Buffer.from(body).toString("latin1")}`;
+          const earlier = underWay.get(key);
+          if (earlier !== undefined) reached();
+          if (earlier !== undefined) return { ...(await earlier), operation: "unchanged" };
+          const call = sound.apply(format, body).finally(() => underWay.delete(key));
+          underWay.set(key, call);
+          return call;
+        },
+      };
+    }),
+  },
+  {
+    id: "resume-reads-one-page",
+    title: "resumes a watch with the first 1,000 changes only",
+    breaks: ["WATCH-034"],
+    says: /changes ago/,
+    make: inMemory((sound, reached) => ({
+      watch: async (...args) => {
+        const watch = await sound.watch(...args);
+        async function* firstPage() {
+          let count = 0;
+          for await (const event of watch) {
+            if (!("resource" in event)) count = -Infinity;
+            if (++count > 1_000) reached();
+            else yield event;
+          }
+        }
+        return args[3]?.since === undefined ? watch : watchWith(watch, firstPage());
+      },
+    })),
+  },
+  {
+    id: "snapshot-in-pages",
+    title: "reads a snapshot in pages of 1,000, a turn apart",
+    breaks: ["CONC-012"],
+    says: /a snapshot beside a writer/,
+    make: inMemory((sound, reached) => ({
+      snapshot: async (options) => {
+        const first = decodeSnapshot(await sound.snapshot(options));
+        if (first.length <= 1_000) return encodeSnapshot(first);
+        reached();
+        await nextTurn();
+        return encodeSnapshot([
+          ...first.slice(0, 1_000),
+          ...decodeSnapshot(await sound.snapshot()).slice(1_000),
+        ]);
+      },
+    })),
+  },
+  {
+    id: "acknowledged-with-earlier-flush",
+    title: "acknowledges a write with the flush that was under way when it came",
+    breaks: ["DUR-024"],
+    says: /is acknowledged/,
+    make: durable(undefined, (disk, reached) => {
+      let [flushing, last]: (Promise<void> | undefined)[] = [];
+      const commit = (change: () => unknown): Promise<void> => {
+        const earlier = flushing;
+        if (earlier !== undefined) reached();
+        last = (async () => {
+          await nextTurn();
+          await (flushing = nextTurn());
+          flushing = undefined;
+          change();
+        })();
+        return earlier ?? last;
+      };
+      return {
+        put: (entry) => commit(() => putAll(disk, [entry])),
+        remove: (ref) => commit(() => disk.delete(referenceKey(ref))),
+        close: async () => await last,
+      };
+    }),
+  },
+  {
+    id: "compaction-loses-its-cause",
+    title: "does not store the write at which it compacts its log of 1,024",
+    breaks: ["CONC-012"],
+    make: durable(undefined, (disk, reached) => {
+      let count = 0;
+      const commit = async (change: () => unknown): Promise<void> =>
+        void (++count % 1_024 === 0 && disk.size < 100 ? reached() : change());
+      return {
+        put: (entry) => commit(() => putAll(disk, [entry])),
+        remove: (ref) => commit(() => disk.delete(referenceKey(ref))),
+      };
+    }),
+  },
+  {
+    id: "position-read-after-entries",
+    title: "reads its position a turn after the entries that it loads",
+    breaks: ["EXT-013"],
+    make: followed(undefined, (system, _, reached) => ({
+      driver: {
+        load: async () => {
+          const entries = [...system.state.values()];
+          await nextTurn();
+          reached();
+          return { entries, position: system.position };
+        },
+      },
+    })),
+  },
+  {
+    id: "feed-loses-changes-while-away",
+    title: "goes on from the newest position after a lost connection",
+    breaks: ["EXT-014"],
+    make: (reached) => {
+      // By directory, since stores are judged side by side.
+      const away = new Set<string>();
+      let opening = "";
+      const subject = followed(undefined, (_, sound) => {
+        const directory = opening;
+        opening = "";
+        return {
+          driver: {
+            changes: async (...args) =>
+              (async function* () {
+                for await (const event of await sound.changes(...args)) {
+                  if (away.has(directory)) reached();
+                  yield away.has(directory) ? { ...event, changes: [] } : event;
+                }
+              })(),
+          },
+        };
+      })(reached);
+      return {
+        ...subject,
+        open: (context) => {
+          opening = context.directory;
+          return subject.open(context);
+        },
+        disconnect: async ({ directory }) => {
+          away.add(directory);
+          return async () => {
+            for (let turn = 0; turn < 20; turn++) await nextTurn();
+            away.delete(directory);
+          };
+        },
+      };
+    },
+  },
+  {
+    id: "watches-share-onabort",
+    title: "ends only the last of the watches that share a signal",
+    breaks: ["WATCH-023"],
+    make: inMemory((sound, reached) => {
+      const last = new WeakMap<AbortSignal, AbortController>();
+      return {
+        watch: async (kind, namespace, format, options) => {
+          const signal = options?.signal;
+          if (!(signal instanceof AbortSignal) || signal.aborted)
+            return sound.watch(kind, namespace, format, options);
+          if (last.has(signal)) reached();
+          const own = new AbortController();
+          last.set(signal, own);
+          signal.addEventListener("abort", () => last.get(signal)?.abort());
+          return sound.watch(kind, namespace, format, { ...options, signal: own.signal });
+        },
+      };
+    }),
+  },
+  {
+    id: "reference-cached-by-prefix",
+    title: "remembers the reference of a large manifest by its length and first 4 KiB",
+    breaks: ["CONC-003"],
+    says: /name of the reference/,
+    make: inMemory((sound, reached) => {
+      const known = new Map<string, ApplyResult["ref"]>();
+      return {
+        apply: async (format, body, options) => {
+          if (!(body instanceof Uint8Array) || body.length <= 4_096)
+            return sound.apply(format, body, options);
+          const key = `${body.length} ${body.subarray(0, 4_096).join()}`;
+          const result = await sound.apply(format, body, options);
+          const ref = known.get(key) ?? result.ref;
+          known.set(key, ref);
+          if (ref.name !== result.ref.name) reached();
+          return { ...result, ref };
+        },
+      };
+    }),
+  },
+  {
+    id: "watch-idle-timeout",
+    title: "ends a watch without a word after five minutes",
+    breaks: ["WATCH-038"],
+    make: inMemory((sound, reached) => {
+      const timers: NodeJS.Timeout[] = [];
+      return {
+        watch: async (...args) => {
+          const watch = await sound.watch(...args);
+          timers.push(setTimeout(() => void watch.close().then(reached), 300_000));
+          return watch;
+        },
+        close: () => sound.close().finally(() => timers.forEach(clearTimeout)),
+      };
+    }),
+  },
+  {
+    id: "watch-loses-event-after-silence",
+    title: "loses the event that ends a minute of silence",
+    breaks: ["WATCH-038"],
+    make: inMemory(
+      distorting(async function* (events, reached) {
+        let last = Date.now();
+        for await (const event of events) {
+          if (Date.now() - last > 60_000) reached();
+          else yield event;
+          last = Date.now();
+        }
+      }),
+    ),
+  },
+];

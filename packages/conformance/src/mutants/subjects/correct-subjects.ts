@@ -1,0 +1,94 @@
+/** The sound subjects that mutants are made of: what must pass wherever a mutant fails. */
+
+import { setImmediate as nextTurn } from "node:timers/promises";
+import type { Subject } from "../../index.ts";
+import { createInMemoryBackend, type Resource, type StoreBackend } from "@engenho/sdk";
+import { inMemory } from "./bug.ts";
+import { diskStore } from "./disk-store.ts";
+import { durable, durableMemory } from "./durable-memory.ts";
+import { followedMemory } from "./followed-memory.ts";
+import { sharedMemory } from "./shared-memory.ts";
+import { distorting } from "./watch-bug.ts";
+
+/** Between them, every requirement applies to one but for those about claims that all of these make or deny. */
+export const soundSubjects: readonly Subject[] = [
+  { name: "in-memory", open: () => createInMemoryBackend() },
+  {
+    name: "in-memory without resume",
+    open: () =>
+      createInMemoryBackend({ capabilities: { resume: false, preconditions: ["create"] } }),
+  },
+  {
+    name: "read-your-writes, no preconditions",
+    open: () =>
+      createInMemoryBackend({ capabilities: { reads: "read-your-writes", preconditions: [] } }),
+  },
+  {
+    name: "in-memory, a few kinds",
+    open: () =>
+      createInMemoryBackend({
+        capabilities: {
+          kinds: [
+            { kind: "ConfigMap", scope: "namespaced", names: "[a-z0-9-]{1,63}" },
+            { kind: "Job", scope: "namespaced", defaultNamespace: "default" },
+            { kind: "Node", scope: "cluster", names: "[a-z0-9-]+" },
+          ],
+        },
+      }),
+  },
+  { ...inMemory(slow)(() => {}), name: "slow" },
+  durableMemory(),
+  { ...durable(addsStatus)(() => {}), name: "durable-memory, semantic" },
+  sharedMemory(),
+  followedMemory(),
+  followedMemory({ hasSync: false }),
+  diskStore(),
+  diskStore({ isAtomic: true }),
+];
+
+/** Gives manifests back with a status that was never applied, and claims no more than that their fields are kept. */
+function addsStatus(sound: StoreBackend): Partial<StoreBackend> {
+  const longer = <Body extends Pick<Resource, "format" | "body">>(read: Body): Body => {
+    if (read.format !== "yaml" && read.format !== "json") return read;
+    const text = new TextDecoder().decode(read.body);
+    const live = text.startsWith("{")
+      ? text.replace("{", '{"status":{"phase":"Active"},')
+      : `${text}\nstatus: {phase: Active}\n`;
+    return { ...read, body: new TextEncoder().encode(live) };
+  };
+  const watch = distorting(async function* (events) {
+    for await (const event of events)
+      yield "resource" in event ? { ...event, resource: longer(event.resource) } : event;
+  });
+  return {
+    capabilities: { ...sound.capabilities, fidelity: "semantic" },
+    ...watch(sound, () => {}),
+    get: async (...args) => longer(await sound.get(...args)),
+    list: async (...args) => {
+      const list = await sound.list(...args);
+      return { ...list, items: list.items.map(longer) };
+    },
+  };
+}
+
+/** Sound, however long everything takes: a few turns before each call and after it, never the same. */
+function slow(sound: StoreBackend): Partial<StoreBackend> {
+  let calls = 0;
+  const slowly = <A extends unknown[], R>(verb: (...args: A) => Promise<R>, isWrite = false) => {
+    return async (...args: A): Promise<R> => {
+      const turn = calls++;
+      // Writes keep their order.
+      for (let i = 0; i < turn % 3 && !isWrite; i++) await nextTurn();
+      const result = await verb(...args);
+      for (let i = 0; i < (turn >> 1) % 3; i++) await nextTurn();
+      return result;
+    };
+  };
+  return {
+    apply: slowly((...args: Parameters<StoreBackend["apply"]>) => sound.apply(...args), true),
+    get: slowly((...args: Parameters<StoreBackend["get"]>) => sound.get(...args)),
+    list: slowly((...args: Parameters<StoreBackend["list"]>) => sound.list(...args)),
+    delete: slowly((...args: Parameters<StoreBackend["delete"]>) => sound.delete(...args), true),
+    snapshot: slowly((...args: Parameters<StoreBackend["snapshot"]>) => sound.snapshot(...args)),
+  };
+}

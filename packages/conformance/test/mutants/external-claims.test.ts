@@ -1,0 +1,75 @@
+/** Sound backends that claim less than most, or are slower: the external profile asks no more of them than docs/specification.md. */
+
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { requirements } from "../../src/index.ts";
+import { type Capabilities, defaultCapabilities, referenceKey } from "@engenho/sdk";
+import { expect, test } from "vitest";
+import type { Bug } from "../../src/mutants/subjects/bug.ts";
+import { followedMemory } from "../../src/mutants/subjects/followed-memory.ts";
+import { distorting } from "../../src/mutants/subjects/watch-bug.ts";
+import { shortcomings } from "./shortcomings.ts";
+
+const external = requirements.filter(({ profile }) => profile === "external");
+
+const without = (verb: string): Partial<Capabilities> => ({
+  verbs: defaultCapabilities.verbs.filter((each) => each !== verb),
+});
+
+test.each<[string, Partial<Capabilities>]>([
+  ["takes no native bodies", { formats: ["yaml", "json"] }],
+  [
+    "takes a kind in one format only",
+    { kinds: ["ConfigMap", "Secret"].map((kind) => ({ kind, formats: ["yaml"] })) },
+  ],
+  ["restores and makes no snapshots", { ...without("snapshot"), snapshot: "none" }],
+  ["makes snapshots and restores none", { ...without("restore"), restore: "none" }],
+])("one that %s", async (_, claims) => {
+  expect(await shortcomings(followedMemory({ claims }), external)).toEqual([]);
+});
+
+/** Of what others have changed, it tells what it was asked before. */
+const countsLate: Bug = (sound) => {
+  let count = sound.resourceCount();
+  const counting = async <T>(write: Promise<T>): Promise<T> => {
+    const result = await write;
+    count = sound.resourceCount();
+    return result;
+  };
+  return {
+    apply: (...args) => counting(sound.apply(...args)),
+    delete: (...args) => counting(sound.delete(...args)),
+    restore: (...args) => counting(sound.restore(...args)),
+    resourceCount: () => {
+      const before = count;
+      count = sound.resourceCount();
+      return before;
+    },
+  };
+};
+
+/** Tells the later of two replacements by others only, where it has both. */
+const tellsTheLast: Bug = distorting(async function* (events) {
+  const iterator = events[Symbol.asyncIterator]();
+  let next = iterator.next();
+  for (;;) {
+    const { done, value } = await next;
+    if (done === true) return;
+    next = iterator.next();
+    for (let turn = 0; turn < 8; turn++) await nextTurn();
+    const following = await Promise.race([next, Promise.resolve()]);
+    const after = following?.done === false ? following.value : undefined;
+    const isReplaced =
+      value.type === "modified" &&
+      value.resource.revision.includes("theirs") &&
+      after?.type === "modified" &&
+      referenceKey(after.resource.ref) === referenceKey(value.resource.ref);
+    if (!isReplaced) yield value;
+  }
+});
+
+test.each<[string, Parameters<typeof followedMemory>[0]]>([
+  ["counts late what others do", { bug: countsLate, hasSync: false }],
+  ["tells two replacements as one", { bug: tellsTheLast }],
+])("one that %s", async (_, parts) => {
+  expect(await shortcomings(followedMemory(parts), external)).toEqual([]);
+});

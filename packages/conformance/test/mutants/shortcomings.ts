@@ -1,0 +1,21 @@
+/** Runs requirements against a subject that should pass all of them. */
+
+import { type Requirement, runSuite, type Subject } from "../../src/index.ts";
+import { expect } from "vitest";
+
+/** What it does not pass, with the reason; fails where next to nothing applies. */
+export async function shortcomings(
+  subject: Subject,
+  suite: readonly Requirement[],
+): Promise<readonly unknown[]> {
+  const { subjects } = await runSuite([subject], suite, {
+    seed: 1,
+    full: false,
+    thoroughSeconds: 1,
+  });
+  const judged = subjects.flatMap(({ requirements }) => requirements);
+  expect(judged.length).toBeGreaterThan(8);
+  return judged
+    .filter(({ status }) => status !== "passed")
+    .map(({ id, status, message }) => [id, status, message]);
+}
