@@ -108,7 +108,7 @@ test.each([
   ["4: tls-cert and tls-key go together", `${plain}    tls-cert: cert.pem\n`],
   ["5: .*quote a value that ends in a colon", plain.replace("./data", "memory:")],
   ["5: store is ambiguous", plain.replace("./data", "memory")],
-  ["6: the key .port. stands twice", `${plain}    port: 1\n`],
+  ["6: duplicate key .port.", `${plain}    port: 1\n`],
   ["6: .*missing does not exist", `${plain}    manifests: missing\n`],
   ["6: name is already used", plain + face("./other")],
   ["6: this is not UTF-8", Buffer.from(`${plain}# café\n`, "latin1")],

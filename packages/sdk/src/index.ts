@@ -1,4 +1,4 @@
-/** The StoreBackend contract, its codecs and formats, and what makes a system a backend. */
+/** The StoreBackend interface, its codecs and formats, and `createBackend`. */
 
 export * from "./contract/index.ts";
 export {

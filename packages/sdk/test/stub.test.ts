@@ -1,4 +1,4 @@
-/** The stubs are loud: every verb says which verb of which backend is missing. */
+/** Every verb of a stub fails with an error that names the verb and the backend. */
 
 import { BackendError, createInMemoryBackend, type StoreBackend, type Verb } from "@engenho/sdk";
 import {
@@ -54,7 +54,7 @@ describe.each(stubs)("%s", (name, make) => {
     },
   );
 
-  test("has the name, claims nothing and holds nothing", async () => {
+  test("has its name, no capabilities and no resources", async () => {
     const stub = make();
     expect(stub.name).toBe(name);
     expect(stub.capabilities).toMatchObject({ verbs: [], snapshot: "none", restore: "none" });
@@ -69,13 +69,13 @@ describe.each(stubs)("%s", (name, make) => {
   });
 });
 
-test("each call makes a stub of its own", async () => {
+test("each call returns a new stub", async () => {
   const [first, second] = [raftStub(), raftStub()];
   await first.close();
   expect(second.diagnostics().state).toBe("open");
 });
 
-test("stubs and a backend that is there stand in one list", async () => {
+test("stubs and real backends have the same type", async () => {
   await using memory = await createInMemoryBackend();
   const backends: readonly StoreBackend[] = [memory, ...stubs.map(([, make]) => make())];
   expect(backends.map(({ name }) => name)).toEqual(["in-memory", ...stubs.map(([name]) => name)]);

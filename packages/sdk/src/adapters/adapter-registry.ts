@@ -1,4 +1,4 @@
-/** Which adapter reads which format. */
+/** Maps each format to its adapter. */
 
 import { BackendError, type ResourceFormat } from "../contract/index.ts";
 import type { FormatAdapter } from "./format-adapter.ts";
@@ -8,8 +8,8 @@ import { nativeAdapter } from "./native.ts";
 import { nomadHcl } from "./nomad-hcl.ts";
 
 /**
- * One adapter a format. It never changes, so neither do the formats of a backend that is open;
- * iterating gives the adapters in the order in which their formats were first registered.
+ * An immutable set of adapters, one per format. Iteration follows the order in which the formats
+ * were first registered.
  *
  * @example
  * const registry = createAdapterRegistry().register(toml);
@@ -19,10 +19,11 @@ export class AdapterRegistry implements Iterable<FormatAdapter> {
   readonly #byFormat: ReadonlyMap<ResourceFormat, FormatAdapter>;
 
   /**
-   * A registry of these adapters and no others; `createAdapterRegistry` has the SDK's own too.
+   * Creates a registry with only these adapters. Use `createAdapterRegistry` to include the
+   * built-in ones.
    *
-   * @param adapters The last one of a format wins.
-   * @throws TypeError for what is no adapter.
+   * @param adapters If several have the same format, the last one wins.
+   * @throws TypeError if an item is not a valid adapter.
    */
   constructor(adapters: Iterable<FormatAdapter>) {
     const byFormat = new Map<ResourceFormat, FormatAdapter>();
@@ -35,23 +36,25 @@ export class AdapterRegistry implements Iterable<FormatAdapter> {
     return [...this.#byFormat.keys()];
   }
 
-  /** A registry that has this adapter too, in place of the one that read its format, if any. */
+  /**
+   * Returns a new registry with this adapter added. It replaces any adapter for the same format.
+   */
   register(adapter: FormatAdapter): AdapterRegistry {
     return new AdapterRegistry([...this, adapter]);
   }
 
-  /** The adapter of a format, if there is one. */
+  /** Returns the adapter for a format, or undefined. */
   find(format: ResourceFormat): FormatAdapter | undefined {
     return this.#byFormat.get(format);
   }
 
-  /** The adapter of a format; without one, throws a `BackendError` `unsupported_format`. */
+  /** Returns the adapter for a format. Throws `unsupported_format` if there is none. */
   select(format: ResourceFormat): FormatAdapter {
     const adapter = this.#byFormat.get(format);
     if (adapter !== undefined) return adapter;
     throw new BackendError(
       "unsupported_format",
-      `no adapter reads ${JSON.stringify(format)}; there are ${this.formats.join(", ")}`,
+      `unknown format ${JSON.stringify(format)}: use one of ${this.formats.join(", ")}`,
     );
   }
 
@@ -61,7 +64,7 @@ export class AdapterRegistry implements Iterable<FormatAdapter> {
   }
 }
 
-/** A registry of YAML, JSON, HCL and native, and of these adapters after them. */
+/** Creates a registry with the built-in adapters (YAML, JSON, HCL, native) followed by `extra`. */
 export function createAdapterRegistry(extra: Iterable<FormatAdapter> = []): AdapterRegistry {
   return new AdapterRegistry([k8sYaml, k8sJson, nomadHcl, nativeAdapter, ...extra]);
 }

@@ -1,12 +1,12 @@
-/** What makes a format known to a backend. */
+/** The interface for adding a manifest format. */
 
 import type { ResourceFormat, ResourceRef } from "../contract/index.ts";
 import type { ManifestValue } from "./manifest-value.ts";
 
 /**
- * Reads one format. Each function throws a `BackendError`: `invalid_manifest` for a body that is not
- * a manifest, `unsupported_format` for a value that the format cannot say, `too_large` for a body that
- * would cost more than it is worth.
+ * Reads, and optionally writes, one manifest format. Its methods throw a `BackendError`:
+ * `invalid_manifest` if the body is not a manifest, `unsupported_format` if the format cannot
+ * represent a value, and `too_large` if the body is too expensive to process.
  *
  * @example
  * const toml: FormatAdapter = {
@@ -16,14 +16,17 @@ import type { ManifestValue } from "./manifest-value.ts";
  * };
  */
 export interface FormatAdapter {
-  /** Names the adapter in messages: `k8s-yaml`. */
+  /** The adapter's name in messages, such as `k8s-yaml`. */
   readonly name: string;
-  /** The format that it reads, as callers ask for it: `toml`. */
+  /** The format name that callers pass to `apply` and `get`, such as `toml`. */
   readonly format: ResourceFormat;
-  /** The reference that a body declares; parses the body whole, so that what is wrong is said here. */
+  /**
+   * Returns the kind, name and namespace of a manifest. Parse the whole body: this is where `apply`
+   * detects syntax errors.
+   */
   reference(body: Uint8Array): ResourceRef;
-  /** The body as a value, for translation into another format. Without it, bodies are never translated. */
+  /** Parses a body so that it can be translated to another format. */
   parse?(body: Uint8Array): ManifestValue;
-  /** A value in this format. Without it, other formats are never translated into this one. */
+  /** Serializes a value so that other formats can be translated to this one. */
   print?(value: ManifestValue): Uint8Array;
 }

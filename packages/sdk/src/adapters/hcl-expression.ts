@@ -1,4 +1,4 @@
-/** Passes the values of arguments: tokens, brackets, strings and heredocs, whatever they mean. */
+/** Skips over HCL expressions (tokens, brackets, strings and heredocs) without evaluating them. */
 
 import type { BackendError } from "../contract/index.ts";
 import { printable } from "../reference/index.ts";
@@ -10,7 +10,7 @@ const numbersAndOperators = /[=!<>]=|&&|\|\||[0-9.*/%+\-<>!?:]/y;
 const separators = /[,=]/y;
 const heredocStart = /<<-?/y;
 const heredocText = /[^$%\r\n]*/y;
-/** Blanks of every script around a heredoc's marker, but not what ends its line. */
+/** Unicode white space, except line breaks. It may surround a heredoc's closing marker. */
 const lineSpace = /[^\P{White_Space}\r\n]*/uy;
 const closers: ReadonlyMap<string, string> = new Map([
   ["(", ")"],
@@ -18,7 +18,7 @@ const closers: ReadonlyMap<string, string> = new Map([
   ["{", "}"],
 ]);
 
-/** Each step goes forward and leaves what is open on the stack. */
+/** Each `step` method advances through the source and records open constructs on the stack. */
 export class HclExpressions {
   readonly #text: HclText;
   readonly #stack: HclStack;
@@ -28,7 +28,7 @@ export class HclExpressions {
     this.#stack = stack;
   }
 
-  /** Passes what stands next in a value, in brackets or in a sequence. */
+  /** Consumes the next token of an argument value, a bracket pair or a template sequence. */
   stepExpression(expression: Expression): void {
     const text = this.#text;
     text.skipBlanks();
@@ -46,7 +46,7 @@ export class HclExpressions {
     }
   }
 
-  /** A value ends with its line; nothing else ends where the source does. */
+  /** Handles a line break or the end of the source. Only an argument value may end there. */
   #endAtLineEnd(expression: Expression): void {
     const text = this.#text;
     if (expression.kind === "sequence")
@@ -66,23 +66,26 @@ export class HclExpressions {
   #closeExpression(expression: Expression): void {
     const text = this.#text;
     if (expression.kind === "value" && text.startsWith("}") && this.#stack.isInOneLine) {
-      this.#endValue(expression); // the brace is the block's
+      this.#endValue(expression); // The brace closes the enclosing block.
       return;
     }
     const isStripping = expression.kind === "sequence" && text.startsWith("~}");
     if (!isStripping && !text.startsWith(expression.close || "\0"))
       throw this.#notClosing(expression);
     if (expression.kind === "sequence" && expression.isEmpty)
-      throw text.error("there is nothing between the braces", expression.start);
+      throw text.error(
+        "empty template sequence: put an expression between the braces",
+        expression.start,
+      );
     text.at += isStripping ? 2 : 1;
     this.#stack.close();
   }
 
   #notClosing({ kind, close }: Expression): BackendError {
     const text = this.#text;
-    if (text.startsWith("~")) return text.error("HCL has no such character here");
+    if (text.startsWith("~")) return text.error("unexpected character");
     return kind === "value"
-      ? text.error("no bracket is open that this one would close")
+      ? text.error("unexpected closing bracket")
       : text.error(`expected "${close}" before this bracket`);
   }
 
@@ -107,14 +110,14 @@ export class HclExpressions {
     const text = this.#text;
     const isQuote = text.startsWith("'");
     if (text.match(separators) === "") {
-      const hint = isQuote ? ": strings stand in double quotes" : "";
-      throw text.error(`HCL has no such character here${hint}`);
+      const hint = isQuote ? ": use double quotes for strings" : "";
+      throw text.error(`unexpected character${hint}`);
     }
     if (kind !== "brackets" && kind !== "sequence")
-      throw text.error("an argument ends with its line: expected a line break", text.at - 1);
+      throw text.error("expected a line break after the argument", text.at - 1);
   }
 
-  /** Passes the text of a string up to its end or to a sequence. */
+  /** Consumes a quoted string up to its closing quote or the next template sequence. */
   stepQuoted({ start }: Quoted): void {
     const text = this.#text;
     text.readQuotedText(start);
@@ -140,15 +143,12 @@ export class HclExpressions {
     text.match(heredocStart);
     const marker = text.readIdentifier();
     if (marker === "" || text.lineBreakLength === 0)
-      throw text.error(
-        "a heredoc begins with << or <<- and its marker at the end of a line",
-        start,
-      );
+      throw text.error("a heredoc must start with << or <<-, a marker and a line break", start);
     text.at += text.lineBreakLength;
     this.#stack.push({ kind: "heredoc", start, marker, isAtLineStart: true });
   }
 
-  /** Passes a line of a heredoc, or a part of one. */
+  /** Consumes one line of a heredoc, or the part of it before a template sequence. */
   stepHeredoc(heredoc: Heredoc): void {
     const text = this.#text;
     if (heredoc.isAtLineStart && this.#endsHeredoc(heredoc.marker)) {
@@ -158,7 +158,7 @@ export class HclExpressions {
     heredoc.isAtLineStart = false;
     text.match(heredocText);
     if (text.isAtEnd) {
-      const problem = `its text must end with a line that has ${printable(heredoc.marker)} only`;
+      const problem = `end it with a line that contains only ${printable(heredoc.marker)}`;
       throw text.error(`the heredoc is not closed: ${problem}`, heredoc.start);
     }
     if (text.lineBreakLength > 0) {
@@ -167,15 +167,18 @@ export class HclExpressions {
     } else if (text.isAtSequence) {
       this.#openSequence();
     } else if (text.startsWith("\r")) {
-      throw text.error("a carriage return stands without a line feed");
+      throw text.error("a carriage return must be followed by a line feed");
     } else {
       text.readMarker();
-      // HCL's scanner takes a carriage return along with a marker where the next one ends the line.
+      // Match HCL's scanner: after a `$` or `%`, it consumes a carriage return that precedes CRLF.
       if (text.startsWith("\r\r\n")) text.at++;
     }
   }
 
-  /** Whether this line is the marker and has an end; then steps to that, which belongs to the expression. */
+  /**
+   * If this line is the closing marker, advances to its line break (which ends the expression) and
+   * returns true.
+   */
   #endsHeredoc(marker: string): boolean {
     const text = this.#text;
     const start = text.at;

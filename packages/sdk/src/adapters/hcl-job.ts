@@ -1,4 +1,4 @@
-/** The reference that a Nomad job file declares. */
+/** Extracts the resource reference from a Nomad job file. */
 
 import { BackendError, type ResourceRef } from "../contract/index.ts";
 import { maxReferenceFieldLength } from "../reference/index.ts";
@@ -7,11 +7,16 @@ import { type HclLiteral, type HclVisitor, walkHcl } from "./hcl-walk.ts";
 import { placeOf } from "./manifest-text.ts";
 
 /**
- * The one `job` block's `id`, or if it has none its label, and its `namespace`; null counts as not set,
- * and an empty namespace is none. Nomad's parser does the same (`normalizeJob` in its jobspec2), except
- * that it evaluates expressions: here an `id` or `namespace` must be one string as it stands.
+ * Returns the reference of the file's single `job` block. The name is its `id`, or its label if
+ * there is no `id`. A null or empty `namespace` means no namespace.
  *
- * @throws BackendError `invalid_manifest` with line and column, and with `field` if the syntax is right.
+ * This matches Nomad's parser (`normalizeJob` in jobspec2), except that expressions are not
+ * evaluated. An `id` or `namespace` that is not a string literal is rejected, because a guess could
+ * address a different job than Nomad does.
+ *
+ * @throws BackendError `invalid_manifest` with line and column. `field` is set unless it is a
+ *   syntax error.
+ *
  * @example
  * jobReference(encode('job "web" {\n  namespace = "shop"\n}\n')); // { kind: "Job", name: "web", namespace: "shop" }
  */
@@ -21,14 +26,14 @@ export function jobReference(body: Uint8Array): ResourceRef {
 }
 
 /** The arguments of a job that make its reference. */
-type Address = "id" | "namespace";
+type ReferenceArgument = "id" | "namespace";
 
 class JobFinder implements HclVisitor {
   readonly #text: HclText;
   #label: string | undefined;
   /** Whether the walk is in the job's block. */
   #isInJob = false;
-  readonly #values = new Map<Address, string>();
+  readonly #values = new Map<ReferenceArgument, string>();
 
   constructor(text: HclText) {
     this.#text = text;
@@ -37,7 +42,7 @@ class JobFinder implements HclVisitor {
   find(): ResourceRef {
     walkHcl(this.#text, this);
     if (this.#label === undefined) {
-      throw new BackendError("invalid_manifest", 'there is no job block: job "name" { … }', {
+      throw new BackendError("invalid_manifest", 'no job block found: expected job "name" { … }', {
         field: "job",
       });
     }
@@ -47,26 +52,30 @@ class JobFinder implements HclVisitor {
   }
 
   block(type: string, labels: readonly string[], depth: number, at: number): void {
-    if (depth === 1 && this.#isInJob && isAddress(type)) {
+    if (depth === 1 && this.#isInJob && isReferenceArgument(type)) {
       throw this.#invalid(`job.${type}`, `${type} must be an argument, not a block`, at);
     }
     if (depth > 0) return;
     this.#isInJob = type === "job";
     if (!this.#isInJob) return;
     if (this.#label !== undefined)
-      throw this.#invalid("job", "a second job block: a body has one job", at);
+      throw this.#invalid(
+        "job",
+        "found a second job block: a manifest must contain exactly one job",
+        at,
+      );
     const [label] = labels;
     if (label === undefined || label === "" || labels.length > 1)
-      throw this.#invalid("job", "a job block has one label, the job's name", at);
+      throw this.#invalid("job", "a job block must have exactly one label, the job's name", at);
     this.#label = label;
   }
 
   argument(name: string, depth: number, at: number, value: () => HclLiteral): void {
-    if (depth !== 1 || !this.#isInJob || !isAddress(name)) return;
+    if (depth !== 1 || !this.#isInJob || !isReferenceArgument(name)) return;
     const text = value();
     if (text === undefined) {
-      const problem = `${name} is not a string as it stands: expressions are not evaluated here`;
-      const remedy = `write ${name} = "…", or apply a native envelope, which says its reference itself`;
+      const problem = `${name} must be a string literal: expressions are not evaluated`;
+      const remedy = `write ${name} = "…", or apply a native envelope with an explicit reference`;
       throw this.#invalid(`job.${name}`, `${problem}; ${remedy}`, at);
     }
     if (text === "" && name === "id") throw this.#invalid("job.id", "id is empty", at);
@@ -80,8 +89,8 @@ class JobFinder implements HclVisitor {
 }
 
 /**
- * The value of an HCL string is in normal form C; a label is taken as it is written. What is too long
- * for a reference in any form stays as it is: putting 80,000 marks in order takes a minute.
+ * HCL normalizes string values (but not labels) to NFC. Skip strings that are too long to be a
+ * valid reference anyway: normalizing 80,000 combining marks takes a minute.
  */
 function normalForm(text: string): string {
   return text.length > maxNormalized ? text : text.normalize("NFC");
@@ -90,6 +99,6 @@ function normalForm(text: string): string {
 /** No character has more than 18 UTF-16 units in any normal form (UAX #15). */
 const maxNormalized = 18 * maxReferenceFieldLength;
 
-function isAddress(name: string): name is Address {
+function isReferenceArgument(name: string): name is ReferenceArgument {
   return name === "id" || name === "namespace";
 }

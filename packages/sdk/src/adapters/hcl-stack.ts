@@ -1,4 +1,4 @@
-/** What is open at a place in an HCL source: blocks, values, brackets, strings, heredocs. */
+/** Tracks the open constructs in an HCL source: blocks, values, brackets, strings and heredocs. */
 
 import type { HclText } from "./hcl-text.ts";
 import { maxDepth } from "./limits.ts";
@@ -12,7 +12,10 @@ export interface Body {
   readonly isOneLine: boolean;
 }
 
-/** An argument's value (it ends with its line), what stands in brackets, or what stands in `${` and `}`. */
+/**
+ * An argument value (which ends at the line break), the contents of brackets, or the contents of
+ * `${…}`.
+ */
 export interface Expression {
   readonly kind: "value" | "brackets" | "sequence";
   readonly start: number;
@@ -29,13 +32,13 @@ export interface Heredoc {
   readonly kind: "heredoc";
   readonly start: number;
   readonly marker: string;
-  /** Whether nothing of the line was passed yet: only then it may be the marker. */
+  /** True until part of the line has been consumed. The closing marker must start a line. */
   isAtLineStart: boolean;
 }
 
 export type Frame = Body | Expression | Quoted | Heredoc;
 
-/** A stack of our own: however deep a source is, nothing calls itself. */
+/** An explicit stack, so that deeply nested input cannot overflow the call stack. */
 export class HclStack {
   readonly #text: HclText;
   readonly #frames: Frame[] = [];
@@ -55,13 +58,13 @@ export class HclStack {
     return this.#frames.length === 1;
   }
 
-  /** Whether the value on top is that of a block on one line, which ends with a brace and never with the line. */
+  /** Whether the current value is in a one-line block, where a closing brace ends it. */
   get isInOneLine(): boolean {
     const body = this.#frames.at(-2);
     return body?.kind === "body" && body.isOneLine;
   }
 
-  /** Something that has no closing bracket. */
+  /** Pushes a frame that does not count toward the nesting limit. */
   push(frame: Frame): void {
     this.#frames.push(frame);
   }
@@ -70,7 +73,7 @@ export class HclStack {
     this.#frames.pop();
   }
 
-  /** Something that a bracket closes: those are counted. */
+  /** Pushes a bracketed frame, which counts toward the nesting limit. */
   open(frame: Body | Expression): void {
     if (++this.#depth > maxDepth)
       throw this.#text.error(`more than ${maxDepth} levels of nesting`, frame.start);

@@ -1,10 +1,13 @@
-/** The characters of an HCL source: spaces, comments, identifiers, quoted strings. */
+/** The HCL scanner: white space, comments, identifiers and quoted strings. */
 
 import type { BackendError } from "../contract/index.ts";
 import { decodeText, invalidAt } from "./manifest-text.ts";
 
 const blanks = /[ \t]*/y;
-/** An identifier or its first piece, and the next piece: a pattern that repeats such a class runs out of stack. */
+/**
+ * Identifiers are matched in bounded pieces, because an unbounded Unicode class overflows the regex
+ * engine's stack.
+ */
 const identifierStart = /[\p{ID_Start}_][\p{ID_Continue}-]{0,4095}/uy;
 const identifierPiece = /[\p{ID_Continue}-]{1,4096}/uy;
 const quotedText = /[^"\\$%\r\n]*/y;
@@ -18,12 +21,12 @@ const simpleEscapes: ReadonlyMap<string, string> = new Map([
   ["\\", "\\"],
 ]);
 
-/** A source and the place in it. Every step goes forward, so that the whole costs one pass. */
+/** An HCL source and the current offset. Scanning only moves forward, so it takes linear time. */
 export class HclText {
   readonly source: string;
   at: number;
 
-  /** @throws BackendError `invalid_manifest` for what is not UTF-8. */
+  /** @throws BackendError `invalid_manifest` if the body is not valid UTF-8. */
   constructor(body: Uint8Array) {
     this.source = decodeText(body);
     this.at = this.source.startsWith("\ufeff") ? 1 : 0;
@@ -33,12 +36,12 @@ export class HclText {
     return this.at >= this.source.length;
   }
 
-  /** Whether a line ends here; a lone carriage return ends none. */
+  /** Whether a line ends here. A lone carriage return does not end a line. */
   get isAtLineEnd(): boolean {
     return this.lineBreakLength > 0 || this.isAtEnd;
   }
 
-  /** How long the line break is that stands here: `\n` or `\r\n`; 0 if none does. */
+  /** The length of the line break (LF or CRLF) at the current offset, or 0. */
   get lineBreakLength(): number {
     if (this.source[this.at] === "\n") return 1;
     return this.startsWith("\r\n") ? 2 : 0;
@@ -48,7 +51,7 @@ export class HclText {
     return this.source.startsWith(text, this.at);
   }
 
-  /** Steps over blanks and comments up to the next line break, or to what else stands on this line. */
+  /** Skips spaces and comments, up to the next token or line break. */
   skipBlanks(): void {
     for (;;) {
       this.match(blanks);
@@ -64,7 +67,7 @@ export class HclText {
     }
   }
 
-  /** Steps over lines that are blank or comments, and what stands before the next word on its line. */
+  /** Skips spaces, comments and line breaks, up to the next token. */
   skipLines(): void {
     this.skipBlanks();
     while (this.lineBreakLength > 0) {
@@ -73,7 +76,7 @@ export class HclText {
     }
   }
 
-  /** The identifier that stands here, or nothing. */
+  /** Consumes and returns an identifier. Returns an empty string if there is none. */
   readIdentifier(): string {
     const start = this.at;
     if (this.match(identifierStart) !== "") while (this.match(identifierPiece) !== "");
@@ -81,8 +84,8 @@ export class HclText {
   }
 
   /**
-   * What stands in a quoted string from here up to its end or to a `${` or `%{`, none of which it
-   * steps over. `$${` and `%%{` are text. `start` is where the string begins.
+   * Consumes string content up to, but not including, the closing quote or a `${` or `%{`. The
+   * escapes `$${` and `%%{` are content. `start` is the offset of the opening quote, for errors.
    */
   readQuotedText(start: number): string {
     let text = "";
@@ -93,16 +96,16 @@ export class HclText {
       if (character === "\\") text += this.#readEscape();
       else if (character === "$" || character === "%") text += this.readMarker();
       else if (this.isAtEnd) throw this.error("the string is not closed", start);
-      else throw this.error("a string in quotes ends on its line", start);
+      else throw this.error("a quoted string must be closed on the same line", start);
     }
   }
 
-  /** Whether a `${` or `%{` stands here. */
+  /** Whether a template sequence (`${` or `%{`) starts here. */
   get isAtSequence(): boolean {
     return this.startsWith("${") || this.startsWith("%{");
   }
 
-  /** Steps over a `$` or `%` that is text, or the three characters that stand for `${` or `%{`. */
+  /** Consumes a literal `$` or `%`, or one of the escapes `$${` and `%%{`. */
   readMarker(): string {
     const marker = this.source.charAt(this.at);
     const isEscape = this.startsWith(`${marker}${marker}{`);
@@ -110,7 +113,7 @@ export class HclText {
     return isEscape ? `${marker}{` : marker;
   }
 
-  /** Steps over what a sticky pattern matches here, and returns it. */
+  /** Consumes and returns the match of a sticky pattern. */
   match(pattern: RegExp): string {
     pattern.lastIndex = this.at;
     const matched = pattern.exec(this.source)?.[0] ?? "";
@@ -134,7 +137,7 @@ export class HclText {
     this.at = start + 2 + digits.length;
     const code = Number.parseInt(digits, 16);
     if (length === 0 || digits.length < length || !isCharacter(code)) {
-      throw this.error("the escape is not one that HCL has", start);
+      throw this.error("invalid escape sequence", start);
     }
     return String.fromCodePoint(code);
   }

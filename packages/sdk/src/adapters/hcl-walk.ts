@@ -1,4 +1,4 @@
-/** Walks an HCL source and tells its blocks and arguments; expressions are looked at, not understood. */
+/** Walks an HCL source and reports its blocks and arguments. */
 
 import type { BackendError } from "../contract/index.ts";
 import { printable } from "../reference/index.ts";
@@ -6,24 +6,26 @@ import { HclExpressions } from "./hcl-expression.ts";
 import { type Body, HclStack } from "./hcl-stack.ts";
 import type { HclText } from "./hcl-text.ts";
 
-/** Who hears of what stands in the source, in its order. */
+/** Receives blocks and arguments in source order. `depth` is the number of enclosing blocks. */
 export interface HclVisitor {
-  /** A block begins, in as many others as `depth` says; `at` is the offset of its type. */
+  /** Called at the start of a block. `at` is the offset of its type. */
   block(type: string, labels: readonly string[], depth: number, at: number): void;
-  /** An argument of a body, in as many blocks as `depth` says; `value` reads it if that can be done. */
+  /** Called for each argument. `value` returns its value if that is a literal. */
   argument(name: string, depth: number, at: number, value: () => HclLiteral): void;
 }
 
-/** The value of an argument if it is one string without `${` or `%{`, or null; undefined for any other. */
+/** A string literal without templates, or null. Undefined for any other expression. */
 export type HclLiteral = string | null | undefined;
 
 /**
- * Checks what tells where blocks, arguments and strings begin and end, and leaves the rest of what
- * expressions may be to Nomad: characters, brackets, strings, heredocs, comments, equal arguments.
+ * Checks the structure of an HCL source: characters, brackets, strings, heredocs, comments and
+ * duplicate arguments. Expressions are not parsed, so some invalid ones (`a = 1 2`) are accepted
+ * and left for Nomad to reject.
  *
- * Nothing calls itself and every character is passed once, whatever the source.
+ * The walk is iterative and takes linear time on any input.
  *
- * @throws BackendError `invalid_manifest` with line and column, for more than 128 levels of nesting too.
+ * @throws BackendError `invalid_manifest` with line and column, also for more than 128 levels of
+ *   nesting.
  */
 export function walkHcl(text: HclText, visitor: HclVisitor): void {
   new HclWalk(text, visitor).run();
@@ -64,7 +66,7 @@ class HclWalk {
     } else if (text.startsWith("}")) {
       this.#endBlock();
     } else if (body.isOneLine && body.names.size > 0) {
-      throw text.error("a block that begins and ends on one line has one argument at most");
+      throw text.error("a one-line block may contain only one argument");
     } else {
       this.#readItem(body);
     }
@@ -72,12 +74,12 @@ class HclWalk {
 
   #endBlock(): void {
     const text = this.#text;
-    if (this.#stack.isAtFile) throw text.error("no block is open that this brace would close");
+    if (this.#stack.isAtFile) throw text.error("unexpected closing brace");
     this.#stack.close();
     this.#blocks--;
     text.at++;
     text.skipBlanks();
-    if (!text.isAtLineEnd) throw text.error("a block ends with its line: expected a line break");
+    if (!text.isAtLineEnd) throw text.error("expected a line break after the block");
   }
 
   #readItem(body: Body): void {
@@ -89,7 +91,7 @@ class HclWalk {
     if (text.startsWith("=") && !text.startsWith("==") && !text.startsWith("=>")) {
       this.#beginArgument(body, name, start);
     } else if (body.isOneLine) {
-      throw text.error("a block that begins and ends on one line has one argument at most", start);
+      throw text.error("a one-line block may contain only one argument", start);
     } else {
       this.#beginBlock(name, start);
     }
@@ -97,9 +99,9 @@ class HclWalk {
 
   #noItem(start: number): BackendError {
     const text = this.#text;
-    if (text.startsWith('"')) return text.error("the name of an argument has no quotes");
+    if (text.startsWith('"')) return text.error("argument names must not be quoted");
     const isJson = text.startsWith("{") && this.#stack.isAtFile;
-    const hint = isJson ? "; a job in JSON is not HCL" : "";
+    const hint = isJson ? "; JSON job files are not supported" : "";
     return text.error(`expected an argument or a block${hint}`, start);
   }
 
@@ -114,7 +116,9 @@ class HclWalk {
     this.#stack.push({ kind: "value", start: at, close: "", isEmpty: true });
   }
 
-  /** Reads the value that begins here, then goes back: the walk passes it like any other. */
+  /**
+   * Peeks at the value at this offset. The walk still consumes it afterwards, like any other value.
+   */
   #literalAt(at: number): HclLiteral {
     const text = this.#text;
     const value = text.startsWith('"') ? this.#readPlainString() : this.#readNull();
@@ -128,7 +132,7 @@ class HclWalk {
     return this.#text.readIdentifier() === "null" ? null : undefined;
   }
 
-  /** A string without sequences; one with them is undefined, and passed up to the first. */
+  /** Reads a string literal. Returns undefined at the first template sequence. */
   #readPlainString(): string | undefined {
     const text = this.#text;
     const start = text.at++;
@@ -163,7 +167,7 @@ class HclWalk {
     }
     const start = text.at;
     const label = this.#readPlainString();
-    if (label === undefined) throw text.error("a label cannot have ${ or %{ in it", start);
+    if (label === undefined) throw text.error("a label must not contain ${ or %{", start);
     return label;
   }
 }

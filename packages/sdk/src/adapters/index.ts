@@ -1,4 +1,4 @@
-/** Formats: what reads them, what translates between them. */
+/** Format adapters and translation between formats. */
 
 export { AdapterRegistry, createAdapterRegistry } from "./adapter-registry.ts";
 export type { FormatAdapter } from "./format-adapter.ts";

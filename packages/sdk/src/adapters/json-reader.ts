@@ -1,4 +1,4 @@
-/** Reads JSON (RFC 8259) strictly: `JSON.parse` rounds numbers and keeps one of two equal names. */
+/** A strict JSON (RFC 8259) reader. `JSON.parse` would round numbers and hide duplicate keys. */
 
 import type { BackendError } from "../contract/index.ts";
 import { printable } from "../reference/index.ts";
@@ -7,15 +7,15 @@ import { decodeText, invalidAt } from "./manifest-text.ts";
 import { DecimalNumber, type ManifestValue } from "./manifest-value.ts";
 
 /**
- * The value of a JSON text.
+ * Parses JSON, keeping numbers exact and keys in order.
  *
- * @throws BackendError `invalid_manifest` with line and column: also for equal names in one object, a
- * lone surrogate, a byte order mark, text after the value, and more than 128 levels.
+ * @throws BackendError `invalid_manifest` with line and column for a syntax error, a duplicate key,
+ *   a lone surrogate, a byte order mark, trailing text, or more than 128 levels of nesting.
  */
 export function readJson(body: Uint8Array): ManifestValue {
   const text = decodeText(body);
   if (text.startsWith("\ufeff"))
-    throw invalidAt(text, 0, "JSON does not begin with a byte order mark");
+    throw invalidAt(text, 0, "JSON must not start with a byte order mark");
   return new JsonReader(text).readDocument();
 }
 
@@ -38,13 +38,13 @@ const simpleEscapes: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * One for all, so it must stay empty: a Map takes a hundred times the room of the `{}` that it was. No
- * class of its own: it equals `new Map()` for those who compare constructors.
+ * Shared by all empty objects, because a Map needs about a hundred times the memory of the text
+ * `{}`. It is a frozen plain Map, not a subclass, so that it deep-equals `new Map()`.
  */
 const emptyObject: ManifestValue = Object.freeze(
   Object.defineProperty(new Map<string, never>(), "set", {
     value(): never {
-      throw new TypeError("what was read cannot be changed: copy the Map first");
+      throw new TypeError("parsed values are read-only: copy the Map first");
     },
   }),
 );
@@ -59,12 +59,15 @@ export class JsonReader {
 
   readDocument(): ManifestValue {
     const value = this.next();
-    if (value === undefined) throw this.#error("the text ends too early");
-    if (this.at < this.text.length) throw this.#error("text follows the JSON value");
+    if (value === undefined) throw this.#error("unexpected end of input");
+    if (this.at < this.text.length) throw this.#error("unexpected text after the JSON value");
     return value;
   }
 
-  /** The next of several values, with the blanks around it; undefined behind the last one. */
+  /**
+   * Reads the next value of a JSON stream and the white space around it. Returns undefined at the
+   * end.
+   */
   next(): ManifestValue | undefined {
     this.#skipSpaces();
     if (this.at === this.text.length) return undefined;
@@ -122,7 +125,7 @@ export class JsonReader {
     return items;
   }
 
-  /** Steps over the opening bracket, and over the closing one if it follows. */
+  /** Consumes the opening bracket. If the closing one follows, consumes it too and returns true. */
   #enterIsEmpty(close: string): boolean {
     this.at++;
     this.#skipSpaces();
@@ -131,7 +134,7 @@ export class JsonReader {
     return true;
   }
 
-  /** Steps over a comma (true) or the closing bracket (false). */
+  /** Consumes a comma (returning true) or the closing bracket (returning false). */
   #hasMore(close: string): boolean {
     this.#skipSpaces();
     const character = this.text[this.at];
@@ -158,12 +161,15 @@ export class JsonReader {
     }
     this.at++;
     if (isEscaped && !text.isWellFormed()) {
-      throw this.#error("the string has a lone surrogate, which is not a character", start);
+      throw this.#error("the string contains a lone surrogate", start);
     }
     return text;
   }
 
-  /** What stands for itself. Not a pattern: on millions of characters, one runs out of stack. */
+  /**
+   * Consumes unescaped characters. A regex would overflow its stack on a string of millions of
+   * characters.
+   */
   #readPlainCharacters(): string {
     const start = this.at;
     for (; this.at < this.text.length; this.at++) {
@@ -180,14 +186,14 @@ export class JsonReader {
     const simple = simpleEscapes.get(letter);
     if (simple !== undefined) return simple;
     const digits = letter === "u" ? this.#match(hexPattern) : "";
-    if (digits === "") throw this.#error("the escape is not one that JSON has", start);
+    if (digits === "") throw this.#error("invalid escape sequence", start);
     return String.fromCharCode(Number.parseInt(digits, 16));
   }
 
   #readNumber(): DecimalNumber {
     const text = this.#match(numberPattern);
     if (text !== "") return new DecimalNumber(text);
-    throw this.#error(this.at < this.text.length ? "expected a value" : "the text ends too early");
+    throw this.#error(this.at < this.text.length ? "expected a value" : "unexpected end of input");
   }
 
   #readWord<T extends boolean | null>(word: string, value: T): T {
@@ -200,7 +206,7 @@ export class JsonReader {
     this.#match(spaces);
   }
 
-  /** Steps over what a sticky pattern matches here, and returns it. */
+  /** Consumes and returns the match of a sticky pattern. */
   #match(pattern: RegExp): string {
     pattern.lastIndex = this.at;
     const matched = pattern.exec(this.text)?.[0] ?? "";

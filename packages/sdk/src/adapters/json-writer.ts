@@ -1,12 +1,13 @@
-/** Writes JSON as people read it: two spaces a level, a line break at the end. */
+/** Writes JSON with two-space indentation and a final line break. */
 
 import { DecimalNumber, type ManifestValue } from "./manifest-value.ts";
 import { checkNumber, checkPrintDepth, checkText, TranslationText } from "./translation-text.ts";
 
 /**
- * A value as JSON; numbers keep their digits.
+ * Serializes a value as JSON. Numbers keep their digits.
  *
- * @throws BackendError `unsupported_format` for ill-formed Unicode, nesting or length past the bounds.
+ * @throws BackendError `unsupported_format` for ill-formed Unicode, or if the output is too deep or
+ *   too long.
  */
 export function writeJson(value: ManifestValue): Uint8Array {
   const out = new TranslationText();
@@ -15,7 +16,7 @@ export function writeJson(value: ManifestValue): Uint8Array {
   return out.encode();
 }
 
-/** @param depth How many collections the value stands in. */
+/** @param depth The number of collections that enclose the value. */
 function writeValue(out: TranslationText, value: ManifestValue, depth: number): void {
   if (typeof value === "string") out.add(JSON.stringify(checkText(value)));
   else if (value === null || typeof value === "boolean") out.add(String(value));

@@ -5,7 +5,7 @@ import { readJson } from "./json-reader.ts";
 import { writeJson } from "./json-writer.ts";
 import { manifestReference } from "./manifest-reference.ts";
 
-/** Reads strict JSON (RFC 8259): equal names in one object are refused, numbers keep their digits. */
+/** The adapter for strict JSON (RFC 8259). It rejects duplicate keys and keeps numbers exact. */
 export const k8sJson: FormatAdapter = Object.freeze({
   name: "k8s-json",
   format: "json",

@@ -1,10 +1,10 @@
-/** The bounds that keep a hostile manifest from costing more than it is worth. */
+/** Limits that bound the time and memory spent on one manifest. */
 
-/** The most collections that may stand inside one another. Real manifests stay below 30. */
+/** The maximum nesting depth of collections. Real manifests stay below 30. */
 export const maxDepth = 128;
 
 /**
- * The most characters that a translation may have: indentation and YAML's aliases let a small body
- * ask for a huge one.
+ * The maximum length of a translated manifest, in characters. Indentation and YAML aliases can
+ * expand a small body enormously.
  */
 export const maxTranslationLength: number = 64 * 1024 * 1024;

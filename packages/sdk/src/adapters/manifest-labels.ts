@@ -3,7 +3,10 @@
 import type { FormatAdapter } from "./format-adapter.ts";
 import type { ManifestValue } from "./manifest-value.ts";
 
-/** The texts in `metadata.labels`. A body that cannot be read as a value has none: HCL, or whatever came in an envelope. */
+/**
+ * Returns the string values in `metadata.labels`. A body that cannot be parsed (HCL, an opaque
+ * payload) has no labels.
+ */
 export function manifestLabels(
   body: Uint8Array,
   adapter: FormatAdapter | undefined,
@@ -15,9 +18,11 @@ export function manifestLabels(
     return new Map();
   }
   const labels = fieldsOf(fieldsOf(fieldsOf(manifest).get("metadata")).get("labels"));
-  const texts = [...labels].filter((pair): pair is [string, string] => typeof pair[1] === "string");
-  // A copy: V8 would keep the manifest's whole text for a part of it.
-  return structuredClone(new Map(texts));
+  const strings = [...labels].filter(
+    (pair): pair is [string, string] => typeof pair[1] === "string",
+  );
+  // Copy the strings: in V8, a substring keeps the whole manifest text alive.
+  return structuredClone(new Map(strings));
 }
 
 function fieldsOf(value: ManifestValue | undefined): ReadonlyMap<string, ManifestValue> {

@@ -1,15 +1,18 @@
-/** The reference that a Kubernetes manifest declares. */
+/** Extracts the resource reference from a Kubernetes manifest. */
 
 import { BackendError, type ResourceRef } from "../contract/index.ts";
 import { checkReferenceField, printable } from "../reference/index.ts";
 import { DecimalNumber, type ManifestValue } from "./manifest-value.ts";
 
 /**
- * Reads `apiVersion`, `kind`, `metadata.name` and `metadata.namespace`. An empty or null namespace is
- * none. A kind of an API group that is not Kubernetes' own (it has a dot and does not end in
- * `.k8s.io`) gets the group behind it, so that two groups may use one kind.
+ * Builds a reference from `apiVersion`, `kind`, `metadata.name` and `metadata.namespace`. An empty
+ * or null namespace means no namespace.
  *
- * @throws BackendError `invalid_manifest`, with `field` where one is at fault.
+ * For a third-party API group (one that contains a dot and does not end in `.k8s.io`), the group is
+ * appended to the kind, so that two groups can define the same kind.
+ *
+ * @throws BackendError `invalid_manifest`, with `field` set if one field is the cause.
+ *
  * @example
  * manifestReference(readJson(body)); // { kind: "Service.serving.knative.dev", name: "web", namespace: "shop" }
  */
@@ -17,14 +20,14 @@ export function manifestReference(manifest: ManifestValue): ResourceRef {
   if (!(manifest instanceof Map)) {
     throw new BackendError(
       "invalid_manifest",
-      `a manifest is a mapping, not ${typeName(manifest)}`,
+      `a manifest must be a mapping, not ${typeName(manifest)}`,
     );
   }
   const root = manifest as Mapping;
   checkIsResource(root);
-  const apiVersion = requiredText(root, "apiVersion", "apiVersion");
+  const apiVersion = requiredString(root, "apiVersion", "apiVersion");
   const group = groupOf(apiVersion);
-  const kind = requiredText(root, "kind", "kind");
+  const kind = requiredString(root, "kind", "kind");
   checkKind(kind, group);
 
   const metadata = root.get("metadata");
@@ -33,24 +36,24 @@ export function manifestReference(manifest: ManifestValue): ResourceRef {
     throw invalid("metadata", `must be a mapping, not ${typeName(metadata)}`);
   const fields = metadata as Mapping;
   if (!fields.has("name") && fields.has("generateName")) {
-    throw invalid(
-      "metadata.name",
-      "is missing: names are not generated, so generateName is not enough",
-    );
+    throw invalid("metadata.name", "is missing: generateName is not supported, so set a name");
   }
-  const name = requiredText(fields, "name", "metadata.name");
-  const namespace = optionalText(fields.get("namespace"), "metadata.namespace");
-  const address = { kind: isForeignGroup(group) ? `${kind}.${group}` : kind, name };
+  const name = requiredString(fields, "name", "metadata.name");
+  const namespace = optionalString(fields.get("namespace"), "metadata.namespace");
+  const address = { kind: isThirdPartyGroup(group) ? `${kind}.${group}` : kind, name };
   return namespace === "" ? address : { ...address, namespace };
 }
 
 type Mapping = ReadonlyMap<string, ManifestValue>;
 
-/** Refuses what stands in files beside resources and is none: it has no name, but that is not what is wrong. */
+/**
+ * Rejects lists and kustomize files with a specific message. Otherwise they would fail with a
+ * misleading "name is missing".
+ */
 function checkIsResource(root: Mapping): void {
   const list = listKind(root);
   if (list !== undefined) {
-    const problem = "it holds several resources, which readManifests gives one by one";
+    const problem = "split it into single resources with readManifests";
     throw invalid("kind", `is ${printable(list)}: ${problem}`);
   }
   const apiVersion = root.get("apiVersion");
@@ -58,12 +61,15 @@ function checkIsResource(root: Mapping): void {
     root.get("kind") === "Kustomization" ||
     (typeof apiVersion === "string" && apiVersion.startsWith("kustomize.config.k8s.io/"));
   if (isForKustomize && !hasName(root)) {
-    const problem = "is one of kustomize: apply what `kubectl kustomize` makes of this file";
+    const problem = "belongs to kustomize: apply the output of `kubectl kustomize` instead";
     throw invalid("kind", problem);
   }
 }
 
-/** The kind of a `List` or a typed one, such as `PodList`. A resource whose kind ends so has a name. */
+/**
+ * Returns the kind if this is a `List` or a typed list such as `PodList`. An ordinary resource
+ * whose kind ends in "List" has a name.
+ */
 export function listKind(root: ReadonlyMap<string, ManifestValue>): string | undefined {
   const kind = root.get("kind");
   if (typeof kind !== "string" || !kind.endsWith("List")) return undefined;
@@ -84,37 +90,40 @@ function groupOf(apiVersion: string): string {
   return parts.length === 2 ? (parts[0] ?? "") : "";
 }
 
-function isForeignGroup(group: string): boolean {
+function isThirdPartyGroup(group: string): boolean {
   return group.includes(".") && !group.endsWith(".k8s.io");
 }
 
 function checkKind(kind: string, group: string): void {
   checkReferenceField("kind", kind);
-  // A Service.example.com of v1 would be taken for the Service of example.com.
+  // Kind `Service.example.com` in v1 would collide with kind `Service` in the group example.com.
   const dot = kind.indexOf(".");
-  if (dot !== -1 && (isForeignGroup(group) || isForeignGroup(kind.slice(dot + 1)))) {
-    throw invalid("kind", "has a dot: the API group stands in apiVersion");
+  if (dot !== -1 && (isThirdPartyGroup(group) || isThirdPartyGroup(kind.slice(dot + 1)))) {
+    throw invalid("kind", "must not contain a dot: put the API group in apiVersion");
   }
 }
 
-function requiredText(mapping: Mapping, key: string, field: string): string {
+function requiredString(mapping: Mapping, key: string, field: string): string {
   const value = mapping.get(key);
   if (value === undefined) {
-    const isMarked = mapping.has(`\ufeff${key}`);
-    throw invalid(field, isMarked ? "has a byte order mark before it: remove that" : "is missing");
+    const hasByteOrderMark = mapping.has(`\ufeff${key}`);
+    throw invalid(
+      field,
+      hasByteOrderMark ? "is preceded by a byte order mark: remove it" : "is missing",
+    );
   }
-  if (typeof value !== "string") throw invalid(field, notText(value));
+  if (typeof value !== "string") throw invalid(field, notStringProblem(value));
   if (value === "") throw invalid(field, "is empty");
   return value;
 }
 
-function optionalText(value: ManifestValue | undefined, field: string): string {
+function optionalString(value: ManifestValue | undefined, field: string): string {
   if (value === undefined || value === null) return "";
-  if (typeof value !== "string") throw invalid(field, notText(value));
+  if (typeof value !== "string") throw invalid(field, notStringProblem(value));
   return value;
 }
 
-function notText(value: ManifestValue): string {
+function notStringProblem(value: ManifestValue): string {
   const isUnquoted = typeof value === "boolean" || value instanceof DecimalNumber;
   return `must be a string, not ${typeName(value)}${isUnquoted ? ": put it in quotes" : ""}`;
 }

@@ -1,26 +1,29 @@
-/** Bytes to text, and places in text, for the readers of text formats. */
+/** Text decoding and error locations, shared by the text format readers. */
 
 import { BackendError } from "../contract/index.ts";
 
 const decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
 /**
- * The text of a body; a byte order mark stays in it.
+ * Decodes a body as UTF-8, keeping any byte order mark.
  *
- * @throws BackendError `invalid_manifest` if it is not UTF-8, with the place of the first wrong byte.
+ * @throws BackendError `invalid_manifest` with the location of the first invalid byte.
  */
 export function decodeText(body: Uint8Array): string {
   try {
     return decoder.decode(body);
   } catch {
     const valid = body.subarray(0, validPrefixLength(body));
-    // As a stream: the first bytes of a character that goes wrong do not count.
+    // Decode in streaming mode, so that the leading bytes of the invalid character are not counted.
     const before = new TextDecoder("utf-8", { ignoreBOM: true }).decode(valid, { stream: true });
     throw invalidAt(before, before.length, "the body is not valid UTF-8");
   }
 }
 
-/** The text of a body that may begin with a byte order mark, without it. Windows PowerShell writes UTF-16, which has one. */
+/**
+ * Decodes a body and strips its byte order mark. Also accepts UTF-16 with a mark, which Windows
+ * PowerShell writes.
+ */
 export function unmarkedText(body: Uint8Array): string {
   const text = decodeMarked(body);
   return text.charCodeAt(0) === 0xfeff ? text.slice(1) : text;
@@ -34,16 +37,16 @@ function decodeMarked(body: Uint8Array): string {
     const encoding = isLittleEndian ? "utf-16le" : "utf-16be";
     return new TextDecoder(encoding, { fatal: true, ignoreBOM: true }).decode(body);
   } catch {
-    throw invalidAt("", 0, "the body begins like UTF-16 and is not");
+    throw invalidAt("", 0, "the body has a UTF-16 byte order mark but is not valid UTF-16");
   }
 }
 
-/** An `invalid_manifest` that begins with the place: `line 3, column 5: …`. */
+/** Creates an `invalid_manifest` error prefixed with its location: `line 3, column 5: …`. */
 export function invalidAt(text: string, offset: number, problem: string): BackendError {
   return new BackendError("invalid_manifest", `${placeOf(text, offset)}: ${problem}`);
 }
 
-/** The place of a UTF-16 offset, lines and characters counted from 1: `line 3, column 5`. */
+/** Formats a UTF-16 offset as `line 3, column 5`. Lines and code points are counted from 1. */
 export function placeOf(text: string, offset: number): string {
   let line = 1;
   let lineStart = 0;
@@ -54,17 +57,20 @@ export function placeOf(text: string, offset: number): string {
   return `line ${line}, column ${1 + countCharacters(text, lineStart, offset)}`;
 }
 
-/** Counted one by one: a line may be a whole catalog, too long to be spread. */
+/**
+ * Counts code points in a loop. A line can be a whole catalog, which is too long to spread into an
+ * array.
+ */
 function countCharacters(text: string, start: number, end: number): number {
   let count = 0;
   for (let at = start; at < end; count++) at += (text.codePointAt(at) ?? 0) > 0xffff ? 2 : 1;
   return count;
 }
 
-/** How many bytes are looked at at once. */
+/** The number of bytes validated at a time. */
 const pieceLength = 65_536;
 
-/** How many bytes from the start are UTF-8, up to a character that is cut off or wrong. */
+/** Returns the length of the longest prefix that is valid UTF-8. */
 function validPrefixLength(bytes: Uint8Array): number {
   const inPieces = new TextDecoder("utf-8", { fatal: true });
   let piece = 0;
@@ -73,7 +79,8 @@ function validPrefixLength(bytes: Uint8Array): number {
       inPieces.decode(bytes.subarray(piece, piece + pieceLength), { stream: true });
     return bytes.length;
   } catch {
-    // A character may have begun in the piece before, and is four bytes at most.
+    // Back up to a character boundary: a character (up to four bytes) may start in the previous
+    // piece.
     let valid = Math.max(0, piece - 4);
     while (valid > 0 && isContinuation(bytes[valid])) valid--;
     return valid + validLength(bytes.subarray(valid, piece + pieceLength));
@@ -82,7 +89,7 @@ function validPrefixLength(bytes: Uint8Array): number {
 
 const isContinuation = (byte: number | undefined): boolean => byte !== undefined && byte >> 6 === 2;
 
-/** The same for a few bytes, by bisection. */
+/** Finds the longest valid UTF-8 prefix of a short input by binary search. */
 function validLength(bytes: Uint8Array): number {
   let valid = 0;
   let limit = bytes.length;

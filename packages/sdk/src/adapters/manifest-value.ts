@@ -1,19 +1,19 @@
-/** A manifest between two formats: values that lose nothing on the way. */
+/** The format-independent, lossless representation of a manifest. */
 
-/** A number as its decimal text, in JSON's grammar: no precision or magnitude is lost. */
+/** A number stored as text in JSON's grammar, so that it loses no precision. */
 export class DecimalNumber {
-  /** `-1.50e400`, as it is written. */
+  /** The number as written, such as `-1.50e400`. */
   readonly text: string;
 
-  /** Takes the text as it is: the readers have checked its grammar. */
+  /** Does not validate the text. The readers and writers do that. */
   constructor(text: string) {
     this.text = text;
   }
 }
 
 /**
- * What YAML and JSON have in common. Mappings keep their order and may have any text as a key
- * (`__proto__` too), hence a Map.
+ * A parsed YAML or JSON value. Mappings are Maps, so that they keep their order and allow any key,
+ * including `__proto__`.
  */
 export type ManifestValue =
   | null

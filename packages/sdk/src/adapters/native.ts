@@ -1,10 +1,10 @@
-/** The envelope as a format of its own: a body that says its reference itself. */
+/** The native format: a CBOR envelope that holds an explicit reference and a payload. */
 
 import { BackendError, type ResourceRef } from "../contract/index.ts";
 import { decodeEnvelope } from "../codec/envelope.ts";
 import type { FormatAdapter } from "./format-adapter.ts";
 
-/** Reads the reference in a CBOR envelope. What the payload is, is nobody's business here: no translation. */
+/** The adapter for native envelopes. It reads the reference and treats the payload as opaque. */
 export const nativeAdapter: FormatAdapter = Object.freeze({
   name: "native",
   format: "native",

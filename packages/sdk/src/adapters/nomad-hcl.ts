@@ -4,8 +4,8 @@ import type { FormatAdapter } from "./format-adapter.ts";
 import { jobReference } from "./hcl-job.ts";
 
 /**
- * Reads one `job` block a body, with variables and locals beside it. The bytes are never translated:
- * no other format has HCL's expressions, and Nomad is who evaluates them.
+ * The adapter for Nomad job files: one `job` block, plus any variables and locals. HCL is never
+ * translated, because only Nomad can evaluate its expressions.
  */
 export const nomadHcl: FormatAdapter = Object.freeze({
   name: "nomad-hcl",

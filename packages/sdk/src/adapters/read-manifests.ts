@@ -1,4 +1,4 @@
-/** Takes files apart that hold several manifests. */
+/** Splits a file into its manifests. */
 
 import { BackendError, type ResourceRef } from "../contract/index.ts";
 import { isBytes } from "../contract/is-bytes.ts";
@@ -10,25 +10,30 @@ import { unmarkedText } from "./manifest-text.ts";
 import type { ManifestValue } from "./manifest-value.ts";
 import { bodyText } from "./yaml/body-text.ts";
 import { DocumentReader } from "./yaml/document-reader.ts";
+import { NodeBuilder } from "./yaml/node-builder.ts";
 import { writeYaml } from "./yaml/write-yaml.ts";
 
 /** One manifest of a file. */
 export interface FileManifest {
   /**
-   * The manifest, in the format of the file and ready for `apply`. It is a document's own text with its comments, as
-   * UTF-8 and without the `---` before it; an item of a list is written anew.
+   * The manifest in the file's format, ready for `apply`. A document keeps its text and comments
+   * (as UTF-8, without the leading `---`). A list item is serialized again.
    */
   readonly body: Uint8Array;
-  /** The line of the file on which the body begins, counted from 1; for an item, the one on which its list begins. */
+  /**
+   * The line where the body starts, counted from 1. For a list item, the line where the list
+   * starts.
+   */
   readonly line: number;
 }
 
 /**
- * Every manifest of a file, in order: the documents of YAML or the objects of JSON, and the items of a `List` or `PodList`
- * one by one. Documents that are empty are passed over, as by kubectl.
+ * Returns every manifest in a file, in order: each YAML document or JSON value, and each item of a
+ * `List` or a typed list such as `PodList`. Empty documents are skipped, as in kubectl.
  *
- * @throws BackendError with the number of the document and its line, if one is no manifest (`invalid_manifest`) or has a
- * name that no store takes (`invalid_reference`).
+ * @throws BackendError `invalid_manifest` or `invalid_reference`, with the document's number and
+ *   line.
+ *
  * @example
  * for (const { body } of readManifests(await readFile("shop.yaml"), "yaml")) await store.apply("yaml", body);
  */
@@ -38,29 +43,32 @@ export function readManifests(bytes: Uint8Array, format: "yaml" | "json"): FileM
     throw new TypeError('format must be "yaml" or "json"');
   const isYaml = format === "yaml";
   const reader = isYaml
-    ? new DocumentReader(withPlainBeginnings(bodyText(bytes)))
+    ? new DocumentReader(new NodeBuilder(normalizeSeparators(bodyText(bytes))))
     : new JsonReader(unmarkedText(bytes));
   const write = isYaml ? writeYaml : writeJson;
   const manifests: FileManifest[] = [];
   let line = 1;
   for (let number = 1; ; number++) {
     const start = reader.at;
-    const value = locating(`document ${number}`, () => reader.next());
+    const value = withLocation(`document ${number}`, () => reader.next());
     if (value === undefined) return manifests;
     const document = reader.text.slice(start, reader.at);
     const text = document.replace(/^---[ \t]*\n/, "");
     if (text !== document) line++;
     if (value !== null) {
-      const place = `document ${number}, line ${line}`;
-      for (const body of bodies(value, place, write, text)) manifests.push({ body, line });
+      const location = `document ${number}, line ${line}`;
+      for (const body of bodies(value, location, write, text)) manifests.push({ body, line });
     }
     line += text.split("\n").length - 1;
   }
 }
 
-/** Where kubectl sees a document begin, and the YAML specification none: at `---#`, and without a byte order mark behind. */
-function withPlainBeginnings(text: string): string {
-  // Not by ^, which stands behind U+2028 too: that may be in a text.
+/**
+ * Accepts two things that kubectl allows and YAML does not: `---#` as a separator, and a byte order
+ * mark after a separator.
+ */
+function normalizeSeparators(text: string): string {
+  // Avoid `^`: it also matches after U+2028, which can occur inside a string.
   return text
     .replaceAll(/(?<![^\n])---(?=#)/g, "--- ")
     .replaceAll(/(?<=(?<![^\n])---[ \t]*(?:#[^\n]*)?\n)\ufeff/g, "");
@@ -68,36 +76,42 @@ function withPlainBeginnings(text: string): string {
 
 const encoder = new TextEncoder();
 
-/** The body of a resource, or of each one in a list. What has no text of its own is written. */
+/**
+ * Yields the body of a resource, or of each item of a list. Items have no source text, so they are
+ * serialized.
+ */
 function* bodies(
   value: ManifestValue,
-  place: string,
+  location: string,
   write: (value: ManifestValue) => Uint8Array,
   text?: string,
 ): Generator<Uint8Array> {
-  const items = locating(place, () => itemsOf(value));
+  const items = withLocation(location, () => itemsOf(value));
   if (items === undefined) {
-    yield locating(place, () => {
+    yield withLocation(location, () => {
       checkRendered(checkReference(manifestReference(value)));
       return text === undefined ? write(value) : encoder.encode(text);
     });
     return;
   }
   for (const [index, item] of items.entries())
-    yield* bodies(item, `${place}, item ${index + 1}`, write);
+    yield* bodies(item, `${location}, item ${index + 1}`, write);
 }
 
-/** In quotes or behind other text, a template is YAML; no server of Kubernetes takes such a name. */
+/**
+ * Catches unrendered Helm templates. A quoted template is valid YAML, but never a valid Kubernetes
+ * name.
+ */
 function checkRendered(ref: ResourceRef): void {
   for (const key of ["name", "namespace"] as const) {
     if (ref[key]?.includes("{{") !== true) continue;
     const field = `metadata.${key}`;
-    const problem = `${field} has {{ … }} in it, a template that was not rendered`;
+    const problem = `${field} contains {{ … }}: render the template first`;
     throw new BackendError("invalid_manifest", problem, { field });
   }
 }
 
-/** What a list holds; undefined for what is none. */
+/** Returns the items of a list, or undefined if the value is not a list. */
 function itemsOf(value: ManifestValue): readonly ManifestValue[] | undefined {
   if (!(value instanceof Map)) return undefined;
   const list = value as ReadonlyMap<string, ManifestValue>;
@@ -107,7 +121,7 @@ function itemsOf(value: ManifestValue): readonly ManifestValue[] | undefined {
   if (!Array.isArray(items))
     throw new BackendError("invalid_manifest", "items must be a list", { field: "items" });
   if (kind === "List") return items;
-  // The items of a PodList need not say that they are Pods.
+  // Items of a typed list such as PodList may omit apiVersion and kind.
   const apiVersion = list.get("apiVersion") ?? null;
   const itemKind = kind.slice(0, -"List".length);
   return items.map((item: ManifestValue) =>
@@ -115,13 +129,13 @@ function itemsOf(value: ManifestValue): readonly ManifestValue[] | undefined {
   );
 }
 
-/** Puts the place before what is wrong there. */
-function locating<T>(place: string, act: () => T): T {
+/** Runs an action and prefixes any BackendError with the location. */
+function withLocation<T>(location: string, action: () => T): T {
   try {
-    return act();
+    return action();
   } catch (error) {
     if (!BackendError.is(error)) throw error;
     const { code, reason, field } = error;
-    throw new BackendError(code, `${place}: ${reason}`, { field, cause: error });
+    throw new BackendError(code, `${location}: ${reason}`, { field, cause: error });
   }
 }

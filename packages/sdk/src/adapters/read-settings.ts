@@ -1,52 +1,56 @@
-/** Reads a file of settings, whose user wants to know the line of each mistake. */
+/** Reads a YAML configuration file and remembers line numbers for error messages. */
 
 import type { ManifestValue } from "./manifest-value.ts";
 import { bodyText } from "./yaml/body-text.ts";
 import { DocumentReader } from "./yaml/document-reader.ts";
 import type { MappingBuilder } from "./yaml/mapping-builder.ts";
+import { NodeBuilder } from "./yaml/node-builder.ts";
 import type { Node } from "./yaml/scalars.ts";
 
-/** What {@link readSettings} finds. */
+/** The result of {@link readSettings}. */
 export interface Settings {
-  /** Those that are not empty. Every scalar is a text, as it is written: a namespace may be called `007` or `no`. */
+  /**
+   * The non-empty documents. Every scalar stays a string, so a namespace can be called `007` or
+   * `no`.
+   */
   readonly documents: readonly ManifestValue[];
-  /** The line of a mapping's key, by default of its first one; undefined for what is no mapping, and for a merged key. */
+  /**
+   * Returns the line of a key (by default the first key) of a mapping. Undefined for other values
+   * and for merged keys.
+   */
   lineOf(mapping: ManifestValue, key?: string): number | undefined;
 }
 
 /**
- * Reads YAML that configures a tool, and is no manifest.
+ * Reads a YAML configuration file, as opposed to a manifest.
  *
- * @throws BackendError `invalid_manifest`, whose reason begins with line and column.
+ * @throws BackendError `invalid_manifest` with line and column.
  */
 export function readSettings(body: Uint8Array): Settings {
-  const reader = new SettingsReader(bodyText(body));
+  const nodes = new SettingsNodeBuilder(bodyText(body));
+  const reader = new DocumentReader(nodes);
   const documents: ManifestValue[] = [];
   for (let next = reader.next(); next !== undefined; next = reader.next())
     if (next !== "") documents.push(next);
   return {
     documents,
     lineOf(mapping, key) {
-      const keys = reader.offsets.get(mapping);
+      const keys = nodes.offsets.get(mapping);
       const offset = key === undefined ? keys?.values().next().value : keys?.get(key);
       return offset === undefined ? undefined : reader.text.slice(0, offset).split("\n").length;
     },
   };
 }
 
-class SettingsReader extends DocumentReader {
+/** Keeps scalars as strings and records the offset of every key. */
+class SettingsNodeBuilder extends NodeBuilder {
   readonly offsets = new Map<ManifestValue, Map<ManifestValue, number>>();
 
-  protected override value(node: Node): ManifestValue {
+  override value(node: Node): ManifestValue {
     return typeof node === "string" ? node : super.value(node);
   }
 
-  protected override put(
-    mapping: MappingBuilder,
-    key: Node,
-    value: ManifestValue,
-    start: number,
-  ): void {
+  override put(mapping: MappingBuilder, key: Node, value: ManifestValue, start: number): void {
     super.put(mapping, key, value, start);
     const keys = this.offsets.get(mapping.members) ?? new Map<ManifestValue, number>();
     this.offsets.set(mapping.members, keys.set(this.value(key), start));

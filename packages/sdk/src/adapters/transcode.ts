@@ -1,4 +1,4 @@
-/** Translates bodies between formats, and finds out what an unlabelled one is written in. */
+/** Translates bodies between formats and detects the format of an unlabelled payload. */
 
 import { BackendError, type ResourceFormat, type ResourceRef } from "../contract/index.ts";
 import { equalReferences } from "../reference/index.ts";
@@ -7,11 +7,12 @@ import { k8sYaml } from "./k8s-yaml.ts";
 import { storedYamlReference, withReference } from "./stored-yaml.ts";
 
 /**
- * The body in another format, with an equal value; in the same format, a copy.
+ * Translates a body to another format. Returns a copy if the formats are the same.
  *
- * @param ref What the body was stored as: the translation says the same where `name: no` is read otherwise by now.
- * @throws BackendError `unsupported_format` with the reason: there is no adapter, it does not
- * translate, one format cannot say what the other does, or the body is not in the format `from`.
+ * @param ref The reference that the body is stored under. It keeps a name such as `no` a string in
+ *   the output.
+ * @throws BackendError `unsupported_format` if an adapter is missing or does not translate, the
+ *   target cannot represent a value, or the body is not valid in the format `from`.
  */
 export function transcode(
   body: Uint8Array,
@@ -27,20 +28,22 @@ export function transcode(
   const print = target.print?.bind(target);
   if (parse === undefined || print === undefined) {
     const reason =
-      parse === undefined ? `${from} is never translated` : `nothing is translated into ${to}`;
-    const ways = from === "native" || to === "native" ? from : `${from} or native`;
-    throw new BackendError("unsupported_format", `${reason}: read it as ${ways}`);
+      parse === undefined
+        ? `${from} cannot be translated`
+        : `other formats cannot be translated to ${to}`;
+    const alternatives = from === "native" || to === "native" ? from : `${from} or native`;
+    throw new BackendError("unsupported_format", `${reason}: read it as ${alternatives}`);
   }
   const value = translating(`the body cannot be read as ${from}`, () => parse(body));
-  return translating(`it cannot be written as ${to}`, () =>
+  return translating(`the manifest cannot be written as ${to}`, () =>
     print(ref === undefined ? value : withReference(value, ref)),
   );
 }
 
-/** Whatever an adapter throws, the translation is what is not to be had. */
-function translating<T>(failure: string, act: () => T): T {
+/** Runs an adapter method and reports any error as `unsupported_format`. */
+function translating<T>(failure: string, action: () => T): T {
   try {
-    return act();
+    return action();
   } catch (cause) {
     if (BackendError.is(cause, "unsupported_format")) throw cause;
     const reason = BackendError.is(cause) ? `${failure}: ${cause.reason}` : failure;
@@ -49,10 +52,10 @@ function translating<T>(failure: string, act: () => T): T {
 }
 
 /**
- * What a payload without a label is written in: JSON or else YAML if it is a manifest of exactly this
- * reference. Undefined if neither is so: the payload is opaque.
+ * Detects the format of an unlabelled payload: JSON or YAML, if it parses as a manifest with
+ * exactly this reference. Returns undefined for an opaque payload.
  *
- * @param complete Fills in what a manifest may leave out: its default namespace.
+ * @param complete Adds the default namespace to a reference that has none.
  */
 export function detectFormat(
   payload: Uint8Array,

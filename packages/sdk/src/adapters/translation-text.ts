@@ -1,4 +1,4 @@
-/** The text of a translation as it grows, and the checks of what goes into it. */
+/** The output buffer and value checks shared by the JSON and YAML writers. */
 
 import { BackendError } from "../contract/index.ts";
 import { maxDepth, maxTranslationLength } from "./limits.ts";
@@ -11,7 +11,7 @@ export function isJsonNumber(text: string): boolean {
   return jsonNumber.test(text);
 }
 
-/** Collects text up to a bound; every failure is `unsupported_format`. */
+/** Collects output. Throws `unsupported_format` if it exceeds the length limit. */
 export class TranslationText {
   #text = "";
 
@@ -30,19 +30,19 @@ export class TranslationText {
   }
 }
 
-/** The text itself, if UTF-8 can say it. */
+/** Returns the string if it can be encoded as UTF-8, and throws otherwise. */
 export function checkText(text: string): string {
   if (text.isWellFormed()) return text;
-  throw new BackendError("unsupported_format", "a text is not well-formed Unicode");
+  throw new BackendError("unsupported_format", "a string is not well-formed Unicode");
 }
 
-/** The text of a number, if it is in JSON's grammar. */
+/** Returns the number's text if it is valid JSON, and throws otherwise. */
 export function checkNumber(number: DecimalNumber): string {
   if (isJsonNumber(number.text)) return number.text;
-  throw new BackendError("unsupported_format", "a number is not in JSON's grammar");
+  throw new BackendError("unsupported_format", "a DecimalNumber is not a valid JSON number");
 }
 
-/** @param depth How many collections the present one stands in, itself included. */
+/** @param depth The nesting level of the current collection, counted from 1. */
 export function checkPrintDepth(depth: number): void {
   if (depth <= maxDepth) return;
   throw new BackendError("unsupported_format", `more than ${maxDepth} levels of nesting`);

@@ -1,9 +1,14 @@
-/** The one error class of sealed files. */
+/** The error class for sealed files. */
 
 /**
- * What is wrong: the file or its directory (`io`), its first bytes (`bad_magic`), its length
- * (`truncated`), its content (`hash_mismatch`), what was to be written (`encode`), or what was sealed
- * in it (`decode`).
+ * Why a sealed file could not be written or read.
+ *
+ * - `io`: a filesystem operation failed.
+ * - `bad_magic`: the file is not a sealed file of the expected type.
+ * - `truncated`: the file is shorter than its header says.
+ * - `hash_mismatch`: the payload is corrupt.
+ * - `encode`: the value cannot be written.
+ * - `decode`: the payload is intact but invalid.
  */
 export type CatalogSnapshotErrorKind =
   | "io"
@@ -13,17 +18,17 @@ export type CatalogSnapshotErrorKind =
   | "encode"
   | "decode";
 
-/** Everything beside the message that a {@link CatalogSnapshotError} carries. */
+/** Optional details for a {@link CatalogSnapshotError}. */
 export interface CatalogSnapshotErrorDetails {
-  /** The file, where there is one: the message begins with it. */
+  /** The file's path, if any. It is included in the message. */
   readonly path?: string | undefined;
-  /** The error behind this one: the operating system's, or what `parse` threw. */
+  /** The underlying error, from the operating system or from `parse`. */
   readonly cause?: unknown;
 }
 
 /**
- * Why a sealed file could not be written or read, in one line. Kinds are stable within a major
- * version, messages are not.
+ * Thrown when a sealed file cannot be written or read. Kinds are stable within a major version;
+ * messages are not.
  *
  * @example
  * try {
@@ -33,16 +38,16 @@ export interface CatalogSnapshotErrorDetails {
  * }
  */
 export class CatalogSnapshotError extends Error {
-  /** Always `CatalogSnapshotError`, in whichever copy of this package it was made. */
+  /** Always `CatalogSnapshotError`. */
   override readonly name = "CatalogSnapshotError";
-  /** What is wrong, for programs. */
+  /** The stable error kind. Branch on this, not on the message. */
   readonly kind: CatalogSnapshotErrorKind;
-  /** The file, as it was given; undefined where bytes were decoded. */
+  /** The path as the caller passed it. Undefined if no file was involved. */
   readonly path: string | undefined;
-  /** The message without the kind and the path before it. */
+  /** The message without its kind and path prefix. */
   readonly reason: string;
 
-  /** Makes an error whose message is `[kind] path: reason`, with control characters escaped. */
+  /** Creates an error with the message `[kind] path: reason`. Control characters are escaped. */
   constructor(
     kind: CatalogSnapshotErrorKind,
     reason: string,
@@ -57,8 +62,8 @@ export class CatalogSnapshotError extends Error {
   }
 
   /**
-   * Whether a value is a CatalogSnapshotError, of this kind if one is given. Two copies of this
-   * package in one program recognise each other's errors.
+   * Checks whether a value is a CatalogSnapshotError, optionally of one kind. Works across copies
+   * of this package.
    */
   static is(value: unknown, kind?: CatalogSnapshotErrorKind): value is CatalogSnapshotError {
     return (
@@ -71,7 +76,7 @@ export class CatalogSnapshotError extends Error {
   }
 }
 
-/** A path may hold line breaks and control characters; a message may not. */
+/** Escapes control characters, which a path may contain, so that the message stays on one line. */
 function onOneLine(text: string): string {
   return text.replace(
     /[\p{Cc}\u2028\u2029]/gu,

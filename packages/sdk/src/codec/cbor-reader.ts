@@ -1,8 +1,8 @@
-/** Reads CBOR of a known shape from bytes that nobody vouches for. */
+/** A CBOR reader for untrusted input with a known schema. */
 
 import { BackendError } from "../contract/index.ts";
 
-/** How deep a value that is skipped may be nested. */
+/** The maximum nesting depth of a skipped value. */
 const maxDepth = 64;
 
 /** The tag of a byte string that is an array of unsigned 8-bit integers (RFC 8746). */
@@ -23,32 +23,37 @@ const majorType = {
 } as const;
 
 /**
- * A pull reader that accepts every well-formed spelling (indefinite lengths, long heads, tag 64 on
- * byte strings) and refuses, as `corrupt` with the byte's offset: what is not well-formed, duplicate
- * keys, other tags, invalid UTF-8, trailing bytes and excess depth. Each byte is looked at a bounded
- * number of times, and nothing is allocated on the word of a length that the input cannot hold.
+ * A pull reader that accepts every well-formed encoding, including indefinite lengths, non-minimal
+ * heads and tag 64 on byte strings. It throws `corrupt`, with the byte offset, for malformed input,
+ * duplicate keys, other tags, invalid UTF-8, trailing bytes and excessive depth. It runs in linear
+ * time and never allocates more than the input could hold, whatever a length field says.
  *
- * cbor-x does not serve here: it takes duplicate keys, dates, records and invalid UTF-8, refuses
- * indefinite-length strings, and overflows the stack on deep input.
+ * cbor-x is not used for reading. It accepts duplicate keys, dates, records and invalid UTF-8,
+ * rejects indefinite-length strings, and overflows the stack on deep input.
  */
 export class CborReader {
-  /** Where the next item begins. May be set back to where it was, and nowhere else. */
+  /** The offset of the next item. Callers may only reset it to an earlier value, to backtrack. */
   offset = 0;
   readonly #bytes: Uint8Array;
-  /** The head read last: its major type, and its argument or `indefinite`. */
+  /** The major type and argument (or `indefinite`) of the most recent head. */
   #major: number = majorType.unsigned;
   #argument = 0;
-  /** The head read last, where it begins: what an error points at. */
+  /** The offset of the most recent head, for error messages. */
   #headOffset = 0;
   readonly #origin: number;
 
-  /** @param origin What errors add to their offsets, where these bytes are a part of others. */
+  /**
+   * @param origin Added to the offsets in error messages when `bytes` is part of a larger input.
+   */
   constructor(bytes: Uint8Array, origin: number = 0) {
     this.#origin = origin;
     this.#bytes = bytes;
   }
 
-  /** Reads a map; `visit` must read the value that follows each key. Keys that are not text begin with NUL. */
+  /**
+   * Reads a map. `visit` must read the value after each key. Non-text keys are passed with a NUL
+   * prefix.
+   */
   readMap(what: string, visit: (key: string) => void): void {
     this.#readHead();
     if (this.#major !== majorType.map) this.fail(`${what} is not a map`);
@@ -68,8 +73,8 @@ export class CborReader {
   }
 
   /**
-   * Steps over these bytes, or this part of them, if they are what follows. So the spelling that is usual
-   * is read without the general case's cost; whatever is spelled otherwise must be read in general.
+   * Consumes `expected[start..end]` if the input continues with exactly those bytes. This gives
+   * callers a fast path for the canonical encoding.
    */
   skipIf(expected: Uint8Array, start: number = 0, end: number = expected.length): boolean {
     const shift = this.offset - start;
@@ -80,7 +85,10 @@ export class CborReader {
     return true;
   }
 
-  /** Reads a text. One that is what was likely is that very string: no other is made. */
+  /**
+   * Reads a text string. If it equals `likely`, returns that string instead of allocating a new
+   * one.
+   */
   readText(what: string, likely?: string): string {
     if (likely !== undefined && this.#skipText(likely)) return likely;
     this.#readHead();
@@ -88,7 +96,7 @@ export class CborReader {
     return this.#textBody();
   }
 
-  /** Reads a text or null (undefined counts as null). */
+  /** Reads a text string or null. CBOR's undefined counts as null. */
   readTextOrNull(what: string, likely?: string): string | null {
     const head = this.#bytes[this.offset];
     if (head !== 0xf6 && head !== 0xf7) return this.readText(what, likely);
@@ -97,8 +105,8 @@ export class CborReader {
   }
 
   /**
-   * Reads bytes in any spelling: a byte string, one behind tag 64, an array of integers. The result
-   * is a view of the input where the bytes stand there in one piece, and a copy elsewhere.
+   * Reads bytes encoded as a byte string, a byte string with tag 64, or an array of integers.
+   * Returns a view of the input if they are contiguous there, and otherwise a copy.
    */
   readBytes(what: string): Uint8Array {
     this.#readHead();
@@ -109,8 +117,9 @@ export class CborReader {
   }
 
   /**
-   * Steps over a byte string that stands there in one piece and tells where its bytes begin; `offset` is
-   * where they end. -1, and nothing read, for bytes in any other spelling. A view costs more than this.
+   * Skips a definite-length byte string and returns the offset of its content, which ends at
+   * `offset`. For any other encoding, consumes nothing and returns -1. This is cheaper than
+   * creating a view.
    */
   skipBytes(): number {
     const start = this.offset;
@@ -121,7 +130,7 @@ export class CborReader {
     return this.offset - this.#argument;
   }
 
-  /** Reads one value of any shape, checking it like the rest. */
+  /** Validates and skips one value of any type. */
   skipValue(): void {
     const open: Container[] = [];
     do {
@@ -130,15 +139,15 @@ export class CborReader {
     } while (open.length > 0);
   }
 
-  /** Refuses whatever follows the value that was read. */
+  /** Fails if any input remains. */
   end(): void {
     if (this.offset < this.#bytes.length) {
       this.#headOffset = this.offset;
-      this.fail("there are bytes behind the end of the value");
+      this.fail("unexpected bytes after the end of the value");
     }
   }
 
-  /** Reads an item's head and, unless it is a container, its body; pushes a container. */
+  /** Skips a scalar item, or pushes a container onto `open`. */
   #skipItem(open: Container[]): void {
     this.#readHead();
     switch (this.#major) {
@@ -159,19 +168,19 @@ export class CborReader {
     }
   }
 
-  /** Whether a container has another value, with its key read if it is a map. */
+  /** Whether a container has another value. For a map, also consumes the key. */
   #enterNext(container: Container): boolean {
     if (!this.#hasNext(container.count, container.index)) return false;
     container.index++;
-    // An empty map takes one byte, and a Set two hundred.
+    // Create the Set lazily: an empty map is one byte of input, but a Set costs about 200.
     if (container.isMap) this.#readKey((container.keys ??= new Set()));
     return true;
   }
 
-  /** Reads a map's key and refuses it if the map has it already, in whatever spelling. */
+  /** Reads a map key and rejects a duplicate, even one that is encoded differently. */
   #readKey(seen: Set<string>): string {
     const key = this.#keyIdentity();
-    if (seen.has(key)) this.fail("a map has a key twice");
+    if (seen.has(key)) this.fail("duplicate map key");
     seen.add(key);
     return key;
   }
@@ -190,18 +199,21 @@ export class CborReader {
       case majorType.bytes:
         return `\0bytes ${this.#bytesBody().join()}`;
       default:
-        return this.fail("a map has a key that is neither text nor an integer nor bytes");
+        return this.fail("a map key must be text, an integer or bytes");
     }
   }
 
-  /** The argument read last; as a number it is rounded past 2^53, which is enough for a length. */
+  /** The exact argument of the most recent head. `#argument` is rounded above 2^53. */
   #exactArgument(): bigint | number {
     if (Number.isSafeInteger(this.#argument)) return this.#argument;
     const view = new DataView(this.#bytes.buffer, this.#bytes.byteOffset);
     return view.getBigUint64(this.#headOffset + 1);
   }
 
-  /** Whether item `index` of a container with this count follows; takes the break that ends an indefinite one. */
+  /**
+   * Whether a container has an item at `index`. Consumes the break that ends an indefinite-length
+   * container.
+   */
   #hasNext(count: number, index: number): boolean {
     if (count !== indefinite) return index < count;
     if (this.#bytes[this.offset] !== 0xff) return true;
@@ -221,7 +233,7 @@ export class CborReader {
     return this.#utf8(whole, 0, whole.length);
   }
 
-  /** Steps over a short ASCII text in its shortest spelling if it is what follows. */
+  /** Consumes `expected` if it is short ASCII and comes next in its minimal encoding. */
   #skipText(expected: string): boolean {
     const { length } = expected;
     const start = this.offset + 1;
@@ -239,7 +251,9 @@ export class CborReader {
     return this.#joinChunks(majorType.bytes, ignoreBytes);
   }
 
-  /** Passes over a string's body without a view of it: there may be one in every byte. */
+  /**
+   * Skips a string's content without allocating a view. The input could hold one string per byte.
+   */
   #skipString(major: number): void {
     const check: VisitBytes =
       major === majorType.text ? (start, end) => this.#checkUtf8(start, end) : ignoreBytes;
@@ -252,7 +266,10 @@ export class CborReader {
     check(start, this.offset);
   }
 
-  /** Twice over the chunks rather than once with a list of them: there may be as many as bytes. */
+  /**
+   * Joins an indefinite-length string in two passes, to avoid a list that could have one chunk per
+   * input byte.
+   */
   #joinChunks(major: number, check: VisitBytes): Uint8Array {
     const begin = this.offset;
     let length = 0;
@@ -271,7 +288,7 @@ export class CborReader {
     return whole;
   }
 
-  /** Reads the chunks of an indefinite-length string, each definite and of its type, and the break. */
+  /** Visits each chunk of an indefinite-length string and consumes the final break. */
   #forEachChunk(major: number, visit: VisitBytes): void {
     while (this.#hasNext(indefinite, 0)) {
       this.#readHead();
@@ -284,7 +301,7 @@ export class CborReader {
     }
   }
 
-  /** Refuses bytes that are not UTF-8, at no cost for the ASCII that nearly all of it is. */
+  /** Rejects invalid UTF-8. Pure ASCII, the common case, skips the decoder. */
   #checkUtf8(start: number, end: number): void {
     for (let i = start; i < end; i++) {
       if ((this.#bytes[i] ?? 0) > 127) {
@@ -294,13 +311,12 @@ export class CborReader {
     }
   }
 
-  /** Reads the head behind a tag, which must be 64 and a byte string. */
+  /** Checks that the current tag is 64 and reads the head of the byte string after it. */
   #taggedBytes(): void {
     const tag = this.#argument;
-    if (tag !== uint8ArrayTag) this.fail(`tag ${tag} is not part of the format`);
+    if (tag !== uint8ArrayTag) this.fail(`unsupported tag ${tag}`);
     this.#readHead();
-    if (this.#major !== majorType.bytes)
-      this.fail("tag 64 is on something other than a byte string");
+    if (this.#major !== majorType.bytes) this.fail("tag 64 must be followed by a byte string");
   }
 
   #integersBody(what: string): Uint8Array {
@@ -312,7 +328,7 @@ export class CborReader {
     return integers;
   }
 
-  /** How many integers an indefinite-length array has; leaves the reader where it was. */
+  /** Counts the integers in an indefinite-length array without consuming them. */
   #countIntegers(what: string): number {
     const start = this.offset;
     let count = 0;
@@ -322,7 +338,8 @@ export class CborReader {
   }
 
   #byteValue(what: string): number {
-    // The two spellings that serde writes, without the general case's cost: 1 MiB has a million of them.
+    // Fast path for small integers. serde writes bytes as integer arrays, so a 1 MiB payload has a
+    // million items.
     const head = this.#bytes[this.offset] ?? 0xff;
     if (head < 24) {
       this.offset++;
@@ -341,7 +358,7 @@ export class CborReader {
     try {
       return strictUtf8.decode(bytes.subarray(start, end));
     } catch {
-      return this.fail("a text is not valid UTF-8");
+      return this.fail("a text string is not valid UTF-8");
     }
   }
 
@@ -353,14 +370,14 @@ export class CborReader {
 
   #advance(length: number): void {
     this.offset += length;
-    if (this.offset > this.#bytes.length) this.fail("the bytes end in the middle of a value");
+    if (this.offset > this.#bytes.length) this.fail("unexpected end of input");
   }
 
   /** Reads a head into `#major` and `#argument`. */
   #readHead(): void {
     this.#headOffset = this.offset;
     const head = this.#bytes[this.offset];
-    if (head === undefined) this.fail("the bytes end in the middle of a value");
+    if (head === undefined) this.fail("unexpected end of input");
     this.offset++;
     this.#major = head >> 5;
     const info = head & 31;
@@ -369,15 +386,13 @@ export class CborReader {
     else if (info === 31 && this.#major >= majorType.bytes && this.#major <= majorType.map)
       this.#argument = indefinite;
     else
-      this.fail(
-        head === 0xff ? "a break stands where a value should" : "a head has a reserved value",
-      );
+      this.fail(head === 0xff ? "expected a value, found a break" : "a head has a reserved value");
     if (this.#major === majorType.simple && info === 24 && this.#argument < 32) {
-      this.fail("a simple value below 32 is spelled in two bytes");
+      this.fail("a simple value below 32 must be encoded in one byte");
     }
     const isCounted = this.#major === majorType.array || this.#major === majorType.map;
     if (isCounted && this.#argument > this.#bytes.length - this.offset) {
-      this.fail("a length is beyond the end of the bytes");
+      this.fail("a length exceeds the remaining input");
     }
   }
 
@@ -389,13 +404,13 @@ export class CborReader {
     return value;
   }
 
-  /** Refuses the bytes, pointing at the item read last. */
+  /** Throws `corrupt` with the offset of the most recent item. */
   fail(reason: string): never {
     throw new BackendError("corrupt", `${reason} (at byte ${this.#origin + this.#headOffset})`);
   }
 }
 
-/** Looks at a part of the input. */
+/** Receives a range of the input. */
 type VisitBytes = (start: number, end: number) => void;
 
 const ignoreBytes: VisitBytes = () => {};
@@ -408,17 +423,17 @@ interface Container {
   keys: Set<string> | undefined;
 }
 
-/** Longer text is left to TextDecoder. */
+/** Longer strings are decoded by TextDecoder. */
 const maxShortLength = 64;
 
-/** For each short length an array to put a text's units in: they become a text in one call. */
+/** One reusable array of code units per length, so that a string can be built in one call. */
 const unitsOfLength = Array.from({ length: maxShortLength + 1 }, (_, length) =>
   Array.from({ length }, () => 0),
 );
 
 /**
- * Short ASCII text without TextDecoder, whose call costs more than the text; in one piece, since one
- * put together from characters keeps its parts and takes three times the memory.
+ * Decodes short ASCII without the call overhead of TextDecoder. The string is built in one call
+ * because concatenating characters creates a rope, which uses three times the memory.
  */
 function asciiText(bytes: Uint8Array, start: number, end: number): string | undefined {
   const units = unitsOfLength[end - start];

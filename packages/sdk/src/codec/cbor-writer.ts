@@ -1,10 +1,12 @@
-/** The CBOR that is written: RFC 8949 §4.2.1 deterministic bytes, by cbor-x but for long byte strings. */
+/**
+ * Writes deterministic CBOR (RFC 8949 §4.2.1). Uses cbor-x for everything except long byte strings.
+ */
 
 import { Encoder } from "cbor-x";
 import type { Steps } from "./steps.ts";
 
-// Deterministic as long as objects are built with their keys in the order of their encoded bytes
-// and hold nothing but text, bytes, null, arrays and such objects.
+// The output is deterministic only if object keys are inserted in the order of their encoded bytes,
+// and all values are `WireValue`s.
 const encoder = new Encoder({
   useRecords: false,
   tagUint8Array: false,
@@ -12,7 +14,7 @@ const encoder = new Encoder({
   mapsAsObjects: true,
 });
 
-/** What the two wire formats are made of. */
+/** The value types used in envelopes and snapshots. */
 export type WireValue =
   | string
   | null
@@ -20,28 +22,34 @@ export type WireValue =
   | readonly WireValue[]
   | { readonly [key: string]: WireValue };
 
-/** A text by itself. */
+/** Encodes one text string. */
 export function encodeText(text: string): Uint8Array {
-  // cbor-x gives a view of a buffer that it goes on using for other values.
+  // Copy the result: cbor-x returns a view of a buffer that it reuses.
   return new Uint8Array(encoder.encode(text));
 }
 
-/** The head of an array of so many items. */
+/** Encodes the head of an array with `count` items. */
 export function encodeArrayHead(count: number): Uint8Array {
   const head = new Uint8Array(headSize(count));
   writeHead(head, 0, majorType.array, count);
   return head;
 }
 
-/** Stands at the end of a value for the bytes that {@link encodeUpToBytes} leaves out; it takes one byte, as no bytes do. */
+/**
+ * The placeholder for the byte string that {@link encodeUpToBytes} omits. Like an empty byte
+ * string, it encodes as one byte.
+ */
 export const bytesHere = null;
 
 /**
- * A value whose last item is {@link bytesHere}, as far as the byte string of this length that takes its
- * place: only the bytes themselves are missing. cbor-x is not given those, since it grows its buffer by
- * copying it and keeps the largest that it ever had.
+ * Encodes a value that ends in {@link bytesHere}, replacing the placeholder with the head of a byte
+ * string of `length` bytes. The caller appends the content.
  *
- * @param room How many bytes are left free at the end.
+ * Large byte strings bypass cbor-x because it grows its buffer by copying and never shrinks it. It
+ * would retain 125 MB after writing a 100 MB snapshot.
+ *
+ * @param room The number of extra bytes to allocate at the end.
+ *
  * @example
  * encodeUpToBytes({ payload: bytesHere }, payload.length);
  */
@@ -54,20 +62,20 @@ export function encodeUpToBytes(value: WireValue, length: number, room = 0): Uin
   return head;
 }
 
-/** So many bytes are copied in a fraction of a millisecond. */
-const copiedInStep = 256 * 1024;
+/** The number of bytes to copy between pauses. It takes well under a millisecond. */
+const bytesPerStep = 256 * 1024;
 
-/** Pieces one after another, in bytes of exactly their size. */
+/** Concatenates byte arrays into a new array of exactly their total size. */
 export function* joinSteps(pieces: readonly Uint8Array[]): Steps<Uint8Array> {
   const whole = new Uint8Array(pieces.reduce((size, piece) => size + piece.length, 0));
   let at = 0;
-  let stepEnd = copiedInStep;
+  let stepEnd = bytesPerStep;
   for (const piece of pieces) {
     whole.set(piece, at);
     at += piece.length;
     if (at < stepEnd) continue;
     yield;
-    stepEnd = at + copiedInStep;
+    stepEnd = at + bytesPerStep;
   }
   return whole;
 }
@@ -75,7 +83,7 @@ export function* joinSteps(pieces: readonly Uint8Array[]): Steps<Uint8Array> {
 /** The first three bits of a head. */
 const majorType = { bytes: 2 << 5, array: 4 << 5 } as const;
 
-/** How long a head is: at its shortest, as deterministic bytes have it. */
+/** The size of the minimal head for an argument, which deterministic encoding requires. */
 function headSize(argument: number): number {
   if (argument < 24) return 1;
   if (argument < 0x100) return 2;

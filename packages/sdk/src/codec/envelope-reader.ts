@@ -1,4 +1,4 @@
-/** Reads envelopes: the spelling that is written at little cost, every other one in general. */
+/** Reads envelopes, with a fast path for the canonical encoding. */
 
 import { BackendError, type ResourceFormat, type ResourceRef } from "../contract/index.ts";
 import { CborReader } from "./cbor-reader.ts";
@@ -6,30 +6,32 @@ import { encodeText } from "./cbor-writer.ts";
 import {
   readRepeatedReference,
   readWireReference,
-  type SpelledReference,
+  type EncodedReference,
 } from "./wire-reference.ts";
 
-/** An envelope whose payload is known by its place. */
+/** A parsed envelope with the position of its payload instead of the payload itself. */
 export interface LocatedEnvelope {
   readonly ref: ResourceRef;
   readonly format: ResourceFormat | undefined;
-  /** Where the payload begins; -1 if it does not stand there in one piece. */
+  /** The payload's offset, or -1 if it is not contiguous in the envelope. */
   readonly payloadStart: number;
   readonly payloadLength: number;
 }
 
 /**
- * Reads an envelope as `decodeEnvelope` does, without making a payload of it. A reference that is spelled
- * as a likely one is that very object: give one whose texts may stay in memory.
+ * Parses an envelope like `decodeEnvelope`, but only locates the payload.
+ *
+ * @param likely If the envelope's reference has the same encoding, `likely.ref` is returned instead
+ *   of a new object. Its strings must therefore be safe to keep in memory.
  */
-export function locateEnvelope(bytes: Uint8Array, likely?: SpelledReference): LocatedEnvelope {
+export function locateEnvelope(bytes: Uint8Array, likely?: EncodedReference): LocatedEnvelope {
   const reader = new CborReader(bytes);
-  const envelope = locateUsual(reader, likely) ?? locateAny(reader);
+  const envelope = locateCanonical(reader, likely) ?? locateAny(reader);
   reader.end();
   return envelope;
 }
 
-/** The payload of an envelope that can be read: a view where it stands there in one piece, or else a copy. */
+/** Returns the payload of a valid envelope: a view if it is contiguous, and otherwise a copy. */
 export function payloadAt(
   bytes: Uint8Array,
   { payloadStart, payloadLength }: Pick<LocatedEnvelope, "payloadStart" | "payloadLength">,
@@ -45,12 +47,12 @@ export function payloadAt(
 }
 
 /**
- * Reads the deterministic spelling, in which no key needs to be looked for or remembered. Undefined,
- * and nothing read, for any other.
+ * The fast path for the canonical encoding, whose keys have a fixed order. For any other encoding,
+ * consumes nothing and returns undefined.
  */
-function locateUsual(
+function locateCanonical(
   reader: CborReader,
-  likely: SpelledReference | undefined,
+  likely: EncodedReference | undefined,
 ): LocatedEnvelope | undefined {
   const start = reader.offset;
   if (reader.skipIf(startWithFormat)) {
@@ -67,7 +69,7 @@ function locateUsual(
   return undefined;
 }
 
-/** The envelope whose payload is what follows. */
+/** Locates the payload at the reader's position and builds the result. */
 function located(
   reader: CborReader,
   ref: ResourceRef,

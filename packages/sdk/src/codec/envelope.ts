@@ -5,18 +5,18 @@ import { bytesHere, encodeUpToBytes } from "./cbor-writer.ts";
 import { locateEnvelope, payloadAt } from "./envelope-reader.ts";
 import { wireReference } from "./wire-reference.ts";
 
-/** One resource with its reference, as it travels and is stored. */
+/** A resource's body together with its reference. This is the unit of storage and transfer. */
 export interface Envelope {
-  /** The resource that the payload is the body of. */
+  /** The resource that the payload belongs to. */
   readonly ref: ResourceRef;
-  /** What the payload is written in. Without it, see `detectFormat`. */
+  /** The payload's format. If it is missing, `detectFormat` can work it out. */
   readonly format?: ResourceFormat;
   /** The body, byte for byte as it was applied. */
   readonly payload: Uint8Array;
 }
 
 /**
- * The deterministic bytes of an envelope.
+ * Encodes an envelope as deterministic CBOR.
  *
  * @example
  * encodeEnvelope({ ref: { kind: "Pod", name: "nginx" }, format: "yaml", payload });
@@ -34,10 +34,10 @@ export function encodeEnvelope({ ref, format, payload }: Envelope): Uint8Array {
 }
 
 /**
- * Reads an envelope in any well-formed spelling. The payload may be a view of `bytes`. The reference
- * is given as it stands there; `checkReference` says whether it is one.
+ * Decodes an envelope in any well-formed CBOR encoding. The payload may be a view of `bytes`. The
+ * reference is not validated; use `checkReference` for that.
  *
- * @throws BackendError `corrupt`, with the offset of the byte at fault where there is one.
+ * @throws BackendError `corrupt`, with the byte offset if it is known.
  */
 export function decodeEnvelope(bytes: Uint8Array): Envelope {
   const envelope = locateEnvelope(bytes);

@@ -1,9 +1,13 @@
-/** A payload under seal: a magic line, the payload's length, its BLAKE3-256, the payload. */
+/**
+ * The sealed file format: a magic line, the payload's length, its BLAKE3-256 hash, and the payload.
+ */
 
 import { blake3 } from "@noble/hashes/blake3.js";
 import { CatalogSnapshotError } from "./catalog-snapshot-error.ts";
 
-/** What can be sealed. The magic tells them apart, so that one is never read as the other. */
+/**
+ * The types of sealed file. Each has its own magic line, so one is never mistaken for the other.
+ */
 export type SealedContent = "catalog" | "backend";
 
 /** The bytes before the payload: magic, u64 little-endian, hash. */
@@ -19,7 +23,7 @@ const contents: Readonly<
   backend: { line: "engenho-backend-snapshot v1\n", reader: "loadSnapshot" },
 };
 
-/** The bytes of a sealed file. */
+/** Wraps a payload in a sealed file. */
 export function seal(content: SealedContent, payload: Uint8Array): Uint8Array {
   const sealed = new Uint8Array(headerLength + payload.length);
   sealed.set(magicOf(content));
@@ -30,11 +34,11 @@ export function seal(content: SealedContent, payload: Uint8Array): Uint8Array {
 }
 
 /**
- * The payload of a sealed file, as a view of `sealed`. Its magic is looked at first, then whether it
- * is whole, then the hash, then what follows the payload.
+ * Verifies a sealed file and returns its payload as a view of `sealed`. Checks the magic, the
+ * length, the hash and trailing bytes, in that order.
  *
- * @throws CatalogSnapshotError `bad_magic`, `truncated`, `hash_mismatch`, or `decode` for bytes
- * behind the payload.
+ * @throws CatalogSnapshotError `bad_magic`, `truncated`, `hash_mismatch`, or `decode` for trailing
+ *   bytes.
  */
 export function unseal(content: SealedContent, sealed: Uint8Array): Uint8Array {
   checkMagic(content, sealed);
@@ -47,21 +51,25 @@ export function unseal(content: SealedContent, sealed: Uint8Array): Uint8Array {
   const rest = sealed.subarray(headerLength);
   if (announced > rest.length) {
     const found = `the file holds ${rest.length} bytes of payload`;
-    throw new CatalogSnapshotError("truncated", `${found}, its header announces ${announced}`);
+    throw new CatalogSnapshotError("truncated", `${found}, but its header declares ${announced}`);
   }
   const payload = rest.subarray(0, Number(announced));
   const expected = sealed.subarray(hashOffset, headerLength);
   if (!startsWith(blake3(payload), expected)) {
-    throw new CatalogSnapshotError("hash_mismatch", "the payload is not the one that was sealed");
+    throw new CatalogSnapshotError(
+      "hash_mismatch",
+      "the payload does not match its hash: the file is corrupt",
+    );
   }
   if (payload.length < rest.length) {
+    // The hash does not cover trailing bytes, so reject them. The Rust implementation ignores them.
     const surplus = rest.length - payload.length;
     throw new CatalogSnapshotError("decode", `${surplus} bytes follow the payload`);
   }
   return payload;
 }
 
-/** A file that ends within the right magic is cut short; any other start is another kind of file. */
+/** A file that ends partway through the correct magic passes here and is reported as truncated. */
 function checkMagic(content: SealedContent, sealed: Uint8Array): void {
   const magic = magicOf(content);
   if (startsWith(magic, sealed.subarray(0, magicLength))) return;
@@ -71,10 +79,10 @@ function checkMagic(content: SealedContent, sealed: Uint8Array): void {
 function foreignFile(wanted: SealedContent, sealed: Uint8Array): string {
   const other = wanted === "catalog" ? "backend" : "catalog";
   if (startsWith(sealed, magicOf(other))) {
-    return `this is a ${other} snapshot, not a ${wanted} snapshot: ${contents[other].reader} reads it`;
+    return `this is a ${other} snapshot, not a ${wanted} snapshot: read it with ${contents[other].reader}`;
   }
   if (startsWith(sealed, magicOf(wanted).subarray(0, -2))) {
-    return `this is a ${wanted} snapshot of a version other than 1, which is not known here`;
+    return `this ${wanted} snapshot has an unsupported version: only version 1 can be read`;
   }
   return `this is not a ${wanted} snapshot: it does not begin with its magic line`;
 }

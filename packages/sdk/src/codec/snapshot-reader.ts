@@ -1,17 +1,20 @@
-/** Reads snapshots entry by entry: whoever needs each but once lets it go before the next one comes. */
+/** Reads a snapshot one entry at a time, so that callers need not hold all entries in memory. */
 
 import { BackendError, type ResourceRef } from "../contract/index.ts";
 import { CborReader } from "./cbor-reader.ts";
-import type { SnapshotEntry } from "./snapshot.ts";
-import { readWireReference, type SpelledReference } from "./wire-reference.ts";
+import type { SnapshotEntry } from "./snapshot-entry.ts";
+import { readWireReference, type EncodedReference } from "./wire-reference.ts";
 
-/** Makes an envelope of the part of the snapshot where it stands in one piece: a view, or a copy. */
+/** Returns a range of the snapshot as an envelope, either as a view or as a copy. */
 export type TakeBytes = (start: number, end: number) => Uint8Array;
 
-/** An entry, with where in the snapshot its reference stands. */
-export interface ReadEntry extends SnapshotEntry, SpelledReference {}
+/** A snapshot entry, with the position of its encoded reference. */
+export interface ReadEntry extends SnapshotEntry, EncodedReference {}
 
-/** Reads a snapshot as `decodeSnapshot` does. What is wrong with its end is found out only there. */
+/**
+ * Like `decodeSnapshot`, but calls `visit` for each entry. It may throw after some entries have
+ * been visited.
+ */
 export function readSnapshot(
   bytes: Uint8Array,
   take: TakeBytes,
@@ -19,12 +22,12 @@ export function readSnapshot(
   origin: number = 0,
 ): void {
   const reader = new CborReader(bytes, origin);
-  let before: ResourceRef | undefined;
+  let previous: ResourceRef | undefined;
   reader.readArray("the snapshot", (index) => {
     const entry = reader.skipIf(arrayOfTwo)
-      ? readTwo(reader, bytes, take, before)
+      ? readPair(reader, bytes, take, previous)
       : readAny(reader, bytes, take, index);
-    before = entry.ref;
+    previous = entry.ref;
     visit(entry);
   });
   reader.end();
@@ -32,23 +35,26 @@ export function readSnapshot(
 
 const arrayOfTwo = Uint8Array.of(0x82);
 
-/** In snapshot order, most have the kind and the namespace of the one before. */
-function readTwo(
+/**
+ * The fast path for a canonical entry. In a sorted snapshot, kind and namespace usually repeat the
+ * previous entry's.
+ */
+function readPair(
   reader: CborReader,
-  spelledIn: Uint8Array,
+  source: Uint8Array,
   take: TakeBytes,
-  before: ResourceRef | undefined,
+  previous: ResourceRef | undefined,
 ): ReadEntry {
   const start = reader.offset;
-  const ref = readWireReference(reader, before);
+  const ref = readWireReference(reader, previous);
   const end = reader.offset;
-  return { ref, spelledIn, start, end, envelope: readEnvelopeBytes(reader, take) };
+  return { ref, source, start, end, envelope: readEnvelopeBytes(reader, take) };
 }
 
-/** Reads an entry whose array is spelled otherwise, or has not two items. */
+/** The general path, for an entry whose array head is not the canonical one for two items. */
 function readAny(
   reader: CborReader,
-  spelledIn: Uint8Array,
+  source: Uint8Array,
   take: TakeBytes,
   entry: number,
 ): ReadEntry {
@@ -64,7 +70,7 @@ function readAny(
     } else if (index === 1) envelope = readEnvelopeBytes(reader, take);
     else reader.fail("a snapshot entry has more than two items");
   });
-  if (ref !== undefined && envelope !== undefined) return { ref, spelledIn, start, end, envelope };
+  if (ref !== undefined && envelope !== undefined) return { ref, source, start, end, envelope };
   throw new BackendError("corrupt", `snapshot entry ${entry} has fewer than two items`);
 }
 

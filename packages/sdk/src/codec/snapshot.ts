@@ -1,29 +1,21 @@
 /** A whole store as bytes: a CBOR array of `[ref, envelope bytes]`. */
 
-import type { ResourceRef } from "../contract/index.ts";
 import { compareReferences } from "../reference/index.ts";
+import type { SnapshotEntry } from "./snapshot-entry.ts";
 import { readSnapshot } from "./snapshot-reader.ts";
 import { writeSnapshot } from "./snapshot-writer.ts";
 import { atOnce } from "./steps.ts";
 
-/** One resource of a snapshot. */
-export interface SnapshotEntry {
-  /** The resource; its envelope has the same reference inside. */
-  readonly ref: ResourceRef;
-  /** What `encodeEnvelope` makes: the native form of the resource. */
-  readonly envelope: Uint8Array;
-}
-
-/** The deterministic bytes of these entries, in snapshot order whatever order they come in. */
+/** Sorts entries by reference and encodes them as a deterministic snapshot. */
 export function encodeSnapshot(entries: readonly SnapshotEntry[]): Uint8Array {
   return atOnce(writeSnapshot(entries.toSorted((a, b) => compareReferences(a.ref, b.ref))));
 }
 
 /**
- * Reads a snapshot in any well-formed spelling and any order. The envelopes may be views of `bytes`;
- * what they hold is not looked at.
+ * Decodes a snapshot in any well-formed CBOR encoding and any entry order. The envelopes are not
+ * parsed and may be views of `bytes`.
  *
- * @throws BackendError `corrupt`, with the offset of the byte at fault where there is one.
+ * @throws BackendError `corrupt`, with the byte offset if it is known.
  */
 export function decodeSnapshot(bytes: Uint8Array): SnapshotEntry[] {
   const entries: SnapshotEntry[] = [];

@@ -1,26 +1,37 @@
-/** Copies a snapshot as many small ones, which can be read with pauses between them. */
+/**
+ * Splits a snapshot into small copies, so that a restore can yield to the event loop between them.
+ */
 
-/** A snapshot of its own, with some entries of a larger one. */
+/** A self-contained snapshot holding consecutive entries of a larger one. */
 export interface SnapshotPart {
   readonly bytes: Uint8Array;
-  /** Where it lay in the larger one, for the offsets in errors. */
+  /** The part's offset in the larger snapshot, for error messages. */
   readonly origin: number;
 }
 
-/** Several dozen entries: a buffer for each would cost more than the kilobyte in it, and a large one would stay for one entry's sake. */
+/**
+ * The target size of a part. Restored entries are views of it. A buffer per entry would add about
+ * 350 bytes to each, and one large buffer would stay in memory as long as any entry did.
+ */
 const partBytes = 64 * 1024;
 
-/** The major types of CBOR that the usual spelling has. */
-const [byteString, textString, array] = [2, 3, 4];
+// The CBOR major types that a canonical snapshot uses.
+const byteString = 2;
+const textString = 3;
+const array = 4;
 
 /**
- * Looks at lengths only; each part is copied when its function is called. Undefined for any other spelling than the one that is
- * written, and where the lengths do not add up: the reader takes the one and says what is wrong with the other.
+ * Finds the part boundaries by reading only lengths. Each returned function copies one part.
+ * Returns undefined for a non-canonical or inconsistent snapshot, which the caller must pass to the
+ * general reader.
  */
 export function splitSnapshot(whole: Uint8Array): (() => SnapshotPart)[] | undefined {
   let at = 0;
 
-  /** Steps over a head of this type and gives its length; NaN for any other, which makes every later offset NaN. */
+  /**
+   * Consumes a head of this type and returns its length. For any other type it returns NaN, which
+   * propagates to all later offsets.
+   */
   function length(major: number): number {
     const info = (whole[at++] ?? NaN) - (major << 5);
     if (!(info >= 0 && info <= 26)) return NaN;
@@ -40,17 +51,23 @@ export function splitSnapshot(whole: Uint8Array): (() => SnapshotPart)[] | undef
         item === 5 && whole[at] === 0xf6 ? 1 : length(item === 6 ? byteString : textString);
       at += body;
     }
-    if (at - begin >= partBytes || index === count - 1) cuts.push((begin = at));
+    if (at - begin >= partBytes || index === count - 1) {
+      cuts.push(at);
+      begin = at;
+    }
   }
   if (Number.isNaN(count) || at !== whole.length) return undefined;
   return cuts.slice(1).map((end, index) => () => partOf(whole, cuts[index] as number, end));
 }
 
-/** These entries in an array of indefinite length, whose head and break take the places of the bytes around them. */
+/**
+ * Copies a range of entries plus one byte on each side. Those two bytes become the head and break
+ * of an indefinite-length array.
+ */
 function partOf(whole: Uint8Array, start: number, end: number): SnapshotPart {
   const source = whole.subarray(start - 1, end + 1);
   const isLast = end === whole.length;
-  // Memory that is made as a copy is not filled with zeros first.
+  // Allocating by copy skips zero-filling.
   const bytes = isLast ? new Uint8Array(source.length + 1) : new Uint8Array(source);
   if (isLast) bytes.set(source);
   bytes[0] = 0x9f;

@@ -1,18 +1,21 @@
-/** A reference as both wire formats hold it: `{kind, name, namespace|null}`. */
+/** The CBOR encoding of a reference in envelopes and snapshots: `{kind, name, namespace|null}`. */
 
 import { BackendError, type ResourceRef } from "../contract/index.ts";
 import type { CborReader } from "./cbor-reader.ts";
 import { encodeText, type WireValue } from "./cbor-writer.ts";
 
-/** A reference and the bytes of which it was read. */
-export interface SpelledReference {
+/** A reference and the byte range that it was decoded from. */
+export interface EncodedReference {
   readonly ref: ResourceRef;
-  readonly spelledIn: Uint8Array;
+  readonly source: Uint8Array;
   readonly start: number;
   readonly end: number;
 }
 
-/** A reference as it is written, its keys in deterministic order; UTF-8 has no lone surrogates. */
+/**
+ * Prepares a reference for encoding: keys in deterministic order, and lone surrogates replaced
+ * because UTF-8 cannot hold them.
+ */
 export function wireReference({ kind, name, namespace }: ResourceRef): WireValue {
   return {
     kind: kind.toWellFormed(),
@@ -22,26 +25,33 @@ export function wireReference({ kind, name, namespace }: ResourceRef): WireValue
 }
 
 /**
- * Reads a reference; a missing namespace is none, other keys are ignored. An empty one is none too: the
- * Rust implementation writes that for manifests that say `namespace: ""`. Texts that are those of a
- * likely reference are not made anew.
+ * Reads a reference, ignoring unknown keys. A missing or empty namespace means no namespace: the
+ * Rust implementation writes an empty one for `namespace: ""`. Strings equal to those of `likely`
+ * are reused.
  */
 export function readWireReference(reader: CborReader, likely?: ResourceRef): ResourceRef {
-  return readUsual(reader, likely) ?? readAny(reader);
+  return readCanonical(reader, likely) ?? readAny(reader);
 }
 
-/** Reads a reference; what is spelled as a likely one is that very object, and not read again. */
+/**
+ * Reads a reference. If its bytes match those of `likely`, returns `likely.ref` without decoding.
+ */
 export function readRepeatedReference(
   reader: CborReader,
-  likely: SpelledReference | undefined,
+  likely: EncodedReference | undefined,
 ): ResourceRef {
-  if (likely !== undefined && reader.skipIf(likely.spelledIn, likely.start, likely.end))
+  if (likely !== undefined && reader.skipIf(likely.source, likely.start, likely.end))
     return likely.ref;
   return readWireReference(reader);
 }
 
-/** Reads the spelling that is written; undefined, and nothing read, for any other. */
-function readUsual(reader: CborReader, likely: ResourceRef | undefined): ResourceRef | undefined {
+/**
+ * The fast path for the canonical encoding. For any other, consumes nothing and returns undefined.
+ */
+function readCanonical(
+  reader: CborReader,
+  likely: ResourceRef | undefined,
+): ResourceRef | undefined {
   const start = reader.offset;
   if (reader.skipIf(startWithKind)) {
     const kind = reader.readText("ref.kind", likely?.kind);

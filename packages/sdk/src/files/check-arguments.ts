@@ -1,4 +1,4 @@
-/** Refuses arguments of a wrong type, which TypeScript's users meet only by accident. */
+/** Runtime argument checks, for callers that do not use TypeScript. */
 
 import { isBytes } from "../contract/is-bytes.ts";
 
@@ -19,7 +19,7 @@ export function checkMode(mode: unknown): asserts mode is number | undefined {
   if (!isMode) wrong("mode", "permissions such as 0o640", mode);
 }
 
-/** @throws TypeError saying what was found in place of what was wanted. */
+/** @throws TypeError naming the argument, the expected type and the actual type. */
 export function wrong(what: string, wanted: string, value: unknown): never {
   const found = value === null ? "null" : value === "" ? '""' : typeof value;
   throw new TypeError(`${what} must be ${wanted}, not ${found}`);

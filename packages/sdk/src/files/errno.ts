@@ -1,6 +1,6 @@
-/** The operating system's names of errors (`ENOSPC`), those included that Node has no name for. */
+/** Gets an error's errno name, such as `ENOSPC`, even where Node does not know it. */
 
-/** Node calls these `Unknown system error` with Linux's number. */
+/** Node reports these Linux errnos as `Unknown system error`. */
 const unnamed: Readonly<Record<string, string>> = {
   "Unknown system error -74": "EBADMSG",
   "Unknown system error -116": "ESTALE",
@@ -8,9 +8,10 @@ const unnamed: Readonly<Record<string, string>> = {
   "Unknown system error -122": "EDQUOT",
 };
 
-/** The errno name of an error; undefined if it is not the operating system's. */
+/** Returns the errno name, or undefined if the error is not a system error. */
 export function errnoOf(error: unknown): string | undefined {
-  // Not `instanceof Error`: in Jest and in vitest's vmThreads, the errors of node:fs are of another realm.
+  // Avoid `instanceof Error`: in Jest and in vitest's vmThreads, node:fs errors come from another
+  // realm.
   if (typeof error !== "object" || error === null || !("code" in error)) return undefined;
   const { code } = error;
   return typeof code === "string" ? (unnamed[code] ?? code) : undefined;

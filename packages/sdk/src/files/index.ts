@@ -1,4 +1,4 @@
-/** Files for backends that keep records in them. Needs Node, which the main entry does not. */
+/** Durable file operations for backends that store records in files. Requires Node. */
 
 export { fileError } from "./file-error.ts";
 export { removeFile, replaceFile, type ReplaceFileOptions } from "./replace-file.ts";

@@ -1,4 +1,4 @@
-/** Changes files so that at every instant, and after a crash, they are old or new and whole. */
+/** Replaces and removes files atomically and durably. */
 
 import { randomUUID } from "node:crypto";
 import { constants, type Stats } from "node:fs";
@@ -11,7 +11,7 @@ import { fileError } from "./file-error.ts";
 /** An open file or directory. */
 export type OpenFile = Pick<FileHandle, "writeFile" | "chmod" | "chown" | "sync" | "close">;
 
-/** What changing a file is made of: the seam where tests record, fail and stop. */
+/** The system calls used here. Tests replace them to record calls and inject failures. */
 export interface FileCalls {
   readonly lstat: (path: string) => Promise<Stats>;
   readonly mkdir: (path: string) => Promise<unknown>;
@@ -23,86 +23,89 @@ export interface FileCalls {
 const nodeCalls: FileCalls = { lstat, mkdir, open, rename, unlink };
 const { O_CREAT, O_DIRECTORY, O_EXCL, O_NOFOLLOW, O_RDONLY, O_WRONLY } = constants;
 
-/** A new file is its owner's alone: a store may hold secrets. */
+/** New files are private to their owner, because a store may hold secrets. */
 const newFileMode = 0o600;
 
-/** How a file is put in place. */
+/** Options for `putInPlace`. */
 export interface PutOptions {
-  /** Default: that of the file that is replaced. */
+  /** The file's permissions. Defaults to those of the file being replaced. */
   readonly mode?: number | undefined;
-  /** What the file is called in errors. Default: its path. */
-  readonly called?: string;
+  /** The file's name in error messages. Defaults to its path. */
+  readonly displayName?: string;
 }
 
 /**
- * Writes a temporary file beside the path, fsyncs it, renames it and fsyncs the directory. Missing
- * directories are made and fsynced into their parents.
+ * Writes a temporary file in the target's directory, fsyncs it, renames it and fsyncs the
+ * directory. Creates missing directories durably.
  *
  * @throws BackendError See `replaceFile`.
  */
 export async function putInPlace(
   path: string,
   bytes: Uint8Array,
-  { mode, called = path }: PutOptions = {},
+  { mode, displayName = path }: PutOptions = {},
   calls: FileCalls = nodeCalls,
 ): Promise<void> {
   const target = resolve(path);
   const directory = dirname(target);
   await makeDirectory(directory, calls);
-  // The name has nothing of the target's, which may be as long as names can be.
+  // Do not derive the name from the target's, which may already have the maximum length.
   const temporary = join(directory, `.engenho-${randomUUID()}.tmp`);
   let outcome: Outcome = "none";
   try {
-    const replaced = await lookAt(target, calls);
+    const replaced = await statIfExists(target, calls);
     await createFile({ path: temporary, bytes, mode, replaced }, calls);
     try {
-      await changing(directory, () => calls.rename(temporary, target), calls);
+      await changeAndSync(directory, () => calls.rename(temporary, target), calls);
     } catch (error) {
-      // One that is still there has not been renamed, whatever was said of it.
+      // If the temporary file still exists, the rename did not happen. Otherwise the outcome is
+      // unknown.
       await calls.unlink(temporary).catch(() => {
         outcome = "unknown";
       });
       throw error;
     }
   } catch (error) {
-    throw fileError(error, `replace ${called}`, { outcome });
+    throw fileError(error, `replace ${displayName}`, { outcome });
   }
 }
 
 /**
- * Removes a file, if there is one, and fsyncs its directory: what another process has removed may not be durable yet.
- * Resolves to whether there was one.
+ * Removes a file and fsyncs its directory. Syncs even if the file is missing, because another
+ * process's removal may not be durable yet. Resolves to whether the file existed.
  *
  * @throws BackendError See `removeFile`.
  */
-export async function removeForGood(path: string, calls: FileCalls = nodeCalls): Promise<boolean> {
+export async function removeDurably(path: string, calls: FileCalls = nodeCalls): Promise<boolean> {
   const target = resolve(path);
   const directory = dirname(target);
   let outcome: Outcome = "none";
-  let wasThere = true;
+  let existed = true;
   const remove = async (): Promise<void> => {
     try {
       await calls.unlink(target);
     } catch (error) {
-      wasThere = errnoOf(error) !== "ENOENT";
-      // One that is still there has not been removed, whatever was said of it.
-      const found = wasThere && (await lookAt(target, calls).catch(() => "unknown"));
-      // A directory that may not be searched refuses both, and nothing was done.
+      existed = errnoOf(error) !== "ENOENT";
+      // Check whether the file is still there: unlink can report an error after it has taken
+      // effect.
+      const found = existed && (await statIfExists(target, calls).catch(() => "unknown"));
+      // Without search permission on the directory, both calls fail with EACCES and nothing has
+      // changed.
       if (found === "unknown" && errnoOf(error) !== "EACCES") outcome = "unknown";
       if (found) throw error;
     }
     outcome = "unknown";
   };
   try {
-    if ((await lookAt(directory, calls)) === undefined) return false;
-    await changing(directory, remove, calls);
-    return wasThere;
+    if ((await statIfExists(directory, calls)) === undefined) return false;
+    await changeAndSync(directory, remove, calls);
+    return existed;
   } catch (error) {
     throw fileError(error, `remove ${path}`, { outcome });
   }
 }
 
-/** A file that is to take another one's place. */
+/** A temporary file that will replace another file. */
 interface NewFile {
   readonly path: string;
   readonly bytes: Uint8Array;
@@ -119,7 +122,7 @@ async function createFile(file: NewFile, calls: FileCalls): Promise<void> {
   try {
     try {
       await opened.writeFile(bytes);
-      if (replaced !== undefined) await passOn(replaced, opened);
+      if (replaced !== undefined) await copyOwner(replaced, opened);
       if (mode !== newFileMode) await opened.chmod(mode);
       await opened.sync();
     } finally {
@@ -132,10 +135,10 @@ async function createFile(file: NewFile, calls: FileCalls): Promise<void> {
 }
 
 /**
- * How systems say that a file cannot be given to an owner: EINVAL where a user namespace has no number for them, the others
- * where this user may not, or the filesystem has no owners.
+ * Errors that mean ownership cannot be changed. EINVAL means that the owner is not mapped in this
+ * user namespace. The others mean that this user lacks permission or the filesystem has no owners.
  */
-const ownerRefusals: ReadonlySet<string | undefined> = new Set([
+const chownUnsupported: ReadonlySet<string | undefined> = new Set([
   "EPERM",
   "EACCES",
   "EINVAL",
@@ -143,16 +146,16 @@ const ownerRefusals: ReadonlySet<string | undefined> = new Set([
   "ENOTSUP",
 ]);
 
-/** Gives a file the owner of another one, as far as that can be done. */
-async function passOn({ uid, gid }: Stats, file: OpenFile): Promise<void> {
+/** Copies the owner and group of another file, if permitted. */
+async function copyOwner({ uid, gid }: Stats, file: OpenFile): Promise<void> {
   try {
     await file.chown(uid, gid);
   } catch (error) {
-    if (!ownerRefusals.has(errnoOf(error))) throw error;
+    if (!chownUnsupported.has(errnoOf(error))) throw error;
   }
 }
 
-async function lookAt(path: string, calls: FileCalls): Promise<Stats | undefined> {
+async function statIfExists(path: string, calls: FileCalls): Promise<Stats | undefined> {
   try {
     return await calls.lstat(path);
   } catch (error) {
@@ -161,22 +164,25 @@ async function lookAt(path: string, calls: FileCalls): Promise<Stats | undefined
   }
 }
 
-/** Makes a directory and those that it lies in, as far as they are missing; each is durable in its parent. */
+/** Creates a directory and any missing parents, fsyncing each one's parent. */
 async function makeDirectory(directory: string, calls: FileCalls): Promise<void> {
   const parent = dirname(directory);
   try {
-    // What is there and is no directory is found out by whoever uses it.
-    if ((await lookAt(directory, calls)) !== undefined) return;
+    // If the path exists but is not a directory, the next operation on it reports that.
+    if ((await statIfExists(directory, calls)) !== undefined) return;
     if (parent !== directory) await makeDirectory(parent, calls);
-    await changing(parent, () => calls.mkdir(directory), calls);
+    await changeAndSync(parent, () => calls.mkdir(directory), calls);
   } catch (error) {
     // Another process may have made it meanwhile.
-    if (errnoOf(error) !== "EEXIST") throw fileError(error, `make the directory ${directory}`);
+    if (errnoOf(error) !== "EEXIST") throw fileError(error, `create the directory ${directory}`);
   }
 }
 
-/** Makes a change in a directory and fsyncs it, opened before so that only fsync can fail after the change. */
-async function changing(
+/**
+ * Changes a directory and fsyncs it. The directory is opened first, so that only the fsync can fail
+ * after the change.
+ */
+async function changeAndSync(
   directory: string,
   change: () => Promise<unknown>,
   calls: FileCalls,
@@ -186,6 +192,6 @@ async function changing(
     await change();
     await opened.sync();
   } finally {
-    await opened.close().catch(() => undefined); // nothing was written through it
+    await opened.close().catch(() => undefined); // nothing was written through this handle
   }
 }

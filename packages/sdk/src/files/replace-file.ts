@@ -1,26 +1,32 @@
-/** Files that a backend keeps its records in: replaced and removed durably. */
+/** Durably replaces and removes a backend's record files. */
 
 import { checkBytes, checkMode, checkPath } from "./check-arguments.ts";
-import { putInPlace, removeForGood } from "./put-in-place.ts";
+import { putInPlace, removeDurably } from "./put-in-place.ts";
 
-/** What a file is to be beside its bytes. */
+/** Options for {@link replaceFile}. */
 export interface ReplaceFileOptions {
-  /** Its permissions, such as `0o640`. Default: those of the file that is replaced, and `0o600` for a new one. */
+  /**
+   * Permissions, such as `0o640`. Defaults to those of the file being replaced, or `0o600` for a
+   * new file.
+   */
   readonly mode?: number;
 }
 
 /**
- * Writes a file in place of what is there, and resolves when it is on the disk: at every instant, and after a crash or a loss of
- * power, the path has the old file or the new one, whole. Missing directories are made. A file that is replaced passes on its owner
- * too, as far as this user may give files away. A symbolic link is replaced, not followed. Calls for one path that overlap
- * end in any order: await one before the next, as `createBackend` does for each resource.
+ * Creates or replaces a file atomically, and resolves once it is on disk. Even after a crash or
+ * power loss, the path holds either the complete old file or the complete new one.
  *
- * A process that is killed may leave a file `.engenho-….tmp` beside the path: leave such names out when you read the directory,
- * and remove them when you open it.
+ * Missing directories are created. The old file's owner is kept if permissions allow. A symbolic
+ * link is replaced, not followed. Concurrent calls for one path may finish in any order;
+ * `createBackend` never makes them for one resource.
  *
- * @throws BackendError with the system's reason as its code: `no_space`, `permission_denied`, `conflict` (a directory is there),
- * `unavailable` and so on. `outcome` is `none` where the old file is as it was, and `unknown` where the new one may be there
- * already and not durable: the disk has failed then, for which a driver has `StoreFailedError`. TypeError for an argument of the wrong type.
+ * A killed process may leave a `.engenho-….tmp` file in the directory. Ignore such files when you
+ * read the directory, and delete them when you open the store.
+ *
+ * @throws BackendError such as `no_space`, `permission_denied`, `conflict` (the path is a
+ *   directory) or `unavailable`. With outcome `none`, the old file is unchanged. With outcome
+ *   `unknown`, the new file may be visible but not durable, and a driver should throw
+ *   `StoreFailedError`. Throws TypeError for an argument of the wrong type.
  *
  * @example
  * const driver: Driver = {
@@ -41,12 +47,13 @@ export async function replaceFile(
 }
 
 /**
- * Removes a file, and resolves when it is gone from the disk for good. A symbolic link is removed, not followed.
+ * Removes a file, and resolves once the removal is on disk. A symbolic link is removed, not
+ * followed.
  *
- * @returns Whether there was one.
- * @throws BackendError as {@link replaceFile}: with outcome `none` the file is still there.
+ * @returns Whether the file existed.
+ * @throws BackendError as for {@link replaceFile}. With outcome `none`, the file still exists.
  */
 export async function removeFile(path: string): Promise<boolean> {
   checkPath(path);
-  return await removeForGood(path);
+  return await removeDurably(path);
 }

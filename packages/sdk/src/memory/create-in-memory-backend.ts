@@ -1,9 +1,9 @@
-/** The reference backend: everything in memory, gone at close. */
+/** The in-memory backend, which is also the reference implementation. */
 
 import type { StoreBackend } from "../contract/index.ts";
 import { type BackendOptions, createBackend, type Driver } from "../backend/index.ts";
 
-/** The cache that core keeps is all the storage there is. */
+/** Stores nothing. The cache in `createBackend` holds the only copy of the data. */
 const memoryDriver: Driver = {
   load: async () => ({ entries: [] }),
   put: async () => {},
@@ -13,7 +13,7 @@ const memoryDriver: Driver = {
 };
 
 /**
- * Opens an empty store of its own.
+ * Opens a new, empty in-memory store. Its contents are lost when it is closed.
  *
  * @example
  * await using backend = await createInMemoryBackend();

@@ -1,9 +1,9 @@
-/** What every reference must be, whatever the backend. */
+/** Validation rules that apply to references in every backend. */
 
 import { BackendError, type ResourceRef } from "../contract/index.ts";
 import { printable } from "./format-reference.ts";
 
-/** The most code points that a field of a reference may have. */
+/** The maximum length of a kind, name or namespace, in code points. */
 export const maxReferenceFieldLength = 253;
 
 /**
@@ -20,10 +20,9 @@ export function checkReferenceField(field: "kind" | "name" | "namespace", value:
 }
 
 /**
- * Checks a reference and returns a copy of it with nothing but its own fields.
+ * Validates a reference and returns a copy with only its kind, name and namespace.
  *
- * @throws BackendError `invalid_reference` with `field` naming the field at fault; TypeError if a
- * field is not a string.
+ * @throws BackendError `invalid_reference` with `field` set; TypeError if a field is not a string.
  */
 export function checkReference(ref: ResourceRef): ResourceRef {
   if (typeof ref !== "object" || ref === null)
@@ -38,10 +37,11 @@ export function checkReference(ref: ResourceRef): ResourceRef {
 }
 
 /**
- * Checks the fields of a reference that is nobody else's.
+ * Validates a reference without copying it. Use it only on objects that no caller can modify.
  *
- * @param known One that is right: a kind and namespace that are its own are not looked at again.
- * @throws BackendError `invalid_reference` with `field` naming the field at fault.
+ * @param known A reference that is already validated. A kind or namespace equal to its own is not
+ *   checked again.
+ * @throws BackendError `invalid_reference` with `field` set.
  */
 export function checkReferenceFields(
   { kind, name, namespace }: ResourceRef,

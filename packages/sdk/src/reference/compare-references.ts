@@ -17,13 +17,15 @@ export function compareText(a: string, b: string): number {
   return a.length - b.length;
 }
 
-/** Moves surrogates (U+10000 and up) behind the units E000–FFFF, where their code points belong. */
+/** Ranks surrogates (U+10000 and up) after the units E000–FFFF, to match code point order. */
 function codePointRank(unit: number): number {
   if (unit < 0xd800) return unit;
   return unit < 0xe000 ? unit + 0x2000 : unit - 0x800;
 }
 
-/** A negative number if `a` comes first, positive if `b` does, 0 for the same resource. */
+/**
+ * Compares references in list order: by kind, then namespace, then name. Suitable for `Array.sort`.
+ */
 export function compareReferences(a: ResourceRef, b: ResourceRef): number {
   return (
     compareText(a.kind, b.kind) ||

@@ -1,15 +1,21 @@
-/** A reference as people read it in messages. */
+/** Formats references and other user text for messages. */
 
 import type { ResourceRef } from "../contract/index.ts";
 
-/** `Pod default/nginx`, or `ClusterRole admin`; control characters are escaped and long fields cut. */
+/**
+ * Formats a reference as `Pod default/nginx` or `ClusterRole admin`. Escapes control characters and
+ * truncates long fields.
+ */
 export function formatReference(ref: ResourceRef): string {
   const name = printable(ref.name);
   const address = ref.namespace === undefined ? name : `${printable(ref.namespace)}/${name}`;
   return `${printable(ref.kind)} ${address}`;
 }
 
-/** Text on one line of a message: at most 80 characters, line breaks and control characters escaped. */
+/**
+ * Makes text safe for a one-line message: truncates it to 80 characters and escapes control
+ * characters.
+ */
 export function printable(text: string): string {
   if (/^[\w ./:-]{0,80}$/.test(text)) return text;
   const cut = text.length > 80 ? `${text.slice(0, 77).toWellFormed()}…` : text;

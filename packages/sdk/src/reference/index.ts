@@ -1,4 +1,4 @@
-/** References: their checks, order, keys and appearance. */
+/** Validating, ordering, keying and formatting references. */
 
 export * from "./check-reference.ts";
 export * from "./compare-references.ts";

@@ -1,10 +1,10 @@
-/** One text per reference, for use as a key in maps and key-value stores. */
+/** Converts a reference to a string key for maps and key-value stores. */
 
 import type { ResourceRef } from "../contract/index.ts";
 
 /**
- * A text that no other reference has: kind, namespace (empty for none) and name, separated by NUL,
- * which no field may contain.
+ * Returns a unique key for a reference: its kind, namespace (empty if none) and name, joined by
+ * NUL. Valid references never contain NUL.
  *
  * @example
  * referenceKey({ kind: "Pod", name: "nginx", namespace: "default" }); // "Pod\0default\0nginx"

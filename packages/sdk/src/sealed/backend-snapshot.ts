@@ -1,4 +1,4 @@
-/** A backend's snapshot in a sealed file, and back. */
+/** Saves a backend's snapshot to a sealed file and restores it. */
 
 import { isBytes } from "../contract/is-bytes.ts";
 import { decodeSnapshot } from "../codec/index.ts";
@@ -10,20 +10,22 @@ import { seal, unseal } from "../codec/sealed-file.ts";
 import { BackendError, type ReadOptions, type StoreBackend } from "../contract/index.ts";
 import { checkPath } from "../files/check-arguments.ts";
 import { checkBackend } from "./check-arguments.ts";
-import { onPath } from "./file-error.ts";
+import { withPathInErrors } from "./file-error.ts";
 import { readFileWhole } from "./read-file-whole.ts";
 import { saveFile } from "./save-file.ts";
 
 /**
- * Saves everything that a backend holds. The file is written in place of what is there, after a crash
- * too the old one or the new one whole; missing directories are made. A new file can be read by its
- * owner only, one that is replaced keeps its permissions. A symbolic link is replaced too, and what it
- * leads to is not touched. Saves of one path that overlap end in any order, and the last to end stays:
- * await one before the next.
+ * Saves a snapshot of a backend to a sealed file, atomically and durably.
  *
- * @param options For `backend.snapshot`.
- * @throws BackendError of the backend's `snapshot`, or CatalogSnapshotError `io`: the old file is then as
- * it was and no other is left, unless the very last fsync failed. `encode` if the backend gave no snapshot.
+ * Missing directories are created. A new file is readable only by its owner; a replaced file keeps
+ * its permissions. A symbolic link is replaced, not followed. Concurrent saves to one path may
+ * finish in any order.
+ *
+ * @param options Passed to `backend.snapshot`.
+ * @throws BackendError from `backend.snapshot`. CatalogSnapshotError `encode` if the backend
+ *   returned an invalid snapshot, or `io`. After `io`, the old file is unchanged and no temporary
+ *   file remains, unless the final fsync failed.
+ *
  * @example
  * await saveSnapshot(backend, "/var/backups/my-cluster.snap");
  */
@@ -35,19 +37,20 @@ export async function saveSnapshot(
   checkBackend(backend);
   checkPath(path);
   const snapshot = await backend.snapshot(options);
-  await onPath(path, async () => {
-    checkSnapshot(snapshot, "encode", `what ${backend.name} gave is not a snapshot`);
+  await withPathInErrors(path, async () => {
+    checkSnapshot(snapshot, "encode", `${backend.name} returned an invalid snapshot`);
     await saveFile(path, seal("backend", snapshot));
   });
 }
 
 /**
- * Restores a backend from a file of {@link saveSnapshot}, by any backend. The file is read and checked
- * whole before the backend is asked to do anything.
+ * Restores a backend from a file written by {@link saveSnapshot}, which may come from any backend.
+ * The whole file is verified before the backend is called.
  *
- * @param options For `backend.restore`.
- * @throws CatalogSnapshotError of any kind but `encode`: the backend was not asked. BackendError of the
- * backend's `restore`.
+ * @param options Passed to `backend.restore`.
+ * @throws CatalogSnapshotError (any kind except `encode`), in which case the backend is unchanged;
+ *   or a BackendError from `backend.restore`.
+ *
  * @example
  * await loadSnapshot(backend, "/var/backups/my-cluster.snap");
  */
@@ -58,7 +61,7 @@ export async function loadSnapshot(
 ): Promise<void> {
   checkBackend(backend);
   checkPath(path);
-  const snapshot = await onPath(path, async () => {
+  const snapshot = await withPathInErrors(path, async () => {
     const payload = unseal("backend", await readFileWhole(path));
     checkSnapshot(payload, "decode", "the payload is not a snapshot");
     return payload;
@@ -66,10 +69,12 @@ export async function loadSnapshot(
   await backend.restore(snapshot, options);
 }
 
-/** Looks at the shape alone; what the entries hold is the restoring backend's to judge. */
+/**
+ * Checks only the snapshot's structure. The backend validates the entries when it restores them.
+ */
 function checkSnapshot(snapshot: unknown, kind: CatalogSnapshotErrorKind, problem: string): void {
   if (!isBytes(snapshot)) {
-    throw new CatalogSnapshotError(kind, `${problem}: it is not bytes`);
+    throw new CatalogSnapshotError(kind, `${problem}: expected a Uint8Array`);
   }
   try {
     decodeSnapshot(snapshot);

@@ -10,10 +10,10 @@ import { plainValue } from "./json-value.ts";
 /** The largest index that Rust's u64 holds. */
 export const maxLogIndex: bigint = 2n ** 64n - 1n;
 
-/** A payload is read as one text: the decoder takes no more bytes than a text can have characters. */
+/** The payload is decoded as one string, so it is limited by the maximum string length. */
 const maxPayloadBytes = constants.MAX_STRING_LENGTH;
 
-/** What a payload says. */
+/** A decoded catalog payload. */
 export interface CatalogPayload {
   /** Any JSON value, as plain arrays and objects. */
   readonly catalog: unknown;
@@ -21,7 +21,7 @@ export interface CatalogPayload {
 }
 
 /**
- * @param maxBytes What cannot be read again is not written.
+ * @param maxBytes The size limit. It defaults to the largest payload that can be read back.
  * @throws CatalogSnapshotError `encode`.
  */
 export function writeCatalogPayload(
@@ -30,22 +30,26 @@ export function writeCatalogPayload(
   maxBytes: number = maxPayloadBytes,
 ): Uint8Array {
   try {
-    // The catalog stands in the payload's own object.
+    // The depth starts at 1 because the payload object encloses the catalog.
     const text = writeJsonText(catalog, { name: "catalog" }, 1);
     const payload = `{"catalog":${text},"last_applied_index":${lastAppliedIndex}}`;
     if (Buffer.byteLength(payload) > maxBytes) {
       const problem = `the catalog is more than ${maxBytes} bytes of JSON`;
-      throw new CatalogSnapshotError("encode", `${problem}, which could not be read again`);
+      throw new CatalogSnapshotError("encode", `${problem}, which is too large to read back`);
     }
     return new TextEncoder().encode(payload);
   } catch (cause) {
     if (CatalogSnapshotError.is(cause)) throw cause;
-    // A getter or a toJSON threw, or the text is longer than a text can be.
+    // A getter or toJSON threw, or the output exceeded the maximum string length.
     throw new CatalogSnapshotError("encode", "the catalog cannot be written as JSON", { cause });
   }
 }
 
-/** @throws CatalogSnapshotError `decode`. Fields beside the two are ignored. */
+/**
+ * Decodes a payload, ignoring unknown fields.
+ *
+ * @throws CatalogSnapshotError `decode`.
+ */
 export function readCatalogPayload(payload: Uint8Array): CatalogPayload {
   const fields = readDocument(payload);
   if (!(fields instanceof Map)) refuse("the payload is not a JSON object");

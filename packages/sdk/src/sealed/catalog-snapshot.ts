@@ -1,4 +1,4 @@
-/** A catalog and the place in its log, in a sealed file: what the Rust implementation writes and reads. */
+/** A catalog and its log index in a sealed file, compatible with the Rust implementation. */
 
 import { CatalogSnapshotError } from "../codec/catalog-snapshot-error.ts";
 import { seal, unseal } from "../codec/sealed-file.ts";
@@ -7,14 +7,14 @@ import { checkParse } from "./check-arguments.ts";
 import { maxLogIndex, readCatalogPayload, writeCatalogPayload } from "./catalog-payload.ts";
 import { readFileWhole } from "./read-file-whole.ts";
 import { saveFile } from "./save-file.ts";
-import { onPath } from "./file-error.ts";
+import { withPathInErrors } from "./file-error.ts";
 
-/** Says whether a catalog that was read is one, and gives it its type; throws if it is not. */
+/** Validates a decoded catalog and returns it with its type. Throws if it is invalid. */
 export type ParseCatalog<T> = (catalog: unknown) => T;
 
 /**
- * The state of a replicated store at one index of its log. What can be in a catalog is what JSON can
- * say (see {@link CatalogSnapshot.encode}); an integer beyond 2^53 is a bigint.
+ * The state of a replicated store at one log index. The catalog can be any JSON value (see
+ * {@link CatalogSnapshot.encode}). Integers above 2^53 are bigints.
  *
  * @example
  * const snapshot = new CatalogSnapshot({ pods: ["nginx"] }, 42n);
@@ -27,7 +27,7 @@ export type ParseCatalog<T> = (catalog: unknown) => T;
 export class CatalogSnapshot<T> {
   /** The state itself. It is not copied. */
   readonly catalog: T;
-  /** The index of the last log entry that the catalog has in it. */
+  /** The index of the last log entry applied to the catalog. */
   readonly lastAppliedIndex: bigint;
 
   /**
@@ -46,24 +46,24 @@ export class CatalogSnapshot<T> {
   }
 
   /**
-   * The bytes of the file. A catalog is made of null, booleans, strings, finite numbers, bigints,
-   * arrays and plain objects; what has a `toJSON` is what that returns, and properties that are
-   * undefined are left out.
+   * Encodes the snapshot as a sealed file. The catalog may contain null, booleans, strings, finite
+   * numbers, bigints, arrays, plain objects and objects with `toJSON`. Undefined properties are
+   * omitted.
    *
-   * @throws CatalogSnapshotError `encode`, saying where, for anything else: it would not come back.
-   * `encode` too for more than 536,870,888 bytes of JSON.
+   * @throws CatalogSnapshotError `encode`, with the value's path, for anything that would not
+   *   survive a round trip. Also for more than 536,870,888 bytes of JSON.
    */
   encode(): Uint8Array {
     return seal("catalog", writeCatalogPayload(this.catalog, this.lastAppliedIndex));
   }
 
   /**
-   * Reads the bytes of a file.
+   * Decodes a sealed file.
    *
-   * @param parse Checks the catalog. Without it, the type is the caller's word, and the catalog may
-   * be any JSON value.
-   * @throws CatalogSnapshotError of every kind but `io` and `encode`; what `parse` throws is the
-   * cause of a `decode`.
+   * @param parse Validates the catalog. Without it, `T` is an unchecked assertion and the catalog
+   *   may be any JSON value.
+   * @throws CatalogSnapshotError of any kind except `io` and `encode`. An error from `parse`
+   *   becomes the cause of a `decode` error.
    */
   static decode<T = unknown>(bytes: Uint8Array, parse?: ParseCatalog<T>): CatalogSnapshot<T> {
     checkBytes("bytes", bytes);
@@ -73,23 +73,21 @@ export class CatalogSnapshot<T> {
   }
 
   /**
-   * Writes the file in place of what is there, after a crash too the old one or the new one whole.
-   * Directories that are missing are made. Nothing is touched if the catalog cannot be encoded. A
-   * symbolic link is replaced, not followed. Saves of one path that overlap end in any order, and the
-   * last to end stays: await one before the next.
+   * Saves the snapshot atomically and durably, in the same way as {@link saveSnapshot}. Nothing is
+   * written if the catalog cannot be encoded.
    *
-   * @throws CatalogSnapshotError `encode` or `io`. See {@link saveSnapshot} for what is left behind.
+   * @throws CatalogSnapshotError `encode` or `io`.
    */
   async saveTo(path: string): Promise<void> {
     checkPath(path);
-    await onPath(path, async () => saveFile(path, this.encode()));
+    await withPathInErrors(path, async () => saveFile(path, this.encode()));
   }
 
   /**
-   * Reads a file.
+   * Reads and decodes a sealed file.
    *
-   * @param parse As for {@link CatalogSnapshot.decode}.
-   * @throws CatalogSnapshotError of every kind but `encode`, with the path.
+   * @param parse See {@link CatalogSnapshot.decode}.
+   * @throws CatalogSnapshotError of any kind except `encode`, with `path` set.
    */
   static async loadFrom<T = unknown>(
     path: string,
@@ -97,7 +95,9 @@ export class CatalogSnapshot<T> {
   ): Promise<CatalogSnapshot<T>> {
     checkPath(path);
     checkParse(parse);
-    return onPath(path, async () => CatalogSnapshot.decode(await readFileWhole(path), parse));
+    return withPathInErrors(path, async () =>
+      CatalogSnapshot.decode(await readFileWhole(path), parse),
+    );
   }
 }
 
@@ -106,7 +106,7 @@ function parsed<T>(catalog: unknown, parse: ParseCatalog<T> | undefined): T {
   try {
     return parse(catalog);
   } catch (cause) {
-    throw new CatalogSnapshotError("decode", "the catalog is not one that parse accepts", {
+    throw new CatalogSnapshotError("decode", "the parse function rejected the catalog", {
       cause,
     });
   }

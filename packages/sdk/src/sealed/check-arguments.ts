@@ -1,4 +1,4 @@
-/** Refuses arguments of a wrong type, which TypeScript's users meet only by accident. */
+/** Runtime argument checks, for callers that do not use TypeScript. */
 
 import type { StoreBackend } from "../contract/index.ts";
 import { wrong } from "../files/check-arguments.ts";

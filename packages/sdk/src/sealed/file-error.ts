@@ -1,12 +1,12 @@
-/** What went wrong with a file, as the error that its readers and writers throw. */
+/** Converts file errors to CatalogSnapshotErrors. */
 
 import { CatalogSnapshotError } from "../codec/catalog-snapshot-error.ts";
 import { fileError } from "../files/file-error.ts";
 
-/** Runs what reads or writes a file; every failure says which file it was. */
-export async function onPath<T>(path: string, act: () => Promise<T>): Promise<T> {
+/** Runs a file operation and adds the path to any CatalogSnapshotError that it throws. */
+export async function withPathInErrors<T>(path: string, action: () => Promise<T>): Promise<T> {
   try {
-    return await act();
+    return await action();
   } catch (error) {
     if (!CatalogSnapshotError.is(error)) throw error;
     const cause = "cause" in error ? { cause: error.cause } : {};
@@ -14,7 +14,7 @@ export async function onPath<T>(path: string, act: () => Promise<T>): Promise<T>
   }
 }
 
-/** A file's error: `cannot replace it: no space left on the device (ENOSPC)`. */
+/** Wraps a system error as `io`: `cannot replace it: no space left on the device (ENOSPC)`. */
 export function ioError(error: unknown, action: string): CatalogSnapshotError {
   if (CatalogSnapshotError.is(error)) return error;
   const { reason, cause } = fileError(error, action);

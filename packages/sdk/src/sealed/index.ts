@@ -1,4 +1,4 @@
-/** Snapshots in sealed files, checked by length and hash. Needs Node, which the rest of the SDK does not. */
+/** Snapshots in sealed files, which are verified by length and hash. Requires Node. */
 
 export {
   CatalogSnapshotError,

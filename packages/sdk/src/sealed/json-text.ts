@@ -3,28 +3,28 @@
 import { CatalogSnapshotError } from "../codec/catalog-snapshot-error.ts";
 import { printable } from "../reference/index.ts";
 
-/** The most collections inside one another that serde_json reads back. */
+/** The maximum nesting depth that serde_json can read. */
 const maxDepth = 127;
 
 /**
- * The most digits of an integer. One of 308 digits is the largest that serde_json reads whatever its
- * digits are, and any number of them is read and written at once.
+ * The maximum number of digits in an integer. serde_json reads every integer up to this length, and
+ * the limit keeps bigint conversion fast.
  */
 export const maxIntegerDigits = 308;
 
-/** A place in a value, for messages: what it is called there, and what it stands in. */
+/** The path to a value, for error messages: its key or index, and its parent. */
 export interface Place {
   readonly name: string | number;
-  readonly within?: Place;
+  readonly parent?: Place;
 }
 
 /**
- * The JSON text of a value that {@link plainValue} gives back as it is: null, booleans, strings,
- * numbers, bigints, arrays, plain objects, and what has a `toJSON`. Properties that are undefined are
- * left out. A bigint is an integer and a number beyond 2^53 a float (`1e+16`), so that both come back.
+ * Serializes a value as JSON that {@link plainValue} reads back unchanged. Undefined properties are
+ * omitted. A bigint is written as an integer and a number above 2^53 as a float (`1e+16`), so that
+ * both keep their type.
  *
- * @param depth How many collections the value stands in.
- * @throws CatalogSnapshotError `encode`, naming the place, for what JSON cannot say.
+ * @param depth The number of collections that enclose the value.
+ * @throws CatalogSnapshotError `encode`, with the value's path, if JSON cannot represent it.
  */
 export function writeJsonText(value: unknown, place: Place, depth: number): string {
   if (value === null || typeof value === "boolean") return String(value);
@@ -41,9 +41,9 @@ function collectionText(value: object, place: Place, depth: number): string {
     return writeJsonText(value.toJSON(""), place, depth);
   }
   if (Array.isArray(value)) {
-    // Not map(), which leaves holes out.
+    // Array.from visits holes, which map() would skip.
     const items = Array.from(value, (item, at) =>
-      writeJsonText(item, { name: at, within: place }, depth),
+      writeJsonText(item, { name: at, parent: place }, depth),
     );
     return `[${items.join(",")}]`;
   }
@@ -54,7 +54,7 @@ function collectionText(value: object, place: Place, depth: number): string {
   const members = Object.entries(value)
     .filter(([, member]) => member !== undefined)
     .map(([name, member]) => {
-      const inner = { name, within: place };
+      const inner = { name, parent: place };
       return `${stringText(name, inner)}:${writeJsonText(member, inner, depth)}`;
     });
   return `{${members.join(",")}}`;
@@ -73,8 +73,8 @@ function bigintText(value: bigint, place: Place): string {
 }
 
 /**
- * The fewest digits that come back as the same number, spelled as serde_json 1.0.154 does: what is no
- * safe integer looks like a float, so that Rust reads it as one.
+ * Formats a number with the fewest digits that round-trip, as serde_json 1.0.154 does. Anything but
+ * a safe integer is written as a float, so that Rust reads it as one.
  */
 function numberText(value: number, place: Place): string {
   if (!Number.isFinite(value)) refuse(place, String(value));
@@ -83,7 +83,7 @@ function numberText(value: number, place: Place): string {
   const sign = value < 0 ? "-" : "";
   const [mantissa = "", exponent = ""] = Math.abs(value).toExponential().split("e");
   const digits = mantissa.replace(".", "");
-  const point = Number(exponent) + 1; // where it stands in the digits
+  const point = Number(exponent) + 1; // the decimal point's position in `digits`
   if (point > 16 || point < -4) {
     const fraction = digits.length > 1 ? `.${digits.slice(1)}` : "";
     const power = point > 0 ? `+${point - 1}` : String(point - 1);
@@ -95,12 +95,15 @@ function numberText(value: number, place: Place): string {
 }
 
 function refuse(place: Place, what: string): never {
-  throw new CatalogSnapshotError("encode", `${placeText(place)} cannot be JSON: it is ${what}`);
+  throw new CatalogSnapshotError(
+    "encode",
+    `${placeText(place)} cannot be encoded as JSON: it is ${what}`,
+  );
 }
 
-/** `catalog.items[3].name`. */
-function placeText({ name, within }: Place): string {
-  if (within === undefined) return String(name);
+/** Formats a path as `catalog.items[3].name`. */
+function placeText({ name, parent }: Place): string {
+  if (parent === undefined) return String(name);
   const step = typeof name === "number" ? `[${name}]` : `.${printable(name)}`;
-  return `${placeText(within)}${step}`;
+  return `${placeText(parent)}${step}`;
 }

@@ -1,14 +1,14 @@
-/** JSON that was read without loss, as the plain values that people work with. */
+/** Converts losslessly parsed JSON to ordinary JavaScript values. */
 
 import { DecimalNumber, type ManifestValue } from "../adapters/manifest-value.ts";
 import { CatalogSnapshotError } from "../codec/catalog-snapshot-error.ts";
 import { maxIntegerDigits } from "./json-text.ts";
 
 /**
- * Plain arrays and objects, `__proto__` an ordinary property. An integer that a number cannot hold
- * exactly is a bigint.
+ * Converts Maps to plain objects, in which `__proto__` is an ordinary property. Integers that a
+ * number cannot hold exactly become bigints.
  *
- * @throws CatalogSnapshotError `decode` for a number that is neither.
+ * @throws CatalogSnapshotError `decode` if a number is too large for either type.
  */
 export function plainValue(value: ManifestValue): unknown {
   if (value instanceof DecimalNumber) return numberOf(value.text);
@@ -24,9 +24,9 @@ function numberOf(text: string): number | bigint {
   const isInteger = /^-?\d+$/.test(text);
   if (!isInteger || Number.isSafeInteger(value)) {
     if (Number.isFinite(value)) return value;
-    throw new CatalogSnapshotError("decode", "a number is beyond 1.8e308");
+    throw new CatalogSnapshotError("decode", "a number is larger than 1.8e308");
   }
-  // BigInt() takes more than linear time, so it gets a bounded number of digits.
+  // BigInt() takes superlinear time, so limit the number of digits.
   if (text.length - (text.startsWith("-") ? 1 : 0) <= maxIntegerDigits) return BigInt(text);
   throw new CatalogSnapshotError("decode", `an integer has more than ${maxIntegerDigits} digits`);
 }

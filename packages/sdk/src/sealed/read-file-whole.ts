@@ -1,28 +1,31 @@
-/** Reads a file that must be a regular one. */
+/** Reads a whole regular file of any size. */
 
 import { constants, type Stats } from "node:fs";
 import { type FileHandle, open } from "node:fs/promises";
 import { CatalogSnapshotError } from "../codec/catalog-snapshot-error.ts";
 import { ioError } from "./file-error.ts";
 
-/** An open file, as far as it is read: the seam where tests give out what no disk of theirs could hold. */
+/** The file operations used here. Tests replace them to simulate files too large for their disk. */
 export interface ReadableFile extends Pick<FileHandle, "close"> {
   stat(): Promise<Pick<Stats, "isFile" | "size">>;
-  /** Fills the start of the bytes with what comes next in the file. */
+  /** Reads the next bytes of the file into the start of `into`. */
   read(into: Uint8Array): Promise<{ readonly bytesRead: number }>;
 }
 
-/** How much is asked for at once, in bytes. One read gives less than 2 GiB, and readFile() is bound to that. */
+/**
+ * The number of bytes per read. One read returns less than 2 GiB, which is also the limit of
+ * readFile().
+ */
 const pieceLength = 2 ** 30;
 
-/** @throws CatalogSnapshotError `io`: not there, not allowed, a directory, a device, a pipe. */
+/** @throws CatalogSnapshotError `io` if the path is missing, unreadable or not a regular file. */
 export async function readFileWhole(
   path: string,
   openFile: (path: string, flags: number) => Promise<ReadableFile> = open,
 ): Promise<Uint8Array> {
   const { O_NONBLOCK, O_RDONLY } = constants;
   try {
-    const file = await openFile(path, O_RDONLY | O_NONBLOCK); // a pipe without a writer would hang
+    const file = await openFile(path, O_RDONLY | O_NONBLOCK); // opening a FIFO would otherwise block
     try {
       return await readWhole(file);
     } finally {
@@ -40,7 +43,7 @@ async function readWhole(file: ReadableFile): Promise<Uint8Array> {
   let length = 0;
   while (length < content.length) {
     const { bytesRead } = await file.read(content.subarray(length, length + pieceLength));
-    if (bytesRead === 0) break; // it was cut short meanwhile
+    if (bytesRead === 0) break; // the file was truncated during the read
     length += bytesRead;
   }
   return content.subarray(0, length);

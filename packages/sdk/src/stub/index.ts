@@ -1,4 +1,4 @@
-/** The loud stubs: what stands in for a backend that is not there yet. */
+/** Placeholder backends that reject every operation with `unsupported`. */
 
 export {
   kubeApiserverStub,

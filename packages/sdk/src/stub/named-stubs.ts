@@ -1,9 +1,12 @@
-/** The stubs of the backends that are planned, each under the name that the real one will have. */
+/**
+ * Stubs that carry the names of the Rust implementation's backends. The working backends are in the
+ * `@engenho/backend-*` packages.
+ */
 
 import { StubBackend } from "./stub-backend.ts";
 
 /**
- * Stands in for the backend that replicates through Raft, `etcd-raft`.
+ * A stub named `etcd-raft`. For a working backend, use `@engenho/backend-raft`.
  *
  * @example
  * const backend: StoreBackend = raftStub();
@@ -13,22 +16,22 @@ export function raftStub(): StubBackend {
   return new StubBackend("etcd-raft");
 }
 
-/** Stands in for the backend on a Kubernetes API server, `kube-apiserver`. */
+/** A stub named `kube-apiserver`. For a working backend, use `@engenho/backend-kube`. */
 export function kubeApiserverStub(): StubBackend {
   return new StubBackend("kube-apiserver");
 }
 
-/** Stands in for the backend on Nomad's HTTP API, `nomad-http`. */
+/** A stub named `nomad-http`. For a working backend, use `@engenho/backend-nomad`. */
 export function nomadHttpStub(): StubBackend {
   return new StubBackend("nomad-http");
 }
 
-/** Stands in for the backend that drives systemd over D-Bus, `systemd-dbus`. */
+/** A stub named `systemd-dbus`. For a working backend, use `@engenho/backend-systemd`. */
 export function systemdDbusStub(): StubBackend {
   return new StubBackend("systemd-dbus");
 }
 
-/** Stands in for the backend whose containers systemd supervises, `supervised-systemd`. */
+/** A stub named `supervised-systemd`. For a working backend, use `@engenho/backend-systemd`. */
 export function supervisedSystemdStub(): StubBackend {
   return new StubBackend("supervised-systemd");
 }

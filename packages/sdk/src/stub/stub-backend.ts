@@ -1,4 +1,4 @@
-/** A backend that is not there yet, and says so. */
+/** A placeholder backend. */
 
 import {
   BackendError,
@@ -10,17 +10,19 @@ import {
 } from "../contract/index.ts";
 
 /**
- * Rejects every verb with `unsupported`, naming verb and backend, so that what is built around a
- * backend can start before the backend is there.
+ * Rejects every operation with `unsupported`. Use it to wire up an application before its backend
+ * is written.
  *
  * @example
  * const backend = new StubBackend("my-raft");
  * await backend.snapshot(); // rejects: [unsupported] my-raft: snapshot: this is a stub
  */
 export class StubBackend implements StoreBackend {
-  /** As it was given. */
+  /** The name passed to the constructor. */
   readonly name: string;
-  /** No verb and no format is claimed, so that whoever looks first need not fail. */
+  /**
+   * Declares no verbs and no formats, so that callers that check capabilities can avoid the error.
+   */
   readonly capabilities: Capabilities = Object.freeze({
     ...defaultCapabilities,
     verbs: [],
@@ -33,7 +35,7 @@ export class StubBackend implements StoreBackend {
   #isClosed = false;
   #lastError: string | null = null;
 
-  /** A stub that messages and `diagnostics()` call by this name: `my-raft`. */
+  /** @param name The backend's name in messages and `diagnostics()`, such as `my-raft`. */
   constructor(name: string) {
     this.name = name;
   }
@@ -89,7 +91,7 @@ export class StubBackend implements StoreBackend {
     this.#isClosed = true;
   }
 
-  /** Closes it, at the end of an `await using` block. */
+  /** Closes the stub at the end of an `await using` block. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }
@@ -98,7 +100,7 @@ export class StubBackend implements StoreBackend {
     const code = this.#isClosed ? "closed" : "unsupported";
     const reason = this.#isClosed
       ? "the backend is closed"
-      : "this is a stub: the real backend is not there";
+      : "this is a stub: replace it with a real backend";
     const about = { backend: this.name, verb };
     const error = new BackendError(code, `${this.name}: ${verb}: ${reason}`, about);
     this.#lastError = error.message;

@@ -1,4 +1,4 @@
-/** The channels by name, and typed ways to listen to them. */
+/** The diagnostics channels, and typed helpers for subscribing to them. */
 
 import {
   channel,
@@ -9,12 +9,13 @@ import {
 import type { TracedVerb, VerbContext, WatchEndMessage, WatchEventMessage } from "./messages.ts";
 
 /**
- * A TracingChannel for each verb and for `close`: `backendChannels.apply` is `tracing:engenho.apply:start`,
- * `:end`, `:asyncStart`, `:asyncEnd` and `:error`. Every copy of this package in a process shares them.
+ * One TracingChannel per verb, plus one for `close`. For example, `backendChannels.apply` consists
+ * of `tracing:engenho.apply:start`, `:end`, `:asyncStart`, `:asyncEnd` and `:error`. All copies of
+ * this package in a process share them.
  *
- * `start` is published before the backend is called and `end` when it has returned its promise; when that has
- * settled, `error` if it was rejected, then `asyncStart` and `asyncEnd`, before the caller learns of it. The
- * backend runs inside the stores that are bound to `start`.
+ * `start` is published before the backend is called, and `end` when it has returned its promise.
+ * When the promise settles, `error` (if it rejected), `asyncStart` and `asyncEnd` are published
+ * before the caller resumes. The backend runs inside any AsyncLocalStorage bound to `start`.
  *
  * @example
  * backendChannels.apply.asyncEnd.subscribe((message) => console.log((message as VerbContext).operation));
@@ -33,40 +34,42 @@ export const backendChannels: Readonly<Record<TracedVerb, TracingChannel<unknown
 
 /** A Channel whose messages have a type. */
 export interface WatchChannel<Message> extends Pick<Channel, "name" | "hasSubscribers"> {
-  /** Tells every subscriber, at once. */
+  /** Delivers a message to every subscriber synchronously. */
   publish(message: Message): void;
-  /** Has a function told of every message from now on. */
+  /** Adds a subscriber. */
   subscribe(onMessage: (message: Message, name: string | symbol) => void): void;
-  /** Has it told no more. */
+  /** Removes a subscriber. */
   unsubscribe(onMessage: (message: Message, name: string | symbol) => void): void;
 }
 
 /**
- * The life of a watch, after it was opened: `engenho.watch.event` for each event that its reader takes,
- * `engenho.watch.end` once and last. A watch that was opened while nobody listened to these stays untold, and so does an
- * end that comes from beneath (the store has failed, or was closed) if its reader never comes back for it.
+ * Channels for open watches. `engenho.watch.event` is published for each event that the consumer
+ * reads, and `engenho.watch.end` once at the end.
+ *
+ * A watch is traced only if these channels had a subscriber when it was opened. If the underlying
+ * store fails or is closed directly, the end is published only when the consumer next reads.
  */
 export const watchChannels: {
-  /** Each event that a reader takes. */
+  /** Published for each event that a consumer reads. */
   readonly event: WatchChannel<WatchEventMessage>;
-  /** The end of each watch. */
+  /** Published when a watch ends. */
   readonly end: WatchChannel<WatchEndMessage>;
 } = Object.freeze({
   event: channel("engenho.watch.event") as WatchChannel<WatchEventMessage>,
   end: channel("engenho.watch.end") as WatchChannel<WatchEndMessage>,
 });
 
-/** What to be told of each call of a verb; see {@link backendChannels} for when. */
+/** Listeners for verb calls. See {@link backendChannels} for their order. */
 export interface VerbListeners {
   /** Before the backend is called. */
   readonly start?: (context: VerbContext) => void;
-  /** When it has returned its promise. */
+  /** When the backend has returned its promise. */
   readonly end?: (context: VerbContext) => void;
-  /** When that was rejected. */
+  /** When the promise rejects. */
   readonly error?: (context: VerbContext) => void;
-  /** When it has settled. */
+  /** When the promise settles. */
   readonly asyncStart?: (context: VerbContext) => void;
-  /** Right after `asyncStart`: the last word on the call. */
+  /** Immediately after `asyncStart`. This is the last message for a call. */
   readonly asyncEnd?: (context: VerbContext) => void;
 }
 
@@ -91,11 +94,11 @@ export function followVerbs(listeners: VerbListeners): () => void {
   };
 }
 
-/** What to be told of watches; see {@link watchChannels}. */
+/** Listeners for watches. See {@link watchChannels}. */
 export interface WatchListeners {
-  /** Of each event that a reader takes. */
+  /** Called for each event that a consumer reads. */
   readonly event?: (message: WatchEventMessage) => void;
-  /** Of the end of each. */
+  /** Called when a watch ends. */
   readonly end?: (message: WatchEndMessage) => void;
 }
 

@@ -1,22 +1,25 @@
-/** Says what arguments, results and errors are about. Odd values may make it throw: it is called in `quietly`. */
+/**
+ * Extracts trace fields from arguments, results and errors. Invalid values can make these functions
+ * throw, so call them inside `quietly`.
+ */
 
 import { BackendError, type ResourceRef, type WatchEvent } from "../contract/index.ts";
 import { maxReferenceFieldLength } from "../reference/index.ts";
 import type { TracedError, VerbContext } from "./messages.ts";
 
-/** What is learnt of a call, bit by bit. */
+/** The fields of a call's context that are known so far. */
 export type Facts = { -readonly [Name in keyof VerbContext]?: VerbContext[Name] };
 
-/** Runs what may stumble over a caller's or a backend's odd values: tracing must not be what fails. */
+/** Runs a function and ignores its errors, so that tracing never makes a call fail. */
 export function quietly(describe: () => void): void {
   try {
     describe();
   } catch {
-    // What cannot be said is left out.
+    // Omit the fields that could not be read.
   }
 }
 
-/** A copy of a reference; undefined unless it is one by its looks. */
+/** Copies a value if it has the shape of a reference. Otherwise returns undefined. */
 function referenceOf(value: unknown): ResourceRef | undefined {
   if (typeof value !== "object" || value === null) return undefined;
   const { kind, name, namespace } = value as Partial<ResourceRef>;
@@ -24,7 +27,7 @@ function referenceOf(value: unknown): ResourceRef | undefined {
   return isName(namespace) ? { kind, name, namespace } : { kind, name };
 }
 
-/** The reference and its parts. */
+/** The `ref`, `kind` and `namespace` fields for a reference. */
 export function aboutReference(value: unknown): Facts {
   const ref = referenceOf(value);
   return ref === undefined ? {} : { ref, ...aboutScope(ref.kind, ref.namespace) };
@@ -41,7 +44,7 @@ export function aboutFormat(format: unknown): Facts {
   return isName(format) ? { format } : {};
 }
 
-/** The length of bytes; nothing of anything else. */
+/** The length of a Uint8Array, or undefined for any other value. */
 export function lengthOf(bytes: unknown): number | undefined {
   return bytes instanceof Uint8Array ? bytes.byteLength : undefined;
 }
@@ -56,20 +59,20 @@ export function aboutOutput(bytes: unknown): Facts {
   return bytesOut === undefined ? {} : { bytesOut };
 }
 
-/** What a message may say of an error. */
+/** Extracts the fields of an error that are safe to publish. */
 export function tracedError(error: unknown): TracedError {
-  let told: TracedError = { name: "unknown" };
+  let traced: TracedError = { name: "unknown" };
   quietly(() => {
     if (!(error instanceof Error)) return;
-    told = { name: isName(error.name) ? error.name : "Error" };
+    traced = { name: isName(error.name) ? error.name : "Error" };
     if (!BackendError.is(error)) return;
     const { name, code, message, outcome, retryable, field } = error;
-    told = { name, code, message, outcome, retryable, ...(field === undefined ? {} : { field }) };
+    traced = { name, code, message, outcome, retryable, ...(field === undefined ? {} : { field }) };
   });
-  return told;
+  return traced;
 }
 
-/** What a watch's event is about. */
+/** The trace fields of a watch event. */
 export function aboutEvent(event: WatchEvent): {
   readonly ref?: ResourceRef;
   readonly format?: string;
@@ -88,7 +91,9 @@ export function aboutEvent(event: WatchEvent): {
   };
 }
 
-/** A text longer than any reference's (in UTF-16) may be a body in the wrong place, and is left out. */
+/**
+ * A string too long to be part of a reference may be a misplaced manifest, so it is not published.
+ */
 function isName(value: unknown): value is string {
   return typeof value === "string" && value !== "" && value.length <= 2 * maxReferenceFieldLength;
 }

@@ -1,4 +1,4 @@
-/** Tracing of every verb through Node's diagnostics channels. Needs Node: the rest of the SDK does not. */
+/** Traces backend calls through Node's diagnostics channels. Requires Node. */
 
 export {
   backendChannels,

@@ -1,4 +1,4 @@
-/** What is published: what a call was about and how it ended, never a body nor anything else of a manifest. */
+/** The message types. They describe a call and its result, and never contain manifest content. */
 
 import type {
   ApplyResult,
@@ -14,85 +14,94 @@ import type {
 export type TracedVerb = Verb | "close";
 
 /**
- * One call of a verb: the same object in all five messages, so that a subscriber can key a WeakMap by
- * it. What is not known is left out; the second half is known when the call has settled.
+ * Describes one call. All five channels receive the same object, so it can be a WeakMap key.
+ * Unknown fields are omitted, and result fields are set when the call settles.
  */
 export interface VerbContext {
   /** The backend's name. */
   readonly backend: string;
-  /** What was called. */
+  /** The method that was called. */
   readonly verb: TracedVerb;
   /**
-   * Of get and delete as given, and in full once it is known (a default namespace); of apply from the
-   * moment its body has been read: when it has resolved, or in the error.
+   * The resource. For get and delete, it is set from the argument; get adds any default namespace
+   * when it settles. For apply, it is set when the call settles, if the body could be parsed.
    */
   readonly ref?: ResourceRef;
-  /** The reference's, or the one that list and watch were asked for. */
+  /** The kind of the resource, or the kind passed to list or watch. */
   readonly kind?: string;
-  /** Likewise; left out for a cluster-scoped resource, and for every namespace. */
+  /**
+   * The namespace of the resource, list or watch. Omitted for cluster-scoped resources and for
+   * all-namespace queries.
+   */
   readonly namespace?: string;
-  /** What apply was given, or get, list and watch were asked for. */
+  /** The format passed to apply, get, list or watch. */
   readonly format?: ResourceFormat;
-  /** The length of the body of apply, or of the snapshot of restore. */
+  /** The size in bytes of the body passed to apply, or of the snapshot passed to restore. */
   readonly bytesIn?: number;
 
-  /** The length of what get or snapshot returned; of list, of all bodies together. */
+  /**
+   * The size in bytes of the result of get or snapshot, or the total size of the bodies from list.
+   */
   readonly bytesOut?: number;
   /** How many resources list returned. */
   readonly items?: number;
   /** What apply did. */
   readonly operation?: ApplyResult["operation"];
-  /** Why the call was rejected; left out if it resolved. */
+  /** Why the call failed. Omitted if it succeeded. */
   readonly error?: TracedError;
 }
 
 /**
- * A rejection, as plain data. The error itself is the caller's: its `cause` may hold anything. Only of a
- * BackendError there is more than the name, because only its message promises to keep no secret.
+ * An error as plain data. The error object is not published, because its `cause` could contain
+ * secrets. For the same reason, errors other than BackendError have only a name.
  */
 export interface TracedError {
-  /** `BackendError`, `TypeError`. */
+  /** The error's class name, such as `BackendError` or `TypeError`. */
   readonly name: string;
-  /** What it is for programs. */
+  /** The stable error code. */
   readonly code?: ErrorCode;
-  /** One line. */
+  /** The one-line message. */
   readonly message?: string;
-  /** What the failed write has left behind. */
+  /** Whether the failed write took effect. */
   readonly outcome?: Outcome;
   /** Whether the same call may succeed later. */
   readonly retryable?: boolean;
-  /** The field of the reference or manifest that is at fault. */
+  /** The reference or manifest field that caused the error. */
   readonly field?: string;
 }
 
-/** One event, as it is handed to the reader of a watch. */
+/** One event delivered to the consumer of a watch. */
 export interface WatchEventMessage {
-  /** The call of `watch` that opened it. */
+  /** The context of the `watch` call. */
   readonly opened: VerbContext;
-  /** The event's. */
+  /** The event's type. */
   readonly type: WatchEvent["type"];
-  /** Of a change. */
+  /** The resource that changed, if any. */
   readonly ref?: ResourceRef;
-  /** What the body is in. */
+  /** The body's format. */
   readonly format?: ResourceFormat;
-  /** The body's length. */
+  /** The body's size in bytes. */
   readonly bytesOut?: number;
 }
 
 /** The end of a watch, published once. */
 export interface WatchEndMessage {
-  /** The call of `watch` that opened it. */
+  /** The context of the `watch` call. */
   readonly opened: VerbContext;
   /**
-   * `closed`: by its reader, or its reader left the loop. `aborted`: by the signal that it was opened
-   * with. `backend-closed`: with the backend. `failed`: with {@link error}. `ended`: in no way that can
-   * be told apart from here.
+   * Why the watch ended.
+   *
+   * - `closed`: the consumer closed it or left the loop.
+   * - `aborted`: its signal was aborted.
+   * - `backend-closed`: the backend was closed.
+   * - `failed`: it threw {@link error}.
+   * - `ended`: any other reason.
    */
   readonly reason: "closed" | "aborted" | "backend-closed" | "failed" | "ended";
-  /** How many events of each type were handed to the reader. */
+  /** The number of events of each type that were delivered. */
   readonly delivered: Readonly<Record<WatchEvent["type"], number>>;
-  /** The length of their bodies together. */
+  /** The total size of their bodies in bytes. */
   readonly bytesOut: number;
-  /** What the iteration was rejected with. */
+  /** The error that the iteration threw. */
   readonly error?: TracedError;
 }

@@ -1,4 +1,4 @@
-/** A backend around a backend that tells Node's diagnostics channels of every call. */
+/** A backend wrapper that publishes every call on Node's diagnostics channels. */
 
 import type {
   ApplyResult,
@@ -26,9 +26,9 @@ import { promised, traceCall } from "./trace-call.ts";
 import { TracedWatch } from "./trace-watch.ts";
 
 /**
- * The same backend, which promises the same, and publishes each verb and `close` on `backendChannels` and the
- * life of its watches on `watchChannels`. A call that begins while nobody listens costs a look whether somebody
- * does, and publishes nothing.
+ * Wraps a backend so that it publishes each verb and `close` on `backendChannels`, and watch
+ * activity on `watchChannels`. Behaviour and capabilities are unchanged. Without subscribers, the
+ * only overhead is one check per call.
  *
  * @example
  * await using store = traceBackend(await createInMemoryBackend());
@@ -40,8 +40,8 @@ export function traceBackend(backend: StoreBackend): StoreBackend {
 
 type Arguments<V extends Verb> = Parameters<StoreBackend[V]>;
 
-/** The call itself, when nobody listens; nothing is made for a telling then. */
-function handOn<V extends Verb>(
+/** Calls the backend without tracing. This path allocates nothing for subscribers. */
+function callUntraced<V extends Verb>(
   backend: StoreBackend,
   verb: V,
   args: Arguments<V>,
@@ -54,14 +54,14 @@ function handOn<V extends Verb>(
 }
 
 class TracedBackend implements StoreBackend {
-  /** Handed on as it is: it has no channel. Not there where the backend has none. */
+  /** Forwarded without tracing, if the backend has it. */
   declare readonly live?: NonNullable<StoreBackend["live"]>;
-  /** Likewise. */
+  /** Forwarded without tracing, if the backend has it. */
   declare readonly kinds?: NonNullable<StoreBackend["kinds"]>;
   declare readonly apiResources?: NonNullable<StoreBackend["apiResources"]>;
   declare readonly wouldKeep?: NonNullable<StoreBackend["wouldKeep"]>;
   readonly #backend: StoreBackend;
-  /** Those whose end is still to be told. */
+  /** The watches whose end has not been published yet. */
   readonly #watches = new Set<WeakRef<TracedWatch>>();
   #isClosing = false;
   #isClosed = false;
@@ -83,7 +83,7 @@ class TracedBackend implements StoreBackend {
   }
 
   apply(...args: Arguments<"apply">): Promise<ApplyResult> {
-    if (!backendChannels.apply.hasSubscribers) return handOn(this.#backend, "apply", args);
+    if (!backendChannels.apply.hasSubscribers) return callUntraced(this.#backend, "apply", args);
     return this.#trace(
       "apply",
       () => this.#backend.apply(...args),
@@ -93,7 +93,7 @@ class TracedBackend implements StoreBackend {
   }
 
   get(...args: Arguments<"get">): Promise<Resource> {
-    if (!backendChannels.get.hasSubscribers) return handOn(this.#backend, "get", args);
+    if (!backendChannels.get.hasSubscribers) return callUntraced(this.#backend, "get", args);
     return this.#trace(
       "get",
       () => this.#backend.get(...args),
@@ -103,7 +103,7 @@ class TracedBackend implements StoreBackend {
   }
 
   list(...args: Arguments<"list">): Promise<ResourceList> {
-    if (!backendChannels.list.hasSubscribers) return handOn(this.#backend, "list", args);
+    if (!backendChannels.list.hasSubscribers) return callUntraced(this.#backend, "list", args);
     return this.#trace(
       "list",
       () => this.#backend.list(...args),
@@ -116,7 +116,7 @@ class TracedBackend implements StoreBackend {
   }
 
   delete(...args: Arguments<"delete">): Promise<void> {
-    if (!backendChannels.delete.hasSubscribers) return handOn(this.#backend, "delete", args);
+    if (!backendChannels.delete.hasSubscribers) return callUntraced(this.#backend, "delete", args);
     return this.#trace(
       "delete",
       () => this.#backend.delete(...args),
@@ -128,13 +128,13 @@ class TracedBackend implements StoreBackend {
     const { event, end } = watchChannels;
     const isFollowed = event.hasSubscribers || end.hasSubscribers;
     if (!isFollowed && !backendChannels.watch.hasSubscribers)
-      return handOn(this.#backend, "watch", args);
+      return callUntraced(this.#backend, "watch", args);
     const open = (): Promise<Watch> => promised(() => this.#backend.watch(...args));
     const describe = (): Facts => ({ ...aboutFormat(args[2]), ...aboutScope(args[0], args[1]) });
     if (!isFollowed) return this.#trace("watch", open, describe);
     const follow = (opened: VerbContext): Promise<TracedWatch> =>
       open().then((watch) => this.#follow(watch, opened, args[3]?.signal));
-    // Its end, which may have come already, is told behind its opening.
+    // The watch may have ended already. Publish its end only after the `watch` call's own messages.
     return this.#trace("watch", follow, describe).then((watch) => {
       quietly(() => watch.begin());
       if (this.#isClosed) watch.backendClosed();
@@ -143,7 +143,8 @@ class TracedBackend implements StoreBackend {
   }
 
   snapshot(...args: Arguments<"snapshot">): Promise<Uint8Array> {
-    if (!backendChannels.snapshot.hasSubscribers) return handOn(this.#backend, "snapshot", args);
+    if (!backendChannels.snapshot.hasSubscribers)
+      return callUntraced(this.#backend, "snapshot", args);
     return this.#trace(
       "snapshot",
       () => this.#backend.snapshot(...args),
@@ -153,7 +154,8 @@ class TracedBackend implements StoreBackend {
   }
 
   restore(...args: Arguments<"restore">): Promise<void> {
-    if (!backendChannels.restore.hasSubscribers) return handOn(this.#backend, "restore", args);
+    if (!backendChannels.restore.hasSubscribers)
+      return callUntraced(this.#backend, "restore", args);
     return this.#trace(
       "restore",
       () => this.#backend.restore(...args),
@@ -181,17 +183,20 @@ class TracedBackend implements StoreBackend {
     return this.#close(async () => this.#backend[Symbol.asyncDispose]());
   }
 
-  /** Watches that are being read learn of the end by themselves; the others are told behind it. */
+  /**
+   * Watches that are being read notice the close themselves. The others are ended once it
+   * completes.
+   */
   #close(close: () => Promise<void>): Promise<void> {
     this.#isClosing = true;
     const call = (): Promise<void> => {
       const closing = promised(close);
-      const told = closing.then(() => {
+      const notified = closing.then(() => {
         this.#isClosed = true;
         for (const watch of [...this.#watches]) watch.deref()?.backendClosed();
       });
-      if (this.#watches.size > 0) return told;
-      told.catch(() => {}); // the caller has it as the backend gives it
+      if (this.#watches.size > 0) return notified;
+      notified.catch(() => {}); // the caller gets the error from `closing`
       return closing;
     };
     return backendChannels.close.hasSubscribers ? this.#trace("close", call) : call();
@@ -201,11 +206,11 @@ class TracedBackend implements StoreBackend {
     verb: TracedVerb,
     call: (context: VerbContext) => Promise<T>,
     describe: () => Facts = () => ({}),
-    learn: (result: T) => Facts = () => ({}),
+    describeResult: (result: T) => Facts = () => ({}),
   ): Promise<T> {
     const context: VerbContext = { backend: this.name, verb };
     quietly(() => void Object.assign(context, describe()));
-    return traceCall(backendChannels[verb], context, () => call(context), learn);
+    return traceCall(backendChannels[verb], context, () => call(context), describeResult);
   }
 
   #follow(watch: Watch, opened: VerbContext, signal: AbortSignal | undefined): TracedWatch {

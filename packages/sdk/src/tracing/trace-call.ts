@@ -5,7 +5,7 @@ import { BackendError } from "../contract/index.ts";
 import { aboutReference, type Facts, quietly, tracedError } from "./describe.ts";
 import type { VerbContext } from "./messages.ts";
 
-/** What a backend's method returns, as a promise even if it throws. */
+/** Calls a function and returns a promise, even if it throws synchronously. */
 export function promised<T>(call: () => Promise<T>): Promise<T> {
   try {
     return Promise.resolve(call());
@@ -15,17 +15,17 @@ export function promised<T>(call: () => Promise<T>): Promise<T> {
 }
 
 /**
- * Calls, and publishes as `TracingChannel.tracePromise` does, which is not used because it adds the result
- * to what it publishes: bodies. A subscriber that throws changes nothing here: Node goes on, and reports its
- * error as an uncaught exception of its own.
+ * Runs a call and publishes it like `TracingChannel.tracePromise`, which is not used because it
+ * would publish the result, including manifest bodies. A subscriber that throws does not affect the
+ * call: Node reports that error as an uncaught exception.
  */
 export function traceCall<T>(
   { start, end, asyncStart, asyncEnd, error }: TracingChannel<unknown, VerbContext>,
   context: VerbContext,
   call: () => Promise<T>,
-  learn: (result: T) => Facts,
+  describeResult: (result: T) => Facts,
 ): Promise<T> {
-  const learnt = (facts: Facts): void => void Object.assign(context, facts);
+  const record = (facts: Facts): void => void Object.assign(context, facts);
   const settled = (): void => {
     asyncStart.publish(context);
     asyncEnd.publish(context);
@@ -33,13 +33,13 @@ export function traceCall<T>(
   return start.runStores(context, () => {
     const promise = promised(call).then(
       (result) => {
-        quietly(() => learnt(learn(result)));
+        quietly(() => record(describeResult(result)));
         settled();
         return result;
       },
       (failure: unknown) => {
-        quietly(() => learnt(BackendError.is(failure) ? aboutReference(failure.ref) : {}));
-        quietly(() => learnt({ error: tracedError(failure) }));
+        quietly(() => record(BackendError.is(failure) ? aboutReference(failure.ref) : {}));
+        quietly(() => record({ error: tracedError(failure) }));
         error.publish(context);
         settled();
         throw failure;

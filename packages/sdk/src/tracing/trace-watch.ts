@@ -1,4 +1,4 @@
-/** A watch whose events and end are published as its reader takes them. */
+/** A watch wrapper that publishes each event as it is read, and the end of the watch. */
 
 import type { Watch, WatchEvent } from "../contract/index.ts";
 import { watchChannels } from "./channels.ts";
@@ -8,24 +8,24 @@ import { promised } from "./trace-call.ts";
 
 type Reason = WatchEndMessage["reason"];
 
-/** What an iterator may have beyond what a reader needs. */
+/** An async iterator with its optional members. */
 type EventIterator = AsyncIterator<WatchEvent, undefined, unknown> &
   Partial<AsyncIterable<WatchEvent> & AsyncDisposable>;
 
-/** What a traced watch must know of what opened it. */
+/** What a traced watch needs from the backend that opened it. */
 export interface WatchOrigin {
   readonly opened: VerbContext;
   readonly signal: AbortSignal | undefined;
-  /** Why an iteration that ends by itself has ended. */
+  /** Returns the reason to report when the underlying iteration ends normally. */
   readonly reason: () => Reason;
-  /** Those whose end is still to be told; this one is there from `begin` to its end. */
+  /** The backend's unfinished watches. This one is a member from `begin` until it ends. */
   readonly open: Set<WeakRef<TracedWatch>>;
 }
 
-/** What a watch that ended beneath and is read no more has left behind. */
-const abandoned = new FinalizationRegistry<() => void>((forget) => forget());
+/** Unregisters watches that were garbage collected without being closed. */
+const abandoned = new FinalizationRegistry<() => void>((untrack) => untrack());
 
-/** Delivers what the watch beneath delivers, when it does. */
+/** Forwards the events of the underlying watch without buffering. */
 export class TracedWatch implements Watch {
   readonly #watch: Watch;
   readonly #origin: WatchOrigin;
@@ -33,21 +33,21 @@ export class TracedWatch implements Watch {
   #bytesOut = 0;
   #isRead = false;
   #isEnded = false;
-  #forget = (): void => {};
+  #untrack = (): void => {};
 
   constructor(watch: Watch, origin: WatchOrigin) {
     this.#watch = watch;
     this.#origin = origin;
   }
 
-  /** From here on its end is told; the signal that it was opened with may have been aborted meanwhile. */
+  /** Starts tracking the end of the watch. Its signal may already have been aborted. */
   begin(): void {
-    this.#forget = remember(new WeakRef(this), this.#origin);
-    abandoned.register(this, this.#forget, this);
+    this.#untrack = track(new WeakRef(this), this.#origin);
+    abandoned.register(this, this.#untrack, this);
     if (this.#origin.signal?.aborted === true) this.end("aborted");
   }
 
-  /** A reader learns by itself of a backend that is closed, behind what was still waiting. */
+  /** Ends a watch that is not being read. One that is being read ends after its buffered events. */
   backendClosed(): void {
     if (!this.#isRead) this.end("backend-closed");
   }
@@ -64,9 +64,9 @@ export class TracedWatch implements Watch {
 
   [Symbol.asyncIterator](): AsyncIterator<WatchEvent, undefined> {
     this.#isRead = true;
-    const beneath: EventIterator = this.#watch[Symbol.asyncIterator]();
+    const inner: EventIterator = this.#watch[Symbol.asyncIterator]();
     const traced: EventIterator = {
-      next: (...args) => promised(() => beneath.next(...args)).then(this.#taken, this.#failed),
+      next: (...args) => promised(() => inner.next(...args)).then(this.#onResult, this.#onError),
     };
     const leaving =
       <Args extends unknown[], Result>(leave: (...args: Args) => PromiseLike<Result>) =>
@@ -74,21 +74,21 @@ export class TracedWatch implements Watch {
         this.end("closed");
         return promised(async () => leave(...args));
       };
-    if (beneath.return !== undefined) traced.return = leaving(beneath.return.bind(beneath));
-    if (beneath.throw !== undefined) traced.throw = leaving(beneath.throw.bind(beneath));
-    const dispose = beneath[Symbol.asyncDispose]?.bind(beneath);
+    if (inner.return !== undefined) traced.return = leaving(inner.return.bind(inner));
+    if (inner.throw !== undefined) traced.throw = leaving(inner.throw.bind(inner));
+    const dispose = inner[Symbol.asyncDispose]?.bind(inner);
     if (dispose !== undefined) traced[Symbol.asyncDispose] = leaving(dispose);
-    if (beneath[Symbol.asyncIterator] !== undefined)
+    if (inner[Symbol.asyncIterator] !== undefined)
       traced[Symbol.asyncIterator] = () => traced as AsyncIterator<WatchEvent>;
     return traced;
   }
 
-  /** Publishes the end, the first time. */
+  /** Publishes the end of the watch. Later calls do nothing. */
   end(reason: Reason, error?: unknown): void {
     if (this.#isEnded) return;
     this.#isEnded = true;
     const { opened } = this.#origin;
-    this.#forget();
+    this.#untrack();
     abandoned.unregister(this);
     watchChannels.end.publish({
       opened,
@@ -99,7 +99,7 @@ export class TracedWatch implements Watch {
     });
   }
 
-  readonly #taken = (
+  readonly #onResult = (
     result: IteratorResult<WatchEvent, undefined>,
   ): IteratorResult<WatchEvent, undefined> => {
     quietly(() => {
@@ -109,13 +109,13 @@ export class TracedWatch implements Watch {
     return result;
   };
 
-  readonly #failed = (error: unknown): never => {
+  readonly #onError = (error: unknown): never => {
     this.end("failed", error);
     throw error;
   };
 
   #publish(event: WatchEvent): void {
-    if (this.#isEnded) return; // the end was the last word
+    if (this.#isEnded) return; // nothing may follow the end message
     const about = aboutEvent(event);
     this.#delivered[event.type]++;
     this.#bytesOut += about.bytesOut ?? 0;
@@ -124,10 +124,10 @@ export class TracedWatch implements Watch {
 }
 
 /**
- * Keeps an account of a watch that does not keep the watch: signals and backends live longer than readers do, and nobody
- * here learns of an end beneath that nobody reads.
+ * Tracks a watch through a weak reference. The signal and the backend outlive the consumer, and
+ * must not keep an abandoned watch in memory.
  */
-function remember(watch: WeakRef<TracedWatch>, { signal, open }: WatchOrigin): () => void {
+function track(watch: WeakRef<TracedWatch>, { signal, open }: WatchOrigin): () => void {
   const onAbort = (): void => watch.deref()?.end("aborted");
   open.add(watch);
   signal?.addEventListener("abort", onAbort);

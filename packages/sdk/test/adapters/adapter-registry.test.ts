@@ -1,4 +1,4 @@
-/** Adapters by format: the last one wins, and a registry in use never changes. */
+/** The adapter registry is immutable, and the last adapter for a format wins. */
 
 import { describe, expect, test } from "vitest";
 import {
@@ -19,20 +19,20 @@ const toml: FormatAdapter = {
 const otherYaml: FormatAdapter = { ...toml, name: "other-yaml", format: "yaml" };
 
 describe("createAdapterRegistry", () => {
-  test("knows YAML, JSON, HCL and native, in this order", () => {
+  test("has YAML, JSON, HCL and native, in that order", () => {
     const registry = createAdapterRegistry();
     expect(registry.formats).toEqual(["yaml", "json", "hcl", "native"]);
     expect([...registry]).toEqual([k8sYaml, k8sJson, nomadHcl, nativeAdapter]);
     expect(registry.select("json")).toBe(k8sJson);
   });
 
-  test("lets the last adapter of a format win, in the place of the first", () => {
+  test("replaces an adapter of the same format and keeps its position", () => {
     const registry = createAdapterRegistry([toml, otherYaml]);
     expect(registry.formats).toEqual(["yaml", "json", "hcl", "native", "toml"]);
     expect(registry.select("yaml")).toBe(otherYaml);
   });
 
-  test("registers into a registry of its own", () => {
+  test("register returns a new registry", () => {
     const before = createAdapterRegistry();
     const after = before.register(toml);
     expect(before.find("toml")).toBeUndefined();
@@ -41,12 +41,12 @@ describe("createAdapterRegistry", () => {
   });
 
   test.each(["toml", "__proto__", "constructor", ""])(
-    "names the formats there are when asked for %j",
+    "lists the known formats when %j is requested",
     (format) => {
       const error = failure(() => createAdapterRegistry().select(format));
       expect(error.code).toBe("unsupported_format");
       expect(error.reason).toBe(
-        `no adapter reads ${JSON.stringify(format)}; there are yaml, json, hcl, native`,
+        `unknown format ${JSON.stringify(format)}: use one of yaml, json, hcl, native`,
       );
     },
   );
@@ -57,7 +57,7 @@ describe("createAdapterRegistry", () => {
     ["adapter.reference", { ...toml, reference: undefined }],
     ["adapter.parse", { ...toml, parse: null }],
     ["adapter.print", { ...toml, print: "yes" }],
-  ])("refuses what is no adapter: %s", (field, adapter) => {
+  ])("rejects an adapter with an invalid %s", (field, adapter) => {
     expect(() => createAdapterRegistry([adapter as unknown as FormatAdapter])).toThrow(TypeError);
     expect(() => createAdapterRegistry([adapter as unknown as FormatAdapter])).toThrow(field);
   });

@@ -1,4 +1,4 @@
-/** Nomad job files whose reference is known, full of what looks like another one. */
+/** Generates Nomad job files with a known reference and many decoys that look like another one. */
 
 import * as fc from "fast-check";
 import type { ResourceRef } from "../../src/contract/index.ts";
@@ -10,7 +10,7 @@ export interface ArbitraryJob {
 
 const word = fc.constantFrom("a", "web", "cache-2", "_x", "été", "名前", "job", "namespace", "id");
 
-/** Text of what strings, templates, comments and heredocs are made of. */
+/** Text built from the special characters of strings, templates, comments and heredocs. */
 const text = fc.string({
   unit: fc.constantFrom(
     ..."abz09 -./{}()[]#\"\\'$%~é\u0301名😀\n\r\t\u0000",
@@ -22,7 +22,7 @@ const text = fc.string({
   maxLength: 12,
 });
 
-/** A string in quotes, each character as it is or as one of its escapes. */
+/** A quoted string in which each character is either literal or escaped. */
 function quoted(value: string, spelling: number): string {
   let written = "";
   let state = spelling;
@@ -37,14 +37,18 @@ function spelled(character: string, choice: number): string {
   const simple = { "\n": "\\n", "\r": "\\r", "\t": "\\t", '"': '\\"', "\\": "\\\\" }[character];
   if (simple !== undefined) return simple;
   const code = character.codePointAt(0) ?? 0;
-  // What stands before a brace decides whether it begins a sequence: those are doubled afterwards.
+  // Whether a brace starts a template depends on the character before it, so markers are doubled
+  // afterwards.
   if (choice < 200 || /[${%]/.test(character)) return character;
   return code > 0xffff || choice < 210
     ? `\\U${code.toString(16).padStart(8, "0")}`
     : `\\u${code.toString(16).padStart(4, "0")}`;
 }
 
-/** `$` and `%` before a doubled one are read in another way: such text is left to the tables. */
+/**
+ * A `$` or `%` before a doubled marker is parsed differently. The table-driven tests cover that
+ * case.
+ */
 function isPlainlyQuoted(value: string): boolean {
   return !/[$%][$%]/.test(value);
 }
@@ -62,7 +66,7 @@ const comment = fc.constantFrom(
   "/**/",
 );
 
-/** Lines of a heredoc: none of them is its marker. */
+/** Heredoc lines, none of which equals the marker. */
 const heredocLine = fc.constantFrom(
   ...['namespace = "no"', "}", '{{ range service "web" }}', '"', "EOTX", "x EOT", "$", "%", "$$"],
   ...["$${no}", "%%{no}", "${var.a}EOT", '${join("}", [{ a = "${1}" }])}', "# no", "/* no", "\\"],
@@ -98,7 +102,7 @@ const value = fc.oneof(
   ),
 );
 
-/** An argument or block, without the name that it must not have twice. */
+/** An argument or block without its name, which must be unique and is added later. */
 function item(name: string): fc.Arbitrary<string> {
   return fc.oneof(
     value.map((source) => `${name} = ${source}`),
@@ -115,7 +119,7 @@ function item(name: string): fc.Arbitrary<string> {
   );
 }
 
-/** Some items, each with a name that no other one of its body has. */
+/** Body items with unique names. */
 function items(prefix: string): fc.Arbitrary<string[]> {
   return fc
     .integer({ min: 0, max: 4 })
@@ -124,7 +128,7 @@ function items(prefix: string): fc.Arbitrary<string[]> {
     );
 }
 
-/** Puts a comment before each line of an outer body, and blanks around what stands in it. */
+/** Adds a comment before each line of an outer body, and white space around its content. */
 const layout = fc.record({
   comments: fc.array(comment, { maxLength: 3 }),
   lineBreak: fc.constantFrom("\n", "\n", "\r\n"),
@@ -135,7 +139,7 @@ const layout = fc.record({
   ending: fc.constantFrom("", "# end", "/* end */", "\n"),
 });
 
-/** What an address may be spelled as: left out, null, or a string. */
+/** The possible forms of `id` or `namespace`: omitted, null or a string. */
 const address = fc.option(fc.oneof(string, fc.constant({ value: null, source: "null" })), {
   nil: undefined,
 });

@@ -1,9 +1,9 @@
-/** Random manifest values, rich in what formats stumble over. */
+/** Generates manifest values with many cases that formats get wrong. */
 
 import * as fc from "fast-check";
 import { DecimalNumber, type ManifestValue } from "../../src/adapters/index.ts";
 
-/** Text that some reader could take for something else, one group a line, separated by two spaces. */
+/** Strings that some reader could misinterpret. One group per line, separated by two spaces. */
 const awkwardWords = `
 ~  null  Null  true  True  yes  No  on  OFF  y  N  =  <<
 0  -0  007  0o7  0x1F  0b11  1_000  1e5  1.  .5  +1  -.inf  .NaN  1:30  190:20:30.15  12e03
@@ -12,7 +12,7 @@ const awkwardWords = `
 &a  *a  !a  |  >  %a  @a  \`a  'a  "a  {}  []  a, b  a]  {{ x }}
 é  日本語  😀  👩‍🚀  __proto__  constructor`;
 
-/** Text that some reader could take for something else. */
+/** A string that some reader could misinterpret. */
 export const awkwardTexts: readonly string[] = [
   ...awkwardWords.trim().split(/ {2}|\n/),
   ...["", " ", "\n", "\n\n", " \n", "a\n", "a\nb", "\na", " a\nb", "a\n\n", "a\n \n", "a \n b"],
@@ -64,7 +64,7 @@ export const text: fc.Arbitrary<string> = fc.oneof(
 
 const digits = fc.stringMatching(/^[0-9]{1,40}$/);
 
-/** Any number in JSON's grammar that a double comes near to, with far more digits than one has. */
+/** A JSON number within the range of a double, but with far more digits than a double holds. */
 const number: fc.Arbitrary<DecimalNumber> = fc
   .tuple(
     fc.constantFrom("", "-"),
@@ -89,7 +89,7 @@ export const value: fc.Arbitrary<ManifestValue> = fc.letrec<{ value: ManifestVal
   ),
 })).value;
 
-/** A value as nested objects without prototypes, to compare with what other readers make of it. */
+/** Converts a value to prototype-less objects, for comparison with other readers. */
 export function toPlain(manifest: ManifestValue): unknown {
   if (manifest instanceof DecimalNumber) return Number(manifest.text);
   if (manifest instanceof Map) {
@@ -100,7 +100,7 @@ export function toPlain(manifest: ManifestValue): unknown {
   return (manifest as readonly ManifestValue[]).map(toPlain);
 }
 
-/** What a reader made of a body, likewise. */
+/** Converts another reader's result to the same form. */
 export function fromPlain(parsed: unknown): unknown {
   if (Array.isArray(parsed)) return parsed.map(fromPlain);
   if (parsed === null || typeof parsed !== "object") return parsed;

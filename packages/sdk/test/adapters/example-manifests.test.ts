@@ -1,4 +1,7 @@
-/** Every example manifest is read and addressed; YAML and JSON survive translation to the other and back. */
+/**
+ * Every example manifest has the expected reference, and YAML and JSON survive a round trip through
+ * each other.
+ */
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -62,7 +65,7 @@ describe.each(Object.entries(references))("%s", (file, reference) => {
 
   test(`is ${reference}`, () => {
     expect(registry.select(format).reference(body)).toEqual(expected);
-    // A payload without a label is never taken for HCL.
+    // HCL is never detected in an unlabelled payload.
     expect(detectFormat(body, expected, registry)).toBe(format === "hcl" ? undefined : format);
   });
 

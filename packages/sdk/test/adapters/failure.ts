@@ -1,8 +1,8 @@
-/** The error of a call that must fail, for tests that look at what it says. */
+/** Captures the error of a call that must fail. */
 
 import { BackendError } from "../../src/contract/index.ts";
 
-/** What the call throws, which must be a BackendError: nothing else leaves an adapter. */
+/** Returns what the call throws. Adapters may only throw BackendErrors. */
 export function failure(call: () => unknown): BackendError {
   try {
     call();

@@ -1,6 +1,6 @@
 /**
- * HashiCorp's own parser, compiled to WebAssembly, as the oracle: what we refuse as syntax it must refuse
- * too, and where both read a job they must agree on its label, id and namespace.
+ * Uses HashiCorp's parser, compiled to WebAssembly, as an oracle. It must reject every syntax error
+ * that we reject, and agree on the label, id and namespace of every job that we both read.
  */
 
 import { readdirSync, readFileSync } from "node:fs";
@@ -15,7 +15,7 @@ import { encode } from "./arbitrary-values.ts";
 
 const runs = process.env["SOAK"] === "true" ? 1_000 : 200;
 
-/** What a parser makes of a source: the job's reference, or that its syntax or its content is wrong. */
+/** A parser's verdict on a source: the job's reference, a syntax error or a content error. */
 type Reading = ResourceRef | "syntax" | "content";
 
 function ours(source: string): Reading {
@@ -30,7 +30,8 @@ function ours(source: string): Reading {
 /** The oracle keeps `$${` in values as it is written, and expressions as templates. */
 async function theirs(source: string): Promise<Reading> {
   const file = await parse("job.hcl", source).catch((error: unknown) => {
-    // Blocks of one type with more labels and with fewer have no JSON; their syntax is right.
+    // Blocks of one type with different numbers of labels are valid syntax, but cannot be converted
+    // to JSON.
     if (!String(error).includes("parse config:")) throw error;
     return undefined;
   });
@@ -51,7 +52,7 @@ function literal(value: unknown): string | undefined {
   return value.replaceAll("$${", "${").replaceAll("%%{", "%{");
 }
 
-test("generated jobs are read as they were made, by both", async () => {
+test("both parsers read the expected reference from generated jobs", async () => {
   await fc.assert(
     fc.asyncProperty(arbitraryJob, async ({ source, ref }) => {
       expect(ours(source)).toEqual(ref);
@@ -105,7 +106,7 @@ const pieces = fc.constantFrom(
 );
 const change = fc.tuple(fc.nat(), fc.nat(3), fc.oneof(fc.constant(""), pieces));
 
-test("jobs with a few characters changed are read alike, or refused by the oracle", async () => {
+test("mutated jobs are read identically, or rejected by the oracle", async () => {
   const tally = { agreed: 0, refused: 0, lenient: 0 };
   await fc.assert(
     fc.asyncProperty(
@@ -119,7 +120,7 @@ test("jobs with a few characters changed are read alike, or refused by the oracl
         }
         const [mine, oracle] = [ours(source), await theirs(source)];
         tally[oracle !== "syntax" ? "agreed" : mine === "syntax" ? "refused" : "lenient"]++;
-        // What they refuse we may take: expressions are not parsed here.
+        // We may accept what the oracle rejects, because we do not parse expressions.
         expect(oracle === "syntax" ? "syntax" : mine).toEqual(oracle);
       },
     ),

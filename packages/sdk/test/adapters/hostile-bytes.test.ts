@@ -1,4 +1,4 @@
-/** Whatever the bytes: a value or a BackendError of one line, and no secret in it. */
+/** Any input yields a value or a one-line BackendError that contains no secret. */
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
@@ -52,7 +52,7 @@ const readers: readonly ((body: Uint8Array) => unknown)[] = [
   (body) => k8sYaml.parse?.(body),
 ];
 
-/** Reads a body in every way; returns the errors of those that fail. */
+/** Runs every reader on a body and returns their errors. */
 function errorsOf(body: Uint8Array): unknown[] {
   return readers.flatMap((read) => {
     try {
@@ -64,7 +64,7 @@ function errorsOf(body: Uint8Array): unknown[] {
   });
 }
 
-/** What is wrong with an error, if anything. */
+/** Returns the rule that an error breaks, if any. */
 function flaw(error: unknown): string | undefined {
   if (!BackendError.is(error)) return `foreign: ${String(error)}`;
   if (!/^(?:invalid_manifest|unsupported_format|too_large)$/.test(error.code))
@@ -82,7 +82,7 @@ test("random bytes", () => {
   );
 });
 
-test("random text of what YAML, JSON and HCL are made of", () => {
+test("random text built from YAML, JSON and HCL tokens", () => {
   const soup = fc.string({
     unit: fc.constantFrom(..."[]{}:,-?&*!|>%@'\"#\\ \n\t\r0a.<~=$/"),
     maxLength: 60,

@@ -1,4 +1,4 @@
-/** Strict JSON: what JSON.parse reads it reads too, with nothing lost; what is ambiguous it refuses. */
+/** The JSON reader accepts what JSON.parse accepts, loses nothing, and rejects ambiguous input. */
 
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -44,7 +44,7 @@ describe("readJson", () => {
     );
   });
 
-  test("is undone by writeJson", () => {
+  test("reads back what writeJson wrote", () => {
     fc.assert(
       fc.property(value, (manifest) => {
         expect(readJson(writeJson(manifest))).toEqual(manifest);
@@ -80,17 +80,17 @@ describe("readJson", () => {
     ],
     ["a lone low surrogate", String.raw`["😀\udc00x"]`, "lone surrogate"],
     ["surrogates in the wrong order", String.raw`"\ude00\ud83d"`, "lone surrogate"],
-    ["text after the value", "{}\n{}", "line 2, column 1: text follows"],
-    ["an empty body", "", "line 1, column 1: the text ends too early"],
-    ["white space only", " \n\t ", "the text ends too early"],
+    ["text after the value", "{}\n{}", "line 2, column 1: unexpected text after"],
+    ["an empty body", "", "line 1, column 1: unexpected end of input"],
+    ["white space only", " \n\t ", "unexpected end of input"],
     ["an open object", '{"a":1', 'expected "," or "}"'],
     ["a comma before the end", "[1,]", "expected a value"],
     ["a name without quotes", "{a:1}", "expected a name in double quotes"],
     ["a missing colon", '{"a" 1}', 'expected ":"'],
     ["an open string", '["a', "line 1, column 2: the string is not closed"],
     ["a tab in a string", '"a\tb"', "line 1, column 3: a control character"],
-    ["an unknown escape", String.raw`"\x41"`, "line 1, column 2: the escape is not one"],
-    ["a short escape", String.raw`"\u00"`, "the escape is not one"],
+    ["an unknown escape", String.raw`"\x41"`, "line 1, column 2: invalid escape sequence"],
+    ["a short escape", String.raw`"\u00"`, "invalid escape sequence"],
     ["a leading zero", "[01]", 'expected "," or "]"'],
     ["a leading plus", "[+1]", "expected a value"],
     ["a bare dot", "[1.]", 'expected "," or "]"'],
@@ -118,7 +118,7 @@ describe("readJson", () => {
     expect(error.reason).toBe(`${place}: the body is not valid UTF-8`);
   });
 
-  test("an empty object stays empty, whoever tries to put something into it", () => {
+  test("the shared empty object cannot be modified", () => {
     const read = () => readJson(encode("{}")) as Map<string, ManifestValue>;
     expect(() => read().set("leaked", "secret")).toThrow(TypeError);
     expect(() => Object.assign(read(), { leaked: "secret" })).toThrow(TypeError);
@@ -147,10 +147,10 @@ describe("writeJson", () => {
   test.each<[string, ManifestValue, string]>([
     ["a lone surrogate", ["\ud800"], "well-formed"],
     ["a lone surrogate in a name", new Map([["\udc00", null]]), "well-formed"],
-    ["a number outside JSON's grammar", new DecimalNumber("0x1F"), "grammar"],
+    ["a number outside JSON's grammar", new DecimalNumber("0x1F"), "not a valid JSON number"],
     ["too much nesting", nest(129), "128 levels"],
     [
-      "a text without end",
+      "output over the length limit",
       Array.from({ length: 70 }, () => "x".repeat(1_000_000)),
       "67108864 characters",
     ],

@@ -1,4 +1,4 @@
-/** YAML is read as Kubernetes reads it: held against what its own reader makes of the same manifests. */
+/** Compares the YAML reader with the Kubernetes reader on the same manifests. */
 
 import { execFileSync } from "node:child_process";
 import { kubernetesYaml, serverForTests } from "@engenho/testbed";
@@ -24,10 +24,10 @@ interface Row {
 }
 const rows: readonly Row[] = vectors.rows;
 
-/** Refused here and taken there, each for a reason that stands in docs/formats.md. */
+/** Inputs that we reject and Kubernetes accepts. docs/formats.md gives the reasons. */
 const refusedOnPurpose: readonly string[] = [
   "!!binary /w==", // Not UTF-8: Kubernetes replaces it.
-  '{1: a, "1": b}', // One key in JSON: Kubernetes keeps either, by chance.
+  '{1: a, "1": b}', // Both become one JSON key, and Kubernetes picks one at random.
 ];
 
 const bodyOf = ({ yaml, base64 = "" }: Row): Uint8Array =>
@@ -37,30 +37,35 @@ test.each(rows.map((row) => [row.about, JSON.stringify(row.yaml ?? row.base64), 
   "%s: %s",
   (_about, _source, row) => {
     const isRefused = refusedOnPurpose.some((text) => row.yaml?.includes(text));
-    // An equal key twice may be refused, as kubectl does, or read as Kubernetes reads it.
+    // A duplicate key may be rejected, as in kubectl, or read as Kubernetes reads it.
     const mayBeRefused = isRefused || row.strictError !== undefined;
     const { json } = attempt(bodyOf(row));
     expect([row.json, ...(mayBeRefused ? [undefined] : [])]).toContain(json);
   },
 );
 
-/** All reasons for which one may be refused that Kubernetes takes: docs/formats.md has them too. */
+/** The messages with which we may reject input that Kubernetes accepts. See docs/formats.md. */
 const reasons: readonly string[] = [
-  "the document has ended before this",
-  "behind ... a document begins with ---",
-  "stands twice in one mapping",
-  'no key 1 beside "1"',
-  "the text is not what its tag says",
+  "unexpected content after the document",
+  "expected --- to start a new document after ...",
+  "duplicate key",
+  "colliding keys",
+  "the value does not match its tag",
 ];
 
-/** The same for refusals with a message of other faults, by the line that they name. */
+/**
+ * Further allowed differences, recognised by the source line because their message is not specific.
+ */
 const refusedLines: readonly RegExp[] = [
   /^%/, // To Kubernetes, a directive ends the document.
   /[!&]\S* +[:!]|&[\w-]+[,\]}:?]/, // An anchor or a tag without its node.
   /\d{19}/, // A key of 64 bits, in a value that a repeated key replaces.
 ];
 
-/** Taken here and refused there: `...` before any document, `!!float` on an integer of 64 bits. */
+/**
+ * Inputs that we accept and Kubernetes rejects: `...` before any document, and `!!float` on a
+ * 64-bit integer.
+ */
 const takenHere = /^\s*\.\.\.|!!float \d{19}/;
 
 function isKnownRefusal(refusal: string, yaml: string): boolean {
@@ -79,40 +84,43 @@ const program = await serverForTests(kubernetesYaml);
 const seed = Number(process.env["SEED"]);
 const share = process.env["SOAK"] === "true" ? 1 : 0.1;
 
-describe.skipIf(program === undefined)(`beside Kubernetes' reader itself, seed ${seed}`, () => {
-  function readThere(texts: readonly string[]): Row[] {
-    const options = {
-      input: JSON.stringify(texts),
-      encoding: "utf8",
-      maxBuffer: Infinity,
-    } as const;
-    const read: Row[] = JSON.parse(execFileSync(program?.path ?? "", options));
-    return texts.map((yaml, i) => ({ yaml, ...read[i] }));
-  }
+describe.skipIf(program === undefined)(
+  `compared with the real Kubernetes reader, seed ${seed}`,
+  () => {
+    function readThere(texts: readonly string[]): Row[] {
+      const options = {
+        input: JSON.stringify(texts),
+        encoding: "utf8",
+        maxBuffer: Infinity,
+      } as const;
+      const read: Row[] = JSON.parse(execFileSync(program?.path ?? "", options));
+      return texts.map((yaml, i) => ({ yaml, ...read[i] }));
+    }
 
-  test(`${100_000 * share} edited manifests are read alike, or refused for a known reason`, () => {
-    const originals = [...rows, ...(random.rows as readonly Row[])].flatMap(({ yaml, json }) =>
-      yaml !== undefined && json !== undefined && yaml.length < 2_000 ? [yaml] : [],
-    );
-    const read = readThere(randomYaml(originals, 100_000 * share, seed));
-    expect(read.filter(({ json }) => json !== undefined).length).toBeGreaterThan(read.length / 3);
-    expect(faultsOf(read).slice(0, 3)).toEqual([]);
-  });
+    test(`${100_000 * share} edited manifests are read alike, or refused for a known reason`, () => {
+      const originals = [...rows, ...(random.rows as readonly Row[])].flatMap(({ yaml, json }) =>
+        yaml !== undefined && json !== undefined && yaml.length < 2_000 ? [yaml] : [],
+      );
+      const read = readThere(randomYaml(originals, 100_000 * share, seed));
+      expect(read.filter(({ json }) => json !== undefined).length).toBeGreaterThan(read.length / 3);
+      expect(faultsOf(read).slice(0, 3)).toEqual([]);
+    });
 
-  test(`${40_000 * share} nasty texts that are written here are read there as they were`, () => {
-    const values = fc.sample(nastyText, { numRuns: 40_000 * share, seed }).map(
-      (text) =>
-        new Map<string, ManifestValue>([
-          ["list", [text, new Map([[text, text]])]],
-          ["last", text],
-        ]),
-    );
-    const read = readThere(values.map((value) => decode(writeYaml(value))));
-    expect(read.filter(({ json }, i) => json !== goJson(values[i] ?? null)).slice(0, 3)).toEqual(
-      [],
-    );
-  });
-});
+    test(`Kubernetes reads back ${40_000 * share} difficult strings that we wrote`, () => {
+      const values = fc.sample(nastyText, { numRuns: 40_000 * share, seed }).map(
+        (text) =>
+          new Map<string, ManifestValue>([
+            ["list", [text, new Map([[text, text]])]],
+            ["last", text],
+          ]),
+      );
+      const read = readThere(values.map((value) => decode(writeYaml(value))));
+      expect(read.filter(({ json }, i) => json !== goJson(values[i] ?? null)).slice(0, 3)).toEqual(
+        [],
+      );
+    });
+  },
+);
 
 function faultsOf(compared: readonly Row[]): readonly Row[] {
   return compared.flatMap((row) => {
@@ -125,7 +133,7 @@ function faultsOf(compared: readonly Row[]): readonly Row[] {
   });
 }
 
-/** The first document as Go writes it, or why it is refused. */
+/** The first document as Go would serialize it, or the reason why it is rejected. */
 function attempt(body: Uint8Array): { readonly json?: string; readonly refusal?: string } {
   try {
     const reader = new DocumentReader(bodyText(body));
@@ -148,7 +156,7 @@ function goJson(value: ManifestValue): string {
   return `{${members.map(([, text]) => text).join(",")}}`;
 }
 
-/** A number that is no integer of 64 bits is a double there; here it keeps its digits. */
+/** Go rounds anything but a 64-bit integer to a double, whereas we keep the digits. */
 function numberText(text: string): string {
   const isInteger =
     /^-?\d+$/.test(text) && BigInt(text) < 2n ** 64n && BigInt(text) >= -(2n ** 63n);
@@ -157,7 +165,7 @@ function numberText(text: string): string {
     : String(Number(text));
 }
 
-/** Go writes what HTML or JavaScript could misread as an escape. */
+/** Go escapes characters that are special in HTML or JavaScript. */
 const goText = (text: string): string =>
   JSON.stringify(text).replaceAll(
     /[<>&\u2028\u2029]/g,

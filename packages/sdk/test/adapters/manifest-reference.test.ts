@@ -1,4 +1,4 @@
-/** The reference of a manifest is the same whatever the format, and what is wrong with it is named. */
+/** A manifest has the same reference in every format, and errors name the invalid field. */
 
 import { describe, expect, test } from "vitest";
 import { k8sJson, k8sYaml, manifestReference, readYaml } from "../../src/adapters/index.ts";
@@ -60,7 +60,7 @@ describe("the reference", () => {
     ["serving.knative.dev/v1", "Service.serving.knative.dev"],
     ["notk8s.io/v1", "Service.notk8s.io"],
     ["example.com/v1alpha1", "Service.example.com"],
-  ])("has the group of %s in its kind if it is not Kubernetes' own", (apiVersion, kind) => {
+  ])("appends the group of %s to the kind only for third-party groups", (apiVersion, kind) => {
     const body = encode(JSON.stringify({ apiVersion, kind: "Service", metadata: { name: "a" } }));
     expect(k8sJson.reference(body)).toEqual({ kind, name: "a" });
     expect(k8sYaml.reference(body)).toEqual({ kind, name: "a" });
@@ -77,12 +77,12 @@ describe("the reference", () => {
   });
 });
 
-/** Each in YAML, whose flow style says JSON too. */
+/** Each source is both valid JSON and valid flow-style YAML. */
 const refusals: readonly (readonly [source: string, field: string | undefined, reason: string])[] =
   [
-    ["[]", undefined, "a manifest is a mapping, not a list"],
-    ['"text"', undefined, "a manifest is a mapping, not a string"],
-    ["12", undefined, "a manifest is a mapping, not a number"],
+    ["[]", undefined, "a manifest must be a mapping, not a list"],
+    ['"text"', undefined, "a manifest must be a mapping, not a string"],
+    ["12", undefined, "a manifest must be a mapping, not a number"],
     ["{}", "apiVersion", "apiVersion is missing"],
     [
       '{"apiVersion": 1}',
@@ -119,15 +119,15 @@ const refusals: readonly (readonly [source: string, field: string | undefined, r
     [
       '{"apiVersion": "kustomize.config.k8s.io/v1alpha1", "kind": "Component"}',
       "kind",
-      "kind is one of kustomize: apply what `kubectl kustomize` makes",
+      "kind belongs to kustomize: apply what `kubectl kustomize` makes",
     ],
-    ['{"kind": "Kustomization", "resources": []}', "kind", "kind is one of kustomize"],
+    ['{"kind": "Kustomization", "resources": []}', "kind", "kind belongs to kustomize"],
     [
       '{"apiVersion": "a.b/v1", "kind": "C.d"}',
       "kind",
-      "kind has a dot: the API group stands in apiVersion",
+      "kind must not contain a dot: put the API group in apiVersion",
     ],
-    ['{"apiVersion": "v1", "kind": "Service.example.com"}', "kind", "kind has a dot"],
+    ['{"apiVersion": "v1", "kind": "Service.example.com"}', "kind", "kind must not contain a dot"],
     ['{"apiVersion": "v1", "kind": "Pod"}', "metadata", "metadata is missing"],
     [
       '{"apiVersion": "v1", "kind": "Pod", "metadata": []}',
@@ -143,7 +143,7 @@ const refusals: readonly (readonly [source: string, field: string | undefined, r
     [
       metadata('{"generateName": "a-"}'),
       "metadata.name",
-      "metadata.name is missing: names are not generated",
+      "metadata.name is missing: generateName is not supported",
     ],
     [metadata('{"name": ""}'), "metadata.name", "metadata.name is empty"],
     [

@@ -1,4 +1,4 @@
-/** Nomad jobs: what their reference is, what is refused and where, and that nothing makes the walk fall over. */
+/** Nomad jobs: their reference, syntax errors and their locations, and very large input. */
 
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -10,7 +10,7 @@ import { failure } from "./failure.ts";
 const reference = (source: string): unknown => nomadHcl.reference(encode(source));
 const inJob = (lines: string): string => `job "web" {\n${lines}\n}\n`;
 
-test("a generated job is read as it was made, and its bytes stay as they are", () => {
+test("reads the expected reference from a generated job without modifying the body", () => {
   fc.assert(
     fc.property(arbitraryJob, ({ source, ref }) => {
       const body = encode(source);
@@ -30,19 +30,19 @@ describe("the reference", () => {
     ["label alone", 'job "web" {}', "web"],
     ["a label without quotes", "job web {}", "web"],
     ["a label with escapes", 'job "w\\u0065b \\"$${x}\\"" {}', 'web "${x}"'],
-    ["a label as it is written, in no normal form", 'job "e\u0301" {}', "e\u0301"],
+    ["a label, which is not normalized", 'job "e\u0301" {}', "e\u0301"],
     ["an id before the label", inJob('id = "media/web"'), "media/web"],
     ["an id of null", inJob("id = null"), "web"],
     ["an id in normal form C", inJob('id = "e\u0301"'), "\u00e9"],
     [
-      "an id that is too long for a reference, in no normal form",
+      "an id that is too long for a reference, which is not normalized",
       inJob(`id = "${"e\u0301".repeat(3_000)}"`),
       "e\u0301".repeat(3_000),
     ],
     ["a namespace", inJob('namespace = "shop"'), "web", "shop"],
     ["a namespace in normal form C", inJob('namespace = "e\\u0301"'), "web", "\u00e9"],
-    ["an empty namespace, which is none", inJob('namespace = ""'), "web"],
-    ["a namespace of null, which is none", inJob("namespace = null # default"), "web"],
+    ["an empty namespace means no namespace", inJob('namespace = ""'), "web"],
+    ["a null namespace means no namespace", inJob("namespace = null # default"), "web"],
     ["one line", 'job "web" { namespace = "shop" }', "web", "shop"],
     [
       "a namespace among comments",
@@ -52,12 +52,7 @@ describe("the reference", () => {
     ],
     ["escaped sequences", inJob('namespace = "$${a}%%{b}$%"'), "web", "${a}%{b}$%"],
     ["a dollar before an escaped sequence", inJob('namespace = "$$${a}"'), "web", "$${a}"],
-    [
-      "nothing between the last brace and the end",
-      'job "web" {\n  namespace = "shop"\n}',
-      "web",
-      "shop",
-    ],
+    ["no line break after the last brace", 'job "web" {\n  namespace = "shop"\n}', "web", "shop"],
     ["CRLF", 'job "web" {\r\n  namespace = "shop"\r\n}\r\n', "web", "shop"],
     ["a byte order mark", '\ufeffjob "web" {}', "web"],
     ["an argument named job beside it", 'job = "no"\njob "web" {}', "web"],
@@ -128,7 +123,7 @@ describe("the reference", () => {
   });
 });
 
-describe("an address that is not a string as it stands is refused with its field and place", () => {
+describe("an id or namespace that is not a string literal is rejected with its field and location", () => {
   const values = [
     ...[
       "var.x",
@@ -150,7 +145,7 @@ describe("an address that is not a string as it stands is refused with its field
       expect(error).toMatchObject({ code: "invalid_manifest", field: `job.${name}` });
       expect(error.reason).toMatch(
         new RegExp(
-          `^line 3, column ${name.length + 6}: ${name} is not a string .*; write ${name} = `,
+          `^line 3, column ${name.length + 6}: ${name} must be a string literal.*; write ${name} = `,
         ),
       );
       expect(error.reason).toContain("native envelope");
@@ -164,16 +159,26 @@ describe("an address that is not a string as it stands is refused with its field
   });
 });
 
-describe("what is HCL and not one job is refused with its field", () => {
+describe("valid HCL that is not exactly one job is rejected with its field", () => {
   test.each([
-    ["nothing", "", "job", "there is no job block"],
-    ["comments only", "# a\n/* job {} */", "job", "there is no job block"],
-    ["an argument named job", 'job = "a"', "job", "there is no job block"],
-    ["a job in another block", 'x {\n  job "a" {\n  }\n}', "job", "there is no job block"],
-    ["two jobs", 'job "a" {}\njob "a" {}', "job", "line 2, column 1: a second job block"],
-    ["no label", "job {}", "job", "line 1, column 1: a job block has one label"],
-    ["two labels", 'job "a" "b" {}', "job", "line 1, column 1: a job block has one label"],
-    ["an empty label", 'job "" {}', "job", "line 1, column 1: a job block has one label"],
+    ["nothing", "", "job", "no job block found"],
+    ["comments only", "# a\n/* job {} */", "job", "no job block found"],
+    ["an argument named job", 'job = "a"', "job", "no job block found"],
+    ["a job in another block", 'x {\n  job "a" {\n  }\n}', "job", "no job block found"],
+    ["two jobs", 'job "a" {}\njob "a" {}', "job", "line 2, column 1: found a second job block"],
+    ["no label", "job {}", "job", "line 1, column 1: a job block must have exactly one label"],
+    [
+      "two labels",
+      'job "a" "b" {}',
+      "job",
+      "line 1, column 1: a job block must have exactly one label",
+    ],
+    [
+      "an empty label",
+      'job "" {}',
+      "job",
+      "line 1, column 1: a job block must have exactly one label",
+    ],
     ["an empty id", inJob('id = ""'), "job.id", "line 2, column 6: id is empty"],
     [
       "a namespace that is a block",
@@ -194,14 +199,14 @@ describe("what is HCL and not one job is refused with its field", () => {
   });
 });
 
-describe("broken syntax is refused with its place", () => {
+describe("a syntax error is rejected with its location", () => {
   test.each([
     [
       "a job in JSON",
       '{"job": {}}',
-      "line 1, column 1: expected an argument or a block; a job in JSON",
+      "line 1, column 1: expected an argument or a block; JSON job files",
     ],
-    ["a name in quotes", '"a" = 1', "line 1, column 1: the name of an argument has no quotes"],
+    ["a name in quotes", '"a" = 1', "line 1, column 1: argument names must not be quoted"],
     ["an argument twice", inJob("a = 1\nb = 1\na = 2"), 'line 4, column 1: duplicate argument "a"'],
     [
       "a namespace twice",
@@ -223,29 +228,33 @@ describe("broken syntax is refused with its place", () => {
       'job "a" { b = 1',
       "line 1, column 16: a block that has an argument",
     ],
-    ["a brace too many", 'job "a" {}\n}', "line 2, column 1: no block is open"],
-    ["two blocks on one line", "a {} b {}", "line 1, column 6: a block ends with its line"],
+    ["a brace too many", 'job "a" {}\n}', "line 2, column 1: unexpected closing brace"],
+    [
+      "two blocks on one line",
+      "a {} b {}",
+      "line 1, column 6: expected a line break after the block",
+    ],
     [
       "two arguments on one line",
       inJob("a = 1, b = 2"),
-      "line 2, column 6: an argument ends with its line",
+      "line 2, column 6: expected a line break after the argument",
     ],
     [
       "two arguments in a block on one line",
       "a { b = 1 c = 2 }",
-      "line 1, column 13: an argument ends with its line",
+      "line 1, column 13: expected a line break after the argument",
     ],
     [
       "a block in a block on one line",
       "a { b {} }",
-      "line 1, column 5: a block that begins and ends on one line",
+      "line 1, column 5: a one-line block may contain only one argument",
     ],
     [
       "a block that begins with an argument",
       "a { b = 1\n}",
       "line 1, column 10: a block that has an argument on its first line",
     ],
-    ["a bracket too many", inJob("a = 1)"), "line 2, column 6: no bracket is open"],
+    ["a bracket too many", inJob("a = 1)"), "line 2, column 6: unexpected closing bracket"],
     ["another bracket", inJob("a = (1]"), 'line 2, column 7: expected ")"'],
     ["a bracket that is not closed", inJob("a = [1"), 'line 3, column 1: expected "]"'],
     ["a bracket that nothing closes", "a = f(1", 'line 1, column 6: expected ")" before the end'],
@@ -257,24 +266,24 @@ describe("broken syntax is refused with its place", () => {
       'line 2, column 3: expected "=", a label or "{"',
     ],
     ["a brace on the next line", "a\n{\n}", 'line 1, column 2: expected "=", a label or "{"'],
-    ["a template in a label", 'a "${b}" {}', "line 1, column 3: a label cannot have"],
+    ["a template in a label", 'a "${b}" {}', "line 1, column 3: a label must not contain"],
     [
       "a string that is not closed",
       inJob('a = "b'),
-      "line 2, column 5: a string in quotes ends on its line",
+      "line 2, column 5: a quoted string must be closed on the same line",
     ],
     ["a string that ends with the file", 'a = "b', "line 1, column 5: the string is not closed"],
     [
-      "a string in a carriage return",
+      "a carriage return in a string",
       inJob('a = "b\rc"'),
-      "line 2, column 5: a string in quotes ends on its line",
+      "line 2, column 5: a quoted string must be closed on the same line",
     ],
     [
       "an interpolation that is not closed",
       'a = "${b',
       "line 1, column 6: the ${ or %{ is not closed",
     ],
-    ["an empty interpolation", inJob('a = "${}"'), "line 2, column 6: there is nothing between"],
+    ["an empty interpolation", inJob('a = "${}"'), "line 2, column 6: empty template sequence"],
     [
       "a heredoc that is not closed",
       inJob("a = <<E\nb"),
@@ -289,33 +298,41 @@ describe("broken syntax is refused with its place", () => {
     [
       "a heredoc without its line break",
       inJob("a = <<E E"),
-      "line 2, column 5: a heredoc begins with",
+      "line 2, column 5: a heredoc must start with",
     ],
-    ["a heredoc without a marker", inJob("a = <<\nE"), "line 2, column 5: a heredoc begins with"],
-    ["a comment that is not closed", inJob("/* b"), "line 2, column 1: the comment is not closed"],
     [
-      "an escape that HCL does not have",
-      inJob('a = "b\\x"'),
-      "line 2, column 7: the escape is not one",
+      "a heredoc without a marker",
+      inJob("a = <<\nE"),
+      "line 2, column 5: a heredoc must start with",
     ],
-    ["an escape of a surrogate", inJob('a = "\\ud800"'), "line 2, column 6: the escape is not one"],
+    ["a comment that is not closed", inJob("/* b"), "line 2, column 1: the comment is not closed"],
+    ["an unknown escape", inJob('a = "b\\x"'), "line 2, column 7: invalid escape sequence"],
+    [
+      "an escape of a surrogate",
+      inJob('a = "\\ud800"'),
+      "line 2, column 6: invalid escape sequence",
+    ],
     [
       "an escape beyond Unicode",
       inJob('a = "\\U00110000"'),
-      "line 2, column 6: the escape is not one",
+      "line 2, column 6: invalid escape sequence",
     ],
-    ["an escape that is cut off", inJob('a = "\\u00e"'), "line 2, column 6: the escape is not one"],
+    [
+      "an escape that is cut off",
+      inJob('a = "\\u00e"'),
+      "line 2, column 6: invalid escape sequence",
+    ],
     [
       "single quotes",
       inJob("a = 'b'"),
-      "line 2, column 5: HCL has no such character here: strings",
+      "line 2, column 5: unexpected character: use double quotes",
     ],
-    ["a semicolon", inJob("a = 1; b = 2"), "line 2, column 6: HCL has no such character here"],
-    ["a bitwise operator", inJob("a = 1 & 2"), "line 2, column 7: HCL has no such character here"],
+    ["a semicolon", inJob("a = 1; b = 2"), "line 2, column 6: unexpected character"],
+    ["a bitwise operator", inJob("a = 1 & 2"), "line 2, column 7: unexpected character"],
     [
       "a strip marker outside of a template",
       inJob("a = { b ~}"),
-      "line 2, column 9: HCL has no such character here",
+      "line 2, column 9: unexpected character",
     ],
     ["a no-break space", inJob("a\u00a0= 1"), 'line 2, column 2: expected "="'],
     [
@@ -357,12 +374,12 @@ describe("nesting", () => {
     expect(reason).toMatch(/^line \d+, column \d+: more than 128 levels of nesting$/);
   });
 
-  test.each(forms)("of %s a million deep is refused like that", (...form) => {
+  test.each(forms)("of %s a million deep is rejected in the same way", (...form) => {
     expect(failure(() => reference(nested(form, 1_000_000))).reason).toContain("128 levels");
   });
 });
 
-describe("a megabyte of what invites to look twice", () => {
+describe("a megabyte of input that could cause rescanning", () => {
   const size = 1_000_000;
   const repeat = (piece: string): string => piece.repeat(Math.ceil(size / piece.length));
   test.each([
@@ -373,7 +390,7 @@ describe("a megabyte of what invites to look twice", () => {
       "a long marker",
       inJob(`a = <<${"E".repeat(1000)}\n${repeat(`${"E".repeat(999)}\n`)}${"E".repeat(1000)}`),
     ],
-    ["blanks before what is no marker", inJob(`a = <<E\n${repeat(" ")}x\nE`)],
+    ["spaces before text that is not the marker", inJob(`a = <<E\n${repeat(" ")}x\nE`)],
     ["comment starts in a comment", inJob(`/* ${repeat("/* ")} */`)],
     ["short comments", inJob(`a = [${repeat("/**/")}]`)],
     ["lines of comments", inJob(repeat("#\n"))],
@@ -388,7 +405,7 @@ describe("a megabyte of what invites to look twice", () => {
   });
 });
 
-describe("millions of characters in a row, which patterns can run out of stack on", () => {
+describe("runs of millions of characters, which could overflow the regex stack", () => {
   const letters = "é".repeat(4_200_000);
   test.each([
     ["an identifier", inJob(`${letters} = 1`)],
@@ -400,10 +417,13 @@ describe("millions of characters in a row, which patterns can run out of stack o
     expect(reference(source)).toEqual({ kind: "Job", name: "web" });
   });
 
-  test.each(["é", "𐌀"])("an identifier of %s ends where it must", (letter) => {
-    for (const length of [4_095, 4_096, 4_097, 8_192, 8_193]) {
-      const source = inJob(`${letter.repeat(length)}! = 1`);
-      expect(failure(() => reference(source)).reason).toContain(`line 2, column ${length + 1}: `);
-    }
-  });
+  test.each(["an identifier made of %s ends at the right offset", "𐌀"])(
+    "an identifier of %s ends where it must",
+    (letter) => {
+      for (const length of [4_095, 4_096, 4_097, 8_192, 8_193]) {
+        const source = inJob(`${letter.repeat(length)}! = 1`);
+        expect(failure(() => reference(source)).reason).toContain(`line 2, column ${length + 1}: `);
+      }
+    },
+  );
 });

@@ -1,4 +1,4 @@
-/** The place that an error names costs no more memory than the text. */
+/** Error locations are correct and need no more memory than the source. */
 
 import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
@@ -13,7 +13,7 @@ test("columns are counted in characters, from 1, on the line of the offset", () 
   expect(placeOf(text, text.length)).toBe("line 3, column 5");
 });
 
-test("the first byte that is not UTF-8 is found wherever it stands", () => {
+test("the first invalid UTF-8 byte is found at any offset", () => {
   for (const character of ["a", "é", "€", "😀"]) {
     const size = Buffer.byteLength(character);
     for (const length of [0, 1, 65_535, 65_536, 65_537, 131_072, 150_000]) {
@@ -33,7 +33,7 @@ test("a string of 20 million characters beyond Latin-1 is read", () => {
   expect(readJson(Buffer.from(`"${text}"`)) === text).toBe(true);
 });
 
-test("an error at the end of one long line of 60 MB is told in a heap of 200 MB", () => {
+test("an error at the end of a 60 MB line is reported within a 200 MB heap", () => {
   const module = new URL("../../src/adapters/index.ts", import.meta.url).href;
   const code = `
     import { readJson } from ${JSON.stringify(module)};
@@ -46,5 +46,5 @@ test("an error at the end of one long line of 60 MB is told in a heap of 200 MB"
     ],
     { encoding: "utf8" },
   );
-  expect(stdout.trim()).toBe("[invalid_manifest] line 1, column 60000001: the text ends too early");
+  expect(stdout.trim()).toBe("[invalid_manifest] line 1, column 60000001: unexpected end of input");
 });

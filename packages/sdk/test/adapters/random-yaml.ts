@@ -1,4 +1,4 @@
-/** Manifests as they look after careless edits: parts of known ones, with signs of YAML put in, taken out and moved. */
+/** Simulates careless edits by inserting, deleting and moving YAML syntax in known manifests. */
 
 import { awkwardTexts } from "./arbitrary-values.ts";
 
@@ -42,7 +42,7 @@ const signs = [
   ...awkwardTexts.filter((text) => text.length < 30 && text !== "\ufeff"),
 ];
 
-/** So many texts, each one to three edits away from one of the originals. */
+/** Returns `count` texts, each one to three edits away from an original. */
 export function randomYaml(originals: readonly string[], count: number, seed: number): string[] {
   let state = seed;
   const below = (bound: number): number => {

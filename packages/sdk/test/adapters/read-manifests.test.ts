@@ -1,4 +1,4 @@
-/** Files with several manifests are taken apart as kubectl does, or refused whole. */
+/** A file with several manifests is split as kubectl splits it, or rejected as a whole. */
 
 import { describe, expect, test } from "vitest";
 import { createInMemoryBackend, maxReferenceFieldLength, readManifests } from "../../src/index.ts";
@@ -17,7 +17,7 @@ function read(source: string | Uint8Array, format: "yaml" | "json" = "yaml"): [n
 }
 
 describe("YAML", () => {
-  test("files that were put behind one another are themselves again", () => {
+  test("concatenated files split back into the originals", () => {
     const files = [
       `# The first.\n${pod("a")}`,
       `\n# The second.\n${pod("b")}# Its end.\n`,
@@ -30,7 +30,7 @@ describe("YAML", () => {
     ]);
   });
 
-  test("only what begins a document parts the file", () => {
+  test("only a document marker splits the file", () => {
     const script = `${pod("a")}data: |\n  ---\n  kind: Secret\ntext: "--- b"\n`;
     expect(read(`--- # Here.\n${script}...\n---\n${pod("b")}`)).toEqual([
       [1, `--- # Here.\n${script}...\n`],
@@ -38,19 +38,21 @@ describe("YAML", () => {
     ]);
   });
 
-  test("empty documents are passed over", () => {
+  test("empty documents are skipped", () => {
     expect(read(`---\n# Source: a.yaml\n---\n---\nnull\n---\n${pod("a")}---\n`)).toEqual([
       [7, pod("a")],
     ]);
     expect(read("")).toEqual([]);
   });
 
-  test("an anchor holds for its document", () => {
+  test("an anchor is scoped to its document", () => {
     const source = `${pod("&name a")}---\n${pod("*name")}`;
-    expect(failure(() => read(source)).reason).toMatch(/^document 2: line 9, column 9: no anchor/);
+    expect(failure(() => read(source)).reason).toMatch(
+      /^document 2: line 9, column 9: unknown anchor/,
+    );
   });
 
-  test("each may begin with a byte order mark, as Windows' editors write it", () => {
+  test("each document may start with a byte order mark, as Windows editors write it", () => {
     const files = [pod("a"), pod("b"), pod("c")].map((file) => `\ufeff${file}`);
     expect(read(files.join("---\r\n"))).toEqual([
       [1, pod("a")],
@@ -66,12 +68,15 @@ describe("YAML", () => {
     ]);
   });
 
-  test.each(["\u2028---#", "\n---a\n\ufeff"])("%j in quotes begins no document", (text) => {
-    const source = `${pod("a")}data: "${text}"\n`;
-    expect(read(source)).toEqual([[1, source]]);
-  });
+  test.each(["%j inside quotes does not start a document", "\n---a\n\ufeff"])(
+    "%j in quotes begins no document",
+    (text) => {
+      const source = `${pod("a")}data: "${text}"\n`;
+      expect(read(source)).toEqual([[1, source]]);
+    },
+  );
 
-  test("line breaks and UTF-16 of Windows", () => {
+  test("Windows line breaks and UTF-16", () => {
     const source = `\ufeff${pod("a")}---\n${pod("b")}`.replaceAll("\n", "\r\n");
     const expected = [
       [1, pod("a")],
@@ -83,7 +88,7 @@ describe("YAML", () => {
 });
 
 describe("lists", () => {
-  test("give their items, with the kind of a typed list", () => {
+  test("yield their items, which inherit the kind of a typed list", () => {
     const list = `apiVersion: v1
 kind: List
 items:
@@ -111,7 +116,7 @@ describe("JSON", () => {
   const json = (name: string): string =>
     `{\n  "apiVersion": "v1",\n  "kind": "Pod",\n  "metadata": {\n    "name": "${name}"\n  }\n}\n`;
 
-  test("objects behind one another, as jq writes them", () => {
+  test("concatenated objects, as jq writes them", () => {
     const list = `{"apiVersion": "v1", "kind": "List", "items": [${json("c")}]}`;
     expect(read(`\ufeff${json("a")}${json("b")}${list}`, "json")).toEqual([
       [1, json("a")],
@@ -120,7 +125,7 @@ describe("JSON", () => {
     ]);
   });
 
-  test("a wrong object is named", () => {
+  test("the error identifies the invalid object", () => {
     expect(failure(() => read(`${json("a")},${json("b")}`, "json")).reason).toBe(
       "document 2: line 8, column 1: expected a value",
     );
@@ -132,20 +137,23 @@ test.each([
     `${pod("a")}---\n---\n${pod("")}`,
     "document 3, line 7: metadata.name must be a string, not null",
   ],
-  [`${pod("a")}---\nkind: [\n`, "document 2: line 6, column 7: this is not closed"],
-  [`${pod("a")}---\nkind: Kustomization\n`, "document 2, line 6: kind is one of kustomize"],
-  [pod("web-{{ .Release.Name }}"), "document 1, line 1: metadata.name has {{ … }} in it"],
-  [`${pod("a")}  namespace: "{{ .Release.Namespace }}"`, "metadata.namespace has {{ … }} in it"],
+  [`${pod("a")}---\nkind: [\n`, "document 2: line 6, column 7: this bracket is not closed"],
+  [`${pod("a")}---\nkind: Kustomization\n`, "document 2, line 6: kind belongs to kustomize"],
+  [pod("web-{{ .Release.Name }}"), "document 1, line 1: metadata.name contains {{ … }}"],
+  [`${pod("a")}  namespace: "{{ .Release.Namespace }}"`, "metadata.namespace contains {{ … }}"],
   ["apiVersion: v1\nkind: List\nitems: [{}]", "document 1, line 1, item 1: apiVersion is missing"],
   ["apiVersion: v1\nkind: List\nitems: {}", "document 1, line 1: items must be a list"],
-  ["{apiVersion: v1, kind: PodList, items: [1]}", "document 1, line 1, item 1: a manifest is a"],
-])("what is wrong is named, and nothing returned: %j", (source, reason) => {
+  [
+    "{apiVersion: v1, kind: PodList, items: [1]}",
+    "document 1, line 1, item 1: a manifest must be a",
+  ],
+])("reports the location of an error: %j", (source, reason) => {
   const error = failure(() => read(source));
   expect(error.code).toBe("invalid_manifest");
   expect(error.reason).toContain(reason);
 });
 
-test("a name that no store takes is refused before anything is applied", () => {
+test("an invalid name is rejected before anything is applied", () => {
   const error = failure(() =>
     read(`${pod("a")}---\n${pod("b".repeat(maxReferenceFieldLength + 1))}`),
   );

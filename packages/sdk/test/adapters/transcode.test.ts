@@ -1,4 +1,4 @@
-/** Translation between formats, and what an unlabelled payload is written in. */
+/** Translation between formats, and format detection for unlabelled payloads. */
 
 import { describe, expect, test } from "vitest";
 import {
@@ -27,7 +27,7 @@ const broken: FormatAdapter = {
 const registry = createAdapterRegistry([hcl, broken]);
 
 describe("transcode", () => {
-  test("copies in the same format, whatever the body", () => {
+  test("returns a copy of any body if the formats are the same", () => {
     const body = encode("not: [a manifest");
     const copy = transcode(body, "yaml", "yaml", registry);
     expect(copy).toEqual(body);
@@ -35,7 +35,7 @@ describe("transcode", () => {
     expect(body[0]).not.toBe(0);
   });
 
-  test("translates with every digit", () => {
+  test("keeps every digit", () => {
     const json = encode('{"b":9007199254740993,"a":"yes","t":"x\\ny\\n"}');
     expect(decode(transcode(json, "json", "yaml", registry))).toBe(
       'b: 9007199254740993\na: "yes"\nt: |\n  x\n  y\n',
@@ -43,7 +43,7 @@ describe("transcode", () => {
   });
 
   test.each(["\tgo build\nall: x\n", " a\nb\n", "\na\n"])(
-    "says how far %j is indented: Kubernetes cannot tell from what begins so",
+    "writes an indentation indicator for %j, which Kubernetes cannot detect",
     (text) => {
       const json = encode(JSON.stringify({ text }));
       const yaml = decode(transcode(json, "json", "yaml", registry));
@@ -52,19 +52,19 @@ describe("transcode", () => {
   );
 
   test.each([
-    ["hcl", "yaml", "hcl is never translated: read it as hcl or native"],
-    ["yaml", "hcl", "nothing is translated into hcl: read it as yaml or native"],
-    ["json", "native", "nothing is translated into native: read it as json"],
-    ["native", "json", "native is never translated: read it as native"],
-    ["toml", "yaml", 'no adapter reads "toml"'],
-    ["yaml", "toml", 'no adapter reads "toml"'],
+    ["hcl", "yaml", "hcl cannot be translated: read it as hcl or native"],
+    ["yaml", "hcl", "other formats cannot be translated to hcl: read it as yaml or native"],
+    ["json", "native", "other formats cannot be translated to native: read it as json"],
+    ["native", "json", "native cannot be translated: read it as native"],
+    ["toml", "yaml", 'unknown format "toml"'],
+    ["yaml", "toml", 'unknown format "toml"'],
   ])("refuses %s to %s", (from, to, reason) => {
     const error = failure(() => transcode(encode("{}"), from, to, registry));
     expect(error.code).toBe("unsupported_format");
     expect(error.reason).toContain(reason);
   });
 
-  test("says why a body cannot be read as what it is said to be", () => {
+  test("reports why a body is not valid in its declared format", () => {
     const error = failure(() => transcode(encode("{a: 1}"), "json", "yaml", registry));
     expect(error.code).toBe("unsupported_format");
     expect(error.reason).toBe(
@@ -73,7 +73,7 @@ describe("transcode", () => {
     expect(error.cause).toMatchObject({ code: "invalid_manifest" });
   });
 
-  test("keeps what a stored body is called, without quotes too", () => {
+  test("keeps an unquoted stored name as a string", () => {
     const body = encode("kind: Y\nmetadata: {name: no, namespace: 1_000}\nspec: no\n");
     const ref = { kind: "Y.example.com", name: "no", namespace: "1_000" };
     expect(JSON.parse(decode(transcode(body, "yaml", "json", registry, ref)))).toEqual({
@@ -83,13 +83,13 @@ describe("transcode", () => {
     });
   });
 
-  test("passes on what one format cannot say", () => {
+  test("reports a value that the target format cannot represent", () => {
     const error = failure(() => transcode(encode("a: .inf"), "yaml", "json", registry));
     expect(error.code).toBe("unsupported_format");
     expect(error.reason).toContain("line 1, column 4: cannot be translated");
   });
 
-  test("keeps the message of a foreign error, which may quote the body, to its cause", () => {
+  test("keeps an adapter's own error, which may quote the body, out of the message", () => {
     const error = failure(() => transcode(encode("x"), "broken", "yaml", registry));
     expect(error.code).toBe("unsupported_format");
     expect(error.message).not.toContain("hunter2");
@@ -118,14 +118,14 @@ describe("detectFormat", () => {
 
   test.each([
     ["a directive of YAML 1.2", `%YAML 1.2\n---\n${yaml}`],
-    ["keys that Kubernetes takes for one", `${yaml}data: {on: a, yes: b}\n`],
+    ["keys that Kubernetes considers equal", `${yaml}data: {on: a, yes: b}\n`],
     ["<< without a mapping", `${yaml}data: {<<: a}\n`],
     ["a tab on a blank line", `${yaml}data:\n  a: b\n  \t\n  c: d\n`],
-    ["a tab behind a dash", `${yaml}data:\n  -\ta\n`],
+    ["a tab after a dash", `${yaml}data:\n  -\ta\n`],
     ["a line separator", `${yaml}data: a\u2028b\n`],
     ["escapes of JSON", `${yaml}data: "\\/\\ud83d\\ude00\\\\"\n`],
     ["a dot in an anchor's name", `${yaml}data: [&a.b.c d, *a.b.c ]\n`],
-    ["binary data that is no text", `${yaml}data: !!binary /w==\n`],
+    ["binary data that is not UTF-8", `${yaml}data: !!binary /w==\n`],
   ])("finds stored YAML with %s", (_, payload) => {
     expect(detectFormat(encode(payload), ref, registry)).toBe("yaml");
   });
@@ -138,7 +138,7 @@ describe("detectFormat", () => {
     },
   );
 
-  test("takes bytes that are no text, and nested envelopes, for opaque", () => {
+  test("treats binary data and nested envelopes as opaque", () => {
     expect(detectFormat(Uint8Array.of(0xff, 0xfe), ref, registry)).toBeUndefined();
     const envelope = encodeEnvelope({ ref, payload: encode(json) });
     expect(detectFormat(envelope, ref, registry)).toBeUndefined();
@@ -146,7 +146,7 @@ describe("detectFormat", () => {
 });
 
 describe("nativeAdapter", () => {
-  test("reads the reference in the envelope and nothing of its payload", () => {
+  test("reads the envelope's reference and ignores its payload", () => {
     const ref = { kind: "Pod", name: "../a", namespace: "../b" };
     for (const expected of [ref, { kind: "Node", name: "n" }]) {
       const body = encodeEnvelope({ ref: expected, payload: Uint8Array.of(0xff) });
@@ -154,7 +154,7 @@ describe("nativeAdapter", () => {
     }
   });
 
-  test("takes a corrupt envelope for an invalid manifest", () => {
+  test("reports a corrupt envelope as an invalid manifest", () => {
     const body = encodeEnvelope({ ref: { kind: "Pod", name: "a" }, payload: new Uint8Array(8) });
     for (let length = 0; length < body.length; length++) {
       const error = failure(() => nativeAdapter.reference(body.subarray(0, length)));

@@ -1,4 +1,4 @@
-/** YAML as manifests use it: one document, nothing lost, nothing without bounds, and messages that lead to the fault. */
+/** The YAML reader: one document, lossless values, resource limits and useful error messages. */
 
 import { describe, expect, test } from "vitest";
 import { DecimalNumber, k8sYaml, readYaml } from "../../src/adapters/index.ts";
@@ -7,7 +7,7 @@ import { failure } from "./failure.ts";
 
 const header = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n";
 
-describe("text", () => {
+describe("parsing", () => {
   test("keeps __proto__ and the order of keys", () => {
     const manifest = readYaml(encode("b: 1\n__proto__: {polluted: 1}\na: 2\n")) as Map<
       string,
@@ -17,7 +17,7 @@ describe("text", () => {
     expect({}).not.toHaveProperty("polluted");
   });
 
-  test("in quotes may go on below its key, as kubectl takes it", () => {
+  test("a quoted string may continue unindented below its key, as in kubectl", () => {
     const source = "conditions:\n- message: 'no node fits,\n  3 were tried'\n  type: Ready\n";
     const condition = new Map([
       ["message", "no node fits, 3 were tried"],
@@ -26,7 +26,7 @@ describe("text", () => {
     expect(readYaml(encode(source))).toEqual(new Map([["conditions", [condition]]]));
   });
 
-  test("follows aliases to the anchor that stands last before them", () => {
+  test("resolves an alias to the most recent anchor", () => {
     const source = "a: &x 1\nb: [*x, &x {c: &y d}, *x]\n*y : e\n? &k f\n: *k\n";
     const inner = new Map([["c", "d"]]);
     expect(readYaml(encode(source))).toEqual(
@@ -40,7 +40,7 @@ describe("text", () => {
   });
 });
 
-describe("the reference is read from the same values as all else", () => {
+describe("the reference uses the same typing rules as other values", () => {
   test.each([
     [
       "a namespace that is merged",
@@ -54,18 +54,21 @@ describe("the reference is read from the same values as all else", () => {
     expect(ref).toEqual({ kind: "ConfigMap", name: "a", ...(namespace && { namespace }) });
   });
 
-  test.each(["yes", "0123", "1e3", "2.0"])("a name of %s is no text", (name) => {
-    const source = `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\n`;
-    const error = failure(() => k8sYaml.reference(encode(source)));
-    expect(error).toMatchObject({ code: "invalid_manifest", field: "metadata.name" });
-    expect(error.reason).toMatch(/must be a string, not a (?:boolean|number): put it in quotes/);
-  });
+  test.each(["an unquoted name of %s is not a string", "0123", "1e3", "2.0"])(
+    "a name of %s is no text",
+    (name) => {
+      const source = `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\n`;
+      const error = failure(() => k8sYaml.reference(encode(source)));
+      expect(error).toMatchObject({ code: "invalid_manifest", field: "metadata.name" });
+      expect(error.reason).toMatch(/must be a string, not a (?:boolean|number): put it in quotes/);
+    },
+  );
 });
 
 describe("documents that are empty do not count", () => {
   test.each([
     ["a separator at the end", `${header}---\n`],
-    ["a separator at the begin", `---\n${header}`],
+    ["a separator at the start", `---\n${header}`],
     [
       "what `helm template` prints of nothing",
       `---\n# Source: none.yaml\n---\n# Source: a.yaml\n${header}`,
@@ -75,70 +78,74 @@ describe("documents that are empty do not count", () => {
     expect(k8sYaml.reference(encode(source))).toEqual({ kind: "ConfigMap", name: "a" });
   });
 
-  test("and are no manifest", () => {
+  test("a body with only empty documents is not a manifest", () => {
     const error = failure(() => k8sYaml.reference(encode("---\n# Source: none.yaml\n")));
     expect(error).toMatchObject({
       code: "invalid_manifest",
-      reason: "a manifest is a mapping, not null",
+      reason: "a manifest must be a mapping, not null",
     });
   });
 });
 
 /** Refused in apply and in translation. */
 const refusals: readonly (readonly [name: string, source: string, reason: string])[] = [
-  ["an empty body", "", "the body holds no YAML document"],
-  ["comments only", "# nothing\n", "the body holds no YAML document"],
-  [
-    "two documents",
-    `${header}---\n${header}`,
-    "2 YAML documents; a manifest is exactly one: readManifests takes them apart",
-  ],
+  ["an empty body", "", "the body contains no YAML document"],
+  ["comments only", "# nothing\n", "the body contains no YAML document"],
+  ["two documents", `${header}---\n${header}`, "2 YAML documents: split it with readManifests"],
   [
     "equal keys",
     `${header}data:\n  a: 1\n  b: 2\n  "a": 3\n`,
-    'line 7, column 3: the key "a" stands twice',
+    'line 7, column 3: duplicate key "a"',
+  ],
+  ["equal keys in braces", `${header}data: {a: 1, a: 2}`, 'line 4, column 14: duplicate key "a"'],
+  ["a merged number key that collides with a string key", '{"1": a, <<: {1: b}}', "colliding keys"],
+  [
+    "a number key that collides with a merged string key",
+    '{<<: {"1": b}, 1: a}',
+    'duplicate key "1"',
+  ],
+  ["merged integer and float keys that collide", "{<<: [{1: a}, {1.0: b}]}", "colliding keys"],
+  [
+    "null as a key",
+    `${header}data: {~: a}`,
+    "line 4, column 8: Kubernetes does not accept this key",
   ],
   [
-    "equal keys in braces",
-    `${header}data: {a: 1, a: 2}`,
-    'line 4, column 14: the key "a" stands twice',
+    "a list as a key",
+    `${header}data: {[a]: b}`,
+    "line 4, column 8: Kubernetes does not accept this key",
   ],
-  ["a text beside the same number by a merge", '{"1": a, <<: {1: b}}', 'no key 1 beside "1"'],
-  ["a number beside the same text of a merge", '{<<: {"1": b}, 1: a}', 'the key "1" stands twice'],
-  ["an integer beside the same float by a merge", "{<<: [{1: a}, {1.0: b}]}", "no key 1 beside"],
-  ["null as a key", `${header}data: {~: a}`, "line 4, column 8: Kubernetes takes no such key"],
-  ["a list as a key", `${header}data: {[a]: b}`, "line 4, column 8: Kubernetes takes no such key"],
-  ["an alias without an anchor", `${header}data: *x`, "line 4, column 7: no anchor of this name"],
+  ["an alias without an anchor", `${header}data: *x`, "line 4, column 7: unknown anchor"],
   [
-    "an alias inside what it names",
+    "an alias inside its own anchor",
     `${header}data: &x {a: [*x]}`,
-    "this alias stands inside what it names",
+    "an alias must not be inside the node that it refers to",
   ],
-  ["a lone surrogate", String.raw`a: "\ud800"`, "line 1, column 5: there is no such escape"],
+  ["a lone surrogate", String.raw`a: "\ud800"`, "line 1, column 5: invalid escape sequence"],
   [
     "a control character",
     "a: \u0007",
-    "line 1, column 4: the character U+0007 cannot stand in YAML",
+    "line 1, column 4: the character U+0007 is not allowed in YAML",
   ],
   [
     "indentation between two levels",
     "a:\n    b: 1\n  c: 2\n",
-    "line 3, column 3: this belongs to nothing: look at the indentation",
+    "line 3, column 3: unexpected content: check the indentation",
   ],
   [
     "a tab as indentation",
     "a:\n\tb: 1\n",
-    "line 2, column 1: a tab cannot stand for indentation: use spaces",
+    "line 2, column 1: tabs are not allowed in indentation: use spaces",
   ],
-  ["an open bracket", `${header}data: [1,\n  2\n`, "line 4, column 7: this is not closed"],
+  ["an open bracket", `${header}data: [1,\n  2\n`, "line 4, column 7: this bracket is not closed"],
   ["an open quote", 'a: "b', "line 1, column 4: this quote is not closed"],
-  ["an unknown escape", String.raw`a: "\z"`, "line 1, column 5: there is no such escape"],
+  ["an unknown escape", String.raw`a: "\z"`, "line 1, column 5: invalid escape sequence"],
   [
     "a value with a colon",
     "a: b: c",
-    "line 1, column 5: a value with a colon and a blank in it stands in quotes",
+    "line 1, column 5: a value that contains a colon and a space must be in quotes",
   ],
-  ["text behind a quote", 'a: "b" c', "line 1, column 8: there is something behind the value"],
+  ["text after a closing quote", 'a: "b" c', "line 1, column 8: unexpected text after the value"],
   ["nesting in brackets", "[".repeat(129), "more than 128 levels of nesting"],
   ["nesting in braces", "{a: ".repeat(129), "more than 128 levels of nesting"],
   ["nesting in dashes", "- ".repeat(129), "more than 128 levels of nesting"],
@@ -147,14 +154,14 @@ const refusals: readonly (readonly [name: string, source: string, reason: string
   [
     "nesting through aliases",
     `a: &a ${nest(100)}\nb: &b [*a]\nc: ${nest(28, "*b")}`,
-    "line 3, column 32: there are more than 128",
+    "line 3, column 32: more than 128",
   ],
-  ["a bomb of aliases", bomb(20), "aliases stand for far more than the body holds"],
-  ["a bomb of merges", mergeBomb(), "aliases stand for far more than the body holds"],
+  ["a bomb of aliases", bomb(20), "aliases expand to far more than the size of the body"],
+  ["a bomb of merges", mergeBomb(), "aliases expand to far more than the size of the body"],
   [
-    "a document that goes on behind its end",
+    "content after the end of the document",
     "{a: 1}\nb: 2\n",
-    "line 2, column 1: the document has ended before this",
+    "line 2, column 1: unexpected content after the document",
   ],
 ];
 
@@ -175,12 +182,12 @@ describe("refused", () => {
     "{{- if .Values.enabled }}\nkind: ConfigMap\n{{- end }}\n",
   ])("a template that was not rendered: %j", (source) => {
     expect(failure(() => readYaml(encode(source))).reason).toContain(
-      "a template that was not rendered",
+      "an unrendered {{ … }} template",
     );
   });
 
   test.each(["\ufeff---\n", "\ufeff# c\n", "---\n\ufeff"])(
-    "a byte order mark behind %j",
+    "a byte order mark after %j",
     (source) => {
       const body = source.startsWith("---") ? source + header : header + source + header;
       expect(failure(() => k8sYaml.reference(encode(body))).reason).toContain("byte order mark");
@@ -193,7 +200,7 @@ describe("refused", () => {
   });
 });
 
-describe("bounds that leave room", () => {
+describe("large input within the limits", () => {
   test("128 levels", () => {
     expect(() => readYaml(encode(nest(128)))).not.toThrow();
   });
@@ -206,7 +213,7 @@ describe("bounds that leave room", () => {
   });
 });
 
-test("infinity may be a key, and a text", () => {
+test("infinity may be a key or a quoted string", () => {
   const manifest = readYaml(encode('? .inf\n: ".inf"\n.nan: !!str .nan\n'));
   expect(manifest).toEqual(
     new Map([

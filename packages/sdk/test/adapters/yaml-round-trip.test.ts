@@ -1,4 +1,4 @@
-/** What is written as YAML is read back as it was, by this reader and by others. */
+/** YAML output round-trips through this reader and others. */
 
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -7,7 +7,7 @@ import { readJson, readYaml, writeJson, writeYaml } from "../../src/adapters/ind
 import { awkwardTexts, decode, text, toPlain, value } from "./arbitrary-values.ts";
 
 describe("writeYaml", () => {
-  test("is undone by readYaml", () => {
+  test("round-trips through readYaml", () => {
     fc.assert(
       fc.property(value, (manifest) => {
         expect(readYaml(writeYaml(manifest))).toEqual(manifest);
@@ -40,41 +40,41 @@ describe("writeYaml", () => {
     );
   });
 
-  test.each(["a", "'", '"'])("writes four million times %s behind another script", (character) => {
-    const manifest = `中${character.repeat(4_200_000)}`;
-    expect(readYaml(writeYaml(manifest)) === manifest).toBe(true);
-  });
-
-  test.each(["1.2", "1.1"] as const)(
-    "writes what a YAML %s reader takes for the same strings",
-    (version) => {
-      const read = (manifest: Map<string, unknown>): unknown =>
-        parseLibrary(decode(writeYaml(manifest as never)), {
-          version,
-          mapAsMap: true,
-          logLevel: "error",
-        });
-      for (const awkward of awkwardTexts) {
-        const manifest = new Map<string, unknown>([
-          ["value", awkward],
-          [awkward, ["a", [awkward]]],
-        ]);
-        expect(read(manifest)).toEqual(manifest);
-      }
-      fc.assert(
-        fc.property(text, text, (key, item) => {
-          const manifest = new Map<string, unknown>([
-            [key, item],
-            ["nested", [item, new Map([[key, item]])]],
-          ]);
-          expect(read(manifest)).toEqual(manifest);
-        }),
-        { numRuns: 1000 },
-      );
+  test.each(["writes four million repeats of %s after a non-Latin character", "'", '"'])(
+    "writes four million times %s behind another script",
+    (character) => {
+      const manifest = `中${character.repeat(4_200_000)}`;
+      expect(readYaml(writeYaml(manifest)) === manifest).toBe(true);
     },
   );
 
-  test("writes what the library's YAML 1.2 reads as the same value", () => {
+  test.each(["1.2", "1.1"] as const)("a YAML %s reader reads the same strings back", (version) => {
+    const read = (manifest: Map<string, unknown>): unknown =>
+      parseLibrary(decode(writeYaml(manifest as never)), {
+        version,
+        mapAsMap: true,
+        logLevel: "error",
+      });
+    for (const awkward of awkwardTexts) {
+      const manifest = new Map<string, unknown>([
+        ["value", awkward],
+        [awkward, ["a", [awkward]]],
+      ]);
+      expect(read(manifest)).toEqual(manifest);
+    }
+    fc.assert(
+      fc.property(text, text, (key, item) => {
+        const manifest = new Map<string, unknown>([
+          [key, item],
+          ["nested", [item, new Map([[key, item]])]],
+        ]);
+        expect(read(manifest)).toEqual(manifest);
+      }),
+      { numRuns: 1000 },
+    );
+  });
+
+  test("the yaml library reads the same value back as YAML 1.2", () => {
     fc.assert(
       fc.property(value, (manifest) => {
         const parsed: unknown = parseLibrary(decode(writeYaml(manifest)), { mapAsMap: true });

@@ -1,4 +1,4 @@
-/** Whatever the bytes, reading them gives what they say or a typed error. */
+/** Any input to the CBOR reader yields the encoded value or a typed error. */
 
 import {
   BackendError,
@@ -12,7 +12,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
 const text = fc.string({ unit: "binary", maxLength: 40 });
-// An empty namespace is read as none, and is therefore not among these.
+// Exclude the empty namespace, which is read as no namespace.
 const namespaceText = text.filter((value) => value !== "");
 const reference = fc
   .record({ kind: text, name: text, namespace: fc.option(namespaceText, { nil: undefined }) })
@@ -29,7 +29,7 @@ const envelope = fc
     format === undefined ? { ref, payload } : { ref, format, payload },
   );
 
-test("an envelope reads as what was written, and is written as another CBOR encoder writes it", () => {
+test("an envelope round-trips and matches another CBOR encoder's output", () => {
   fc.assert(
     fc.property(envelope, (original) => {
       const bytes = encodeEnvelope(original);
@@ -71,7 +71,7 @@ describe("hostile bytes", () => {
     }
   };
 
-  test("mutated envelopes and snapshots are read or corrupt, and nothing else", () => {
+  test("mutated envelopes and snapshots either decode or throw corrupt", () => {
     const mutation = fc.record({
       original: envelope,
       edits: fc.array(fc.record({ at: fc.nat(), byte: fc.nat(255), drop: fc.boolean() }), {
@@ -112,7 +112,7 @@ describe("hostile bytes", () => {
     );
   });
 
-  test("integers beyond 2^53 are keys of their own, and equal ones are found", () => {
+  test("integer keys above 2^53 are compared exactly", () => {
     const withKeys = (last: number): Uint8Array =>
       Uint8Array.of(
         0xa4,
@@ -152,10 +152,10 @@ describe("hostile bytes", () => {
     ["a nested indefinite text", "a17f7f6161ffff01"],
     ["a reserved head", "1c"],
     ["a break alone", "ff"],
-    ["a two-byte spelling of a simple value", "a1617af814"],
+    ["a two-byte encoding of a simple value", "a1617af814"],
     ["a map as a key", "a1a001"],
-    ["the same key in two spellings", "a2617a01780161 7a02".replace(" ", "")],
-    ["the same integer key in two spellings", "a201f51801f5"],
+    ["the same key in two encodings", "a2617a01780161 7a02".replace(" ", "")],
+    ["the same integer key in two encodings", "a201f51801f5"],
     ["tag 64 on text", "a1617ad8406161"],
     ["tag 64 on tag 64", "a1677061796c6f6164d840d8404101"],
     ["a bignum", "a1617ac24101"],
@@ -165,7 +165,7 @@ describe("hostile bytes", () => {
     expect(() => decodeSnapshot(bytes)).toThrow(expect.objectContaining({ code: "corrupt" }));
   });
 
-  test("values of any kind beside the known keys are passed over, to a depth of 64", () => {
+  test("unknown keys are skipped, with values of any type up to a depth of 64", () => {
     const ref = "63726566a2646b696e646141646e616d656162";
     const payload = "677061796c6f61644101";
     const skipped = [

@@ -1,13 +1,13 @@
-/** What is written is deterministic CBOR, as an independent encoder has it, whatever the text and length. */
+/** The writer's output matches an independent deterministic CBOR encoder. */
 
 import { decodeEnvelope, decodeSnapshot, encodeEnvelope, encodeSnapshot } from "@engenho/sdk";
 import { encode } from "cborg";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 
-/** Well-formed text of one to four bytes a character, empty too. */
+/** Well-formed, possibly empty text with characters of one to four bytes. */
 const text = fc.string({ unit: "binary", maxLength: 300 }).map((value) => value.toWellFormed());
-/** An empty one is read as none. */
+/** An empty namespace is read as no namespace. */
 const notEmpty = text.filter((value) => value !== "");
 
 const envelope = fc.record(
@@ -22,7 +22,7 @@ const envelope = fc.record(
   { requiredKeys: ["ref", "payload"] },
 );
 
-/** The same in cborg's order of keys, which is that of RFC 8949 §4.2.1. */
+/** Encodes with cborg, whose key order is that of RFC 8949 §4.2.1. */
 function asCborg({
   kind,
   name,
@@ -39,7 +39,7 @@ function cborg(value: unknown): Uint8Array {
   return new Uint8Array(encode(value));
 }
 
-test("any envelope is what cborg writes, and is read again", () => {
+test("any envelope matches cborg's output and round-trips", () => {
   fc.assert(
     fc.property(envelope, (value) => {
       const bytes = encodeEnvelope(value);
@@ -49,7 +49,7 @@ test("any envelope is what cborg writes, and is read again", () => {
   );
 });
 
-test("any snapshot is what cborg writes, and is read again", () => {
+test("any snapshot matches cborg's output and round-trips", () => {
   const entry = fc.record({ ref: envelope.map(({ ref }) => ref), envelope: fc.uint8Array() });
   fc.assert(
     fc.property(fc.array(entry), (entries) => {
@@ -69,7 +69,7 @@ test.each([0, 23, 24, 255, 256, 65_535, 65_536, 1_000_000])("a payload of %i byt
   expect(bytes.byteLength).toBe(bytes.buffer.byteLength);
 });
 
-test("a lone surrogate, which UTF-8 cannot say, is written as TextEncoder has it", () => {
+test("a lone surrogate is replaced as TextEncoder replaces it", () => {
   const broken = { kind: "a\ud800b", name: "\udc00", namespace: "\ud83d" };
   const bytes = encodeEnvelope({ ref: broken, payload: new Uint8Array() });
   const read = { kind: "a\ufffdb", name: "\ufffd", namespace: "\ufffd" };

@@ -1,4 +1,6 @@
-/** What serde and ciborium wrote is read, and what they have read is still what is written. */
+/**
+ * We read what serde and ciborium wrote, and still write the bytes that they were verified to read.
+ */
 
 import { readFileSync } from "node:fs";
 import {
@@ -23,9 +25,9 @@ const vectors = JSON.parse(
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString("hex");
 const spellingsOf = (rust: Readonly<Record<string, string>>): [string, Uint8Array][] =>
   Object.entries(rust).map(([spelling, stored]) => [spelling, loadBytes(stored)]);
-const again = "then Rust must judge the new bytes: npm run rust-vectors";
+const again = "check the new bytes against Rust: npm run rust-vectors";
 
-test(`the vectors are those of today's cases; if not, ${again}`, () => {
+test(`the vectors match the current cases; if not, ${again}`, () => {
   const withoutBytes = <T extends { ours: string; rust: object }>(
     cases: readonly T[],
   ): Omit<T, "ours" | "rust">[] => cases.map(({ ours: _ours, rust: _rust, ...rest }) => rest);
@@ -34,14 +36,14 @@ test(`the vectors are those of today's cases; if not, ${again}`, () => {
 });
 
 describe.each(vectors.envelopes)("an envelope with $id", ({ ours, rust, ...one }) => {
-  test.each(spellingsOf(rust))("is read from Rust's spelling: %s", (_, bytes) => {
+  test.each(spellingsOf(rust))("is read from Rust's encoding: %s", (_, bytes) => {
     const { ref, format, payload } = decodeEnvelope(bytes);
     expect({ ref, format }).toEqual({ ref: one.ref, format: one.format });
     expect(Buffer.compare(payload, payloadBytes(one.payload))).toBe(0);
     expect(Buffer.compare(encodeEnvelope(decodeEnvelope(bytes)), loadBytes(ours))).toBe(0);
   });
 
-  test(`is written as Rust has read it; if not, ${again}`, () => {
+  test(`is written as the bytes that Rust verified; if not, ${again}`, () => {
     expect(Buffer.compare(encodeEnvelope(envelopeOf(one)), loadBytes(ours))).toBe(0);
   });
 });
@@ -49,7 +51,7 @@ describe.each(vectors.envelopes)("an envelope with $id", ({ ours, rust, ...one }
 describe.each(vectors.snapshots)("a snapshot $id", ({ ours, rust, content }) => {
   const resources = contentOf(content, wireCases);
 
-  test.each(spellingsOf(rust))("is read from Rust's spelling: %s", async (_, bytes) => {
+  test.each(spellingsOf(rust))("is read from Rust's encoding: %s", async (_, bytes) => {
     const entries = decodeSnapshot(bytes);
     const found = entries.map(({ ref, envelope }) => {
       const inner = decodeEnvelope(envelope);
@@ -61,7 +63,7 @@ describe.each(vectors.snapshots)("a snapshot $id", ({ ours, rust, content }) => 
       return `${JSON.stringify({ kind, name, namespace })} ${hex(payloadBytes(payload))}`;
     });
     expect(found.toSorted()).toEqual(wanted.toSorted());
-    // Rust's order is ours: sorting what it wrote changes nothing.
+    // Rust uses the same order, so sorting its output changes nothing.
     expect(decodeSnapshot(encodeSnapshot(entries))).toEqual(entries);
     await using backend = await createInMemoryBackend();
     await backend.restore(bytes);
@@ -69,7 +71,7 @@ describe.each(vectors.snapshots)("a snapshot $id", ({ ours, rust, content }) => 
     expect(Buffer.compare(await backend.snapshot(), encodeSnapshot(entries))).toBe(0);
   });
 
-  test(`is written as Rust has read it; if not, ${again}`, () => {
+  test(`is written as the bytes that Rust verified; if not, ${again}`, () => {
     expect(Buffer.compare(snapshotOf(resources), loadBytes(ours))).toBe(0);
   });
 });

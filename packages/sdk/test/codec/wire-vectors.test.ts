@@ -1,4 +1,4 @@
-/** The wire vectors hold both ways: what is written is canonical, what is read is any spelling. */
+/** The wire vectors: output is canonical, and every accepted encoding is read. */
 
 import { readFileSync } from "node:fs";
 import {
@@ -58,7 +58,7 @@ describe("envelopes", () => {
   );
 
   test.each(envelopes)(
-    "$ref.kind $ref.name is read from the canonical and the Rust spelling",
+    "$ref.kind $ref.name is read from the canonical and the Rust encoding",
     (vector) => {
       for (const spelling of [vector.canonical, vector.rust]) {
         if (spelling === undefined) continue;
@@ -84,7 +84,7 @@ describe("envelopes", () => {
   });
 });
 
-describe("an empty namespace, which the Rust implementation writes for one in a manifest", () => {
+describe("an empty namespace, which the Rust implementation copies from a manifest", () => {
   const ref = { kind: "Node", name: "n1", namespace: "" };
   const payload = new TextEncoder().encode(
     "apiVersion: v1\nkind: Node\nmetadata: {name: n1, namespace: ''}\n",
@@ -92,7 +92,7 @@ describe("an empty namespace, which the Rust implementation writes for one in a 
   const envelope = encodeEnvelope({ ref, payload });
   const clusterScoped = { kind: "Node", name: "n1" };
 
-  test("is none in an envelope, and in one that is applied", async () => {
+  test("means no namespace when an envelope is decoded or applied", async () => {
     expect(decodeEnvelope(envelope)).toEqual({ ref: clusterScoped, payload });
     await using backend = await createInMemoryBackend();
     await backend.apply("native", envelope);
@@ -100,13 +100,13 @@ describe("an empty namespace, which the Rust implementation writes for one in a 
     expect((await backend.get(clusterScoped, "native")).body).toEqual(envelope);
   });
 
-  test("is none in a snapshot", async () => {
+  test("means no namespace in a snapshot", async () => {
     await using backend = await createInMemoryBackend();
     await backend.restore(encodeSnapshot([{ ref, envelope }]));
     expect((await backend.get(clusterScoped, "yaml")).body).toEqual(payload);
   });
 
-  test("is the same resource as without it", async () => {
+  test("addresses the same resource as no namespace", async () => {
     await using backend = await createInMemoryBackend();
     const twice = [
       { ref, envelope },
@@ -128,7 +128,7 @@ describe("snapshots", () => {
   );
 
   test.each(vectors.snapshots)(
-    "of $order.length entries are read from the Rust spelling",
+    "of $order.length entries are read from the Rust encoding",
     async ({ order, rust }) => {
       expect(decodeSnapshot(bytes(rust)).map(({ ref }) => ref)).toEqual(order);
       await using backend = await createInMemoryBackend();

@@ -1,16 +1,22 @@
-/** The calls that replacing a file makes, recorded; they fail once at a chosen step or stop for good there. */
+/**
+ * Records the system calls of a file replacement, and injects a failure or a crash at a chosen
+ * step.
+ */
 
 import { lstat, mkdir, open, rename, unlink } from "node:fs/promises";
 import { constants } from "node:os";
 import { basename, relative } from "node:path";
 import type { FileCalls, OpenFile } from "../../src/files/put-in-place.ts";
 
-/** `errno`: the step fails once, without effect. `die`: it and all after it throw and have no effect. */
+/**
+ * `errno`: the step fails once, without effect. `die`: this and all later steps throw without
+ * effect.
+ */
 export type Fault =
   | { readonly at: number; readonly errno: "EIO" | "ENOSPC" | "EACCES" }
   | { readonly at: number; readonly die: true };
 
-/** The operating system's calls, watched. Paths are told relative to a directory. */
+/** Wraps the real system calls. Recorded paths are relative to a directory. */
 export class ObservedCalls {
   /** Every call that reads or changes something, in order: `rename temporary → catalog.snap`. */
   readonly steps: string[] = [];
@@ -43,7 +49,7 @@ export class ObservedCalls {
       chmod: (mode) => this.#step(`chmod ${told}`, () => file.chmod(mode)),
       sync: () => this.#step(`sync ${told}`, () => file.sync()),
       close: async () => {
-        await file.close(); // in any case: descriptors go with a process
+        await file.close(); // always close: a real crash would release the descriptor too
         await this.#step(`close ${told}`, () => Promise.resolve());
       },
     };

@@ -1,15 +1,15 @@
-/** What reaches the disk in which order, and what is there when any step of it fails or is the last. */
+/** The order of disk operations, and the state after a failure or crash at each step. */
 
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { type FileCalls, putInPlace, removeForGood } from "../../src/files/put-in-place.ts";
+import { type FileCalls, putInPlace, removeDurably } from "../../src/files/put-in-place.ts";
 import { type Fault, ObservedCalls } from "./observed-calls.ts";
 import { makeDirectory } from "../sealed/support.ts";
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 
-/** Replaces a file, or makes one two directories down, in a directory of its own. */
+/** Replaces a file, or creates one two directories down, in a scratch directory. */
 async function replaceIn(how: "over a file" | "in a new directory", fault?: Fault) {
   const directory = makeDirectory();
   const path = join(directory, how === "over a file" ? "file" : "new/deep/file");
@@ -27,12 +27,12 @@ const codeOf = { EIO: "unavailable", ENOSPC: "no_space", EACCES: "permission_den
 
 const hasCode = (code: string): unknown => expect.objectContaining({ code });
 
-/** The steps without those that change nothing. */
+/** Filters out the read-only steps. */
 function changes(steps: readonly string[]): string[] {
   return steps.filter((step) => !/^(look|open (?!temporary)|close)/.test(step));
 }
 
-test("over a file: its bytes are durable before its name, and its name before it resolves", async () => {
+test("over a file: syncs the content before the rename, and the directory before it resolves", async () => {
   expect(changes((await replaceIn("over a file")).steps)).toEqual([
     "open temporary",
     "write temporary",
@@ -59,7 +59,7 @@ test("in a new directory: each directory is durable in its parent first", async 
 });
 
 test.each(["EPERM", "EACCES", "EINVAL", "ENOSYS", "ENOTSUP"])(
-  "a file whose owner cannot be passed on (%s) is replaced all the same",
+  "a file is replaced even if its owner cannot be copied (%s)",
   async (code) => {
     const path = join(makeDirectory(), "file");
     writeFileSync(path, "old");
@@ -83,7 +83,7 @@ describe.each([
   ["over a file" as const, "old"],
   ["in a new directory" as const, undefined],
 ])("%s", (how, old) => {
-  test("dying at any step leaves the old file or the new one, whole", async () => {
+  test("a crash at any step leaves the complete old or new file", async () => {
     const { steps } = await replaceIn(how);
     const states = new Set<string | undefined>();
     for (const [at, step] of steps.entries()) {
@@ -97,13 +97,13 @@ describe.each([
   });
 
   test.each(["EIO", "ENOSPC", "EACCES"] as const)(
-    "%s at any step is an error that says so and what is there, and leaves no temporary file",
+    "%s at any step is reported with the right outcome and leaves no temporary file",
     async (errno) => {
       const { steps } = await replaceIn(how);
       for (const [at, step] of steps.entries()) {
         const { directory, path, failure } = await replaceIn(how, { at, errno });
         expect(temporaries(directory), step).toEqual([]);
-        // Nothing is written through a directory: failing to close one is nothing to anybody.
+        // Nothing is written through a directory handle, so a failure to close it is ignored.
         const isHarmless =
           (step.startsWith("close") && step !== "close temporary") ||
           (step === "chown temporary" && errno === "EACCES");
@@ -118,20 +118,20 @@ describe.each([
 });
 
 describe("a removal", () => {
-  /** Of a file, or of one that is not there. */
+  /** Removes a file that may or may not exist. */
   async function removeIn(isThere: boolean, fault?: Fault) {
     const directory = makeDirectory();
     const path = join(directory, "file");
     if (isThere) writeFileSync(path, "old");
     const observed = new ObservedCalls(directory, fault);
-    const result: unknown = await removeForGood(path, observed.calls).catch(
+    const result: unknown = await removeDurably(path, observed.calls).catch(
       (error: unknown) => error,
     );
     return { path, steps: observed.steps, result };
   }
 
   test.each([true, false])(
-    "is durable before it resolves, also if there was none (%s)",
+    "is durable before it resolves, even if the file did not exist (%s)",
     async (isThere) => {
       const { path, steps, result } = await removeIn(isThere);
       expect(result).toBe(isThere);
@@ -140,7 +140,7 @@ describe("a removal", () => {
     },
   );
 
-  test("that fails says whether the file is there", async () => {
+  test("that fails reports whether the file still exists", async () => {
     const { steps } = await removeIn(true);
     const outcomes = new Set<string>();
     for (const [at, step] of steps.entries()) {
@@ -157,7 +157,7 @@ describe("a removal", () => {
     ["ETIMEDOUT", "unknown"],
     ["EACCES", "none"],
   ])(
-    "that fails (%s) where the file cannot be looked at has the outcome %s",
+    "that fails (%s) when the file cannot be checked has the outcome %s",
     async (code, outcome) => {
       const path = join(makeDirectory(), "file");
       writeFileSync(path, "old");
@@ -172,7 +172,7 @@ describe("a removal", () => {
         lstat: (target) =>
           target === path ? Promise.reject(new Error("later")) : calls.lstat(target),
       };
-      await expect(removeForGood(path, failing)).rejects.toMatchObject({ outcome, cause: first });
+      await expect(removeDurably(path, failing)).rejects.toMatchObject({ outcome, cause: first });
     },
   );
 });

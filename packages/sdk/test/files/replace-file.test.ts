@@ -1,4 +1,4 @@
-/** Files on a real disk: replaced and removed, with their modes and owners, and where that cannot be. */
+/** Replacing and removing files on a real disk: modes, owners and failures. */
 
 import { execFile } from "node:child_process";
 import {
@@ -24,7 +24,7 @@ const run = promisify(execFile);
 const isRoot = process.getuid?.() === 0;
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 
-test("a file is made, with the directories that it lies in, replaced and removed", async () => {
+test("creates a file and its directories, replaces it and removes it", async () => {
   const directory = makeDirectory();
   const path = join(directory, "new/deep/record");
   for (const text of ["one", "two"]) {
@@ -39,7 +39,7 @@ test("a file is made, with the directories that it lies in, replaced and removed
 });
 
 describe("permissions", () => {
-  test("are the owner's alone, then what they are, unless they are said", async () => {
+  test("default to 0600 for a new file and are kept on replacement, unless mode is set", async () => {
     const path = join(makeDirectory(), "record");
     const modeAfter = async (mode?: number): Promise<number> => {
       await replaceFile(path, bytes(""), mode === undefined ? {} : { mode });
@@ -52,7 +52,7 @@ describe("permissions", () => {
     expect(await modeAfter(0o600)).toBe(0o600);
   });
 
-  test.runIf(isRoot)("and owner stay, where this user may give files away", async () => {
+  test.runIf(isRoot)("and owner are kept if this user may change ownership", async () => {
     const path = join(makeDirectory(), "record");
     writeFileSync(path, "old");
     chownSync(path, 65_534, 65_533);
@@ -61,7 +61,7 @@ describe("permissions", () => {
   });
 });
 
-test("a symbolic link is replaced or removed, and what it leads to is not touched", async () => {
+test("a symbolic link is replaced or removed without touching its target", async () => {
   const directory = makeDirectory();
   const [path, other] = [join(directory, "record"), join(directory, "other")];
   writeFileSync(other, "other");
@@ -73,7 +73,7 @@ test("a symbolic link is replaced or removed, and what it leads to is not touche
   expect(readFileSync(other, "utf8")).toBe("other");
 });
 
-test("a directory in the file's place is a conflict, and stays", async () => {
+test("a directory at the path is a conflict and is left alone", async () => {
   const directory = makeDirectory();
   const path = join(directory, "record");
   mkdirSync(path);
@@ -91,10 +91,8 @@ test("a file where a directory should be is a conflict", async () => {
   expect(readFileSync(path, "utf8")).toBe("old");
 });
 
-test("a full disk and one that may only be read leave the old file, and say so", async ({
-  skip,
-}) => {
-  // Mounted where only these processes see it, and gone with them.
+test("a full or read-only disk is reported and leaves the old file", async ({ skip }) => {
+  // The mounts are private to these processes and disappear with them.
   const script = `
     mount -t tmpfs -o size=64k tmpfs "$1"; echo old >"$1/record"
     "$2" --conditions=@engenho/source "$3" "$1/record" 100000
@@ -120,7 +118,7 @@ test("a full disk and one that may only be read leave the old file, and say so",
   expect(left).toEqual(["old", "record"]);
 });
 
-test("what a backend reads by itself fails like all else", async () => {
+test("fileError converts the errors of a backend's own reads", async () => {
   const path = join(makeDirectory(), "record");
   const reading = readFile(path).catch((error: unknown) => {
     throw fileError(error, `read ${path}`);

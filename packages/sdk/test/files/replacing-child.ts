@@ -1,4 +1,4 @@
-/** Replaces a file by so many bytes, and writes what came of it. */
+/** A child process that replaces a file with a given number of bytes and prints the result. */
 
 import { BackendError } from "@engenho/sdk";
 import { replaceFile } from "@engenho/sdk/files";

@@ -1,4 +1,4 @@
-/** What is collected before anybody looks is counted too. */
+/** The allocation counter includes memory that was already garbage collected. */
 
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
@@ -20,10 +20,10 @@ const allocating = `
 
 test.each([
   ["is kept", 1],
-  ["is garbage for the most part", 10],
+  ["is mostly garbage", 10],
   ["is garbage", Infinity],
-])("all is counted where it %s", async (_name, keepOneOf) => {
-  // A young generation of 3 MB, which is full again and again.
+])("counts all allocated memory when it %s", async (_name, keepOneOf) => {
+  // A 3 MB young generation, which fills up many times.
   const flags = ["--expose-gc", "--max-semi-space-size=1", "--input-type=module"];
   const source = allocating.replace("keepOneOf", String(keepOneOf));
   const { stdout } = await run(process.execPath, [...flags, "--eval", source]);

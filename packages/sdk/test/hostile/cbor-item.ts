@@ -1,8 +1,8 @@
-/** CBOR as a tree that keeps every choice of spelling, so that mutations can make another one. */
+/** A CBOR syntax tree that records every encoding choice, so that mutations can change them. */
 
 export type Item = IntegerItem | SimpleItem | StringItem | ListItem | TagItem | RawItem;
 
-/** How many bytes follow the first one of a head; left out, as few as can be. */
+/** The number of bytes after the first byte of a head. Defaults to the minimum. */
 type HeadSize = 0 | 1 | 2 | 4 | 8;
 
 /** An integer: major type 0 or 1 (then -1 - value). */
@@ -13,7 +13,7 @@ export interface IntegerItem {
   size?: HeadSize;
 }
 
-/** null, undefined, booleans, floats: the bytes themselves. */
+/** null, undefined, booleans and floats, as raw bytes. */
 export interface SimpleItem {
   readonly type: "simple";
   bytes: number[];
@@ -25,13 +25,15 @@ export interface StringItem {
   major: 2 | 3;
   bytes: Uint8Array;
   size?: HeadSize;
-  /** Of indefinite length, in chunks of so many bytes; the last one takes the rest. */
+  /**
+   * Encode with indefinite length, in chunks of these sizes. The last chunk holds the remainder.
+   */
   chunks?: number[];
-  /** A length that is not its own. */
+  /** A false length to write in the head. */
   announced?: bigint;
 }
 
-/** An array (4), or a map (5) with its keys and values by turns. */
+/** An array (4), or a map (5) with alternating keys and values. */
 export interface ListItem {
   readonly type: "list";
   major: 4 | 5;
@@ -47,7 +49,7 @@ interface TagItem {
   item: Item;
 }
 
-/** Whatever bytes. */
+/** Arbitrary raw bytes. */
 interface RawItem {
   readonly type: "raw";
   bytes: number[];
@@ -70,7 +72,7 @@ export const array = (items: Item[]): ListItem => ({ type: "list", major: 4, ite
 export const map = (items: Item[]): ListItem => ({ type: "list", major: 5, items });
 export const nothing = (): SimpleItem => ({ type: "simple", bytes: [0xf6] });
 
-/** The bytes that the tree spells. */
+/** Encodes the tree. */
 export function encodeItem(item: Item): Uint8Array {
   const out: number[] = [];
   write(out, item);

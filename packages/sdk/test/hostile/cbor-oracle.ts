@@ -1,9 +1,9 @@
-/** What CBOR says to a reader that knows nothing of ours: cborg, which this package does not use. */
+/** An independent CBOR decoder for comparison: cborg, which the SDK does not use. */
 
 import * as cborg from "cborg";
 import type { ResourceRef } from "../../src/contract/index.ts";
 
-/** The value, with maps as Maps; undefined if cborg does not take the bytes. */
+/** Decodes a value, with maps as Maps. Returns undefined if cborg rejects the bytes. */
 export function peerValue(bytes: Uint8Array, isStrict = false): unknown {
   try {
     return cborg.decode(bytes, {
@@ -16,14 +16,14 @@ export function peerValue(bytes: Uint8Array, isStrict = false): unknown {
   }
 }
 
-/** Tag 64 stands before a byte string and changes nothing. */
+/** Tag 64 on a byte string does not change its value. */
 function taggedBytes(decode: () => unknown): unknown {
   const value = decode();
   if (value instanceof Uint8Array) return value;
   throw new TypeError("tag 64 is on something other than a byte string");
 }
 
-/** The bytes that a value is in any of the spellings that are read. */
+/** Converts a value in any accepted byte encoding to bytes. */
 export function peerBytes(value: unknown): Uint8Array | undefined {
   if (value instanceof Uint8Array) return value;
   const isBytes = Array.isArray(value) && value.every((item) => Number.isInteger(item));
@@ -32,7 +32,7 @@ export function peerBytes(value: unknown): Uint8Array | undefined {
     : undefined;
 }
 
-/** The reference that a value is; undefined if it is none. */
+/** Converts a value to a reference, or returns undefined. */
 export function peerReference(value: unknown): ResourceRef | undefined {
   if (!(value instanceof Map)) return undefined;
   const [kind, name] = [value.get("kind"), value.get("name")];
@@ -42,11 +42,11 @@ export function peerReference(value: unknown): ResourceRef | undefined {
   return typeof namespace === "string" ? { kind, name, namespace } : undefined;
 }
 
-/** Reasons for which we refuse what another reader may take: policy of the format, not its shape. */
+/** Errors for well-formed CBOR that our format forbids and another reader may accept. */
 export const isPolicy: RegExp =
-  /nested more than|^tag |tag 64 is on|neither text nor an integer|not valid UTF-8|key twice/;
+  /nested more than|^unsupported tag |tag 64 must be|a map key must be|not valid UTF-8|duplicate map key/;
 
-/** Whether a value has maps whose keys cborg cannot compare or that are not of the format. */
+/** Whether a value has map keys that cborg cannot compare or that our format forbids. */
 export function hasOnlySimpleKeys(value: unknown): boolean {
   if (value instanceof Map) {
     return [...value].every(

@@ -1,4 +1,4 @@
-/** `npm run fuzz`: its table, its last line, and what it exits with. */
+/** The output and exit code of `npm run fuzz`. */
 
 import { execFile } from "node:child_process";
 import { fileURLToPath } from "node:url";
@@ -17,6 +17,6 @@ test("a run of one family", { timeout: 120_000 }, async () => {
   expect(lines.at(-1)).toBe("crashes 0, untyped errors 0, slow families 0");
 });
 
-test("a family that there is not", { timeout: 120_000 }, async () => {
+test("an unknown family", { timeout: 120_000 }, async () => {
   await expect(fuzz(["--family", "toml"])).rejects.toMatchObject({ code: 1 });
 });

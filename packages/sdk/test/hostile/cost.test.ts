@@ -1,4 +1,6 @@
-/** What a hostile input costs grows as its size does: counted in steps and bytes, not in seconds. */
+/**
+ * The cost of hostile input is linear in its size. Cost is counted in steps and bytes, not time.
+ */
 
 import { expect, test } from "vitest";
 import { costFamilies } from "./cost/cost-families.ts";
@@ -10,7 +12,7 @@ const sizes = isFull ? [4_096, 8_192, 16_384, 65_536] : [3_000, 6_000];
 
 const readers = [...new Set(costFamilies.map(({ reader }) => reader))];
 
-// The limit is for what hangs: nothing here depends on how quick it is.
+// The timeout only catches hangs. No assertion depends on speed.
 test.for(readers)("no family is slow: %s", { timeout: 1_800_000 }, async (reader, { signal }) => {
   const verdicts = await runCost({ sizes, reader, signal });
   const families = costFamilies.filter((family) => family.reader === reader);
@@ -18,7 +20,7 @@ test.for(readers)("no family is slow: %s", { timeout: 1_800_000 }, async (reader
   expect(verdicts.filter(({ isSlow }) => isSlow)).toEqual([]);
 });
 
-test("an input costs the same twice", { timeout: 1_800_000 }, async ({ signal }) => {
+test("the measured cost is repeatable", { timeout: 1_800_000 }, async ({ signal }) => {
   const size = isFull ? 65_536 : 6_000;
   const measure = async () => runCost({ sizes: [size], reader: "hcl", signal });
   const [first, again] = [await measure(), await measure()];

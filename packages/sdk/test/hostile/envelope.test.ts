@@ -1,4 +1,4 @@
-/** Hostile envelopes: whatever their bytes, they are read as they are or `corrupt`. */
+/** Fuzzes envelopes: each is either read correctly or rejected as `corrupt`. */
 
 import { envelopeFamily } from "./families/envelope.ts";
 import { expectWellFormedShare, testFamily } from "./fuzz-test.ts";

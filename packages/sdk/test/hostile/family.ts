@@ -1,27 +1,27 @@
-/** What a family of hostile inputs is: how they are made, and how one is judged. */
+/** A family of fuzz inputs: how to generate them and how to check one. */
 
 import type { Random } from "./random.ts";
 
-/** What became of one input. */
+/** The result of checking one input. */
 export interface Verdict {
   /** `accepted`, or the code of the error that refused it. */
   readonly result: string;
-  /** Of CBOR: whether an independent reader finds it well-formed. */
+  /** For CBOR: whether an independent reader finds the input well-formed. */
   readonly isWellFormed?: boolean;
-  /** What is wrong with the reader, if anything. */
+  /** A description of the reader's bug, if the input exposed one. */
   readonly flaw?: string | undefined;
 }
 
-/** Inputs of one kind. What leaves `examine` as an exception is a flaw too. */
+/** Inputs of one kind. An exception from `examine` also counts as a bug. */
 export interface Family<Input = unknown> {
   readonly name: string;
-  /** How many of a thousand inputs of a run are of this family. */
+  /** This family's share of a run, per thousand inputs. */
   readonly weight: number;
   make(random: Random): Input;
-  /** Gives the input to every reader concerned. */
+  /** Runs every relevant reader on the input. */
   examine(input: Input): Verdict | Promise<Verdict>;
-  /** Inputs like this one with something left out, those with most left out first. */
+  /** Smaller variants of the input, smallest first. */
   smaller(input: Input): Iterable<Input>;
-  /** The input as a person can look at it. */
+  /** Formats the input for a failure report. */
   show(input: Input): string;
 }

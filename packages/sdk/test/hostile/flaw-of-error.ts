@@ -1,17 +1,20 @@
-/** What is wrong with the error that refused an input. */
+/** Checks the error with which an input was rejected. */
 
 import { BackendError } from "../../src/contract/index.ts";
 import { formatReference } from "../../src/reference/index.ts";
 
-/** Stands in the values of all that is mutated; no message may repeat it. */
+/** A secret placed in the values of every sample. No message may contain it. */
 export const secret = "hunter2";
 
-/** The longest message: a refused snapshot names ten offenders, each with a reference and a reason. */
+/**
+ * The maximum message length. A rejected snapshot lists ten entries, each with a reference and a
+ * reason.
+ */
 const maxMessageLength = 8_000;
 
 const notOneLine = /[\p{Cc}\u2028\u2029]/u;
 
-/** The flaw of a BackendError that must have one of these codes; undefined if it is as it should be. */
+/** Checks that an error is a BackendError with one of these codes. Returns the problem, if any. */
 export function flawOfError(error: unknown, codes: ReadonlySet<string>): string | undefined {
   if (!BackendError.is(error)) return `untyped error: ${traceOf(error)}`;
   if (!codes.has(error.code)) return `code ${error.code}: ${error.message}`;
@@ -20,7 +23,7 @@ export function flawOfError(error: unknown, codes: ReadonlySet<string>): string 
   return flawOfMessage(error.message.replace(subject, ""));
 }
 
-/** The flaw of a message whatever its error. */
+/** Checks the rules that apply to every error message. */
 export function flawOfMessage(message: string): string | undefined {
   if (notOneLine.test(message)) return `message is not one line: ${JSON.stringify(message)}`;
   if (!message.isWellFormed()) return `message is not well-formed: ${JSON.stringify(message)}`;
@@ -30,7 +33,10 @@ export function flawOfMessage(message: string): string | undefined {
     : undefined;
 }
 
-/** What a message may repeat, and what a mutation may make of a value: keys, and fields of references. */
+/**
+ * Messages may quote keys and reference fields, and a mutation can move the secret into one of
+ * those.
+ */
 const names = /duplicate \w+ ".*"|the key ".*" stands twice|"[^"]*" is a path traversal/g;
 
 /** An error with its stack, or whatever else was thrown. */

@@ -1,4 +1,4 @@
-/** Hostile JSON, HCL and references: read as they are, or refused with a typed error. */
+/** Fuzzes JSON, HCL and references: each is read correctly or rejected with a typed error. */
 
 import { hclFamily } from "./families/hcl.ts";
 import { jsonFamily } from "./families/json.ts";

@@ -1,8 +1,8 @@
-/** Mutations that know nothing of a format: bytes changed, dropped, repeated, moved. */
+/** Format-independent mutations: bytes are changed, dropped, repeated and moved. */
 
 import type { Random } from "./random.ts";
 
-/** Bytes on which readers turn: bounds of heads, breaks, quotes, surrogates, NUL. */
+/** Bytes that readers branch on: head boundaries, breaks, quotes, surrogates and NUL. */
 const notable = [0, 1, 0x0a, 0x22, 0x5c, 0x7f, 0x80, 0x9f, 0xbf, 0xc0, 0xed, 0xf6, 0xfb, 0xff];
 
 /** A copy with one to three changes. */
@@ -48,7 +48,7 @@ function splice(
   return spliced;
 }
 
-/** The bytes with a part left out: halves first, single bytes last. */
+/** Shrinks bytes by removing a part: halves first, single bytes last. */
 export function* shorterBytes(bytes: Uint8Array): Iterable<Uint8Array> {
   for (let length = bytes.length >> 1; length > 0; length >>= 1) {
     for (let at = 0; at < bytes.length; at += length) yield splice(bytes, at, length, []);

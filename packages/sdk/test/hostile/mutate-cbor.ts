@@ -1,4 +1,4 @@
-/** Mutations of CBOR that know its structure: most of what comes out is well-formed, and wrong. */
+/** Structure-aware CBOR mutations. Most results are well-formed but invalid. */
 
 import {
   array,
@@ -15,7 +15,7 @@ import {
 import { mutateBytes } from "./mutate-bytes.ts";
 import type { Random } from "./random.ts";
 
-/** Keys of the format, keys that are none, keys that a careless reader would set on a prototype. */
+/** Valid keys, unknown keys, and keys that could pollute a prototype. */
 const keys = [
   ...["ref", "payload", "format", "kind", "name", "namespace", "extra", "", "\0x", "é"],
   ...["__proto__", "constructor", "prototype", "toString", "hasOwnProperty"],
@@ -23,13 +23,15 @@ const keys = [
 
 const sizes = [0, 1, 2, 4, 8] as const;
 
-/** Where a node hangs, so that it can be replaced. */
+/** A node's position in its parent, so that it can be replaced. */
 interface Place {
   readonly item: Item;
   replace(other: Item): void;
 }
 
-/** The bytes of the tree after up to four mutations, in whatever spelling; changes the tree. */
+/**
+ * Applies up to four mutations to the tree, in place, and encodes it with random encoding choices.
+ */
 export function mutateCbor(random: Random, tree: Item): Uint8Array {
   const root = { item: tree };
   for (let left = random.pick([0, 1, 1, 1, 2, 2, 3, 4]); left > 0; left--) mutateTree(random, root);
@@ -64,7 +66,7 @@ function collect(item: Item, replace: (other: Item) => void, places: Place[]): v
   );
 }
 
-/** Another item in an item's place. */
+/** Returns a replacement for an item. */
 function replacement(random: Random, item: Item, other: Item): Item {
   switch (random.below(10)) {
     case 0:
@@ -80,7 +82,7 @@ function replacement(random: Random, item: Item, other: Item): Item {
   }
 }
 
-/** Something of any type. */
+/** A random item of any type. */
 function randomItem(random: Random, depth: number): Item {
   switch (random.below(depth === 0 ? 5 : 7)) {
     case 0:
@@ -103,7 +105,7 @@ function randomItem(random: Random, depth: number): Item {
   }
 }
 
-/** The item inside some, many or too many others. */
+/** Nests the item in containers, sometimes beyond the depth limit. */
 function nest(random: Random, item: Item): Item {
   let nested = item;
   for (let depth = random.pick([1, 2, 62, 63, 64, 65, 100]); depth > 0; depth--) {
@@ -128,7 +130,7 @@ function mutateList(random: Random, list: ListItem): void {
       list.items.splice(at, step);
       return;
     case 3:
-      // The same key once more, often in another spelling.
+      // Duplicate a key, often with a different encoding.
       list.items.push(...entry.map((item) => respelled(random, structuredClone(item))));
       return;
     case 4:
@@ -180,13 +182,13 @@ function mutateString(random: Random, string: StringItem, replace: (other: Item)
   }
 }
 
-/** A few items of the tree in another spelling, which changes nothing that they say. */
+/** Changes the encoding of a few items without changing their values. */
 function respellSome(random: Random, item: Item): void {
   if (random.chance(0.2)) respelled(random, item);
   if (item.type === "list") for (const child of item.items) respellSome(random, child);
 }
 
-/** The item in another spelling of the same value. */
+/** Returns a different encoding of the same value. */
 function respelled(random: Random, item: Item): Item {
   if (item.type === "integer") item.size = random.pick(sizes);
   if (item.type === "list") item.isIndefinite = random.chance(0.5);

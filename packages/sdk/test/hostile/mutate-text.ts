@@ -1,16 +1,16 @@
-/** Mutations of manifests that know their tokens. */
+/** Token-aware mutations of manifests. */
 
 import type { Random } from "./random.ts";
 
-/** What a format's texts are mutated with. */
+/** The material for mutating one format. */
 export interface TextGrammar {
-  /** Manifests that are read as they are. */
+  /** Valid manifests. */
   readonly samples: readonly string[];
-  /** What the format is made of, and what looks like it. */
+  /** The format's tokens, and lookalikes. */
   readonly tokens: readonly string[];
 }
 
-/** Soup of tokens, or a sample with up to four changes. */
+/** Returns random tokens, or a sample with up to four changes. */
 export function mutateText(random: Random, { samples, tokens }: TextGrammar): string {
   const soup = (most: number): string =>
     random.list(1 + random.below(most), () => random.pick(tokens)).join("");

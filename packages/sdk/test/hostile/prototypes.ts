@@ -1,4 +1,4 @@
-/** Notices what a reader does to the objects that every program shares. */
+/** Detects prototype pollution and other changes to global objects. */
 
 const shared: readonly object[] = [
   ...[Object, Array, Map, Set, WeakMap, String, Number, Boolean, Function, Error, RegExp, Promise],
@@ -12,7 +12,7 @@ const shared: readonly object[] = [
 type Fingerprint = readonly (readonly [PropertyKey, PropertyDescriptor])[];
 
 function fingerprint(owner: object): Fingerprint {
-  // What vitest counts on globalThis and the lazy globals of Node change by themselves.
+  // Ignore vitest's own globals and Node's lazy globals, which change on their own.
   if (owner === globalThis) return [];
   return Reflect.ownKeys(owner).map((key) => [
     key,
@@ -20,17 +20,17 @@ function fingerprint(owner: object): Fingerprint {
   ]);
 }
 
-/** What the shared objects are like now; `changed` compares. */
+/** A snapshot of the global objects. `changed` compares against it. */
 export class PrototypeGuard {
   readonly #before: readonly Fingerprint[] = shared.map(fingerprint);
   readonly #keyCount: number = countKeys();
 
-  /** Whether a key has come or gone: cheap enough to ask after every input. */
+  /** Whether a key was added or removed. Cheap enough to call after every input. */
   hasNewKey(): boolean {
     return countKeys() !== this.#keyCount;
   }
 
-  /** The names of what is not as it was. */
+  /** The names of the properties that changed. */
   changed(): string[] {
     return shared.flatMap((owner, at) => {
       const before = this.#before[at] ?? [];

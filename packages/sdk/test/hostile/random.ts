@@ -1,4 +1,4 @@
-/** Random choices that a seed repeats, at a few nanoseconds each. */
+/** A fast seeded random number generator. */
 
 /** A stream of random numbers (mulberry32): the same seed gives the same stream. */
 export class Random {
@@ -8,7 +8,7 @@ export class Random {
     this.#state = seed >>> 0;
   }
 
-  /** The stream of one input of a run: runs, families and inputs do not share theirs. */
+  /** An independent stream for one input of one family in one run. */
   static ofInput(seed: number, family: string, index: number): Random {
     let hash = seed ^ 0x9e3779b9;
     for (let i = 0; i < family.length; i++)
@@ -36,7 +36,7 @@ export class Random {
     return choice as T;
   }
 
-  /** So many items, made one after another. */
+  /** Builds an array of `count` items. */
   list<T>(length: number, make: (index: number) => T): T[] {
     return Array.from({ length }, (_, index) => make(index));
   }

@@ -1,4 +1,4 @@
-/** That the runner notices what it is there for: readers that are wrong in one way each. */
+/** Checks that the fuzz runner detects readers with one deliberate bug each. */
 
 import { expect, test } from "vitest";
 import { judgeCost } from "./cost/judge-cost.ts";
@@ -8,7 +8,7 @@ import { shorterBytes } from "./mutate-bytes.ts";
 import { runFamily } from "./run-family.ts";
 import { BackendError } from "../../src/contract/index.ts";
 
-/** Inputs of 20 bytes; a reader that does something at the first byte that is 7. */
+/** A family of 20-byte inputs whose reader misbehaves when it meets the byte 7. */
 function family(atSeven: (bytes: Uint8Array) => Verdict): Family<Uint8Array> {
   const accepted: Verdict = { result: "accepted" };
   return {
@@ -35,9 +35,13 @@ const wrongReaders: readonly (readonly [string, RegExp, (bytes: Uint8Array) => V
     },
   ],
   ["has an untyped error", /^untyped error: TypeError/, () => refuse(new TypeError("a"))],
-  ["has another code", /^code internal/, () => refuse(new BackendError("internal", "a"))],
+  ["throws the wrong code", /^code internal/, () => refuse(new BackendError("internal", "a"))],
   ["repeats a value", /repeats a value/, () => refuse(new BackendError("corrupt", "hunter2"))],
-  ["says too much", /characters/, () => refuse(new BackendError("corrupt", "a".repeat(9_000)))],
+  [
+    "throws an overlong message",
+    /characters/,
+    () => refuse(new BackendError("corrupt", "a".repeat(9_000))),
+  ],
   ["is not one line", /not one line/, () => refuse(new BackendError("corrupt", "a\u0085b"))],
   [
     "changes its input",
@@ -56,7 +60,7 @@ test.each(wrongReaders)("a reader that %s", async (_name, flaw, atSeven) => {
   expect(failure?.replay).toContain(`--family test --seed 1 --from ${inputs - 1} --inputs 1`);
 });
 
-test("a failure is made small, and found again by its number", async () => {
+test("a failure is shrunk, and can be reproduced from its number", async () => {
   const wrong = family(() => refuse(new TypeError("a")));
   const { failure } = await runFamily(wrong, { seed: 1, from: 0, inputs: 1_000 });
   expect(failure?.input).toBe("7");

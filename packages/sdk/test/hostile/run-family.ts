@@ -1,4 +1,4 @@
-/** Runs the inputs of one family, counts what became of them, and makes a failure small. */
+/** Runs the inputs of one family, counts their outcomes and shrinks a failure. */
 
 import { isDeepStrictEqual } from "node:util";
 import type { Family, Verdict } from "./family.ts";
@@ -6,35 +6,35 @@ import { traceOf } from "./flaw-of-error.ts";
 import { PrototypeGuard } from "./prototypes.ts";
 import { Random } from "./random.ts";
 
-/** Which inputs to run: those with these numbers under this seed. */
+/** The seed and the range of input numbers to run. */
 export interface Range {
   readonly seed: number;
   readonly from: number;
   readonly inputs: number;
 }
 
-/** What became of a family's inputs. */
+/** The outcomes of a family's inputs. */
 export interface Tally {
   readonly family: string;
   readonly inputs: number;
   /** How many were accepted, or refused with each code. */
   readonly results: Readonly<Record<string, number>>;
-  /** How many are well-formed CBOR, where that was asked. */
+  /** The number of well-formed inputs, for CBOR families. */
   readonly wellFormed: number | undefined;
   readonly failure: Failure | undefined;
 }
 
-/** The first flaw that was found; a run ends with it. */
+/** The first bug found, which ends the run. */
 interface Failure {
   readonly index: number;
   readonly flaw: string;
-  /** The smallest input that has it. */
+  /** The smallest input that reproduces it. */
   readonly input: string;
   /** The command that repeats it. */
   readonly replay: string;
 }
 
-/** Runs a part of a family; `progress` hears how many have been run, every 10,000. */
+/** Runs part of a family. `progress` is called every 10,000 inputs. */
 export async function runFamily(
   family: Family,
   { seed, from, inputs }: Range,
@@ -84,7 +84,7 @@ async function judge(family: Family, input: unknown, guard: PrototypeGuard): Pro
     : { ...verdict, flaw: "the input was changed" };
 }
 
-/** Inputs that are bytes must come out as they went in. */
+/** Readers must not modify their input bytes. */
 function copyOf(input: unknown): unknown {
   if (input instanceof Uint8Array) return input.slice();
   if (typeof input !== "object" || input === null || !("body" in input)) return undefined;
@@ -100,7 +100,7 @@ interface Found {
   readonly guard: PrototypeGuard;
 }
 
-/** Leaves out what can be left out while the flaw stays the same in kind. */
+/** Shrinks the input for as long as it shows the same kind of bug. */
 async function failureOf({ family, input, flaw, index, seed, guard }: Found): Promise<Failure> {
   let smallest = input;
   let attempts = 2_000;

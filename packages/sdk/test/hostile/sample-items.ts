@@ -1,4 +1,4 @@
-/** Envelopes and snapshots as trees, before anything is wrong with them. */
+/** Valid envelopes and snapshots as CBOR trees, ready to be mutated. */
 
 import {
   array,
@@ -34,7 +34,7 @@ function referenceItem({ kind, name, namespace }: Address): ListItem {
   return map([...entries, text("namespace"), namespace === null ? nothing() : text(namespace)]);
 }
 
-/** An envelope, its payload a manifest of this reference or just bytes. */
+/** An envelope whose payload is either a manifest for its reference or random bytes. */
 export function envelopeItem(random: Random, address: Address = randomAddress(random)): ListItem {
   const entries: Item[] = [text("ref"), referenceItem(address)];
   if (random.chance(0.7)) entries.push(text("format"), text(random.pick(["yaml", "json", "x"])));
@@ -49,7 +49,7 @@ function samplePayload(random: Random, { kind, name, namespace }: Address): Uint
   );
 }
 
-/** A snapshot of up to six entries; now and then an inner reference is that of another entry. */
+/** A snapshot of up to six entries. Occasionally an envelope has another entry's reference. */
 export function snapshotItem(random: Random): ListItem {
   const addresses = random.list(random.below(7), () => randomAddress(random));
   return array(

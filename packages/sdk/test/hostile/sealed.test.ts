@@ -1,4 +1,4 @@
-/** Hostile sealed files: whatever their bytes, a catalog or a CatalogSnapshotError. */
+/** Fuzzes sealed files: each yields a catalog or a CatalogSnapshotError. */
 
 import { sealedFamily } from "./families/sealed.ts";
 import { testFamily } from "./fuzz-test.ts";

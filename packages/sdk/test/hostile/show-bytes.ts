@@ -1,6 +1,6 @@
-/** Bytes as a person can look at them and paste them into a test. */
+/** Formats bytes so that they can be read and pasted into a test. */
 
-/** Text as a string literal where it is text, else as hexadecimal digits; cut where it is long. */
+/** Formats UTF-8 as a string literal and other bytes as hex. Truncates long input. */
 export function showBytes(bytes: Uint8Array): string {
   const buffer = Buffer.from(bytes.subarray(0, 2_000));
   const text = buffer.toString("utf8");

@@ -1,4 +1,4 @@
-/** Hostile snapshots: whatever their bytes, they are read as they are or `corrupt`. */
+/** Fuzzes snapshots: each is either read correctly or rejected as `corrupt`. */
 
 import { snapshotFamily } from "./families/snapshot.ts";
 import { expectWellFormedShare, testFamily } from "./fuzz-test.ts";

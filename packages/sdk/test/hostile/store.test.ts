@@ -1,4 +1,4 @@
-/** Hostile calls of a backend: one that fails leaves the store as it was. */
+/** Fuzzes backend calls: a failed call leaves the store unchanged. */
 
 import { storeFamily } from "./families/store.ts";
 import { testFamily } from "./fuzz-test.ts";

@@ -1,9 +1,12 @@
-/** Whether bytes are one well-formed CBOR item: RFC 8949, appendix C, as it stands there. */
+/** Checks that bytes are one well-formed CBOR item, with the algorithm of RFC 8949, appendix C. */
 
 const malformed = -1;
 const brokenOff = 99;
 
-/** Looks at the structure only: what texts hold, which keys are equal and what tags mean is validity. */
+/**
+ * Checks structure only. UTF-8, duplicate keys and tag semantics concern validity, not
+ * well-formedness.
+ */
 export function isWellFormedCbor(bytes: Uint8Array): boolean {
   let at = 0;
 

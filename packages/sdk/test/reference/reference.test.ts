@@ -1,4 +1,4 @@
-/** References: what they may be, how they are ordered, and that a key belongs to one only. */
+/** References: validation, ordering and unique keys. */
 
 import {
   checkReference,
@@ -46,7 +46,7 @@ test.each([
   }
 });
 
-test("253 code points are taken whatever they are made of", () => {
+test("any 253 code points are accepted", () => {
   for (const c of ["a", "é", "😀"])
     expect(checkReference({ kind: "A", name: c.repeat(253) }).name).toHaveLength(253 * c.length);
 });

@@ -1,4 +1,4 @@
-/** Backends' snapshots in files: from one backend into another, and nothing restored from a file that is not sound. */
+/** Snapshot files move data between backends, and a corrupt file restores nothing. */
 
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -44,11 +44,11 @@ test("equal states give equal files", async () => {
 test.each<[name: string, kind: string, damage: (file: Buffer) => Uint8Array]>([
   ["cut short", "truncated", (file) => file.subarray(0, -1)],
   ["changed", "hash_mismatch", (file) => Buffer.from(file).fill(0, 100, 101)],
-  ["with more behind", "decode", (file) => Buffer.concat([file, Buffer.from("x")])],
+  ["with trailing bytes", "decode", (file) => Buffer.concat([file, Buffer.from("x")])],
   ["of another kind", "bad_magic", () => new CatalogSnapshot({}, 1n).encode()],
   ["without a seal", "bad_magic", (file) => file.subarray(68)],
-  ["sealed but no snapshot", "decode", () => seal("backend", new Uint8Array([0x81, 0x00]))],
-])("a file %s is %s, and the backend is not asked", async (_name, kind, damage) => {
+  ["sealed but not a snapshot", "decode", () => seal("backend", new Uint8Array([0x81, 0x00]))],
+])("a file %s is %s, and the backend is not called", async (_name, kind, damage) => {
   const path = await savedFile();
   writeFileSync(path, damage(readFileSync(path)));
   const backend = await openWith("d");
@@ -64,11 +64,11 @@ test("a catalog is not read from a backend's file", async () => {
   const path = await savedFile();
   const failure = await failureOf(() => CatalogSnapshot.loadFrom(path));
   expect(failure.message).toBe(
-    `[bad_magic] ${path}: this is a backend snapshot, not a catalog snapshot: loadSnapshot reads it`,
+    `[bad_magic] ${path}: this is a backend snapshot, not a catalog snapshot: read it with loadSnapshot`,
   );
 });
 
-test("the backend's errors stay its own, and the old file stays as it is", async () => {
+test("a backend's error is passed through and leaves the old file unchanged", async () => {
   const path = await savedFile();
   const before = readFileSync(path);
   const stub = new StubBackend("my-raft");
@@ -86,7 +86,7 @@ test("the backend's errors stay its own, and the old file stays as it is", async
 });
 
 test.each([[new Uint8Array([0xff])], ["text"], [undefined]])(
-  "a backend that gives %s for a snapshot spoils no file",
+  "a backend that returns %s as its snapshot does not overwrite the file",
   async (garbage) => {
     const path = await savedFile();
     const before = readFileSync(path);
@@ -95,7 +95,7 @@ test.each([[new Uint8Array([0xff])], ["text"], [undefined]])(
     }) as unknown as StoreBackend;
     const failure = await failureOf(() => saveSnapshot(broken, path));
     expect(failure).toMatchObject({ kind: "encode", path });
-    expect(failure.message).toContain("what broken gave is not a snapshot");
+    expect(failure.message).toContain("broken returned an invalid snapshot");
     expect(readFileSync(path)).toEqual(before);
   },
 );

@@ -1,4 +1,4 @@
-/** Catalogs: what comes back from a file is what went in, and what could not come back is refused. */
+/** Catalogs round-trip through a file, and values that would not are rejected. */
 
 import { CatalogSnapshot } from "@engenho/sdk/sealed";
 import fc from "fast-check";
@@ -8,18 +8,18 @@ import { failureOf, kindOf } from "./support.ts";
 
 const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text);
 
-/** The JSON that a catalog is written as, with the index 42. */
+/** The JSON payload of a catalog at index 42. */
 function jsonOf(catalog: unknown): string {
   return new TextDecoder().decode(unseal("catalog", new CatalogSnapshot(catalog, 42n).encode()));
 }
 
-/** What a payload is read as. */
+/** Decodes a payload. */
 function read(payload: string | Uint8Array): CatalogSnapshot<unknown> {
   const bytes = typeof payload === "string" ? utf8(payload) : payload;
   return CatalogSnapshot.decode(seal("catalog", bytes));
 }
 
-/** The catalog of a payload with this JSON in it. */
+/** Decodes a catalog from this JSON. */
 function catalogOf(json: string): unknown {
   return read(`{"catalog":${json},"last_applied_index":0}`).catalog;
 }
@@ -46,7 +46,7 @@ describe("JSON as serde_json writes it", () => {
   });
 });
 
-/** A value that comes back as it is: a bigint is one that a number cannot hold. */
+/** A value that round-trips exactly. It has bigints only where a number would lose precision. */
 const values = fc.letrec<{ value: unknown }>((tie) => ({
   value: fc.oneof(
     { depthSize: "small", withCrossShrink: true },
@@ -71,7 +71,7 @@ describe("round trips", () => {
       fc.property(values, indexes, (catalog, index) => {
         const bytes = new CatalogSnapshot(catalog, index).encode();
         const back = CatalogSnapshot.decode(bytes);
-        // Equal whatever the prototype: a dictionary may have none.
+        // Ignore prototypes: a dictionary may have none.
         expect(back.catalog).toEqual(catalog);
         expect(back.lastAppliedIndex).toBe(index);
         expect(back.encode()).toEqual(bytes);
@@ -114,7 +114,7 @@ describe("the index", () => {
   });
 });
 
-describe("what could not come back is not written", () => {
+describe("a value that would not round-trip is not written", () => {
   const cycle: unknown[] = [];
   cycle.push(cycle);
   let deep: unknown = 0;
@@ -125,25 +125,37 @@ describe("what could not come back is not written", () => {
     },
   };
   test.each([
-    ["undefined", undefined, "catalog cannot be JSON: it is undefined"],
+    ["undefined", undefined, "catalog cannot be encoded as JSON: it is undefined"],
     [
       "undefined in an array",
       { a: [1, undefined] },
-      "catalog.a[1] cannot be JSON: it is undefined",
+      "catalog.a[1] cannot be encoded as JSON: it is undefined",
     ],
     // oxlint-disable-next-line no-sparse-arrays
-    ["a hole", [1, , 2], "catalog[1] cannot be JSON: it is undefined"],
-    ["NaN", { a: { b: Number.NaN } }, "catalog.a.b cannot be JSON: it is NaN"],
-    ["Infinity", -Infinity, "catalog cannot be JSON: it is -Infinity"],
-    ["a function", [() => 1], "catalog[0] cannot be JSON: it is a function"],
-    ["a symbol", [Symbol("s")], "catalog[0] cannot be JSON: it is a symbol"],
-    ["a Map", { m: new Map() }, "catalog.m cannot be JSON: it is Map without toJSON"],
-    ["bytes", new Uint8Array(2), "catalog cannot be JSON: it is Uint8Array without toJSON"],
-    ["a lone surrogate", ["\ud800"], "catalog[0] cannot be JSON: it is text with a lone surrogate"],
-    ["one in a name", { "\udc00": 1 }, "it is text with a lone surrogate"],
+    ["a hole", [1, , 2], "catalog[1] cannot be encoded as JSON: it is undefined"],
+    ["NaN", { a: { b: Number.NaN } }, "catalog.a.b cannot be encoded as JSON: it is NaN"],
+    ["Infinity", -Infinity, "catalog cannot be encoded as JSON: it is -Infinity"],
+    ["a function", [() => 1], "catalog[0] cannot be encoded as JSON: it is a function"],
+    ["a symbol", [Symbol("s")], "catalog[0] cannot be encoded as JSON: it is a symbol"],
+    ["a Map", { m: new Map() }, "catalog.m cannot be encoded as JSON: it is Map without toJSON"],
+    [
+      "bytes",
+      new Uint8Array(2),
+      "catalog cannot be encoded as JSON: it is Uint8Array without toJSON",
+    ],
+    [
+      "a lone surrogate",
+      ["\ud800"],
+      "catalog[0] cannot be encoded as JSON: it is text with a lone surrogate",
+    ],
+    ["a lone surrogate in a key", { "\udc00": 1 }, "it is text with a lone surrogate"],
     ["a cycle", cycle, "it is nested deeper than 127 levels"],
     ["200 levels", deep, "it is nested deeper than 127 levels"],
-    ["309 digits", 10n ** 308n, "catalog cannot be JSON: it is an integer of more than 308 digits"],
+    [
+      "309 digits",
+      10n ** 308n,
+      "catalog cannot be encoded as JSON: it is an integer of more than 308 digits",
+    ],
     ["a getter that throws", throwing, "the catalog cannot be written as JSON"],
   ])("%s", async (_name, catalog, reason) => {
     const failure = await failureOf(() => new CatalogSnapshot(catalog, 0n).encode());
@@ -152,7 +164,7 @@ describe("what could not come back is not written", () => {
   });
 });
 
-describe("what is no catalog snapshot is not read", () => {
+describe("an invalid payload is rejected", () => {
   const index = '"last_applied_index":1';
   const brackets = (count: number): string => "[".repeat(count) + "]".repeat(count);
   test.each([
@@ -163,10 +175,10 @@ describe("what is no catalog snapshot is not read", () => {
     ["the catalog twice", `{"catalog":{},"catalog":{},${index}}`, 'duplicate name "catalog"'],
     ["the index twice", `{"catalog":{},${index},${index}}`, 'duplicate name "last_applied_index"'],
     ["a name twice inside", `{"catalog":{"a":1,"a":2},${index}}`, 'duplicate name "a"'],
-    ["text behind", `{"catalog":{},${index}}x`, "text follows"],
+    ["text behind", `{"catalog":{},${index}}x`, "unexpected text after"],
     ["a byte order mark", `\ufeff{"catalog":{},${index}}`, "byte order mark"],
     ["a lone surrogate", String.raw`{"catalog":"\ud800",${index}}`, "lone surrogate"],
-    ["a number beyond all", `{"catalog":1e999,${index}}`, "beyond 1.8e308"],
+    ["a number that is too large", `{"catalog":1e999,${index}}`, "larger than 1.8e308"],
     ["309 digits", `{"catalog":${"1".repeat(309)},${index}}`, "more than 308 digits"],
     ["129 levels", `{"catalog":${brackets(128)},${index}}`, "levels of nesting"],
     ["a million levels", `{"catalog":${brackets(1_000_000)},${index}}`, "levels of nesting"],
@@ -198,7 +210,7 @@ describe("what is no catalog snapshot is not read", () => {
     expect(await kindOf(() => read(new Uint8Array([0x22, 0xff, 0x22])))).toBe("decode");
   });
 
-  test("fields beside the two, their order and spaces do not matter", () => {
+  test("extra fields, field order and white space are ignored", () => {
     const snapshot = read(' {"later":[1], "last_applied_index": 7 ,"catalog" : null}\n');
     expect(snapshot).toEqual(new CatalogSnapshot(null, 7n));
   });
@@ -217,7 +229,7 @@ describe("parse", () => {
     expect(pods.catalog + 1).toBe(4);
   });
 
-  test("what it throws is the cause of a decode", async () => {
+  test("an error from parse becomes the cause of a decode error", async () => {
     const cause = new Error("pods:\nmust be a list");
     const refuse = (): never => {
       throw cause;

@@ -1,4 +1,4 @@
-/** Files beyond 2 GiB are read, and catalogs that could not be read again are not written. */
+/** Files over 2 GiB are read, and catalogs too large to read back are not written. */
 
 import { CatalogSnapshotError } from "@engenho/sdk/sealed";
 import { describe, expect, test } from "vitest";
@@ -8,7 +8,10 @@ import { failureOf } from "./support.ts";
 
 const gibibyte = 2 ** 30;
 
-/** A file of zeros but for the last byte of each read, which counts; the memory between is never touched. */
+/**
+ * A simulated file of zeros. Each read writes only a counter to its last byte, so the memory is
+ * never touched.
+ */
 class HugeFile implements ReadableFile {
   isClosed = false;
   readonly ends: number[] = [];
@@ -41,9 +44,9 @@ class HugeFile implements ReadableFile {
 describe("a file of more than 2 GiB", () => {
   const size = 2 * gibibyte + 100;
   test.each<[how: string, lengthOf: (asked: number) => number]>([
-    ["as much as is asked for", (asked) => asked],
-    ["less than is asked for", (asked) => Math.ceil(asked / 2)],
-  ])("is read whole where each read gives %s", async (_how, lengthOf) => {
+    ["the requested length", (asked) => asked],
+    ["less than the requested length", (asked) => Math.ceil(asked / 2)],
+  ])("is read completely when each read returns %s", async (_how, lengthOf) => {
     const file = new HugeFile(size, lengthOf);
     const content = await readFileWhole("huge", async () => file);
     expect(content).toHaveLength(size);
@@ -52,20 +55,20 @@ describe("a file of more than 2 GiB", () => {
     expect(file.isClosed).toBe(true);
   });
 
-  test("that ends too early is what there was", async () => {
+  test("that is truncated during the read yields the bytes that were read", async () => {
     const file = new HugeFile(size, (asked) => (asked < gibibyte ? 0 : asked));
     expect(await readFileWhole("huge", async () => file)).toHaveLength(2 * gibibyte);
   });
 });
 
-test("a file that memory has no room for is an io error", async () => {
+test("a file that does not fit in memory is an io error", async () => {
   const file = new HugeFile(Number.MAX_SAFE_INTEGER, (asked) => asked);
   const failure = await failureOf(() => readFileWhole("huge", async () => file));
   expect(failure.message).toMatch(/^\[io\] cannot read it: /);
   expect(file.isClosed).toBe(true);
 });
 
-test("a catalog has as many bytes as can be read, and not one more", async () => {
+test("a catalog is limited to exactly the size that can be read back", async () => {
   const catalog = { a: "中".repeat(1_000) }; // counted in bytes, not in characters
   const payload = writeCatalogPayload(catalog, 7n);
   expect(payload.length).toBeGreaterThan(3_000);

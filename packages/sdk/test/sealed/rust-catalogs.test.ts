@@ -1,4 +1,4 @@
-/** Catalogs that the Rust implementation sealed are read, and what it has read is still what is written. */
+/** We read catalogs that Rust sealed, and still write the bytes that Rust was verified to read. */
 
 import { readFileSync } from "node:fs";
 import { CatalogSnapshot } from "@engenho/sdk/sealed";
@@ -12,13 +12,13 @@ const vectors = JSON.parse(
 ) as CatalogVectors;
 
 describe.each(vectors.catalogs)("a catalog $id", ({ lastAppliedIndex, rust, ours }) => {
-  test("is read from Rust's file and from ours as the same", () => {
+  test("reads the same from Rust's file and ours", () => {
     const read = CatalogSnapshot.decode(loadBytes(rust));
     expect(read.lastAppliedIndex).toBe(BigInt(lastAppliedIndex));
     expect(read).toEqual(CatalogSnapshot.decode(loadBytes(ours)));
   });
 
-  test("is sealed as Rust has read it; if not, Rust must judge it: npm run rust-vectors", () => {
+  test("is sealed as the bytes that Rust verified; if not, run npm run rust-vectors", () => {
     const { catalog, lastAppliedIndex: index } = CatalogSnapshot.decode(loadBytes(rust));
     expect(Buffer.compare(new CatalogSnapshot(catalog, index).encode(), loadBytes(ours))).toBe(0);
   });

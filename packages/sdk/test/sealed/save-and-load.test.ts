@@ -1,4 +1,4 @@
-/** Catalogs on a real disk: saved, loaded, in the way of each other, and cut short. */
+/** Catalogs on a real disk: saving, loading, concurrent saves and crashes. */
 
 import { execFileSync, spawn } from "node:child_process";
 import {
@@ -24,14 +24,14 @@ const snapshot = new CatalogSnapshot({ pods: ["p1", "p2"] }, 7n);
 const child = fileURLToPath(new URL("./saving-child.ts", import.meta.url));
 const fileMode = (path: string): number => statSync(path).mode & 0o777;
 
-test("what was saved is loaded, and is the file that encode gives", async () => {
+test("a saved file equals the output of encode and loads again", async () => {
   const path = join(makeDirectory(), "catalog.snap");
   await snapshot.saveTo(path);
   expect(await CatalogSnapshot.loadFrom(path)).toEqual(snapshot);
   expect(new Uint8Array(readFileSync(path))).toEqual(snapshot.encode());
 });
 
-test("a save leaves one file, whatever was there", async () => {
+test("a save leaves exactly one file", async () => {
   const directory = makeDirectory();
   const path = join(directory, "catalog.snap");
   await new CatalogSnapshot({ old: "x".repeat(10_000) }, 6n).saveTo(path);
@@ -46,7 +46,7 @@ test("missing directories are made", async () => {
   expect(await CatalogSnapshot.loadFrom(path)).toEqual(snapshot);
 });
 
-test("a name as long as names can be", async () => {
+test("a file name of the maximum length", async () => {
   const path = join(makeDirectory(), "n".repeat(255));
   await snapshot.saveTo(path);
   expect(await CatalogSnapshot.loadFrom(path)).toEqual(snapshot);
@@ -65,7 +65,7 @@ test("a catalog that cannot be encoded touches nothing", async () => {
   expect(await CatalogSnapshot.loadFrom(path)).toEqual(snapshot);
 });
 
-test("a new file is its owner's alone; one that is replaced keeps its permissions", async () => {
+test("a new file has mode 0600, and a replaced file keeps its permissions", async () => {
   const path = join(makeDirectory(), "catalog.snap");
   await snapshot.saveTo(path);
   expect(fileMode(path)).toBe(0o600);
@@ -74,7 +74,7 @@ test("a new file is its owner's alone; one that is replaced keeps its permission
   expect(fileMode(path)).toBe(0o664);
 });
 
-test("a symbolic link is replaced; what it leads to is not touched", async () => {
+test("a symbolic link is replaced without touching its target", async () => {
   const directory = makeDirectory();
   const [path, other] = [join(directory, "catalog.snap"), join(directory, "other")];
   writeFileSync(other, "other");
@@ -85,8 +85,8 @@ test("a symbolic link is replaced; what it leads to is not touched", async () =>
   expect(readFileSync(other, "utf8")).toBe("other");
 });
 
-describe("a path that is no place for a file", () => {
-  test("nothing there", async () => {
+describe("an unusable path", () => {
+  test("a missing file", async () => {
     const path = join(makeDirectory(), "missing.snap");
     const failure = await failureOf(() => CatalogSnapshot.loadFrom(path));
     expect(failure.message).toBe(
@@ -112,7 +112,7 @@ describe("a path that is no place for a file", () => {
     },
   );
 
-  test("a device without end, and a pipe that nobody writes to", async () => {
+  test("an endless device, and a FIFO without a writer", async () => {
     const pipe = join(makeDirectory(), "pipe");
     execFileSync("mkfifo", [pipe]);
     for (const path of ["/dev/zero", pipe]) {
@@ -121,7 +121,7 @@ describe("a path that is no place for a file", () => {
     }
   });
 
-  test("no path at all is a TypeError", async () => {
+  test("a missing path is a TypeError", async () => {
     for (const path of ["", undefined, 3]) {
       await expect(snapshot.saveTo(path as never)).rejects.toThrow(TypeError);
       await expect(CatalogSnapshot.loadFrom(path as never)).rejects.toThrow(TypeError);
@@ -129,7 +129,7 @@ describe("a path that is no place for a file", () => {
   });
 });
 
-test("many saves at once leave one of them whole, and nothing else", async () => {
+test("concurrent saves leave one complete file and nothing else", async () => {
   const directory = makeDirectory();
   const path = join(directory, "new/catalog.snap");
   const saves = Array.from({ length: 20 }, (_, at) =>
@@ -165,7 +165,7 @@ test("a directory that the user may not write to: io, and the old file stays", a
   expect(await CatalogSnapshot.loadFrom(path)).toEqual(snapshot);
 });
 
-/** Starts a child that saves without end. */
+/** Starts a child process that saves in a loop. */
 function startSaving(path: string, user: number | undefined) {
   const started = spawn(process.execPath, ["--conditions=@engenho/source", child, path], {
     ...(user === undefined ? {} : { uid: user, gid: user }),
@@ -174,7 +174,7 @@ function startSaving(path: string, user: number | undefined) {
   return started;
 }
 
-/** Kills a child after so many saves; gives the index of the last one that it acknowledged. */
+/** Kills a child after a number of saves and returns the last index that it acknowledged. */
 async function killAfter(saves: number, path: string): Promise<bigint> {
   const saving = startSaving(path, undefined);
   let last = 0n;

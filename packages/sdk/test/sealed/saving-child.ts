@@ -1,4 +1,4 @@
-/** Saves a catalog to a path without end, a line of output for each, until it is killed. */
+/** A child process that saves a catalog in a loop and prints a line after each save. */
 
 import { writeSync } from "node:fs";
 import { CatalogSnapshot } from "@engenho/sdk/sealed";

@@ -1,4 +1,4 @@
-/** The container: the wire vectors both ways, and every way in which bytes can fail to be one. */
+/** The sealed file format: wire vectors, and every kind of malformed file. */
 
 import { readFileSync } from "node:fs";
 import {
@@ -42,14 +42,14 @@ describe("vectors", () => {
 
 const sealed = seal("catalog", text("the payload"));
 
-/** The file with other bytes at an offset. */
+/** Returns a copy of the file with bytes overwritten at an offset. */
 function withBytes(offset: number, ...others: readonly number[]): Uint8Array {
   const changed = new Uint8Array(sealed);
   changed.set(others, offset);
   return changed;
 }
 
-describe("the order of what is looked at", () => {
+describe("the order of checks", () => {
   test.each([
     ["nothing at all", new Uint8Array(0), "truncated"],
     ["a magic cut short", sealed.subarray(0, 27), "truncated"],
@@ -71,21 +71,21 @@ describe("the order of what is looked at", () => {
     expect(await kindOf(() => unseal("catalog", file))).toBe(kind);
   });
 
-  test("a file of the other kind says what it is and what reads it", async () => {
+  test("a file of the other type is identified, with the function that reads it", async () => {
     const asCatalog = await failureOf(() => unseal("catalog", seal("backend", text("x"))));
     expect(asCatalog.message).toBe(
-      "[bad_magic] this is a backend snapshot, not a catalog snapshot: loadSnapshot reads it",
+      "[bad_magic] this is a backend snapshot, not a catalog snapshot: read it with loadSnapshot",
     );
     const asBackend = await failureOf(() => unseal("backend", sealed));
     expect(asBackend.message).toBe(
-      "[bad_magic] this is a catalog snapshot, not a backend snapshot: CatalogSnapshot.loadFrom reads it",
+      "[bad_magic] this is a catalog snapshot, not a backend snapshot: read it with CatalogSnapshot.loadFrom",
     );
   });
 
-  test("a later version says so", async () => {
+  test("a later version is reported as unsupported", async () => {
     const failure = await failureOf(() => unseal("catalog", withBytes(26, 0x32)));
     expect(failure).toMatchObject({ kind: "bad_magic" });
-    expect(failure.message).toContain("version other than 1");
+    expect(failure.message).toContain("unsupported version");
   });
 });
 
@@ -93,7 +93,7 @@ describe("properties", () => {
   const payloads = fc.uint8Array({ maxLength: 3_000 });
   const contents = fc.constantFrom("catalog" as const, "backend" as const);
 
-  test("what was sealed is unsealed, also out of a larger buffer", () => {
+  test("seal and unseal round-trip, also from a view of a larger buffer", () => {
     fc.assert(
       fc.property(contents, payloads, fc.nat(9), (content, payload, offset) => {
         const file = seal(content, payload);
@@ -105,7 +105,7 @@ describe("properties", () => {
     );
   });
 
-  test("no change of a single byte goes unseen", () => {
+  test("every single-byte change is detected", () => {
     fc.assert(
       fc.property(payloads, fc.nat(), fc.integer({ min: 1, max: 255 }), (payload, at, flip) => {
         const file = seal("catalog", payload);
@@ -116,7 +116,7 @@ describe("properties", () => {
     );
   });
 
-  test("no part of a file passes for a whole one", () => {
+  test("every truncation is detected", () => {
     fc.assert(
       fc.property(payloads, fc.nat(), (payload, at) => {
         const file = seal("catalog", payload);
@@ -129,7 +129,7 @@ describe("properties", () => {
   });
 });
 
-test("the kinds are these", () => {
+test("the set of error kinds is fixed", () => {
   const kinds: Readonly<Record<CatalogSnapshotErrorKind, null>> = {
     io: null,
     bad_magic: null,
@@ -144,7 +144,7 @@ test("the kinds are these", () => {
   }
 });
 
-test("an error says kind, path and reason on one line, and keeps its cause", () => {
+test("an error has kind, path and reason on one line, and keeps its cause", () => {
   const cause = new Error("the cause");
   const error = new CatalogSnapshotError("io", "first\nsecond", {
     path: "/a\u001b[31m/b\nc",

@@ -1,4 +1,4 @@
-/** What the tests of sealed files share: places, and failures with their kinds. */
+/** Shared helpers for the sealed file tests. */
 
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -6,14 +6,14 @@ import { join } from "node:path";
 import { CatalogSnapshotError } from "@engenho/sdk/sealed";
 import { onTestFinished } from "vitest";
 
-/** An empty directory that goes when the test ends. */
+/** Creates an empty directory that is removed when the test ends. */
 export function makeDirectory(): string {
   const directory = mkdtempSync(join(tmpdir(), "engenho-sealed-"));
   onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
   return directory;
 }
 
-/** What an act throws or rejects with; fails if it does not, or with anything but a CatalogSnapshotError. */
+/** Returns the CatalogSnapshotError that an action throws. Fails the test on any other result. */
 export async function failureOf(act: () => unknown): Promise<CatalogSnapshotError> {
   let value: unknown;
   try {

@@ -1,4 +1,7 @@
-/** Tracing changes nothing: not without subscribers, not with ones that throw, not for odd arguments. */
+/**
+ * Tracing does not change behaviour: without subscribers, with throwing subscribers, or with
+ * invalid arguments.
+ */
 
 import { AsyncLocalStorage } from "node:async_hooks";
 import { describe, expect, onTestFinished, test } from "vitest";
@@ -8,7 +11,7 @@ import { openTraced, recordCalls, recordWatches, secretManifest, secretRef } fro
 
 const body = secretManifest("web");
 
-/** Stands in for whoever listens to uncaught exceptions, until the test ends. */
+/** Captures uncaught exceptions until the test ends. */
 function captureUncaught(): unknown[] {
   const errors: unknown[] = [];
   const displaced = process.listeners("uncaughtException");
@@ -52,7 +55,7 @@ test("without subscribers, promises and watches are the backend's own", async ()
   expect(returned).toHaveLength(calls.length);
 });
 
-test("what is no verb passes through", async () => {
+test("members other than verbs are forwarded", async () => {
   const inner = await createInMemoryBackend({ name: "mine" });
   const store = traceBackend(inner);
   await store.apply("yaml", body);
@@ -67,7 +70,7 @@ test("what is no verb passes through", async () => {
 });
 
 describe("a subscriber that throws", () => {
-  test("harms no verb; Node reports its error as uncaught", async () => {
+  test("does not affect the call, and Node reports its error as uncaught", async () => {
     const store = await openTraced();
     const uncaught = captureUncaught();
     const fail = (): never => {
@@ -85,7 +88,7 @@ describe("a subscriber that throws", () => {
     expect(uncaught[0]).toMatchObject({ message: "a subscriber's bug" });
   });
 
-  test("so does one that fails to make a store's value", async () => {
+  test("a throwing store transform does not affect the call", async () => {
     const store = await openTraced();
     const uncaught = captureUncaught();
     const storage = new AsyncLocalStorage<unknown>();
@@ -98,7 +101,7 @@ describe("a subscriber that throws", () => {
     expect(uncaught).toHaveLength(1);
   });
 
-  test("neither does one that overwrites what it is told", async () => {
+  test("a subscriber that modifies the context does not affect the call", async () => {
     const store = await openTraced();
     const given = secretRef("web");
     onTestFinished(
@@ -147,13 +150,13 @@ describe.each(["with", "without"])("%s a subscriber", (way) => {
     await expect(call(await open())).rejects.toBeInstanceOf(TypeError);
   });
 
-  test("a reference whose getters throw rejects, and throws nothing", async () => {
+  test("a reference with throwing getters causes a rejection, not a synchronous throw", async () => {
     const store = await open();
     await expect(store.get(throwing as never, "yaml")).rejects.toBeInstanceOf(Error);
     await expect(store.delete(throwing as never)).rejects.toBeInstanceOf(Error);
   });
 
-  test("a backend that throws is one that rejects, and one that returns nonsense returns it", async () => {
+  test("a synchronous throw becomes a rejection, and an invalid result is passed through", async () => {
     await open();
     const inner = await createInMemoryBackend();
     const broken = traceBackend(

@@ -1,4 +1,4 @@
-/** What the tests of tracing share: manifests with a secret in them, and ears. */
+/** Shared helpers for the tracing tests: manifests that contain a secret, and subscribers. */
 
 import { onTestFinished } from "vitest";
 import { createInMemoryBackend, type ResourceRef, type StoreBackend } from "../../src/index.ts";
@@ -11,7 +11,7 @@ import {
   type WatchEventMessage,
 } from "../../src/tracing/index.ts";
 
-/** What no message may have. */
+/** A value that must never appear in a message. */
 export const secret = "hunter2";
 
 export function secretManifest(name: string, value = secret): Uint8Array {
@@ -33,14 +33,14 @@ export async function openTraced(name = "in-memory"): Promise<StoreBackend> {
   return traceBackend(backend);
 }
 
-/** The contexts of the calls that have settled, for the rest of the test. */
+/** Collects the contexts of settled calls until the test ends. */
 export function recordCalls(): VerbContext[] {
   const contexts: VerbContext[] = [];
   onTestFinished(followVerbs({ asyncEnd: (context) => void contexts.push(context) }));
   return contexts;
 }
 
-/** What is told of watches, for the rest of the test. */
+/** Collects watch messages until the test ends. */
 export function recordWatches(): {
   readonly events: WatchEventMessage[];
   readonly ends: WatchEndMessage[];
@@ -56,7 +56,7 @@ export function recordWatches(): {
   return { events, ends };
 }
 
-/** A backend with some methods of its own. */
+/** A backend with some methods overridden. */
 export function withParts(backend: StoreBackend, parts: Partial<StoreBackend>): StoreBackend {
   return new Proxy(backend, {
     get(target, key) {

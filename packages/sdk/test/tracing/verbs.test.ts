@@ -1,4 +1,4 @@
-/** Every verb is told of from start to end, truly and without a body. */
+/** Every verb is traced accurately from start to end, without manifest content. */
 
 import { AsyncLocalStorage } from "node:async_hooks";
 import { inspect } from "node:util";
@@ -24,7 +24,7 @@ import {
 const body = secretManifest("web");
 const about = { backend: "in-memory", kind: "Secret", namespace: "shop" };
 
-test("what every verb was about and how it ended", async () => {
+test("publishes the arguments and result of every verb", async () => {
   const store = await openTraced();
   const calls = recordCalls();
   await store.apply("yaml", body);
@@ -57,7 +57,7 @@ test("what every verb was about and how it ended", async () => {
   ]);
 });
 
-test("failures have a code and an outcome, and apply's the reference that it had read", async () => {
+test("a failure has a code and an outcome, and a failed apply has its reference", async () => {
   const store = await openTraced();
   const calls = recordCalls();
   await store.apply("yaml", body);
@@ -121,7 +121,7 @@ test.each([false, true])(
   },
 );
 
-test("the names are those that are documented", async () => {
+test("the channels have the documented names", async () => {
   for (const [verb, channel] of Object.entries(backendChannels)) {
     expect(channel.start.name).toBe(`tracing:engenho.${verb}:start`);
     expect(channel.asyncEnd.name).toBe(`tracing:engenho.${verb}:asyncEnd`);
@@ -146,7 +146,7 @@ test("a backend runs inside the stores that are bound to start, and its caller d
   expect(seen).toEqual(["get", undefined]);
 });
 
-test("no message has a body, a value of one, or what an error was caused by", async () => {
+test("no message contains a body, a manifest value or an error's cause", async () => {
   const store = await openTraced();
   const calls = recordCalls();
   const { events, ends } = recordWatches();
@@ -171,7 +171,7 @@ test("no message has a body, a value of one, or what an error was caused by", as
   expect(all).not.toContain("Uint8Array");
 });
 
-test("what is not a BackendError is told by its name alone", async () => {
+test("an error other than BackendError is published with its name only", async () => {
   const inner = await createInMemoryBackend();
   const error = new RangeError(secret);
   const store = traceBackend(withParts(inner, { snapshot: () => Promise.reject(error) }));

@@ -1,4 +1,4 @@
-/** The life of a watch is told: what its reader took, and how it ended. */
+/** Watches are traced: the events that were read, and how the watch ended. */
 
 import { getEventListeners } from "node:events";
 import { setFlagsFromString } from "node:v8";
@@ -35,7 +35,7 @@ async function take(watch: Watch, count: number): Promise<AsyncIterator<unknown>
   return iterator;
 }
 
-test("each event that is taken, and their sum at the end", async () => {
+test("publishes each event that is read, and totals at the end", async () => {
   const store = await openTraced();
   const calls = recordCalls();
   const { events, ends } = recordWatches();
@@ -66,7 +66,7 @@ test("each event that is taken, and their sum at the end", async () => {
   ]);
 });
 
-test("every way to end", async () => {
+test("reports each reason for ending", async () => {
   const store = await openTraced();
   const { ends } = recordWatches();
   const reasons = (): string[] => ends.map(({ reason }) => reason);
@@ -111,7 +111,7 @@ test("a watch of a store that fails ends with its error", async () => {
   expect(ends).toMatchObject([{ reason: "failed", error: { code: "unavailable" } }]);
 });
 
-test("a watch that was opened while only its opening was followed is the backend's own", async () => {
+test("a watch is not wrapped if only the watch verb has subscribers", async () => {
   const store = await openTraced();
   const calls = recordCalls();
   const watch = await store.watch("Secret", undefined, "yaml");
@@ -141,7 +141,7 @@ async function failAtTheThird(store: StoreBackend): Promise<void> {
     await Promise.allSettled([store.apply("yaml", secretManifest(name))]);
 }
 
-/** What is told of watches, in order. */
+/** Collects watch messages in order. */
 function recordOrder(): readonly string[] {
   const told: string[] = [];
   const stop = followWatches({
@@ -153,7 +153,7 @@ function recordOrder(): readonly string[] {
   return told;
 }
 
-/** Reads on until the end, whichever it is. */
+/** Reads until the watch ends or fails. */
 async function readOut(iterator: AsyncIterator<unknown>): Promise<void> {
   const read = async (): Promise<void> => {
     while ((await iterator.next()).done !== true);
@@ -161,7 +161,7 @@ async function readOut(iterator: AsyncIterator<unknown>): Promise<void> {
   await Promise.allSettled([read()]);
 }
 
-test("a watch that has events to deliver when its failed store is closed is told behind them, and why", async () => {
+test("when a failed store is closed, buffered events are published before the failure", async () => {
   const store = traceBackend(await openFailing());
   const told = recordOrder();
   const iterator = await take(await store.watch("Secret", undefined, "yaml"), 1);
@@ -172,7 +172,7 @@ test("a watch that has events to deliver when its failed store is closed is told
   expect(told).toEqual(["bookmark", "added", "added", "failed unavailable"]);
 });
 
-test("nothing is told behind the end", async () => {
+test("nothing is published after the end", async () => {
   const store = traceBackend(await openFailing());
   const told = recordOrder();
   const unread = await store.watch("Secret", undefined, "yaml");
@@ -182,7 +182,7 @@ test("nothing is told behind the end", async () => {
   expect(told).toEqual(["backend-closed"]);
 });
 
-test("a close that is rejected ends no watch", async () => {
+test("a failed close does not end any watch", async () => {
   const inner = await createInMemoryBackend();
   const store = traceBackend(
     withParts(inner, { close: () => Promise.reject(new BackendError("unavailable", "not now")) }),
@@ -196,7 +196,7 @@ test("a close that is rejected ends no watch", async () => {
   expect(told).toEqual(["bookmark", "closed"]);
 });
 
-test("the end of a watch that is aborted while it opens is told behind its opening", async () => {
+test("a watch aborted while opening publishes its end after its opening", async () => {
   const controller = new AbortController();
   const inner = await createInMemoryBackend();
   const store = traceBackend(
@@ -216,7 +216,7 @@ test("the end of a watch that is aborted while it opens is told behind its openi
   expect(told).toEqual(["watch", "aborted"]);
 });
 
-test("one that opens while the backend closes is told too", async () => {
+test("a watch that opens while the backend closes also publishes its end", async () => {
   const inner = await createInMemoryBackend();
   const store = traceBackend(
     withParts(inner, {
@@ -232,7 +232,7 @@ test("one that opens while the backend closes is told too", async () => {
   expect(told).toEqual(["backend-closed"]);
 });
 
-test("a watch that ended beneath and is read no more is not kept, by its backend or by its signal", async () => {
+test("an abandoned watch is not kept alive by its backend or its signal", async () => {
   const inner = await createInMemoryBackend();
   const store = traceBackend(inner);
   recordWatches();
@@ -246,10 +246,10 @@ test("a watch that ended beneath and is read no more is not kept, by its backend
   await inner.close();
   await collected(watch);
   while (getEventListeners(signal, "abort").length > 0) await settled();
-  expect(store.subscriberCount()).toBe(0); // the backend was there all along
+  expect(store.subscriberCount()).toBe(0); // keeps the backend alive until here
 });
 
-test("what an iterator has beyond next, and the values that it is given, are handed on", async () => {
+test("optional iterator methods and their arguments are forwarded", async () => {
   const given: unknown[] = [];
   const inner = await createInMemoryBackend();
   async function* events(): AsyncGenerator<WatchEvent, undefined, unknown> {
@@ -292,13 +292,13 @@ test("what an iterator has beyond next, and the values that it is given, are han
   expect(told.slice(3)).toEqual(["bookmark", "closed"]);
 });
 
-/** Waits until nobody holds it. */
+/** Waits until the object has been garbage collected. */
 async function collected(held: WeakRef<WeakKey>): Promise<void> {
   setFlagsFromString("--expose-gc");
   const collect = runInNewContext("gc") as () => void;
   const isHeld = (): boolean => {
     collect();
-    return held.deref() !== undefined; // an assertion about the object itself would hold it
+    return held.deref() !== undefined; // asserting on the object itself would keep it alive
   };
   while (isHeld()) await settled();
 }

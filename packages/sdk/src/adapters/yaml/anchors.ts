@@ -1,15 +1,18 @@
-/** What anchors name and how deep collections stand, both bounded: no small manifest is a huge or endless value. */
+/**
+ * Tracks anchors and nesting depth, and limits both so that aliases cannot expand a small manifest
+ * into a huge value.
+ */
 
 import { maxDepth } from "../limits.ts";
 import type { Cursor } from "./cursor.ts";
 import type { Node } from "./scalars.ts";
 
 export interface Anchor {
-  /** What it names; undefined while the reader is still inside it. */
+  /** The anchored node. Undefined while the reader is still inside it. */
   node: Node | undefined;
-  /** How much text it stands for, with what aliases in it stand for. */
+  /** The node's length in characters, with aliases expanded. */
   size: number;
-  /** How many collections stand inside one another in it. */
+  /** The nesting depth within the node. */
   height: number;
 }
 
@@ -18,7 +21,10 @@ const namePattern = /[&*]([\w-]+)(?=[ \t\n\0\u2028\u2029?:,\]}%@`])/y;
 export class Anchors {
   readonly #cursor: Cursor;
   readonly #named = new Map<string, Anchor>();
-  /** How much more text aliases may stand for: honest ones repeat parts of the body, a bomb's double with each line. */
+  /**
+   * The remaining budget for alias expansion, in characters. It stops "billion laughs" input, which
+   * doubles with each line.
+   */
   #allowance: number;
   #depth = 0;
   /** The greatest depth since the innermost open anchor began. */
@@ -29,24 +35,26 @@ export class Anchors {
     this.#allowance = 10 * cursor.text.length + 100_000;
   }
 
-  /** Forgets the names: they hold for one document. */
+  /** Forgets all anchors. They are scoped to one document. */
   clear(): void {
     this.#named.clear();
   }
 
-  /** Goes into a collection, or into one that an alias stands for. */
+  /** Enters a collection, either directly or through an alias. */
   enter(levels = 1, start: number = this.#cursor.at): void {
     this.#depth += levels;
     this.#deepest = Math.max(this.#deepest, this.#depth);
-    if (this.#depth > maxDepth)
-      this.#cursor.fail(`there are more than ${maxDepth} levels of nesting`, start);
+    if (this.#depth > maxDepth) this.#cursor.fail(`more than ${maxDepth} levels of nesting`, start);
   }
 
   leave(levels = 1): void {
     this.#depth -= levels;
   }
 
-  /** Takes the anchor here. Until it is closed, its size and height hold what they are counted from. */
+  /**
+   * Consumes an anchor. Until `close` is called, `size` and `height` hold baselines, not final
+   * values.
+   */
   open(): Anchor {
     const name = this.#takeName();
     const size = this.#allowance - this.#cursor.at;
@@ -64,23 +72,25 @@ export class Anchors {
     this.#deepest = Math.max(this.#deepest, deepestOutside);
   }
 
-  /** Takes the alias here, and returns what it stands for. */
+  /** Consumes an alias and returns the node that it refers to. */
   alias(): Node {
     const start = this.#cursor.at;
     const fail = (problem: string): never => this.#cursor.fail(problem, start);
     const anchor = this.#named.get(this.#takeName());
     if (anchor === undefined)
-      return fail("no anchor of this name stands before it; what is no alias stands in quotes");
-    if (anchor.node === undefined) return fail("this alias stands inside what it names");
+      return fail("unknown anchor; if this is not an alias, put it in quotes");
+    if (anchor.node === undefined)
+      return fail("an alias must not be inside the node that it refers to");
     this.enter(anchor.height, start);
     this.leave(anchor.height);
     this.#allowance -= anchor.size;
-    if (this.#allowance < 0) return fail("aliases stand for far more than the body holds");
+    if (this.#allowance < 0) return fail("aliases expand to far more than the size of the body");
     return anchor.node;
   }
 
   #takeName(): string {
-    const problem = "an anchor's name has letters, digits, - and _; other texts stand in quotes";
+    const problem =
+      "an anchor name may contain only letters, digits, - and _; if this is a string, put it in quotes";
     return this.#cursor.take(namePattern)?.[1] ?? this.#cursor.fail(problem);
   }
 }

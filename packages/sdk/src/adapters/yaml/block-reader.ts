@@ -1,108 +1,144 @@
-/** Reads lists and mappings that stand by their indentation. */
+/** Reads block collections: lists and mappings whose structure comes from indentation. */
 
 import type { ManifestValue } from "../manifest-value.ts";
+import type { Cursor } from "./cursor.ts";
 import { FlowReader } from "./flow-reader.ts";
 import { MappingBuilder } from "./mapping-builder.ts";
+import type { NodeBuilder } from "./node-builder.ts";
 import type { Node } from "./scalars.ts";
 
-export class BlockReader extends FlowReader {
+export class BlockReader {
+  readonly #cursor: Cursor;
+  readonly #nodes: NodeBuilder;
+  readonly #flow: FlowReader;
+
+  constructor(nodes: NodeBuilder) {
+    this.#cursor = nodes.cursor;
+    this.#nodes = nodes;
+    this.#flow = new FlowReader(nodes);
+  }
+
   /**
-   * The node that comes next, if it stands further right than `indent`, the column of the collection that it is in.
+   * Reads the next node if it is indented more than its parent. Otherwise returns an empty scalar.
    *
-   * @param isMember Whether it is a member of a mapping, whose list may stand as far left as its keys.
+   * @param indent The column of the parent collection.
+   * @param inMapping Whether the parent is a mapping. A list may then start in the keys' column.
    */
-  protected node(indent: number, isMember: boolean): Node {
-    const column = this.skip();
-    if (column > indent) return this.#nodeAt(column, indent, isMember);
+  readNode(indent: number, inMapping: boolean): Node {
+    const cursor = this.#cursor;
+    const column = cursor.skip();
+    if (column > indent) return this.#readIndentedNode(column, indent, inMapping);
     if (column < indent) return "";
-    if (isMember && this.isIndicator("-")) return this.#list(column, true);
-    return this.character === "|" || this.character === ">" ? this.leaf(indent) : "";
+    if (inMapping && cursor.isIndicator("-")) return this.#readList(column, true);
+    const isBlockScalar = cursor.character === "|" || cursor.character === ">";
+    return isBlockScalar ? this.#flow.readContent(indent) : "";
   }
 
-  #nodeAt(column: number, indent: number, isMember: boolean): Node {
-    const { at: start, lineStart: line, mayBegin } = this;
-    if (mayBegin && this.isIndicator("-")) return this.#list(column, false);
-    if (mayBegin && this.isIndicator("?")) return this.#mapping(column, start);
-    const properties = this.properties();
-    if (properties !== undefined && (this.skip() === -1 || this.lineStart !== line))
-      return this.withProperties(properties, this.node(indent, isMember));
-    const node = this.withProperties(properties, this.leaf(indent));
-    return mayBegin && this.#isKey(start, line) ? this.#mapping(column, start, node) : node;
+  #readIndentedNode(column: number, indent: number, inMapping: boolean): Node {
+    const cursor = this.#cursor;
+    const nodes = this.#nodes;
+    const { at: start, lineStart: line, mayBegin } = cursor;
+    if (mayBegin && cursor.isIndicator("-")) return this.#readList(column, false);
+    if (mayBegin && cursor.isIndicator("?")) return this.#readMapping(column, start);
+
+    const properties = nodes.readProperties();
+    // An anchor or tag at the end of a line applies to the whole node on the following lines.
+    if (properties !== undefined && (cursor.skip() === -1 || cursor.lineStart !== line)) {
+      return nodes.withProperties(properties, this.readNode(indent, inMapping));
+    }
+    const node = nodes.withProperties(properties, this.#flow.readContent(indent));
+    return mayBegin && this.#isKey(start, line) ? this.#readMapping(column, start, node) : node;
   }
 
-  /** Whether what began at `start` has a colon behind it, on its line. */
+  /** Whether the node that began at `start` is followed by a colon on the same line. */
   #isKey(start: number, line: number): boolean {
-    if (this.lineStart === line) this.skip();
-    if (this.lineStart !== line || !this.isIndicator(":")) return false;
-    this.checkKeyLength(start);
+    const cursor = this.#cursor;
+    if (cursor.lineStart === line) cursor.skip();
+    if (cursor.lineStart !== line || !cursor.isIndicator(":")) return false;
+    this.#nodes.checkKeyLength(start);
     return true;
   }
 
-  #list(column: number, isMember: boolean): Node {
-    this.anchors.enter();
+  #readList(column: number, alignedWithKeys: boolean): Node {
+    const cursor = this.#cursor;
+    const nodes = this.#nodes;
+    nodes.anchors.enter();
     const items: ManifestValue[] = [];
     let next: number;
     do {
-      items.push(this.value(this.#behindIndicator(column, false, true)));
+      items.push(nodes.value(this.#readAfterIndicator(column, false, true)));
       next = this.#nextLine();
-    } while (next === column && this.isIndicator("-"));
-    if (next > column || (next === column && !isMember))
-      this.fail("the next - of the list must stand here: look at the indentation");
-    this.anchors.leave();
+    } while (next === column && cursor.isIndicator("-"));
+    if (next > column || (next === column && !alignedWithKeys)) {
+      cursor.fail("expected the next list item (-): check the indentation");
+    }
+    nodes.anchors.leave();
     return items;
   }
 
-  /** @param firstKey The key that began at `firstStart`, if it is read already: its colon is next. */
-  #mapping(column: number, firstStart: number, firstKey?: Node): Node {
-    this.anchors.enter();
+  /** @param firstKey The first key, if the caller has already read it. The cursor is then at its colon. */
+  #readMapping(column: number, firstStart: number, firstKey?: Node): Node {
+    const cursor = this.#cursor;
+    const nodes = this.#nodes;
+    nodes.anchors.enter();
     const mapping = new MappingBuilder();
     let key = firstKey;
     let start = firstStart;
     let next = column;
     do {
-      const isExplicit = key === undefined && this.isIndicator("?");
+      const isExplicit = key === undefined && cursor.isIndicator("?");
       if (isExplicit) {
-        key = this.#behindIndicator(column, true, true);
+        key = this.#readAfterIndicator(column, true, true);
         next = this.#nextLine();
       }
-      key ??= this.#key(column);
+      key ??= this.#readKey(column);
       let value: ManifestValue = null;
-      if (!isExplicit || (next === column && this.isIndicator(":"))) {
-        value = this.value(this.#behindIndicator(column, true, isExplicit));
+      if (!isExplicit || (next === column && cursor.isIndicator(":"))) {
+        value = nodes.value(this.#readAfterIndicator(column, true, isExplicit));
         next = this.#nextLine();
       }
-      this.put(mapping, key, value, start);
+      nodes.put(mapping, key, value, start);
       key = undefined;
-      start = this.at;
+      start = cursor.at;
     } while (next === column);
-    if (next > column) this.fail("this belongs to nothing: look at the indentation");
-    this.anchors.leave();
+    if (next > column) cursor.fail("unexpected content: check the indentation");
+    nodes.anchors.leave();
     return mapping.members;
   }
 
-  #key(column: number): Node {
-    const { at: start, lineStart: line } = this;
-    const key = this.withProperties(this.properties(), this.leaf(column));
-    if (!this.#isKey(start, line))
-      this.fail("a key and a colon must stand here; a text of several lines is indented", start);
+  #readKey(column: number): Node {
+    const { at: start, lineStart: line } = this.#cursor;
+    const properties = this.#nodes.readProperties();
+    const key = this.#nodes.withProperties(properties, this.#flow.readContent(column));
+    if (!this.#isKey(start, line)) {
+      this.#cursor.fail(
+        "expected a key and a colon; to continue a string, indent this line",
+        start,
+      );
+    }
     return key;
   }
 
-  /** @param mayBegin Whether a list or a mapping may begin on the indicator's line. */
-  #behindIndicator(column: number, isMember: boolean, mayBegin: boolean): Node {
-    this.at++;
-    this.mayBegin = mayBegin;
-    return this.node(column, isMember);
+  /**
+   * Consumes a `-`, `?` or `:` and reads the node after it.
+   *
+   * @param mayBegin Whether a block collection may start on the indicator's line.
+   */
+  #readAfterIndicator(column: number, inMapping: boolean, mayBegin: boolean): Node {
+    this.#cursor.at++;
+    this.#cursor.mayBegin = mayBegin;
+    return this.readNode(column, inMapping);
   }
 
-  /** Goes to what follows a node, which stands on a line of its own. */
+  /** Advances to the next token, which must start a line, and returns its column. */
   #nextLine(): number {
-    const column = this.skip();
-    if (column === -1 || this.mayBegin) return column;
-    return this.fail(
-      this.isIndicator(":")
-        ? "a value with a colon and a blank in it stands in quotes"
-        : "there is something behind the value; put all of it in quotes",
+    const cursor = this.#cursor;
+    const column = cursor.skip();
+    if (column === -1 || cursor.mayBegin) return column;
+    return cursor.fail(
+      cursor.isIndicator(":")
+        ? "a value that contains a colon and a space must be in quotes"
+        : "unexpected text after the value; put the whole value in quotes",
     );
   }
 }

@@ -1,18 +1,22 @@
-/** Reads the texts behind `|`, whose lines stay as they are, and `>`, whose lines are joined. */
+/** Reads block scalars: literal (`|`) and folded (`>`). */
 
 import { type Cursor, isBlank, isBreak, lineEnd, tabIndents } from "./cursor.ts";
 
-/** An indentation and how to end, in either order, then nothing but a comment. */
+/**
+ * The header: optional indentation and chomping indicators in either order, then only a comment.
+ */
 const headerPattern = /[|>](?:([-+])([1-9])?|([1-9])([-+])?)?[ \t]*(?=[#\n\0\u2028\u2029])/y;
 
-/** The text behind the `|` or `>` here, whose lines stand further right than `indent`. */
+/** Reads the block scalar at the cursor. Its lines must be indented more than `indent`. */
 export function blockText(cursor: Cursor, indent: number): string {
   const { text } = cursor;
   const isFolded = cursor.character === ">";
   const header = cursor.take(headerPattern);
   if (header === null)
-    cursor.fail("behind | and > stand a digit, + or - and a comment only; put a text in quotes");
-  const ending = header[1] ?? header[4];
+    cursor.fail(
+      "| and > may be followed only by a digit, + or -, and a comment; if this is a string, put it in quotes",
+    );
+  const chomping = header[1] ?? header[4];
   const digit = header[2] ?? header[3];
   cursor.at = lineEnd(text, cursor.at);
   takeBreak(cursor);
@@ -36,11 +40,11 @@ export function blockText(cursor: Cursor, indent: number): string {
     breaks = blankLines(cursor, width);
   }
   cursor.mayBegin = true;
-  if (ending === "-") return result;
-  return ending === "+" ? result + lastBreak + breaks : result + lastBreak;
+  if (chomping === "-") return result;
+  return chomping === "+" ? result + lastBreak + breaks : result + lastBreak;
 }
 
-/** Goes over a line break, if one stands here, and returns it. */
+/** Consumes and returns a line break, or returns an empty string if there is none. */
 function takeBreak(cursor: Cursor): string {
   const found = cursor.character;
   if (!isBreak(found)) return "";
@@ -48,7 +52,9 @@ function takeBreak(cursor: Cursor): string {
   return found;
 }
 
-/** How far right the lines begin: as far as the first one that is not blank, or a longer one before it. */
+/**
+ * Detects the indentation: that of the first non-blank line, or of a longer blank line before it.
+ */
 function findWidth(cursor: Cursor, indent: number): number {
   let width = Math.max(indent + 1, 1);
   let lineStart = cursor.at;
@@ -61,7 +67,9 @@ function findWidth(cursor: Cursor, indent: number): number {
   }
 }
 
-/** Goes over blank lines, and over the indentation of the next one; returns the line breaks. */
+/**
+ * Skips blank lines and the indentation of the next line. Returns the line breaks that it skipped.
+ */
 function blankLines(cursor: Cursor, width: number): string {
   let breaks = "";
   for (;;) {

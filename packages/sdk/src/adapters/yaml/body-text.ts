@@ -1,12 +1,15 @@
-/** The text of a YAML body: UTF-8 or UTF-16, with line feeds for line breaks. */
+/** Decodes a YAML body (UTF-8 or UTF-16) and normalizes its line breaks. */
 
 import { invalidAt, unmarkedText } from "../manifest-text.ts";
 
-/** Everything but what YAML allows as it is; surrogates come in pairs, since the decoders see to it. */
+/**
+ * Matches characters that YAML does not allow unescaped. The decoder has already rejected lone
+ * surrogates.
+ */
 const notAllowed = /[^\t\n\x20-\x7e\xa0-\ufffd]/;
 const otherBreaks = /\r\n?|\x85/g;
 
-/** @throws BackendError `invalid_manifest` for bytes that are no text, and for control characters. */
+/** @throws BackendError `invalid_manifest` for an invalid encoding or a control character. */
 export function bodyText(body: Uint8Array): string {
   const text = unmarkedText(body);
   if (text.charCodeAt(0) === 0xfeff)
@@ -16,6 +19,6 @@ export function bodyText(body: Uint8Array): string {
   const offset = plain.search(notAllowed);
   if (offset === -1) return plain;
   const code = plain.charCodeAt(offset).toString(16).toUpperCase().padStart(4, "0");
-  const problem = `the character U+${code} cannot stand in YAML as it is; write it as an escape in double quotes`;
+  const problem = `the character U+${code} is not allowed in YAML; write it as an escape in double quotes`;
   throw invalidAt(plain, offset, problem);
 }

@@ -1,30 +1,41 @@
-/** A place in the text of a body: what stands there, and the way to what comes next. */
+/** The YAML scanner's position, with methods to inspect and skip characters. */
 
 import { invalidAt } from "../manifest-text.ts";
 
-/** U+2028 and U+2029 break lines too; the other breaks have become line feeds by then. */
+/**
+ * YAML 1.1 also treats U+2028 and U+2029 as line breaks. `bodyText` has normalized the other breaks
+ * to line feeds.
+ */
 export const isBreak = (character: string): boolean =>
   character === "\n" || character === "\u2028" || character === "\u2029";
 
 export const isBlank = (character: string): boolean => character === " " || character === "\t";
 
-/** Whether it stands behind an indicator such as `-` or `:`. */
+/**
+ * Whether this character makes a preceding `-`, `?` or `:` an indicator rather than part of a
+ * string.
+ */
 export const endsIndicator = (character: string): boolean =>
   isBlank(character) || isBreak(character) || character === "\0";
 
 export class Cursor {
-  /** With U+0000 behind it, which stands in no body. */
+  /**
+   * The source, followed by U+0000 as an end marker. A valid body never contains that character.
+   */
   readonly text: string;
   at = 0;
-  /** Where the line begins that {@link Cursor.at} is in. */
+  /** The offset of the start of the current line. */
   lineStart = 0;
-  /** Whether a list or a mapping may begin here: at a line's begin, and behind the `-` or `?` of another one. */
+  /**
+   * Whether a block collection may start here: at the start of a line, or after a `-` or `?`
+   * indicator.
+   */
   mayBegin = true;
-  /** Where the brackets and braces stand that are open: between them, lines and columns do not matter. */
+  /** The offsets of the open brackets and braces. Indentation does not matter inside them. */
   readonly openBrackets: number[] = [];
 
   constructor(text: string) {
-    // Not by `+`: the engine would keep the two parts, and look for the right one at each character.
+    // `join` builds a flat string. `+` would build a rope, which is slower to index.
     this.text = [text, "\0"].join("");
   }
 
@@ -40,12 +51,12 @@ export class Cursor {
     return this.openBrackets.length > 0;
   }
 
-  /** Whether this character stands here as an indicator: with a blank or a line's end behind it. */
+  /** Whether the cursor is at this character, followed by white space or the end of the line. */
   isIndicator(character: string): boolean {
     return this.character === character && endsIndicator(this.text.charAt(this.at + 1));
   }
 
-  /** Whether a line begins here that begins or ends a document. */
+  /** Whether the cursor is at a `---` or `...` document marker. */
   isDocumentMark(): boolean {
     const { text, at } = this;
     if (at !== this.lineStart) return false;
@@ -53,7 +64,10 @@ export class Cursor {
     return endsIndicator(text.charAt(at + 3));
   }
 
-  /** Goes over blanks, comments and line ends. Returns the column of what comes, -1 at the document's end. */
+  /**
+   * Skips white space and comments. Returns the column of the next token, or -1 at the end of the
+   * document.
+   */
   skip(): number {
     const { text } = this;
     let { at } = this;
@@ -71,7 +85,7 @@ export class Cursor {
     return this.character === "\0" || this.isDocumentMark() ? -1 : this.column;
   }
 
-  /** Takes what a sticky pattern finds here, and goes behind it. */
+  /** Consumes and returns the match of a sticky pattern. */
   take(pattern: RegExp): RegExpExecArray | null {
     pattern.lastIndex = this.at;
     const found = pattern.exec(this.text);
@@ -83,17 +97,19 @@ export class Cursor {
   fail(problem: string, offset: number = this.at): never {
     const { text } = this;
     const line = text.slice(text.lastIndexOf("\n", offset - 1) + 1, lineEnd(text, offset));
-    const template = line.includes("{{") ? "; is {{ … }} a template that was not rendered?" : "";
+    const template = line.includes("{{")
+      ? "; this line may contain an unrendered {{ … }} template"
+      : "";
     const mark = line.startsWith("\ufeff") ? "; the line begins with a byte order mark" : "";
     throw invalidAt(text, offset, problem + template + mark);
   }
 }
 
-export const tabIndents = "a tab cannot stand for indentation: use spaces";
+export const tabIndents = "tabs are not allowed in indentation: use spaces";
 
 const lineEndPattern = /[\n\0\u2028\u2029]/g;
 
-/** Where the line ends that has the place `from` in it. */
+/** Returns the offset of the end of the line that contains `from`. */
 export function lineEnd(text: string, from: number): number {
   lineEndPattern.lastIndex = from;
   lineEndPattern.test(text);

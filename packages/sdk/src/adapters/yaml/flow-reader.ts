@@ -1,114 +1,138 @@
-/** Reads what may stand between brackets: texts, aliases, and lists and mappings in brackets of their own. */
+/** Reads scalars, aliases and flow collections (lists in brackets and mappings in braces). */
 
 import type { ManifestValue } from "../manifest-value.ts";
 import { blockText } from "./block-text.ts";
-import { endsIndicator, tabIndents } from "./cursor.ts";
+import { type Cursor, endsIndicator, tabIndents } from "./cursor.ts";
 import { plainText, quotedText } from "./flow-text.ts";
 import { MappingBuilder } from "./mapping-builder.ts";
-import { NodeReader } from "./node-reader.ts";
-import { CertainText, type Node } from "./scalars.ts";
+import type { NodeBuilder } from "./node-builder.ts";
+import { ExplicitString, type Node } from "./scalars.ts";
 
-/** What is done with a member: a node, and the value behind its colon if it has one. */
+/** Receives one member of a flow collection: a node, and the value after its colon if it has one. */
 type AddMember = (node: Node, value: ManifestValue | undefined, start: number) => void;
 
-/** 1 for the characters that begin no text without quotes, or only before some others. */
+/** A lookup table: 1 for characters that cannot, or cannot always, start a plain scalar. */
 const indicators = new Uint8Array(128);
 for (const character of "\t\0\n,[]{}#&*!|>'\"%@`-?:") indicators[character.charCodeAt(0)] = 1;
 
-export class FlowReader extends NodeReader {
-  /** Reads a node without what may stand before it. */
-  protected leaf(indent: number): Node {
-    switch (this.character) {
+export class FlowReader {
+  readonly #cursor: Cursor;
+  readonly #nodes: NodeBuilder;
+
+  constructor(nodes: NodeBuilder) {
+    this.#cursor = nodes.cursor;
+    this.#nodes = nodes;
+  }
+
+  /** Reads a scalar, an alias or a flow collection. The caller has already read any anchor or tag. */
+  readContent(indent: number): Node {
+    const cursor = this.#cursor;
+    switch (cursor.character) {
       case '"':
       case "'":
-        return new CertainText(quotedText(this));
+        return new ExplicitString(quotedText(cursor));
       case "*":
-        this.mayBegin = false;
-        this.aliased = this.anchors.alias();
-        return this.aliased;
+        return this.#nodes.readAlias();
       case "[":
-        return this.#list(indent);
+        return this.#readList(indent);
       case "{":
-        return this.#mapping(indent);
+        return this.#readMapping(indent);
       case "|":
       case ">":
-        if (!this.isInFlow) return new CertainText(blockText(this, indent));
+        if (!cursor.isInFlow) return new ExplicitString(blockText(cursor, indent));
     }
-    this.#checkPlain();
-    this.plainStart = this.at;
-    return plainText(this, indent);
+    this.#checkPlainStart();
+    this.#nodes.plainStart = cursor.at;
+    return plainText(cursor, indent);
   }
 
-  #checkPlain(): void {
-    if (indicators[this.text.charCodeAt(this.at)] !== 1) return;
-    const { character } = this;
-    if (character === "\t") this.fail(tabIndents);
-    if (!"-?:".includes(character)) this.fail("no text without quotes begins with this character");
-    const isIndicator = endsIndicator(this.text.charAt(this.at + 1));
-    if (isIndicator || (character !== "-" && this.isInFlow))
-      this.fail("no list, key or value can begin here; a text that begins so stands in quotes");
+  #checkPlainStart(): void {
+    const cursor = this.#cursor;
+    if (indicators[cursor.text.charCodeAt(cursor.at)] !== 1) return;
+    const { character } = cursor;
+    if (character === "\t") cursor.fail(tabIndents);
+    if (!"-?:".includes(character)) {
+      cursor.fail("a string that starts with this character must be in quotes");
+    }
+    const isIndicator = endsIndicator(cursor.text.charAt(cursor.at + 1));
+    if (isIndicator || (character !== "-" && cursor.isInFlow)) {
+      cursor.fail(
+        "a list item, key or value cannot start here; if this is a string, put it in quotes",
+      );
+    }
   }
 
-  /** A list, in which a member with a colon is a mapping of its own. */
-  #list(indent: number): Node {
+  /** Reads a flow list. A `key: value` member becomes a mapping with one entry. */
+  #readList(indent: number): Node {
     const items: ManifestValue[] = [];
     this.#readMembers("]", indent, (node, value, start) => {
       if (value === undefined) {
-        items.push(this.value(node));
+        items.push(this.#nodes.value(node));
       } else {
         const pair = new MappingBuilder();
-        this.put(pair, node, value, start);
+        this.#nodes.put(pair, node, value, start);
         items.push(pair.members);
       }
     });
     return items;
   }
 
-  #mapping(indent: number): Node {
+  #readMapping(indent: number): Node {
     const mapping = new MappingBuilder();
-    this.#readMembers("}", indent, (key, value = null, start) =>
-      this.put(mapping, key, value, start),
-    );
+    this.#readMembers("}", indent, (key, value, start) => {
+      this.#nodes.put(mapping, key, value ?? null, start);
+    });
     return mapping.members;
   }
 
-  #readMembers(closing: string, indent: number, add: AddMember): void {
-    this.anchors.enter();
-    this.openBrackets.push(this.at++);
-    this.mayBegin = false;
-    while (this.#skip() !== closing) {
-      const { at: start, lineStart: line } = this;
-      const isExplicit = this.character === "?";
-      if (isExplicit) this.at++;
-      const node = this.#node(indent, isExplicit);
-      let value: ManifestValue | undefined = isExplicit ? null : undefined;
-      if (this.#skip() === ":" && (isExplicit || this.lineStart === line)) {
-        if (!isExplicit) this.checkKeyLength(start);
-        this.at++;
-        const levels = closing === "]" ? 1 : 0; // In a list, the pair is a mapping of its own.
-        this.anchors.enter(levels);
-        value = this.value(this.#node(indent, true));
-        this.anchors.leave(levels);
-      }
-      add(node, value, start);
-      if (this.#skip() === closing) break;
-      if (this.character !== ",") this.fail(`a comma or ${closing} must stand here`);
-      this.at++;
+  #readMembers(closing: "]" | "}", indent: number, add: AddMember): void {
+    const cursor = this.#cursor;
+    this.#nodes.anchors.enter();
+    cursor.openBrackets.push(cursor.at);
+    cursor.at++;
+    cursor.mayBegin = false;
+    while (this.#peek() !== closing) {
+      this.#readMember(closing, indent, add);
+      if (this.#peek() === closing) break;
+      if (cursor.character !== ",") cursor.fail(`expected a comma or ${closing}`);
+      cursor.at++;
     }
-    this.at++;
-    this.openBrackets.pop();
-    this.anchors.leave();
+    cursor.at++;
+    cursor.openBrackets.pop();
+    this.#nodes.anchors.leave();
   }
 
-  #node(indent: number, mayBeEmpty: boolean): Node {
-    this.#skip();
-    const properties = this.properties();
-    const isEmpty = (mayBeEmpty || properties !== undefined) && ",:]}".includes(this.#skip());
-    return this.withProperties(properties, isEmpty ? "" : this.leaf(indent));
+  #readMember(closing: "]" | "}", indent: number, add: AddMember): void {
+    const cursor = this.#cursor;
+    const nodes = this.#nodes;
+    const { at: start, lineStart: line } = cursor;
+    const isExplicit = cursor.character === "?";
+    if (isExplicit) cursor.at++;
+    const node = this.#readNode(indent, isExplicit);
+    let value: ManifestValue | undefined = isExplicit ? null : undefined;
+    if (this.#peek() === ":" && (isExplicit || cursor.lineStart === line)) {
+      if (!isExplicit) nodes.checkKeyLength(start);
+      cursor.at++;
+      // In a list, the pair is a mapping of its own, which adds a nesting level.
+      const levels = closing === "]" ? 1 : 0;
+      nodes.anchors.enter(levels);
+      value = nodes.value(this.#readNode(indent, true));
+      nodes.anchors.leave(levels);
+    }
+    add(node, value, start);
   }
 
-  #skip(): string {
-    if (this.skip() === -1) this.fail("this is not closed", this.openBrackets.at(-1));
-    return this.character;
+  #readNode(indent: number, mayBeEmpty: boolean): Node {
+    this.#peek();
+    const properties = this.#nodes.readProperties();
+    const isEmpty = (mayBeEmpty || properties !== undefined) && ",:]}".includes(this.#peek());
+    return this.#nodes.withProperties(properties, isEmpty ? "" : this.readContent(indent));
+  }
+
+  /** Skips white space and comments, and returns the next character without consuming it. */
+  #peek(): string {
+    const cursor = this.#cursor;
+    if (cursor.skip() === -1) cursor.fail("this bracket is not closed", cursor.openBrackets.at(-1));
+    return cursor.character;
   }
 }

@@ -1,30 +1,30 @@
-/** Reads texts with and without quotes, whose line breaks count as blanks. */
+/** Reads plain and quoted scalars, folding their line breaks. */
 
 import { type Cursor, endsIndicator, isBlank, isBreak, tabIndents } from "./cursor.ts";
 import { escapedCharacter } from "./escapes.ts";
 
-/** 1 for the characters that may end a text without quotes. */
+/** A lookup table: 1 for characters that can end a plain scalar. */
 const mayEnd = new Uint8Array(128);
 for (const character of " \t\n\0:#,?[]{}") mayEnd[character.charCodeAt(0)] = 1;
 
-/** A text without quotes; what follows on other lines stands further right than `indent`. */
+/** Reads a plain (unquoted) scalar. Continuation lines must be indented more than `indent`. */
 export function plainText(cursor: Cursor, indent: number): string {
   const { isInFlow } = cursor;
   let result = "";
-  let joint = "";
+  let separator = "";
   for (;;) {
     const line = plainLine(cursor, isInFlow);
     if (line === "") return result;
-    result = result === "" ? line : result + joint + line;
+    result = result === "" ? line : result + separator + line;
     cursor.mayBegin = false;
     if (!isBreak(cursor.character)) return result;
-    joint = lineJoint(cursor, indent);
+    separator = foldLineBreak(cursor, indent);
     cursor.mayBegin = !isInFlow;
     if ((!isInFlow && cursor.column <= indent) || cursor.isDocumentMark()) return result;
   }
 }
 
-/** Goes to where a text without quotes ends on this line; returns it without the blanks at its end. */
+/** Reads the part of a plain scalar on the current line, without trailing white space. */
 function plainLine(cursor: Cursor, isInFlow: boolean): string {
   const { text, at: start } = cursor;
   let end = start;
@@ -48,7 +48,7 @@ function plainLine(cursor: Cursor, isInFlow: boolean): string {
 const singleQuoteStop = /['\n\0\u2028\u2029]/g;
 const doubleQuoteStop = /["\\\n\0\u2028\u2029]/g;
 
-/** A text in the quotes that stand here. */
+/** Reads the single- or double-quoted scalar at the cursor. */
 export function quotedText(cursor: Cursor): string {
   const { text, at: start, character: quote } = cursor;
   const stop = quote === "'" ? singleQuoteStop : doubleQuoteStop;
@@ -56,7 +56,7 @@ export function quotedText(cursor: Cursor): string {
   cursor.mayBegin = false;
   cursor.at++;
   for (;;) {
-    if (cursor.isDocumentMark()) cursor.fail("a document begins or ends here, within quotes");
+    if (cursor.isDocumentMark()) cursor.fail("a document marker is not allowed inside quotes");
     const from = cursor.at;
     stop.lastIndex = from;
     stop.test(text);
@@ -66,7 +66,7 @@ export function quotedText(cursor: Cursor): string {
     if (isBreak(found)) {
       let end = cursor.at;
       while (end > from && isBlank(text.charAt(end - 1))) end--;
-      result += text.slice(from, end) + lineJoint(cursor, -1);
+      result += text.slice(from, end) + foldLineBreak(cursor, -1);
       continue;
     }
     result += text.slice(from, cursor.at);
@@ -85,8 +85,8 @@ export function quotedText(cursor: Cursor): string {
   }
 }
 
-/** Goes from a line's end to what comes next, and returns what joins the two lines. */
-function lineJoint(cursor: Cursor, indent: number): string {
+/** Consumes a line break and any blank lines. Returns the text that they fold into. */
+function foldLineBreak(cursor: Cursor, indent: number): string {
   const first = cursor.character;
   cursor.at++;
   const more = blankLines(cursor, indent);
@@ -94,7 +94,10 @@ function lineJoint(cursor: Cursor, indent: number): string {
   return more === "" ? " " : more;
 }
 
-/** Goes over blank lines and blanks; returns the line breaks. No tab may stand up to the column `indent`. */
+/**
+ * Skips blank lines and leading white space, and returns the line breaks. Rejects tabs up to column
+ * `indent`.
+ */
 function blankLines(cursor: Cursor, indent: number): string {
   const { text } = cursor;
   let breaks = "";

@@ -4,32 +4,41 @@ import { BackendError } from "../../contract/index.ts";
 import type { ManifestValue } from "../manifest-value.ts";
 import { bodyText } from "./body-text.ts";
 import { DocumentReader } from "./document-reader.ts";
+import { NodeBuilder } from "./node-builder.ts";
 
 /**
- * The value of a YAML document, as Kubernetes reads it.
+ * Parses one YAML document as Kubernetes does.
  *
- * @throws BackendError `invalid_manifest` for a body that is not one document; `unsupported_format` for infinity and NaN,
- * which no other format can say.
+ * @throws BackendError `invalid_manifest` if the body is not exactly one valid document;
+ * `unsupported_format` if it contains infinity or NaN, which other formats cannot represent.
  */
 export function readYaml(body: Uint8Array): ManifestValue {
-  const { value, notFinite } = readYamlDocument(body);
-  if (notFinite !== undefined) throw notFinite;
+  const nodes = new NodeBuilder(bodyText(body));
+  const value = readSingleDocument(nodes);
+  if (nodes.notFinite !== undefined) throw nodes.notFinite;
   return value;
 }
 
-/** The same with infinity and NaN in it, and the error for who cannot take them. */
-export function readYamlDocument(
-  body: Uint8Array,
-  Reader: typeof DocumentReader = DocumentReader,
-): { readonly value: ManifestValue; readonly notFinite: BackendError | undefined } {
-  const reader = new Reader(bodyText(body));
+/** Like `readYaml`, but allows infinity and NaN. Use it when the value will not be translated. */
+export function readYamlAllowingNonFinite(body: Uint8Array): ManifestValue {
+  return readSingleDocument(new NodeBuilder(bodyText(body)));
+}
+
+/** Reads the only non-empty document of a source. Returns null if all documents are empty. */
+export function readSingleDocument(nodes: NodeBuilder): ManifestValue {
+  const reader = new DocumentReader(nodes);
   const documents: ManifestValue[] = [];
   for (let next = reader.next(); next !== undefined; next = reader.next()) documents.push(next);
-  // What `helm template` prints has documents that are empty but for a comment.
-  const [value = null, ...others] = documents.filter((document) => document !== null);
-  if (documents.length > 0 && others.length === 0) return { value, notFinite: reader.notFinite };
-  const found = documents.length === 0 ? "no YAML document" : `${1 + others.length} YAML documents`;
-  const hint = others.length === 0 ? "" : ": readManifests takes them apart";
-  const problem = `the body holds ${found}; a manifest is exactly one${hint}`;
-  throw new BackendError("invalid_manifest", problem);
+  if (documents.length === 0) {
+    throw new BackendError("invalid_manifest", "the body contains no YAML document");
+  }
+  // `helm template` prints documents that contain only a comment.
+  const nonEmpty = documents.filter((document) => document !== null);
+  if (nonEmpty.length > 1) {
+    throw new BackendError(
+      "invalid_manifest",
+      `the body contains ${nonEmpty.length} YAML documents: split it with readManifests and apply each one`,
+    );
+  }
+  return nonEmpty[0] ?? null;
 }

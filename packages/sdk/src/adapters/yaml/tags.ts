@@ -1,13 +1,13 @@
-/** Tags: their names, the directives that change them, and what they make of a text. */
+/** YAML tags, the directives that declare their handles, and their effect on scalars. */
 
 import type { Cursor } from "./cursor.ts";
-import { CertainText, type Node, numberOf, plainValue } from "./scalars.ts";
+import { ExplicitString, type Node, numberOf, plainValue } from "./scalars.ts";
 
 const yaml = "tag:yaml.org,2002:";
 
 const nameCharacters = String.raw`[\w\-;/?:@&=+$,.!~*'()[\]%]`;
 
-/** `!<whole name>`, or a handle (`!`, `!!`, `!e!`) and what is behind it. */
+/** A verbatim tag (`!<name>`), or a handle (`!`, `!!`, `!e!`) followed by a suffix. */
 const tagPattern = new RegExp(
   String.raw`!(?:<(${nameCharacters}+)>|((?:[\w-]*!)?)(${nameCharacters}*))(?=[ \t\n\0\u2028\u2029])`,
   "y",
@@ -18,43 +18,48 @@ const directivePattern = new RegExp(
   "y",
 );
 
-/** The handles of one document, and what they stand for. */
+/** The tag handles of one document and their prefixes. */
 export class TagHandles {
   readonly #prefixes = new Map<string, string>();
   #hasVersion = false;
 
-  /** Takes the directive that stands here. */
+  /** Consumes a `%YAML` or `%TAG` directive. */
   declare(cursor: Cursor): void {
     const start = cursor.at;
     const [, version, handle = "", prefix = ""] = cursor.take(directivePattern) ?? [];
-    const isTaken =
+    const isAccepted =
       version === undefined
         ? prefix !== "" && !this.#prefixes.has(handle)
         : version === "1.1" && !this.#hasVersion;
-    if (!isTaken)
-      cursor.fail("Kubernetes does not take this directive; YAML 1.1 needs none", start);
+    if (!isAccepted) cursor.fail("Kubernetes does not accept this directive: remove it", start);
     if (version === undefined) this.#prefixes.set(handle, prefix);
     else this.#hasVersion = true;
   }
 
-  /** Takes the tag that stands here, and returns its whole name. */
+  /** Consumes a tag and returns its full name. */
   take(cursor: Cursor): string {
     const start = cursor.at;
-    const [tag, whole, handle = "", suffix = ""] = cursor.take(tagPattern) ?? [];
+    const [tag, verbatim, handle = "", suffix = ""] = cursor.take(tagPattern) ?? [];
     const prefix = this.#prefixes.get(handle) ?? defaultPrefixes.get(handle);
-    const isWhole = handle === "" || suffix !== "";
-    if (tag === undefined || prefix === undefined || !isWhole || brokenEscape.test(tag))
-      cursor.fail("this is no tag; a text that begins with ! stands in quotes", start);
-    return whole ?? prefix + suffix;
+    const isComplete = handle === "" || suffix !== "";
+    if (tag === undefined || prefix === undefined || !isComplete || brokenEscape.test(tag))
+      cursor.fail("invalid tag; a string that starts with ! must be in quotes", start);
+    return verbatim ?? prefix + suffix;
   }
 }
 
-const defaultPrefixes = new Map<string, string>().set("", "!").set("!", yaml);
+const defaultPrefixes: ReadonlyMap<string, string> = new Map([
+  ["", "!"],
+  ["!", yaml],
+]);
 
 const timestamp =
   /^\d{4}-\d{1,2}-\d{1,2}(?:(?:[Tt]| +)\d{1,2}:\d{1,2}:\d{1,2}(?:\.\d+)?(?:Z|[-+]\d{2}:\d{2})?)?$/;
 
-/** What a text is by its tag; undefined where it cannot have the tag. Tags that are not YAML's own make a text of anything. */
+/**
+ * Applies a tag to a scalar. Returns undefined if they do not match. Custom tags make any scalar a
+ * string.
+ */
 export function withTag(tag: string, text: string): Node | undefined {
   switch (tag) {
     case `${yaml}null`:
@@ -65,29 +70,29 @@ export function withTag(tag: string, text: string): Node | undefined {
       return typeof numberOf(text) === "string" ? text : undefined;
     case `${yaml}float`: {
       const number = numberOf(text);
-      // With a point, an integer is a float.
+      // Append a dot so that the integer is typed as a float.
       if (typeof number === "string") return `${number}.`;
       return number === undefined ? undefined : text;
     }
     case `${yaml}timestamp`:
-      return timestamp.test(text) ? new CertainText(text) : undefined;
+      return timestamp.test(text) ? new ExplicitString(text) : undefined;
     case `${yaml}binary`:
       return binaryText(text.replaceAll("\n", ""));
     case `${yaml}merge`:
     case "!":
-      return text === "<<" ? text : new CertainText(text);
+      return text === "<<" ? text : new ExplicitString(text);
     default:
-      return new CertainText(text);
+      return new ExplicitString(text);
   }
 }
 
-/** Binary data that is UTF-8; any other has no place in JSON. */
-function binaryText(base64: string): CertainText | undefined {
+/** Decodes `!!binary` data. It must be UTF-8, because JSON cannot hold other bytes. */
+function binaryText(base64: string): ExplicitString | undefined {
   if (!/^[A-Za-z0-9+/]*={0,2}$/.test(base64) || base64.length % 4 !== 0) return undefined;
   const bytes = Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
   try {
     const decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
-    return new CertainText(decoder.decode(bytes));
+    return new ExplicitString(decoder.decode(bytes));
   } catch {
     return undefined;
   }

@@ -1,22 +1,23 @@
-/** How a string stands in YAML so that readers of YAML 1.1 and 1.2 both take it for that string. */
+/** Chooses how to write a string so that YAML 1.1 and 1.2 readers both read it back unchanged. */
 
 import { checkText } from "../translation-text.ts";
 
-/** A string on one line: plain where nobody can misread it, else in quotes. */
+/** Formats a string on one line, in quotes unless it is unambiguous without them. */
 export function inlineText(text: string): string {
   return isPlain(checkText(text)) ? text : quoted(text);
 }
 
 /**
- * A string as a literal block with its header and a line break at the end, its lines indented by
- * `indent + 2` where `indent` is the column of the key or dash before it; undefined for strings that
- * are one line or have characters that a block cannot hold.
+ * Formats a string as a literal block, including its header and final line break. Returns undefined
+ * if the string has one line or contains characters that a block cannot hold.
+ *
+ * @param indent The column of the key or dash before the block. Its lines are indented by two more.
  */
 export function literalText(text: string, indent: number): string | undefined {
   if (!text.includes("\n") || unprintable.test(checkText(text)) || endsInBlankLine(text)) {
     return undefined;
   }
-  // Leading spaces or lines would be taken for indentation.
+  // Without an explicit indicator, leading white space would be read as indentation.
   const indentation = /^[ \t\n]/.test(text) ? "2" : "";
   const chomping = !text.endsWith("\n") ? "-" : text.endsWith("\n\n") ? "+" : "";
   const padding = " ".repeat(indent + 2);
@@ -24,10 +25,13 @@ export function literalText(text: string, indent: number): string | undefined {
   return `|${indentation}${chomping}\n${lines}${chomping === "-" ? "\n" : ""}`;
 }
 
-/** Control characters but tab and line feed, what YAML 1.1 takes for line breaks, marks, non-characters. */
+/**
+ * Control characters other than tab and line feed, YAML 1.1's extra line breaks, the byte order
+ * mark and non-characters.
+ */
 const unprintable = /[^\P{Cc}\t\n]|[\u2028\u2029\ufeff\ufffe\uffff]/u;
 
-/** Whether the last line that is not empty has nothing but white space, which chomping would eat. */
+/** Whether the last non-empty line is only white space, which chomping would remove. */
 function endsInBlankLine(text: string): boolean {
   let end = text.length;
   while (text[end - 1] === "\n") end--;
@@ -35,10 +39,13 @@ function endsInBlankLine(text: string): boolean {
   return text.slice(start, end).trim() === "";
 }
 
-/** Looked for one by one: on millions of characters, a pattern for all of them runs out of stack. */
+/**
+ * Searches for one bad character. Matching the whole string would overflow the regex stack on very
+ * long input.
+ */
 const notPlain = /[^\p{L}\p{M}\p{N}\p{P}\p{S} ]/u;
 const structural = /^[-?:](?: |$)|^[?:,[\]{}#&*!|>'"%@`=< ]|^---|^\.\.\.|: | #|[: ]$/;
-/** Whatever could be a number, a date, a time or infinity to some reader. */
+/** Strings that some reader could interpret as a number, date, time or infinity. */
 const numberLike = /^[-+.0-9][-+.,:_ 0-9a-fA-FoxXtTzZiInN]*$/;
 const words = /^(?:y|yes|n|no|true|false|on|off|null|~)$/i;
 

@@ -6,11 +6,11 @@ import { checkNumber, checkPrintDepth, TranslationText } from "../translation-te
 import { inlineText, literalText } from "./text-style.ts";
 
 /**
- * A value as one YAML document. Keys keep their order, numbers their digits; strings of several lines
- * become literal blocks, and what YAML 1.1 would read otherwise is quoted.
+ * Serializes a value as one YAML document. Keys keep their order and numbers keep their digits.
+ * Multi-line strings become literal blocks, and strings that YAML 1.1 would misread are quoted.
  *
- * @throws BackendError `unsupported_format` for ill-formed Unicode, a number beyond what a double can hold, nesting or
- * length past the bounds.
+ * @throws BackendError `unsupported_format` for ill-formed Unicode, a number too large for a
+ *   double, or output that is too deep or too long.
  */
 export function writeYaml(value: ManifestValue): Uint8Array {
   const writer = new YamlWriter();
@@ -20,7 +20,9 @@ export function writeYaml(value: ManifestValue): Uint8Array {
   return writer.out.encode();
 }
 
-/** A longer key would not be one for YAML: its colon must stand within 1,024 characters. */
+/**
+ * Longer keys need the explicit `?` form: an implicit key's colon must be within 1,024 characters.
+ */
 const maxSimpleKeyLength = 1000;
 
 type Mapping = ReadonlyMap<string, ManifestValue>;
@@ -31,8 +33,8 @@ class YamlWriter {
   #depth = 0;
 
   /**
-   * The lines of a collection that is not empty, each indented by `indent` spaces; `first` stands
-   * before the first one instead.
+   * Writes a non-empty collection, indented by `indent` spaces. The first line is prefixed with
+   * `first` instead.
    */
   writeLines(value: Collection, indent: number, first: string): void {
     checkPrintDepth(++this.#depth);
@@ -58,12 +60,14 @@ class YamlWriter {
     this.out.add(isSimple ? `${padding}${name}:` : `${padding}? ${name}\n${" ".repeat(indent)}:`);
     if (this.#writeScalar(value, indent)) return;
     this.out.add("\n");
-    // Under a key that stands alone, the dashes of a sequence need no indentation of their own.
+    // A list under an implicit key is not indented, as in kubectl's output.
     const nested = value instanceof Map || !isSimple ? indent + 2 : indent;
     this.writeLines(value as Collection, nested, " ".repeat(nested));
   }
 
-  /** Writes what fits behind a key or a dash; false for a collection that needs lines of its own. */
+  /**
+   * Writes a value after a key or dash. Returns false for a collection, which needs its own lines.
+   */
   #writeScalar(value: ManifestValue, indent: number): boolean {
     const block = typeof value === "string" ? literalText(value, indent) : undefined;
     const text = block ?? inlineValue(value);
@@ -73,7 +77,7 @@ class YamlWriter {
   }
 }
 
-/** A value that takes one line; undefined for a collection that is not empty. */
+/** Formats a value on one line. Returns undefined for a non-empty collection. */
 function inlineValue(value: ManifestValue): string | undefined {
   if (typeof value === "string") return inlineText(value);
   if (value === null || typeof value === "boolean") return String(value);
@@ -82,10 +86,10 @@ function inlineValue(value: ManifestValue): string | undefined {
   return (value as readonly ManifestValue[]).length === 0 ? "[]" : undefined;
 }
 
-/** Readers of YAML take a number like 1e400 for a text, and an integer -0 for 0. */
+/** Handles two numbers that YAML readers misread: 1e400 becomes a string, and -0 becomes 0. */
 function numberText(number: DecimalNumber): string {
   const text = checkNumber(number);
   if (text === "-0") return "-0.0";
   if (Number.isFinite(Number(text))) return text;
-  throw new BackendError("unsupported_format", "a number is larger than readers of YAML take");
+  throw new BackendError("unsupported_format", "a number is too large for YAML readers");
 }

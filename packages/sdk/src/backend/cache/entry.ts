@@ -8,7 +8,7 @@ import {
 } from "../../contract/index.ts";
 import { locateEnvelope, payloadAt } from "../../codec/envelope-reader.ts";
 import { encodeEnvelope } from "../../codec/index.ts";
-import type { SpelledReference } from "../../codec/wire-reference.ts";
+import type { EncodedReference } from "../../codec/wire-reference.ts";
 import { equalReferences, formatReference } from "../../reference/index.ts";
 
 /**
@@ -66,7 +66,7 @@ export function draftFromEnvelope(
   envelope: Uint8Array,
   declared: ResourceRef,
   full: ResourceRef = declared,
-  likely?: SpelledReference,
+  likely?: EncodedReference,
 ): Draft {
   const bytes = plainBytes(envelope);
   const { ref, format, payloadStart, payloadLength } = locateEnvelope(bytes, likely);

@@ -1,5 +1,5 @@
 /**
- * `npm run fuzz`: runs hostile inputs over every core, measures what they cost, and prints a table.
+ * `npm run fuzz`: fuzzes the readers on all cores, measures their cost and prints a table.
  *
  *     npm run fuzz -- --inputs 1000000 --seed 42
  *     npm run fuzz -- --family envelope --seed 42 --from 1234 --inputs 1
@@ -49,7 +49,7 @@ const tallies = await runSlices(slices, availableParallelism(), (done, all) => {
   console.log(`${done} of ${all} inputs`);
 });
 console.log(`\n${fuzzTable(chosen, tallies)}`);
-// A single input is run to look at it.
+// A run of one input is for reproducing a failure.
 const costs =
   values.family === undefined ? await runCost({ sizes: [4_096, 8_192, 16_384, 32_768] }) : [];
 if (costs.length > 0) console.log(`\n${costTable(costs)}`);

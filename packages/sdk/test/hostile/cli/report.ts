@@ -1,10 +1,10 @@
-/** What a run of hostile inputs found, as tables and one last line. */
+/** Formats the results of a fuzz run as tables and a summary line. */
 
 import type { CostVerdict } from "../cost/judge-cost.ts";
 import type { Family } from "../family.ts";
 import type { Tally } from "../run-family.ts";
 
-/** One line a family: what became of its inputs. */
+/** One row per family, with the outcomes of its inputs. */
 export function fuzzTable(families: readonly Family[], tallies: readonly Tally[]): string {
   const rows = families.map(({ name }) => {
     const own = tallies.filter(({ family }) => family === name);
@@ -26,7 +26,7 @@ export function fuzzTable(families: readonly Family[], tallies: readonly Tally[]
   return table(["family", "inputs", "accepted", "well-formed", "refused"], rows, [1, 2, 3]);
 }
 
-/** One line a family of growing inputs: what its largest took for each byte. */
+/** One row per cost family, with the cost per byte of its largest input. */
 export function costTable(costs: readonly CostVerdict[]): string {
   const rows = costs.map(({ family, stepsPerByte, bytesPerByte, growth, isSlow }) => [
     family,
@@ -38,7 +38,7 @@ export function costTable(costs: readonly CostVerdict[]): string {
   return table(["growing inputs", "steps/byte", "bytes/byte", "growth", ""], rows, [1, 2, 3]);
 }
 
-/** The failures, and the line that says whether there are any. */
+/** The failures and the summary line. */
 export function summary(
   tallies: readonly Tally[],
   costs: readonly CostVerdict[],

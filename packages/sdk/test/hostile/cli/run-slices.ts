@@ -1,4 +1,4 @@
-/** Shares the inputs of a run out among worker threads. */
+/** Distributes the inputs of a run among worker threads. */
 
 import { Worker } from "node:worker_threads";
 import type { Range, Tally } from "../run-family.ts";
@@ -8,7 +8,7 @@ export interface Slice extends Range {
   readonly family: string;
 }
 
-/** Runs the slices; `progress` hears of every 50,000 inputs. */
+/** Runs the slices. `progress` is called every 50,000 inputs. */
 export async function runSlices(
   slices: readonly Slice[],
   threads: number,

@@ -1,14 +1,14 @@
-/** How much a task allocates: what the heap has grown by, and what was collected meanwhile. */
+/** Measures a task's allocations: heap growth plus what was garbage collected meanwhile. */
 
 import { GCProfiler } from "node:v8";
 
 /**
- * In bytes, whether collected since or not; of the memory of array buffers what is left at the end.
- * Needs `--expose-gc`.
+ * Returns the bytes allocated on the heap, plus the array buffer memory still held at the end.
+ * Requires `--expose-gc`.
  */
 export function allocatedBy(task: () => void): number {
   if (globalThis.gc === undefined) throw new Error("allocatedBy needs --expose-gc");
-  // What was left before would otherwise be collected within this task's count, or half so.
+  // Collect earlier garbage first, so that it does not distort this task's count.
   globalThis.gc();
   const collections = new GCProfiler();
   collections.start();

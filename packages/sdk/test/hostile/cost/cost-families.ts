@@ -1,4 +1,7 @@
-/** Inputs that grow in one respect each: what each reader may take for them is linear in their size. */
+/**
+ * Families of inputs that each grow in one dimension. Every reader's cost must be linear in the
+ * input size.
+ */
 
 import {
   array,
@@ -12,7 +15,7 @@ import {
 } from "../cbor-item.ts";
 import { seal } from "../../../src/codec/sealed-file.ts";
 
-/** What reads the inputs of a family. */
+/** The reader that a family targets. */
 export type Reader =
   | "envelope"
   | "snapshot"
@@ -23,11 +26,11 @@ export type Reader =
   | "hcl"
   | "reference";
 
-/** One respect in which inputs grow. */
+/** Inputs that grow in one dimension. */
 export interface CostFamily {
   readonly name: string;
   readonly reader: Reader;
-  /** An input of about so many bytes. */
+  /** Builds an input of roughly this many bytes. */
   make(size: number): Uint8Array;
 }
 
@@ -35,7 +38,7 @@ const encoder = new TextEncoder();
 const bytesOf = (source: string): Uint8Array => encoder.encode(source);
 const { floor, max } = Math;
 
-/** A manifest with this behind its head, where `repeat` fills what is left of the size. */
+/** Builds a manifest from a header and this content, with `repeat` filling the remaining size. */
 function yaml(name: string, before: string, unit: string, after: string = ""): CostFamily {
   const head = "apiVersion: v1\nkind: A\nmetadata: {name: a}\n";
   const make = (size: number): Uint8Array =>
@@ -54,7 +57,7 @@ function count(size: number, unit: string, around: string): number {
   return max(1, floor((size - bytesOf(around).length) / bytesOf(unit).length));
 }
 
-/** An envelope with one key more, of which nobody knows the meaning. */
+/** Builds an envelope with one extra, unknown key. */
 function envelope(name: string, extra: (size: number) => Item): CostFamily {
   const make = (size: number): Uint8Array =>
     encodeItem(map([...head(), text("extra"), extra(size)]));
@@ -284,7 +287,7 @@ const yamls: readonly CostFamily[] = [
   yaml("a long plain scalar", "x: ", "a"),
   yaml("a long scalar of blanks", "x: a", " ", "b"),
   yaml("a long number", "x: ", "1"),
-  yaml("a number that is none", "x: 0", "0", "x"),
+  yaml("a long string that starts like a number", "x: 0", "0", "x"),
   yaml("hexadecimal numbers", "x:\n", `- 0x${"f".repeat(1_000)}\n`),
   yaml("short numbers", "x: [", "0x1f,", "]"),
   yaml("tabs", "x: a", "\t", "b"),

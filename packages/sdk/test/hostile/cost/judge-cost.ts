@@ -1,17 +1,17 @@
-/** Whether what a family took stays within bounds, whatever the size. */
+/** Checks a family's measured cost against the limits. */
 
 import type { FamilyCost } from "./measure.ts";
 import type { Reader } from "./cost-families.ts";
 
-/** What a reader may take for each byte of its input. */
+/** A reader's cost limits per input byte. */
 interface Ceiling {
   readonly steps: number;
   readonly bytes: number;
 }
 
 /**
- * Twice what the costliest family takes today. YAML is read twice here, for its reference and for a
- * translation, by a library that allocates much and keeps little of it.
+ * About twice the cost of the most expensive family. YAML is read twice here: for its reference and
+ * for a translation.
  */
 const ceilings: Readonly<Record<Reader, Ceiling>> = {
   envelope: { steps: 70, bytes: 240 },
@@ -24,16 +24,16 @@ const ceilings: Readonly<Record<Reader, Ceiling>> = {
   reference: { steps: 1, bytes: 5 },
 };
 
-/** What does not depend on the size, and what the engine allocates of its own, which was 0.4 MB at most. */
+/** An allowance for fixed costs and the engine's own allocations, which measured at most 0.4 MB. */
 export const slack = { steps: 10_000, bytes: 1_024 * 1_024 };
 
-/** A doubling of the input may cost so many times as much. */
+/** The maximum cost factor when the input size doubles. */
 const maxGrowth = 2.2;
 
 /** One line of the report. */
 export interface CostVerdict {
   readonly family: string;
-  /** For each byte of the largest input. */
+  /** Per byte of the largest input. */
   readonly stepsPerByte: number;
   readonly bytesPerByte: number;
   /** The largest growth of steps from one size to the next. */

@@ -1,24 +1,23 @@
 /**
- * Measures what readers take for growing inputs: the blocks of code that run, ours and the YAML
- * library's, and the bytes that are allocated. Counted, not timed or sampled, and so much the same
- * on every machine. Prints one line of JSON for each family; a process of its own, because it counts
- * everything in it.
+ * Measures the cost of reading growing inputs, as code blocks executed and bytes allocated. Counts
+ * are nearly the same on every machine, unlike times. Prints one JSON line per family. It runs in
+ * its own process because it counts everything in the process.
  */
 
 import { type Profiler, Session } from "node:inspector/promises";
 import { allocatedBy } from "./allocated-by.ts";
 import type { CostFamily, Reader } from "./cost-families.ts";
 
-/** What one input took. */
+/** The cost of one input. */
 export interface Cost {
-  /** Of the input. */
+  /** The input's size in bytes. */
   readonly size: number;
   readonly steps: number;
-  /** Allocated on the way, whether collected since or not. */
+  /** Bytes allocated, including those already garbage collected. */
   readonly bytes: number;
 }
 
-/** What a family took, by growing size. */
+/** A family's costs, in order of input size. */
 export interface FamilyCost {
   readonly family: string;
   readonly costs: readonly Cost[];
@@ -28,7 +27,7 @@ export interface FamilyCost {
 const [wanted = "all", ...sizeArguments] = process.argv.slice(2);
 const sizes = sizeArguments.map(Number);
 
-// Before the modules are loaded: what was compiled earlier has no counters in its blocks.
+// Start before importing the readers: code that is compiled earlier has no block counters.
 const session = new Session();
 session.connect();
 await session.post("Profiler.enable");

@@ -1,4 +1,4 @@
-/** What reads an input whose cost is measured; a refusal is as good as anything. */
+/** The readers whose cost is measured. It does not matter whether they accept the input. */
 
 import { k8sJson, k8sYaml, nomadHcl } from "../../../src/adapters/index.ts";
 import { checkSnapshot } from "../../../src/backend/writes/check-snapshot.ts";

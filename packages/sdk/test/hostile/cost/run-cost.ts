@@ -14,19 +14,19 @@ const measure = fileURLToPath(new URL("measure.ts", import.meta.url));
 export interface CostOptions {
   /** In bytes, each twice the one before or more. */
   readonly sizes: readonly number[];
-  /** Those families alone that this reader reads. Default: all. */
+  /** Measure only this reader's families. Default: all. */
   readonly reader?: Reader;
-  /** Ends the process that measures. */
+  /** Kills the measuring process. */
   readonly signal?: AbortSignal;
 }
 
 /** A verdict on each family. */
 export async function runCost({ sizes, reader, signal }: CostOptions): Promise<CostVerdict[]> {
-  // A compiler leaves the counts of functions out that it inlines, and allocates what it compiles,
-  // when it gets round to that.
+  // Disable the compilers: inlined functions are not counted, and compiling allocates at
+  // unpredictable times.
   const compiling = ["--no-opt", "--no-maglev", "--no-sparkplug", "--no-lazy-feedback-allocation"];
-  // In MB: a young generation that holds what all but the costliest readers of YAML allocate, since
-  // what a collection leaves behind is counted less exactly. It is memory only where it is used.
+  // A young generation (in MB) large enough that most readers trigger no collection, which would
+  // make the count less exact. Unused pages cost no memory.
   const collecting = ["--expose-gc", "--min-semi-space-size=256", "--max-semi-space-size=256"];
   const asked = [reader ?? "all", ...sizes.map(String)];
   const args = [...compiling, ...collecting, "--conditions=@engenho/source", measure, ...asked];

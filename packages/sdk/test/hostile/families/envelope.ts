@@ -1,4 +1,4 @@
-/** Envelopes: mutated trees, as the codec and the adapter of `native` read them. */
+/** Mutated envelopes, read by the codec and by the `native` adapter. */
 
 import { isDeepStrictEqual } from "node:util";
 import { nativeAdapter } from "../../../src/adapters/index.ts";
@@ -43,21 +43,21 @@ function examineEnvelope(bytes: Uint8Array): Verdict {
       (isWellFormed ? refusalFlaw(bytes, error as BackendError) : undefined);
     return { result: "corrupt", isWellFormed, flaw };
   }
-  const flaw = isWellFormed ? acceptanceFlaw(bytes, envelope) : "accepted what is not well-formed";
+  const flaw = isWellFormed ? acceptanceFlaw(bytes, envelope) : "accepted malformed CBOR";
   return { result: "accepted", isWellFormed, flaw };
 }
 
-/** The adapter must refuse it too, as a manifest that is none. */
+/** The adapter must also reject it, as an invalid manifest. */
 function adapterFlaw(bytes: Uint8Array): string | undefined {
   try {
     nativeAdapter.reference(bytes);
-    return "the adapter takes what the codec refuses";
+    return "the adapter accepts what the codec rejects";
   } catch (error) {
     return flawOfError(error, invalidManifest);
   }
 }
 
-/** What another reader understands must be understood, unless the format forbids it. */
+/** We must accept what the oracle accepts, unless our format forbids it. */
 function refusalFlaw(bytes: Uint8Array, { reason }: BackendError): string | undefined {
   const value = peerValue(bytes, true);
   if (!(value instanceof Map)) return undefined;
@@ -68,22 +68,22 @@ function refusalFlaw(bytes: Uint8Array, { reason }: BackendError): string | unde
     typeof format === "string" &&
     peerReference(value.get("ref")) !== undefined &&
     peerBytes(value.get("payload")) !== undefined;
-  return isEnvelope ? `refused an envelope that another reader takes: ${reason}` : undefined;
+  return isEnvelope ? `rejected an envelope that the oracle accepts: ${reason}` : undefined;
 }
 
 function acceptanceFlaw(bytes: Uint8Array, envelope: Envelope): string | undefined {
   const { ref, payload } = envelope;
   if (!isDeepStrictEqual(decodeEnvelope(encodeEnvelope(envelope)), envelope))
-    return "what it read is another envelope when written and read again";
+    return "the envelope does not round-trip";
   if (!isDeepStrictEqual(nativeAdapter.reference(bytes), ref))
-    return "the adapter reads another reference than the codec";
+    return "the adapter and the codec read different references";
   const peer = peerValue(bytes);
-  // Simple values that have no name, and texts in chunks, are nothing that cborg reads.
+  // cborg cannot read unassigned simple values or chunked text.
   if (!(peer instanceof Map)) return undefined;
   if (!isDeepStrictEqual(peerReference(peer.get("ref")), ref))
-    return "another reader finds another reference";
+    return "the oracle reads a different reference";
   const peerPayload = peerBytes(peer.get("payload"));
   return peerPayload !== undefined && Buffer.compare(peerPayload, payload) === 0
     ? undefined
-    : "another reader finds another payload";
+    : "the oracle reads a different payload";
 }

@@ -1,4 +1,4 @@
-/** HCL: mutated job files, with everything in them that hides where a block or a string ends. */
+/** Mutated HCL job files, full of constructs that obscure where a block or string ends. */
 
 import { nomadHcl } from "../../../src/adapters/index.ts";
 import type { Family } from "../family.ts";

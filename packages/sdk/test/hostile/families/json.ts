@@ -1,4 +1,4 @@
-/** JSON: mutated manifests, beside what JSON.parse makes of them. */
+/** Mutated JSON manifests, compared with JSON.parse. */
 
 import { k8sJson } from "../../../src/adapters/index.ts";
 import { DecimalNumber, type ManifestValue } from "../../../src/adapters/manifest-value.ts";
@@ -65,7 +65,7 @@ export const jsonGrammar: TextGrammar = {
   ],
 };
 
-/** Reasons for which we refuse what JSON.parse takes. */
+/** Errors for input that we reject and JSON.parse accepts. */
 const stricter = /duplicate name|lone surrogate|levels of nesting|not valid UTF-8/;
 
 export const jsonFamily: Family<Uint8Array> = manifestFamily({
@@ -76,17 +76,17 @@ export const jsonFamily: Family<Uint8Array> = manifestFamily({
   acceptanceFlaw: (bytes, value) => {
     const parsed = parse(bytes);
     if (parsed === undefined) return "JSON.parse refuses what was accepted";
-    if (!isSameValue(value, parsed.value)) return "JSON.parse reads another value";
+    if (!isSameValue(value, parsed.value)) return "JSON.parse reads a different value";
     const printed = k8sJson.print?.(value) ?? new Uint8Array();
     const again = k8sJson.parse?.(printed);
     return again !== undefined && isSameValue(again, parsed.value)
       ? undefined
-      : "what it read is another value when written and read again";
+      : "the value does not round-trip";
   },
   refusalFlaw: (bytes, { reason }: BackendError) =>
     stricter.test(reason) || parse(bytes) === undefined
       ? undefined
-      : `JSON.parse takes what was refused: ${reason}`,
+      : `rejected input that JSON.parse accepts: ${reason}`,
 });
 
 function parse(bytes: Uint8Array): { readonly value: unknown } | undefined {

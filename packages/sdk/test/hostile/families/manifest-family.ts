@@ -1,4 +1,4 @@
-/** What the families of the text formats have in common: mutated text, read in every way there is. */
+/** The shared part of the text format families: mutate a text, then run every reader on it. */
 
 import type { FormatAdapter } from "../../../src/adapters/index.ts";
 import type { ManifestValue } from "../../../src/adapters/manifest-value.ts";
@@ -9,15 +9,15 @@ import { mutateBytes, shorterBytes } from "../mutate-bytes.ts";
 import { mutateText, type TextGrammar } from "../mutate-text.ts";
 import { showBytes } from "../show-bytes.ts";
 
-/** What is particular to one format. */
+/** The format-specific part of a family. */
 export interface ManifestFamilyParts {
   readonly name: string;
   readonly weight: number;
   readonly grammar: TextGrammar;
   readonly adapter: FormatAdapter;
-  /** What is wrong with a value that was read. */
+  /** Checks an accepted value. Returns a description of the bug, if any. */
   acceptanceFlaw?(bytes: Uint8Array, value: ManifestValue): string | undefined;
-  /** What is wrong with a refusal. */
+  /** Checks a rejection. Returns a description of the bug, if any. */
   refusalFlaw?(bytes: Uint8Array, error: BackendError): string | undefined;
 }
 
@@ -53,7 +53,7 @@ function examine(bytes: Uint8Array, adapter: FormatAdapter, parts: ManifestFamil
   return { result: verdict, flaw: parts.acceptanceFlaw?.(bytes, value) };
 }
 
-/** What becomes of the body as a manifest. */
+/** Reads the body as a manifest and classifies the result. */
 function examineReference(
   bytes: Uint8Array,
   adapter: FormatAdapter,
@@ -64,7 +64,7 @@ function examineReference(
       Object.getPrototypeOf(ref) === Object.prototype &&
       Object.keys(ref).every((key) => ["kind", "name", "namespace"].includes(key)) &&
       Object.values(ref).every((field) => typeof field === "string");
-    return ["accepted", isPlain ? undefined : "the reference is not a plain one"];
+    return ["accepted", isPlain ? undefined : "the reference is not a plain object"];
   } catch (error) {
     const flaw = flawOfError(error, referenceCodes);
     return flaw === undefined ? [(error as BackendError).code, undefined] : ["untyped", flaw];

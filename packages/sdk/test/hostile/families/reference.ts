@@ -1,4 +1,6 @@
-/** References: fields that traverse, collide, are too long, ill-formed or not text at all. */
+/**
+ * References with fields that traverse paths, collide, or are too long, ill-formed or not strings.
+ */
 
 import { inspect, isDeepStrictEqual } from "node:util";
 import type { ResourceRef } from "../../../src/contract/index.ts";
@@ -58,7 +60,7 @@ function hostileField(random: Random): unknown {
   return random.chance(0.1) ? random.pick(strangers) : hostileText(random);
 }
 
-/** A reference that is one by its type only. */
+/** A value that is typed as a reference but may be anything. */
 export function hostileReference(random: Random): ResourceRef {
   if (random.chance(0.03)) return random.pick(strangers) as ResourceRef;
   const ref: Record<string, unknown> = { kind: hostileField(random), name: hostileField(random) };
@@ -94,24 +96,24 @@ function examineReference(ref: ResourceRef): Verdict {
   return { result: "accepted", flaw: acceptanceFlaw(ref, checked) };
 }
 
-/** A TypeError is for what is not text; nothing else. */
+/** A TypeError is allowed only if a field is not a string. */
 function typeFlaw(ref: ResourceRef): string | undefined {
   if (typeof ref !== "object" || ref === null) return undefined;
   const { kind, name, namespace = "" } = ref;
   const areTexts = [kind, name, namespace].every((field) => typeof field === "string");
-  return areTexts ? "a TypeError for fields that are texts" : undefined;
+  return areTexts ? "threw a TypeError although all fields are strings" : undefined;
 }
 
 function acceptanceFlaw(ref: ResourceRef, checked: ResourceRef): string | undefined {
   const fields = [checked.kind, checked.name, checked.namespace ?? "a"];
   const isTraversal = fields.some((field) => /(?:^|[/\\])\.\.(?:[/\\]|$)/.test(field));
   if (isTraversal || fields.some((field) => field === "" || field.includes("\0")))
-    return "accepted what is no reference";
+    return "accepted a value that is not a reference";
   if (fields.some((field) => [...field].length > 253 || !field.isWellFormed()))
     return "accepted a field that is too long or ill-formed";
   const { kind, name, namespace } = ref;
   const plain = namespace === undefined ? { kind, name } : { kind, name, namespace };
-  if (!isDeepStrictEqual(checked, plain)) return "the checked reference is another one";
+  if (!isDeepStrictEqual(checked, plain)) return "checkReference changed the reference";
   const [first, second, ...rest] = referenceKey(checked).split("\0");
   if (rest.length !== 1 || first !== kind || second !== (namespace ?? ""))
     return "its key is ambiguous";

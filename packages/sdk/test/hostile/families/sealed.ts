@@ -1,4 +1,4 @@
-/** Sealed files: mutated before they are sealed, after, or in their header. */
+/** Sealed files, mutated before sealing, after sealing or in the header. */
 
 import { isDeepStrictEqual } from "node:util";
 import { CatalogSnapshotError } from "../../../src/codec/catalog-snapshot-error.ts";
@@ -79,16 +79,14 @@ function examineSealed(bytes: Uint8Array): Verdict {
 
 function acceptanceFlaw(bytes: Uint8Array, snapshot: CatalogSnapshot<unknown>): string | undefined {
   const again = CatalogSnapshot.decode(snapshot.encode());
-  if (again.lastAppliedIndex !== snapshot.lastAppliedIndex)
-    return "its index is another one when written and read again";
-  if (!isDeepStrictEqual(again.catalog, snapshot.catalog))
-    return "its catalog is another one when written and read again";
+  if (again.lastAppliedIndex !== snapshot.lastAppliedIndex) return "the index does not round-trip";
+  if (!isDeepStrictEqual(again.catalog, snapshot.catalog)) return "the catalog does not round-trip";
   const peer = JSON.parse(new TextDecoder().decode(unseal("catalog", bytes))) as {
     catalog: unknown;
   };
   return isDeepStrictEqual(asNumbers(snapshot.catalog), peer.catalog)
     ? undefined
-    : "JSON.parse reads another catalog";
+    : "JSON.parse reads a different catalog";
 }
 
 /** The value as JSON.parse gives it, which rounds what we keep as a bigint. */

@@ -1,4 +1,4 @@
-/** Snapshots: mutated trees, as the codec reads them. */
+/** Mutated snapshots, read by the codec. */
 
 import { isDeepStrictEqual } from "node:util";
 import { decodeSnapshot, encodeSnapshot, type SnapshotEntry } from "../../../src/codec/index.ts";
@@ -31,20 +31,20 @@ function examineSnapshot(bytes: Uint8Array): Verdict {
   } catch (error) {
     return { result: "corrupt", isWellFormed, flaw: flawOfError(error, corrupt) };
   }
-  const flaw = isWellFormed ? acceptanceFlaw(bytes, entries) : "accepted what is not well-formed";
+  const flaw = isWellFormed ? acceptanceFlaw(bytes, entries) : "accepted malformed CBOR";
   return { result: "accepted", isWellFormed, flaw };
 }
 
 function acceptanceFlaw(bytes: Uint8Array, entries: SnapshotEntry[]): string | undefined {
   const sorted = entries.toSorted((a, b) => compareReferences(a.ref, b.ref));
   if (!isDeepStrictEqual(decodeSnapshot(encodeSnapshot(entries)), sorted))
-    return "what it read is another snapshot when written and read again";
+    return "the snapshot does not round-trip";
   const peer = peerValue(bytes);
   if (!Array.isArray(peer)) return undefined;
   const isSame =
     peer.length === entries.length &&
     peer.every((item: unknown, at) => Array.isArray(item) && isSameEntry(item, entries[at]));
-  return isSame ? undefined : "another reader finds other entries";
+  return isSame ? undefined : "the oracle reads different entries";
 }
 
 function isSameEntry([ref, bytes]: unknown[], entry: SnapshotEntry | undefined): boolean {

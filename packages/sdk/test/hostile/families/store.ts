@@ -1,4 +1,4 @@
-/** A whole backend: what is refused must leave it as it was, and what is accepted must be there. */
+/** Fuzzes a whole backend: a rejected call changes nothing, and an accepted call takes effect. */
 
 import { inspect } from "node:util";
 import { createInMemoryBackend } from "../../../src/index.ts";
@@ -69,7 +69,7 @@ function makeCall(random: Random): Call {
     case 3:
     case 4: {
       const snapshot = snapshotItem(random);
-      // Most of what the codec takes is refused later: entry by entry.
+      // Most snapshots that the codec accepts are rejected later, when their entries are validated.
       const body = random.chance(0.3) ? encodeItem(snapshot) : mutateCbor(random, snapshot);
       return { verb: "restore", body };
     }
@@ -79,7 +79,7 @@ function makeCall(random: Random): Call {
     default: {
       const grammar = random.pick([yamlGrammar, jsonGrammar, hclGrammar]);
       const body = encoder.encode(mutateText(random, grammar));
-      // Mostly as what it is; now and then as something else.
+      // Usually declare the true format, and occasionally a wrong one.
       const own = grammar === yamlGrammar ? "yaml" : grammar === jsonGrammar ? "json" : "hcl";
       return { verb: "apply", format: random.chance(0.9) ? own : format, body };
     }
@@ -98,7 +98,7 @@ interface Bench {
 
 let bench: Promise<Bench> | undefined;
 
-/** One store for all calls: it goes back to its one resource after each that changed it. */
+/** All calls share one store, which is reset to its single resource after each change. */
 async function openBench(): Promise<Bench> {
   const backend = await createInMemoryBackend();
   await backend.apply("json", homeBody);
@@ -127,14 +127,14 @@ async function examineCall(call: Call): Promise<Verdict> {
 }
 
 async function stateFlaw(backend: StoreBackend, snapshot: Uint8Array): Promise<string | undefined> {
-  if (Buffer.compare(await backend.snapshot(), snapshot) !== 0) return "the store is not as it was";
+  if (Buffer.compare(await backend.snapshot(), snapshot) !== 0) return "the store changed";
   if (backend.resourceCount() !== 1 || backend.subscriberCount() !== 0)
-    return "the store does not count what it holds";
+    return "the resource count is wrong";
   const { body } = await backend.get(home, "json");
-  return Buffer.compare(body, homeBody) === 0 ? undefined : "a resource is not as it was";
+  return Buffer.compare(body, homeBody) === 0 ? undefined : "a resource changed";
 }
 
-/** What is wrong with what an accepted call has done. */
+/** Checks the effect of an accepted call. */
 async function perform(backend: StoreBackend, call: Call): Promise<string | undefined> {
   if (call.verb === "apply") return performApply(backend, call.format, call.body);
   if (call.verb === "restore") return performRestore(backend, call.body);
@@ -160,7 +160,7 @@ async function performRestore(
   await backend.restore(restored);
   return Buffer.compare(await backend.snapshot(), restored) === 0
     ? undefined
-    : "its own snapshot restores something else";
+    : "the store's snapshot does not round-trip";
 }
 
 async function performApply(
@@ -170,7 +170,7 @@ async function performApply(
 ): Promise<string | undefined> {
   const { ref } = await backend.apply(format, body);
   const back = await backend.get(ref, format);
-  if (Buffer.compare(back.body, body) !== 0) return "what was applied does not come back";
+  if (Buffer.compare(back.body, body) !== 0) return "get returns a different body than was applied";
   for (const other of formats) {
     try {
       await backend.get(ref, other);
@@ -180,6 +180,7 @@ async function performApply(
     }
   }
   const { items } = await backend.list(ref.kind, ref.namespace, "json");
-  if (!items.some((item) => item.ref.name === ref.name)) return "what was applied is not listed";
+  if (!items.some((item) => item.ref.name === ref.name))
+    return "the applied resource is not listed";
   return undefined;
 }

@@ -1,4 +1,4 @@
-/** YAML: mutated manifests with everything in them that readers stumble over. */
+/** Mutated YAML manifests, full of constructs that readers get wrong. */
 
 import { k8sJson, k8sYaml } from "../../../src/adapters/index.ts";
 import { BackendError } from "../../../src/contract/index.ts";
@@ -153,11 +153,11 @@ export const yamlFamily: Family<Uint8Array> = manifestFamily({
     const again = printed(() =>
       k8sJson.print?.(k8sYaml.parse?.(k8sYaml.print?.(value) as Uint8Array) as ManifestValue),
     );
-    return json === again ? undefined : "what it read is another value when written and read again";
+    return json === again ? undefined : "the value does not round-trip";
   },
 });
 
-/** The text, or the reason of a refusal, such as of what grows past the bounds. */
+/** Returns the output, or the error's reason, such as exceeding a limit. */
 function printed(print: () => Uint8Array | undefined): string {
   try {
     return Buffer.from(print() ?? []).toString("utf8");
