@@ -39,7 +39,7 @@ export function kubeDriver(sources: Sources, parts: StoreParts): Driver {
       isFresh = true;
       const entries = found.flat().flatMap((each) => ("entry" in each ? [each.entry] : []));
       const damaged = found.flat().flatMap((each) => ("damaged" in each ? [each.damaged] : []));
-      return { position, entries, damaged };
+      return { position, entries, damaged, consistent: true };
     },
 
     async changes(from, signal) {

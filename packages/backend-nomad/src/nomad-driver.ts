@@ -98,7 +98,7 @@ export class NomadDriver implements Driver {
     this.#isFresh = true;
     const position = ++this.#position;
     this.#known.wake();
-    return { position, entries, damaged };
+    return { position, entries, damaged, consistent: true };
   }
 
   async changes(_: Position, signal: AbortSignal): Promise<AsyncIterable<FeedEvent>> {

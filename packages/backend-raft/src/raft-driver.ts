@@ -75,7 +75,7 @@ export class RaftDriver implements Driver {
     this.#loads++;
     if (store.position < this.#feed.reached) this.#feed.startOver(store.position);
     else this.#feed.reach(store.position);
-    return store;
+    return { ...store, consistent: true };
   }
 
   async put({ ref, envelope }: StoredEntry, expected: Expected): Promise<Written> {

@@ -159,6 +159,7 @@ test("the scaffolded backend is conformant, with nothing skipped", async () => {
 const namedOnly = [
   ...(["changes", "sync", "syncResource", "mintRevision", "confirm"] as const),
   ...(["check", "restoreOrder", "live", "mustKeep", "checkReadable", "apiResources"] as const),
+  "failureSignal",
 ] as const;
 
 test("the scaffolded driver has, and explains, every method of a Driver, or names it", () => {

@@ -48,7 +48,7 @@ export class ExternalDriver implements Driver {
       const { store, found } = await this.#inner.loadFound();
       this.#known.replaceAll(found);
       this.#isLost = false;
-      return { ...store, position };
+      return { ...store, position, consistent: true };
     } finally {
       resume();
     }

@@ -1,24 +1,24 @@
-/** Refuses arguments of a wrong type, which TypeScript's users meet only by accident. */
+/** Runtime argument checks, for callers that do not use TypeScript. */
 
 import { isBytes } from "../contract/is-bytes.ts";
 import type { ListOptions, ReadOptions, WatchOptions, WriteOptions } from "../contract/index.ts";
 
-/** @throws TypeError naming the argument. */
+/** Checks that a format is a non-empty string. Throws TypeError otherwise. */
 export function checkFormat(format: unknown): asserts format is string {
   if (typeof format !== "string" || format === "") wrong("format", "a non-empty string", format);
 }
 
-/** @throws TypeError naming the argument. */
+/** Checks that the argument named `what` is a Uint8Array. Throws TypeError otherwise. */
 export function checkBytes(what: string, bytes: unknown): asserts bytes is Uint8Array {
   if (!isBytes(bytes)) wrong(what, "a Uint8Array", bytes);
 }
 
-/** @throws TypeError naming the argument. */
+/** Checks that the argument named `what` is a string. Throws TypeError otherwise. */
 export function checkText(what: string, text: unknown): asserts text is string {
   if (typeof text !== "string") wrong(what, "a string", text);
 }
 
-/** @throws TypeError naming the option. */
+/** Checks the options of a read. Throws a TypeError that names the invalid option. */
 export function checkReadOptions(options: ReadOptions): void {
   if (typeof options !== "object" || options === null) wrong("options", "an object", options);
   const { signal } = options;
@@ -26,7 +26,7 @@ export function checkReadOptions(options: ReadOptions): void {
     wrong("options.signal", "an AbortSignal", signal);
 }
 
-/** @throws TypeError naming the option. */
+/** Checks the options of a list. Throws a TypeError that names the invalid option. */
 export function checkListOptions(options: ListOptions): void {
   checkReadOptions(options);
   const { labelSelector, limit, after } = options;
@@ -37,7 +37,7 @@ export function checkListOptions(options: ListOptions): void {
     wrong("options.after", "a reference", after);
 }
 
-/** @throws TypeError naming the option. */
+/** Checks the options of an apply or delete. Throws a TypeError that names the invalid option. */
 export function checkWriteOptions(verb: "apply" | "delete", options: WriteOptions): void {
   checkReadOptions(options);
   const { ifRevision } = options;
@@ -48,7 +48,7 @@ export function checkWriteOptions(verb: "apply" | "delete", options: WriteOption
     wrong("options.ifRevision of delete", "a revision", ifRevision);
 }
 
-/** @throws TypeError naming the option. */
+/** Checks the options of a watch. Throws a TypeError that names the invalid option. */
 export function checkWatchOptions(options: WatchOptions): void {
   checkReadOptions(options);
   const { since, bufferLimit } = options;
@@ -59,7 +59,7 @@ export function checkWatchOptions(options: WatchOptions): void {
 }
 
 function wrong(what: string, wanted: string, value: unknown): never {
-  // A text that is given for bytes may be a manifest: only what cannot be one is repeated.
+  // Do not quote arbitrary strings: one passed in place of bytes may be a manifest with secrets.
   const isHarmless = value === "" || value === "absent";
   const found = value === null ? "null" : isHarmless ? JSON.stringify(value) : typeof value;
   throw new TypeError(`${what} must be ${wanted}, not ${found}`);

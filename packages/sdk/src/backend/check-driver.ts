@@ -1,19 +1,19 @@
-/** Refuses drivers that are none, and claims that a driver cannot make true. */
+/** Validates a driver, and checks that it can provide the declared capabilities. */
 
 import type { Capabilities, ResourceFormat } from "../contract/index.ts";
 import type { Driver } from "./driver.ts";
 
-/** @throws TypeError naming the claim and what it takes. */
-export function checkClaims(
-  claims: Capabilities,
+/** @throws TypeError naming the capability and what it requires. */
+export function checkDriverSupports(
+  capabilities: Capabilities,
   driver: Driver,
   formats: readonly ResourceFormat[],
 ): void {
-  const { restore, externalWrites, sharing, fidelity, reads, maxBodyBytes } = claims;
+  const { restore, externalWrites, sharing, fidelity, reads } = capabilities;
   if (restore === "atomic" && driver.replaceAll === undefined) {
     refuse("restore", restore, "a driver with replaceAll");
   }
-  // All reads come from the cache, and only a feed can tell it what others have changed.
+  // All reads come from the cache, which learns of external writes only through `changes`.
   if (externalWrites !== (driver.changes !== undefined)) {
     const needed = externalWrites ? "with" : "without";
     refuse("externalWrites", externalWrites, `a driver ${needed} changes`);
@@ -22,13 +22,10 @@ export function checkClaims(
     refuse("sharing", sharing, "a driver with changes");
   }
   if (reads === "linearizable" && externalWrites && driver.sync === undefined) {
-    refuse("reads", reads, "a driver with sync, where others write too");
+    refuse("reads", reads, "a driver with sync, because it has changes");
   }
   if (fidelity === "semantic") refuse("fidelity", fidelity, "a driver that reports live objects");
-  if (!Number.isSafeInteger(maxBodyBytes) || maxBodyBytes < 1) {
-    refuse("maxBodyBytes", maxBodyBytes, "a positive integer");
-  }
-  const unknown = claims.formats.find((format) => !formats.includes(format));
+  const unknown = capabilities.formats.find((format) => !formats.includes(format));
   if (unknown !== undefined) refuse("formats", unknown, "an adapter for that format");
 }
 
@@ -49,7 +46,7 @@ const optionalMethods = [
   "diagnostics",
 ] as const satisfies readonly (keyof Driver)[];
 
-/** @throws TypeError for a driver that lacks what every driver has, or what a method of its own needs. */
+/** @throws TypeError if a required member is missing or a member has the wrong type. */
 export function checkDriver(driver: Driver): void {
   for (const method of ["load", "put", "remove", "close"] as const) {
     if (typeof driver[method] !== "function") {
@@ -58,14 +55,17 @@ export function checkDriver(driver: Driver): void {
   }
   for (const method of optionalMethods) {
     if (driver[method] !== undefined && typeof driver[method] !== "function") {
-      throw new TypeError(`driver.${method} must be a function, or be left out`);
+      throw new TypeError(`driver.${method} must be a function or undefined`);
     }
   }
   if (driver.sync !== undefined && driver.changes === undefined) {
-    throw new TypeError("driver.sync needs driver.changes, which comes to its position");
+    throw new TypeError("driver.sync requires driver.changes");
   }
   if (driver.syncResource !== undefined && driver.sync === undefined) {
-    throw new TypeError("driver.syncResource needs driver.sync, for what is about many resources");
+    throw new TypeError("driver.syncResource requires driver.sync");
+  }
+  if (driver.failureSignal !== undefined && !(driver.failureSignal instanceof AbortSignal)) {
+    throw new TypeError("driver.failureSignal must be an AbortSignal or undefined");
   }
   const { maxConcurrentWrites = 1 } = driver;
   if (!Number.isInteger(maxConcurrentWrites) || maxConcurrentWrites < 1) {
@@ -73,16 +73,16 @@ export function checkDriver(driver: Driver): void {
   }
 }
 
-/** @throws TypeError, RangeError for what is no length of time to wait. */
+/** @throws TypeError or RangeError unless the value is a positive number. */
 export function checkTimeout(option: string, ms: unknown): void {
   if (typeof ms !== "number") throw new TypeError(`${option} must be a number of milliseconds`);
-  if (!(ms > 0)) throw new RangeError(`${option} must be positive, and is ${ms}`);
+  if (!(ms > 0)) throw new RangeError(`${option} must be positive, not ${ms}`);
 }
 
 function refuse(
-  claim: keyof Capabilities,
+  capability: keyof Capabilities,
   value: string | number | boolean,
   needed: string,
 ): never {
-  throw new TypeError(`capabilities.${claim} ${JSON.stringify(value)} needs ${needed}`);
+  throw new TypeError(`capabilities.${capability} ${JSON.stringify(value)} needs ${needed}`);
 }

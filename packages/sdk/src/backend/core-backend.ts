@@ -1,4 +1,7 @@
-/** The StoreBackend around a driver: checks requests, serves reads from the cache, hands writes on. */
+/**
+ * The StoreBackend built around a driver. It validates requests, serves reads from the cache and
+ * passes writes to the Writer.
+ */
 
 import {
   BackendError,
@@ -51,10 +54,10 @@ import type { WatchScope } from "./watch/watch-stream.ts";
 import { withoutEffect } from "./without-effect.ts";
 import { Writer } from "./writes/writer.ts";
 
-/** How many live events may wait for a slow reader. */
+/** The default number of events buffered for a slow consumer. */
 const defaultBufferLimit = 1_024;
 
-/** What a core backend is made of. */
+/** The components of a CoreBackend. */
 export interface CoreParts {
   readonly name: string;
   readonly capabilities: Capabilities;
@@ -63,17 +66,17 @@ export interface CoreParts {
   readonly state: StoreState;
   readonly updater: CacheUpdater;
   readonly lifecycle: Lifecycle;
-  /** What the updater waits for, where others write too. */
+  /** The change stream, if the driver has `changes`. */
   readonly feed: ChangeStream | undefined;
   readonly closeTimeoutMs: number;
   readonly clock: Clock;
 }
 
-/** Made by `createBackend`, which loads the state first. */
+/** Created by `createBackend`, which loads the state first. */
 export class CoreBackend implements StoreBackend {
   readonly name: string;
   readonly capabilities: Capabilities;
-  /** Not there where the driver has none. */
+  /** These three methods exist only if the driver supports them. */
   declare readonly live?: NonNullable<StoreBackend["live"]>;
   declare readonly apiResources?: NonNullable<StoreBackend["apiResources"]>;
   declare readonly wouldKeep?: NonNullable<StoreBackend["wouldKeep"]>;
@@ -87,7 +90,7 @@ export class CoreBackend implements StoreBackend {
   readonly #updater: CacheUpdater;
   readonly #feed: ChangeStream | undefined;
   readonly #liveReads: LiveReads;
-  /** Whether reads must show what others have acknowledged, and must ask for it. */
+  /** Whether a read must first wait for writes that other handles have acknowledged. */
   readonly #readsCatchUp: boolean;
   #closing: Promise<void> | undefined;
 
@@ -143,8 +146,8 @@ export class CoreBackend implements StoreBackend {
       const full = this.#addressed(ref);
       about(full);
       this.#domain.format(format, full.kind);
-      const isShown = !this.#readsCatchUp || (await this.#catchUpResource(full, options));
-      return this.#state.renderer.strictly(this.#entryOf(full, isShown), format);
+      const mayExist = !this.#readsCatchUp || (await this.#catchUpResource(full, options));
+      return this.#state.renderer.strictly(this.#entryOf(full, mayExist), format);
     });
   }
 
@@ -217,8 +220,8 @@ export class CoreBackend implements StoreBackend {
       if (this.#driver.checkReadable !== undefined)
         await this.#checkReadable({ verb: "snapshot" }, options);
       this.#state.damage.refuseList();
-      const { cache, turns } = this.#state;
-      return turns.run(writeSnapshot(await cache.all(turns)));
+      const { cache, slices } = this.#state;
+      return slices.run(writeSnapshot(await cache.all(slices)));
     });
   }
 
@@ -279,7 +282,7 @@ export class CoreBackend implements StoreBackend {
         await settledWithin(this.#clock, this.#feed.close(), this.#closeTimeoutMs);
       await this.#driver.close();
     } catch (cause) {
-      // It closes once: whoever calls it again is told the same.
+      // Not retryable: close runs once, and later calls return the same error.
       const { code, reason, outcome } = BackendError.from(cause);
       const error = new BackendError(code, reason, { outcome, retryable: false, cause });
       throw this.#reported(error, { verb: "close" });
@@ -294,8 +297,8 @@ export class CoreBackend implements StoreBackend {
       this.#admit("get", options);
       const full = this.#addressed(ref);
       about(full);
-      const isShown = !this.#readsCatchUp || (await this.#catchUpResource(full, options));
-      this.#entryOf(full, isShown);
+      const mayExist = !this.#readsCatchUp || (await this.#catchUpResource(full, options));
+      this.#entryOf(full, mayExist);
       return this.#liveReads.read(full, options.signal);
     });
   }
@@ -318,7 +321,7 @@ export class CoreBackend implements StoreBackend {
     this.#lifecycle.checkOpen();
   }
 
-  /** Waits for a driver's read. Its failure has changed nothing. */
+  /** Waits for a driver's read. A failure gets the outcome `none`. */
   async #read<T>(reading: Promise<T>, { signal }: ReadOptions): Promise<T> {
     try {
       return await unlessAborted(reading, signal);
@@ -327,7 +330,10 @@ export class CoreBackend implements StoreBackend {
     }
   }
 
-  /** The full reference. One without a namespace is itself where the store has that: it may be older than the default. */
+  /**
+   * Adds the default namespace, unless the resource is stored without one. It may predate the
+   * default.
+   */
   #addressed(ref: ResourceRef): ResourceRef {
     const full = this.#domain.reference(ref);
     if (ref.namespace !== undefined || full.namespace === undefined) return full;
@@ -335,17 +341,18 @@ export class CoreBackend implements StoreBackend {
     return this.#state.cache.get(given) === undefined ? full : given;
   }
 
-  /** @param isShown As `#catchUpResource` has it. */
-  #entryOf(ref: ResourceRef, isShown: boolean): Entry {
+  /** @param mayExist False if the system reported that the resource does not exist. */
+  #entryOf(ref: ResourceRef, mayExist: boolean): Entry {
     this.#state.damage.refuseReference(ref);
-    const entry = isShown ? this.#state.cache.get(ref) : undefined;
-    if (entry === undefined) throw new BackendError("not_found", "there is no such resource");
+    const entry = mayExist ? this.#state.cache.get(ref) : undefined;
+    if (entry === undefined) throw new BackendError("not_found", "the resource does not exist");
     return entry;
   }
 
   /**
-   * Runs a verb; whatever it throws says which verb of which backend failed, and on what. A caller may retry at once, again
-   * and again: a retryable error takes a turn of the event loop, without which no connection could end the outage.
+   * Runs an operation and adds the backend, verb and reference to any error. A retryable error is
+   * delayed by one turn of the event loop. Otherwise a tight retry loop would starve the I/O that
+   * ends the outage.
    */
   async #perform<T>(
     verb: Verb | "live",
@@ -367,9 +374,10 @@ export class CoreBackend implements StoreBackend {
     error: unknown,
     about: { readonly verb: Verb | "live" | "close"; readonly ref?: ResourceRef | undefined },
   ): BackendError {
-    // Programs may know all verbs that an error can have.
+    // `live` is not in the `verb` type, and callers may switch on that type exhaustively.
     const verb = about.verb === "live" ? undefined : about.verb;
-    // `from` would copy a known error and print its stack, which is most of what a `not_found` costs.
+    // Skip `from` for a BackendError: it formats the stack, which would be most of the cost of a
+    // `not_found`.
     const known = BackendError.is(error) ? error : BackendError.from(error);
     const ref = known.ref ?? about.ref;
     const subject = ref === undefined ? "" : ` ${formatReference(ref)}`;
@@ -381,24 +389,26 @@ export class CoreBackend implements StoreBackend {
       field: known.field,
       outcome: known.outcome,
       retryable: known.retryable,
+      timeLimit: known.timeLimit,
       ...("cause" in known && { cause: known.cause }),
     });
     this.#lifecycle.lastError = reported.message;
     return reported;
   }
 
-  /** Refuses a verb that is not supported, or not now. */
+  /** Rejects a call if the store is not open, the verb is unsupported or the signal is aborted. */
   #admit(verb: Verb, { signal }: ReadOptions): void {
     this.#lifecycle.checkOpen();
     const isDenied =
       !this.capabilities.verbs.includes(verb) ||
       (verb === "snapshot" && this.capabilities.snapshot === "none") ||
       (verb === "restore" && this.capabilities.restore === "none");
-    if (isDenied) throw new BackendError("unsupported", "this backend does not support it");
+    if (isDenied)
+      throw new BackendError("unsupported", "this backend does not support this operation");
     refuseAborted(signal);
   }
 
-  /** The same for the verbs about many resources. */
+  /** Like `#admit`, and also validates the kind, namespace and format of a list or watch. */
   #admitScope(
     verb: "list" | "watch",
     { kind, namespace, format }: Omit<WatchScope, "bufferLimit">,
@@ -412,16 +422,19 @@ export class CoreBackend implements StoreBackend {
     this.#domain.format(format, kind);
   }
 
-  /** Lets a read see what was acknowledged to anybody before it was asked for. */
+  /** Waits until the cache includes every write that any handle acknowledged before this call. */
   async #catchUp({ signal }: ReadOptions): Promise<void> {
     await unlessAborted(this.#updater.catchUp(signal), signal);
     this.#lifecycle.checkOpen();
   }
 
-  /** The same for a read of one resource. Resolves to false if there is none, whatever the cache shows. */
+  /**
+   * Like `#catchUp`, for one resource. Resolves to false if it does not exist, even if it is still
+   * cached.
+   */
   async #catchUpResource(ref: ResourceRef, { signal }: ReadOptions): Promise<boolean> {
-    const isShown = await unlessAborted(this.#updater.catchUpResource(ref, signal), signal);
+    const mayExist = await unlessAborted(this.#updater.catchUpResource(ref, signal), signal);
     this.#lifecycle.checkOpen();
-    return isShown;
+    return mayExist;
   }
 }

@@ -1,4 +1,4 @@
-/** Makes a StoreBackend of a Driver. */
+/** Turns a Driver into a StoreBackend. */
 
 import {
   BackendError,
@@ -9,9 +9,12 @@ import {
 import { createAdapterRegistry, type FormatAdapter } from "../adapters/index.ts";
 import { type Clock, systemClock } from "./async/clock.ts";
 import { nextTurn } from "./async/next-turn.ts";
-import { checkClaims, checkDriver, checkTimeout } from "./check-driver.ts";
+import { addDriverAudit } from "./audit-driver.ts";
+import { checkCapabilities } from "./check-capabilities.ts";
+import { checkDriver, checkDriverSupports, checkTimeout } from "./check-driver.ts";
 import { CoreBackend } from "./core-backend.ts";
-import { type Driver, StoreFailedError } from "./driver.ts";
+import type { Driver } from "./driver.ts";
+import { StoreFailedError } from "./driver-errors.ts";
 import { ChangeStream, type ChangeStreamParts, isFollowed } from "./changes/change-stream.ts";
 import { StreamUpdater } from "./changes/stream-updater.ts";
 import { DirectUpdater } from "./changes/direct-updater.ts";
@@ -21,44 +24,54 @@ import { Lifecycle } from "./lifecycle.ts";
 import type { PositionSource } from "./positions.ts";
 import { StoreState } from "./store-state.ts";
 
-/** What `createBackend` needs beside the driver. */
+/** Options for {@link createBackend}. */
 export interface BackendOptions {
-  /** Which backend this is, for people: it stands in every error. */
+  /** The backend's name. It appears in every error message. */
   readonly name: string;
   /**
-   * The claims that differ from `defaultCapabilities`. With `replaceAll`, restore is `atomic`; with `changes`,
-   * `externalWrites` is true, `sharing` is `shared`, and reads are `read-your-writes` if there is no `sync`.
+   * The capabilities that differ from `defaultCapabilities`. Some defaults depend on the driver.
+   * With `replaceAll`, restore is `atomic`. With `changes`, `externalWrites` is true, `sharing` is
+   * `shared`, and reads are `read-your-writes` unless there is also `sync`. An unknown name or
+   * value is a TypeError.
    */
   readonly capabilities?: Partial<Omit<Capabilities, "contract">>;
   /**
-   * The namespace of what names none, as kubectl has one: in every verb, for the namespaced kinds that Kubernetes itself has.
-   * Other kinds stay without. Where `capabilities.kinds` lists the kinds, each has its own. Default: none.
+   * The namespace for manifests and references that have none, as in kubectl. It applies only to
+   * the built-in namespaced kinds of Kubernetes. Entries in `capabilities.kinds` have their own
+   * default. Default: none.
    */
   readonly defaultNamespace?: string | undefined;
-  /** Shows the system's positions to readers, which is the claim `position`. Default: none. */
+  /**
+   * Exposes the system's positions to readers and sets the `position` capability. Default: none.
+   */
   readonly positions?: PositionSource | undefined;
-  /** Formats beside yaml, json, hcl and native, or in place of one of them. */
+  /**
+   * Adapters for additional formats. One for yaml, json, hcl or native replaces the built-in
+   * adapter.
+   */
   readonly adapters?: readonly FormatAdapter[];
   /**
-   * How long close waits for accepted writes, in milliseconds; then they are reported `unknown`. As long again for the
-   * driver's `changes` to end. Positive; Infinity is without limit. Default 10,000.
+   * How long `close` waits for accepted writes, in milliseconds. Writes still in flight then fail
+   * with outcome `unknown`. It waits as long again for `changes` to end. Infinity means no limit.
+   * Default: 10,000.
    */
   readonly closeTimeoutMs?: number;
   /**
-   * How long the driver's `changes` may be lost, in milliseconds, or tell nothing while somebody waits for them. Then
-   * watches reject and every verb is `unavailable`, until they are there again. `sync` has as long to answer. Positive;
-   * Infinity is without limit. Default 10,000; trouble that is not `retryable` is not waited for.
+   * How long the change stream may be disconnected, or stalled while a caller waits for it, in
+   * milliseconds. After that, watches fail and operations are `unavailable` until it recovers. A
+   * non-retryable stream error has that effect at once. This is also the time limit for `sync`.
+   * Infinity means no limit. Default: 10,000.
    */
   readonly feedTimeoutMs?: number;
-  /** For tests: what these times, and pauses, are measured by. Default: the real time. */
+  /** The clock for timeouts and pauses. Tests can replace it. Default: `systemClock`. */
   readonly clock?: Clock;
 }
 
 /**
- * Loads what the driver has stored and opens it as a backend. A load that fails closes the driver.
+ * Loads the driver's contents and opens a backend on it. If opening fails, the driver is closed.
  *
- * @throws BackendError with verb `open`: the driver's own, or `internal`. TypeError for options or a
- * driver that can't be.
+ * @throws BackendError with verb `open`: the driver's own error, or `internal`. TypeError for an
+ *   invalid driver or invalid options.
  *
  * @example
  * const backend = await createBackend(myDriver, { name: "my-store", capabilities: { durability: "process" } });
@@ -70,11 +83,11 @@ export async function createBackend(
   try {
     return await openBackend(driver, options);
   } catch (error) {
-    // What went wrong first is what the caller should learn.
+    // Ignore an error from close: the original error is the useful one.
     try {
       await driver.close();
     } catch {}
-    // As in verbs: a caller may retry at once.
+    // Yield to the event loop, because the caller may retry in a tight loop.
     if (BackendError.is(error) && error.retryable) await nextTurn();
     throw error;
   }
@@ -85,7 +98,7 @@ async function openBackend(driver: Driver, options: BackendOptions): Promise<Sto
   const { clock = systemClock, positions } = options;
   checkDriver(driver);
   if (positions !== undefined && (positions.next === undefined) !== isFollowed(driver))
-    throw new TypeError("positions need either positions.next or driver.changes");
+    throw new TypeError("positions requires exactly one of positions.next and driver.changes");
   checkTimeout("closeTimeoutMs", closeTimeoutMs);
   checkTimeout("feedTimeoutMs", feedTimeoutMs);
   const registry = createAdapterRegistry(adapters);
@@ -97,12 +110,12 @@ async function openBackend(driver: Driver, options: BackendOptions): Promise<Sto
     reads: driver.changes === undefined || driver.sync ? "linearizable" : "read-your-writes",
     formats: registry.formats,
     selection: true,
-    ...structuredClone(options.capabilities),
-    // Whatever the options say: they may be the claims of another backend, which this one wraps.
+    ...checkCapabilities(options.capabilities),
+    // Override the options, which may have been copied from a backend that this one wraps.
     position: positions !== undefined,
   });
-  checkClaims(capabilities, driver, registry.formats);
-  // Whatever the options get wrong is said before the store is opened.
+  checkDriverSupports(capabilities, driver, registry.formats);
+  // Validate all options before the driver loads anything.
   const domain = new Domain(capabilities, options.defaultNamespace);
   const state = new StoreState(
     registry,
@@ -114,36 +127,43 @@ async function openBackend(driver: Driver, options: BackendOptions): Promise<Sto
   const lifecycle = new Lifecycle(name);
   lifecycle.whenFailed(() => state.broadcaster.end(lifecycle.watchFailure()));
   try {
-    const followed = await openStore(driver, feedTimeoutMs, { state, lifecycle, clock });
-    return new CoreBackend({
-      ...followed,
+    if (driver.failureSignal !== undefined) lifecycle.failOnAbort(driver.failureSignal);
+    lifecycle.checkAvailable();
+    const { feed, updater } = await openStore(driver, feedTimeoutMs, { state, lifecycle, clock });
+    // The driver may have failed during the load. A change stream has already stopped in that case.
+    if (lifecycle.state === "failed") lifecycle.checkAvailable();
+    const backend = new CoreBackend({
       name,
       capabilities,
       domain,
       driver,
       state,
+      updater,
+      feed,
       lifecycle,
       closeTimeoutMs,
       clock,
     });
+    if (updater instanceof DirectUpdater) addDriverAudit(backend, state, updater.finder);
+    return backend;
   } catch (error) {
+    lifecycle.closed();
     throw openFailure(error, name);
   }
 }
 
-/** Reads what is there and, where others write too, begins to follow it. */
+/** Loads the store, and starts the change stream if the driver has one. */
 async function openStore(
   driver: Driver,
   timeoutMs: number,
   parts: Pick<ChangeStreamParts, "state" | "lifecycle" | "clock">,
 ): Promise<{ readonly feed: ChangeStream | undefined; readonly updater: CacheUpdater }> {
   const { state, lifecycle, clock } = parts;
-  const began = clock.now();
-  const position = await state.load(driver);
-  const loadMs = clock.now() - began;
-  if (!isFollowed(driver) || position === undefined)
+  if (!isFollowed(driver)) {
+    await state.load(driver);
     return { feed: undefined, updater: new DirectUpdater(driver, state, clock) };
-  const feed = await ChangeStream.open({ ...parts, driver, position, timeoutMs, loadMs });
+  }
+  const feed = await ChangeStream.open({ driver, state, lifecycle, clock, timeoutMs });
   return { feed, updater: new StreamUpdater({ driver, feed, state, lifecycle }) };
 }
 

@@ -1,4 +1,7 @@
-/** What a backend takes, read from its capabilities: kinds, names, formats, sizes, preconditions. */
+/**
+ * Validates requests against a backend's capabilities: kinds, names, formats, sizes and
+ * preconditions.
+ */
 
 import {
   BackendError,
@@ -16,26 +19,30 @@ import {
 import { checkText } from "./check-arguments.ts";
 import { namespacedKinds } from "./namespaced-kinds.ts";
 
-/** The entry of a list of kinds that is about every one without an entry of its own. */
+/** The `kinds` entry that covers every kind without its own entry. */
 const otherKinds = "*";
 
 /**
- * The largest envelope that a payload may have: the payload as an array of integers, which takes up
- * to two bytes for each, and 64 KiB for the reference and keys that are kept.
+ * The maximum envelope size for a payload: two bytes per payload byte, which an integer array can
+ * need, plus 64 KiB for the reference and unknown keys.
  */
 function maxEnvelopeBytes(payloadBytes: number): number {
   return 2 * payloadBytes + 64 * 1024;
 }
 
-/** Applies a backend's claims to what callers ask of it. Every refusal is a BackendError. */
+/**
+ * Validates requests against a backend's capabilities. Each method throws a BackendError if its
+ * argument is not allowed.
+ */
 export class Domain {
   readonly #capabilities: Capabilities;
   readonly #defaultNamespace: string | undefined;
   readonly #kinds: ReadonlyMap<string, KindDomain & { readonly pattern?: RegExp }> | undefined;
 
   /**
-   * @param defaultNamespace Where any kind is taken: that of Kubernetes' namespaced kinds.
-   * @throws TypeError for a kind's `names` that are no regular expression.
+   * @param defaultNamespace The default for the built-in namespaced kinds that have no entry of
+   *   their own.
+   * @throws TypeError if a kind's `names` is not a valid regular expression.
    */
   constructor(capabilities: Capabilities, defaultNamespace?: string) {
     this.#capabilities = capabilities;
@@ -55,25 +62,26 @@ export class Domain {
     );
   }
 
-  /** The largest payload of any kind. */
+  /** The backend's size limit for a manifest, in bytes. */
   get maxBodyBytes(): number {
     return this.#capabilities.maxBodyBytes;
   }
 
-  /** Whether what is stored may lack its default namespace: it may be older than that. */
+  /** Whether a stored resource may lack its default namespace, because it predates the default. */
   get mayLackNamespace(): boolean {
     return this.#kinds === undefined || this.#kinds.has(otherKinds);
   }
 
-  /** The full reference, checked and copied: with the kind's default namespace where it lacks one. */
+  /** Validates and copies a reference, and adds the kind's default namespace if it has none. */
   reference(ref: ResourceRef): ResourceRef {
     return this.#full(checkReference(ref));
   }
 
   /**
-   * The same of one that was read here and has no other owner: it is not copied.
+   * Like `reference`, but does not copy. Use it only on objects that no caller can modify.
    *
-   * @param known One that was checked: in a snapshot most have the kind and namespace of the one before.
+   * @param known An already validated reference, whose kind and namespace need not be checked
+   *   again.
    */
   ownReference(ref: ResourceRef, known: ResourceRef | undefined): ResourceRef {
     checkReferenceFields(ref, known);
@@ -88,23 +96,23 @@ export class Domain {
     if (domain.pattern?.test(full.name) === false) {
       refuse(
         "name",
-        `"${printable(full.name)}" is not a name that ${printable(full.kind)} may have (${domain.names})`,
+        `"${printable(full.name)}" is not a valid name for ${printable(full.kind)}: it must match ${domain.names}`,
       );
     }
     return full;
   }
 
-  /** The kind and namespace of a list or watch, checked. */
+  /** Validates the kind and namespace of a list or watch. */
   scope(kind: string, namespace: string | undefined): void {
     checkReferenceField("kind", kind);
     if (namespace !== undefined) checkReferenceField("namespace", namespace);
     const domain = this.#kind(kind);
     if (domain?.scope === "cluster" && namespace !== undefined) {
-      refuse("namespace", `${printable(kind)} is cluster-scoped: it has no namespace`);
+      refuse("namespace", `${printable(kind)} is cluster-scoped: remove the namespace`);
     }
   }
 
-  /** A format to read or write, for a kind if it is known already. */
+  /** Checks that a format is supported, by this kind if one is given. */
   format(format: ResourceFormat, kind?: string): void {
     const formats =
       (kind === undefined ? undefined : this.#entry(kind)?.formats) ?? this.#capabilities.formats;
@@ -112,11 +120,11 @@ export class Domain {
     const subject = kind === undefined ? "this backend" : printable(kind);
     throw new BackendError(
       "unsupported_format",
-      `${subject} is not read or written as "${printable(format)}", but as ${formats.join(", ")}`,
+      `${subject} does not support the format "${printable(format)}": use one of ${formats.join(", ")}`,
     );
   }
 
-  /** The size of a body, in bytes. */
+  /** Checks the size of a body in bytes, against this kind's limit if one is given. */
   size(bytes: number, kind?: string): void {
     const limit =
       (kind === undefined ? undefined : this.#entry(kind)?.maxBodyBytes) ??
@@ -125,7 +133,10 @@ export class Domain {
     throw new BackendError("too_large", `the body has ${bytes} bytes, the limit is ${limit}`);
   }
 
-  /** The size of an envelope: what is not payload is bounded too, or it could hold anything. */
+  /**
+   * Checks the size of an envelope. Without this limit, a small payload could carry any amount of
+   * other data.
+   */
   envelope(bytes: number, payloadBytes: number): void {
     const limit = maxEnvelopeBytes(payloadBytes);
     if (bytes <= limit) return;
@@ -135,7 +146,7 @@ export class Domain {
     );
   }
 
-  /** A precondition, for a kind if it is known already. */
+  /** Checks that a conditional write is supported, by this kind if one is given. */
   precondition(write: "create" | "replace" | "delete", kind?: string): void {
     const own = kind === undefined ? undefined : this.#entry(kind)?.preconditions;
     if ((own ?? this.#capabilities.preconditions).includes(write)) return;
@@ -152,25 +163,25 @@ export class Domain {
     if (domain !== undefined) return domain;
     return refuse(
       "kind",
-      `${printable(kind)} is not a kind of this backend, which holds ${[...this.#kinds.keys()].join(", ")}`,
+      `this backend does not store the kind ${printable(kind)}: it stores ${[...this.#kinds.keys()].join(", ")}`,
     );
   }
 
-  /** What a list of kinds says of one. */
+  /** Returns the `kinds` entry that applies to a kind. */
   #entry(kind: string): (KindDomain & { readonly pattern?: RegExp }) | undefined {
     return this.#kinds?.get(kind) ?? this.#kinds?.get(otherKinds);
   }
 
   #inDefaultNamespace(ref: ResourceRef): ResourceRef {
     const namespace = this.#defaultNamespace;
-    const isAsked = namespace !== undefined && ref.namespace === undefined;
-    return isAsked && namespacedKinds.has(ref.kind) ? { ...ref, namespace } : ref;
+    const needsDefault = namespace !== undefined && ref.namespace === undefined;
+    return needsDefault && namespacedKinds.has(ref.kind) ? { ...ref, namespace } : ref;
   }
 
   #scoped(ref: ResourceRef, domain: KindDomain): ResourceRef {
     if (ref.namespace !== undefined) {
       if (domain.scope === "cluster")
-        refuse("namespace", `${printable(ref.kind)} is cluster-scoped: it has no namespace`);
+        refuse("namespace", `${printable(ref.kind)} is cluster-scoped: remove the namespace`);
       return ref;
     }
     if (domain.scope === "cluster") return ref;
@@ -182,13 +193,13 @@ export class Domain {
   }
 }
 
-/** @throws TypeError if it is none. */
+/** @throws TypeError if `names` is not a valid regular expression. */
 function patternOf(kind: string, names: string): RegExp {
   try {
     return new RegExp(`^(?:${names})$`, "u");
   } catch (cause) {
-    const claim = `capabilities.kinds: the names of ${kind}, ${JSON.stringify(names)},`;
-    throw new TypeError(`${claim} must be a regular expression`, { cause });
+    const subject = `capabilities.kinds: the names of ${kind}, ${JSON.stringify(names)},`;
+    throw new TypeError(`${subject} must be a regular expression`, { cause });
   }
 }
 

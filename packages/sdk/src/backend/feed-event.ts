@@ -1,65 +1,71 @@
-/** What a driver tells core of its system's changes: its own writes and everybody else's. */
+/** The events of a driver's change stream. */
 
 import type { ResourceRef } from "../contract/index.ts";
-import type { DamagedEntry, StoredEntry } from "./driver.ts";
+import type { DamagedEntry, StoredEntry } from "./stored-entry.ts";
 
 /**
- * A point in what the system has gone through, made by the driver of what the system counts (a revision, an index) or
- * of a sequence that the driver keeps itself. Core compares positions and does nothing else with them.
+ * A point in the system's history, such as an etcd revision, a log index or the driver's own
+ * counter. The SDK only compares positions.
  */
 export type Position = bigint;
 
-/** One object that is another than before. What is there already, with its revision, is no change and may be told again. */
+/** A change to one object. Repeating an entry with the same revision is harmless. */
 export type StoreChange =
   | {
       /** Created or replaced. */
       readonly type: "put";
-      /** As it is now. Core keeps the bytes: the driver may not change them afterwards. */
+      /** The new entry. The SDK keeps its bytes, so do not modify them afterwards. */
       readonly entry: StoredEntry;
     }
   | {
-      /** Gone; what was not there may be gone too. */
+      /** Removed. It is harmless to report the removal of a resource that did not exist. */
       readonly type: "remove";
-      /** Which one. */
+      /** The removed resource. Omit `namespace` if it is cluster-scoped; null is an error. */
       readonly ref: ResourceRef;
     }
   | {
-      /** There, and not to be read as an entry. A later put or remove of its reference mends it. */
+      /**
+       * An object exists but cannot be read. A later put or remove of its reference clears this.
+       */
       readonly type: "damage";
-      /** What is wrong with it. */
+      /** The corrupt object. */
       readonly damaged: DamagedEntry;
     }
   | {
-      /** No longer damaged: gone, or of no concern. For a place whose reference nobody knows; otherwise tell what is there now. */
+      /**
+       * A corrupt object is gone or no longer relevant. Use it if the reference is unknown;
+       * otherwise report a put or remove.
+       */
       readonly type: "mended";
-      /** The {@link DamagedEntry.where} that was told. */
+      /** The {@link DamagedEntry.where} that was reported. */
       readonly where: string;
     };
 
-/** What a feed yields. */
+/** An event of the change stream that `Driver.changes` returns. */
 export type FeedEvent =
   | {
-      /** Everything before its position was told, and these changes belong to it: readers see all of them at once. */
+      /** All changes at one position. Readers see them together, never half of a transaction. */
       readonly type: "changes";
       /**
-       * Higher than the one before of this feed. What readers see already is a repetition and left out: a feed may begin
-       * before the position that it is to follow from.
+       * Must be higher than the previous event's. Events at or before `from` are ignored, so a
+       * stream may start early.
        */
       readonly position: Position;
-      /** In their order. None: the position has come without a change of this store. */
+      /** The changes, in order. Empty if the position advanced without a change to this store. */
       readonly changes: readonly StoreChange[];
     }
   | {
       /**
-       * Changes cannot be had any more: core loads anew and follows from there, also from a lower position. The last event
-       * of its feed.
+       * Some changes are lost, for example because the history was trimmed. This ends the stream.
+       * The SDK reloads the store and resets all watches.
        */
       readonly type: "gap";
-      /** Why, for those who watch, in one line. */
+      /** A one-line explanation, which watches receive with their `reset`. */
       readonly reason: string;
       /**
-       * Whether the system was restored to an older state: what it has acknowledged may be lost, and its positions begin again
-       * from there, so that whoever waits for one learns that nobody knows. Default: only if what is loaded has a lower position.
+       * Set to true if the system was restored from a backup, so that acknowledged writes may be
+       * lost and positions reused. Calls that are waiting for a position then fail with outcome
+       * `unknown`. Default: true only if the reloaded position is lower.
        */
       readonly isOtherHistory?: boolean;
     };

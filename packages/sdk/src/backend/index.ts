@@ -1,4 +1,4 @@
-/** What turns a Driver into a StoreBackend. */
+/** `createBackend` and the Driver interface. */
 
 export { type Clock, systemClock } from "./async/clock.ts";
 export { nextTurn } from "./async/next-turn.ts";
@@ -14,6 +14,8 @@ export {
 export { createBackend, type BackendOptions } from "./create-backend.ts";
 export { Domain } from "./domain.ts";
 export * from "./driver.ts";
+export * from "./driver-errors.ts";
 export * from "./feed-event.ts";
 export { type LabelSelector, parseLabelSelector } from "./label-selector.ts";
 export { type PositionSource } from "./positions.ts";
+export * from "./stored-entry.ts";

@@ -1,15 +1,16 @@
-/** Reads label selectors as Kubernetes writes them. */
+/** Parses Kubernetes label selectors. */
 
 import { printable } from "../reference/index.ts";
 
-/** Whether labels match; `label` gives the value of a key, or undefined where there is none. */
+/** Tests a set of labels. `label` returns the value of a key, or undefined if it is not set. */
 export type LabelSelector = (label: (key: string) => string | undefined) => boolean;
 
 /**
- * Reads terms between commas, all of which must hold: `app=web`, `app!=web`, `app in (web, api)`, `app notin (web)`, `app`,
- * `!app`, `replicas>2`, `replicas<2`. An empty text matches everything.
+ * Parses comma-separated terms, all of which must match: `app=web`, `app!=web`, `app in (web,
+ * api)`, `app notin (web)`, `app`, `!app`, `replicas>2`, `replicas<2`. An empty selector matches
+ * everything.
  *
- * @throws TypeError naming the term that cannot be read.
+ * @throws TypeError naming the invalid term.
  */
 export function parseLabelSelector(text: string): LabelSelector {
   const terms = text.trim() === "" ? [] : splitTerms(text).map(parseTerm);
@@ -38,7 +39,7 @@ function parseTerm(term: string): LabelSelector {
   const values = operand.split(",").map((value) => value.trim());
   if (key === undefined || values.some((value) => /\s/.test(value))) {
     throw new TypeError(
-      `"${printable(term)}" is no term of a label selector, such as app=web, app in (web, api) or !app`,
+      `invalid label selector term "${printable(term)}": expected a term such as app=web, app in (web, api) or !app`,
     );
   }
   return (label) => {

@@ -8,22 +8,24 @@ import type { StoreState } from "./store-state.ts";
 import { renderAll } from "./watch/render-all.ts";
 import type { WatchScope } from "./watch/watch-stream.ts";
 
-/** The list of this moment, however long it takes to sort, select and render it. */
+/**
+ * Lists the resources as of this call, even if sorting, filtering and rendering take several turns.
+ */
 export async function listResources(
-  { cache, broadcaster: { cursor }, position, renderer, turns }: StoreState,
+  { cache, broadcaster: { cursor }, position, renderer, slices }: StoreState,
   { kind, namespace, format }: Omit<WatchScope, "bufferLimit">,
   options: ListOptions,
 ): Promise<ResourceList> {
   const { labelSelector, limit, after } = options;
   const selector = parseLabelSelector(labelSelector ?? "");
   const matches = (entry: Entry): boolean => selector((key) => renderer.labels(entry).get(key));
-  const entries = await cache.list(kind, namespace, turns);
+  const entries = await cache.list(kind, namespace, slices);
   const { selected, more } =
     (labelSelector ?? limit ?? after) === undefined
       ? { selected: entries, more: false }
-      : await turns.run(selectEntries(entries, matches, options));
+      : await slices.run(selectEntries(entries, matches, options));
   return {
-    items: await renderAll(selected, format, renderer, { ...options, turns }),
+    items: await renderAll(selected, format, renderer, { ...options, slices }),
     cursor,
     ...(position === undefined ? {} : { position: String(position) }),
     ...(limit === undefined ? {} : { more }),

@@ -1,12 +1,12 @@
-/** Asks a driver for the system's own view of resources, until the backend is closed. */
+/** Calls the driver's `live` method and cancels pending calls on close. */
 
 import { BackendError, type LiveState, type ResourceRef } from "../contract/index.ts";
 import { orReason, unlessAborted } from "./async/unless-aborted.ts";
-import { type Driver, StoreFailedError } from "./driver.ts";
+import type { Driver } from "./driver.ts";
+import { StoreFailedError } from "./driver-errors.ts";
 import type { Lifecycle } from "./lifecycle.ts";
 import { withoutEffect } from "./without-effect.ts";
 
-/** For a driver that has `live`. */
 export class LiveReads {
   readonly #driver: Driver;
   readonly #lifecycle: Lifecycle;
@@ -17,14 +17,17 @@ export class LiveReads {
     this.#lifecycle = lifecycle;
   }
 
-  /** @throws BackendError `not_found` where the system has no such resource any more; `aborted`, `closed`. */
+  /**
+   * @throws BackendError `not_found` if the system no longer has the resource; `aborted`; `closed`.
+   */
   async read(ref: ResourceRef, caller: AbortSignal | undefined): Promise<LiveState> {
     const closing = this.#closing.signal;
     const signal = caller === undefined ? closing : AbortSignal.any([caller, closing]);
     try {
       const answer = Promise.resolve(this.#driver.live?.(ref, signal));
       const found = await orReason(unlessAborted(answer, caller), closing);
-      if (found === undefined) throw new BackendError("not_found", "the system does not have it");
+      if (found === undefined)
+        throw new BackendError("not_found", "the resource no longer exists in the system");
       const { ready, reason, object } = found;
       return { ref, ready, reason, object };
     } catch (error) {
@@ -32,8 +35,8 @@ export class LiveReads {
     }
   }
 
-  /** Ends the reads that have no answer yet. */
+  /** Cancels all pending reads. */
   close(): void {
-    this.#closing.abort(new BackendError("closed", "the backend was closed meanwhile"));
+    this.#closing.abort(new BackendError("closed", "the backend was closed during the call"));
   }
 }

@@ -1,20 +1,22 @@
-/** What it takes to show a system's positions to readers. */
+/** Exposes a system's positions to readers. */
 
 import type { Revision } from "../contract/index.ts";
 import type { Position } from "./feed-event.ts";
 
 /**
- * For a system whose count is the same for every handle and never falls, also after reopening. The driver's `load` gives a position.
+ * Maps revisions to positions. Use it if the system has a counter that all handles share and that
+ * never decreases, even after reopening. The driver's `load` must return a position.
  *
  * @example
  * createBackend(driver, { name: "etcd", positions: { of: (revision) => BigInt(revision) } });
  */
 export interface PositionSource {
-  /** The position of the write that has made this revision. */
+  /** Returns the position of the write that produced this revision. */
   of(revision: Revision): Position;
   /**
-   * For a driver without `changes`, and only for such a one: called as a write or restore becomes visible. Higher than every position
-   * of a list or event so far, and no lower than that of anything written.
+   * Returns the position of a write or restore that is becoming visible. It must exceed all earlier
+   * list and event positions, and be at least that of every written entry. Required without
+   * `changes`, and not allowed with it.
    */
   next?(): Position;
 }

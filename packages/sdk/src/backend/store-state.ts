@@ -1,14 +1,18 @@
-/** What a backend knows: the cache, the damage, the doubts, and the watches that follow it. */
+/**
+ * The in-memory state of an open store: its cache, corrupt entries, indeterminate writes and
+ * watches.
+ */
 
 import { BackendError, type ResourceRef, type Revision } from "../contract/index.ts";
 import type { AdapterRegistry } from "../adapters/index.ts";
 import type { Steps } from "../codec/steps.ts";
 import type { Clock } from "./async/clock.ts";
-import { Turns } from "./async/turns.ts";
+import { TimeSlices } from "./async/time-slices.ts";
 import { referenceKey } from "../reference/index.ts";
 import { Damage } from "./cache/damage.ts";
 import type { Domain } from "./domain.ts";
-import type { Driver, LoadedEntry, StoredEntry } from "./driver.ts";
+import type { Driver } from "./driver.ts";
+import type { LoadedEntry, StoredEntry } from "./stored-entry.ts";
 import { equalBytes } from "./cache/bytes.ts";
 import type { Entry } from "./cache/entry.ts";
 import type { EntryFinder } from "./cache/entry-finder.ts";
@@ -21,31 +25,34 @@ import { Renderer } from "./watch/render.ts";
 import { newEpoch, RevisionMint } from "./cache/revisions.ts";
 import { Broadcaster } from "./watch/broadcaster.ts";
 
-/** So many entries are compared in a fraction of a millisecond. */
-const comparedInStep = 32;
+/** The number of entries to compare between pauses. It takes well under a millisecond. */
+const entriesPerStep = 32;
 
-/** The state of one open store. Reads see it; writes change it when the driver has resolved, never before. */
+/** The state that reads see. A write changes it only after the driver has resolved. */
 export class StoreState {
   readonly cache: EntryCache = new EntryCache();
   readonly damage: Damage = new Damage();
   readonly broadcaster: Broadcaster;
   readonly adapters: AdapterRegistry;
   readonly renderer: Renderer;
-  /** A revision that was never used. */
+  /** Returns a revision that has never been used. */
   readonly mintRevision: (envelope: Uint8Array) => Revision;
-  /** For what takes long. */
-  readonly turns: Turns;
-  /** Deletes that the system has begun, by key, until readers see that they have ended. */
+  /** Splits long work into time slices. */
+  readonly slices: TimeSlices;
+  /** Deletes that the system has started but the cache does not reflect yet, by key. */
   readonly pendingDeletes: Map<string, PendingDelete> = new Map();
   readonly #clock: Clock;
   readonly #positions: PositionSource | undefined;
   #position: Position | undefined;
   /** Resources whose last write had an unknown outcome, by key. */
   readonly #indeterminate = new Map<string, ResourceRef>();
-  /** What is being judged, by key: what was absent twice may have been there in between. */
-  readonly #judged = new Map<string, Judged>();
+  /**
+   * Resources with a write in progress, by key. Tracking removals detects a resource that was
+   * created and deleted meanwhile.
+   */
+  readonly #bases = new Map<string, WriteBasis>();
 
-  /** @param mintRevision Default: a mint of its own. */
+  /** @param mintRevision The driver's method, if it creates its own revisions. */
   constructor(
     adapters: AdapterRegistry,
     domain: Domain,
@@ -55,7 +62,7 @@ export class StoreState {
   ) {
     this.#positions = positions;
     const epoch = newEpoch();
-    this.turns = Turns.of(clock);
+    this.slices = TimeSlices.of(clock);
     this.#clock = clock;
     this.adapters = adapters;
     this.renderer = new Renderer(adapters, domain, positions);
@@ -64,47 +71,45 @@ export class StoreState {
     this.mintRevision = mintRevision ?? (() => mint.next());
   }
 
-  /** The position that readers see; undefined without the claim. */
+  /** The position that readers see. Undefined without the `position` capability. */
   get position(): Position | undefined {
     return this.#position;
   }
 
-  /** The changes that follow belong to this position of the change stream. */
+  /** Sets the position of the changes that follow. */
   moveTo(position: Position): void {
     if (this.#positions !== undefined) this.#position = position;
   }
 
-  /** The position of the change that is being shown. */
+  /** Returns the position for a change that is becoming visible. */
   #advance(): Position | undefined {
     return (this.#position = this.#positions?.next?.() ?? this.#position);
   }
 
-  /** Makes what the driver has stored all there is. Returns the point that it shows, where the system has points. */
-  async load(driver: Driver): Promise<Position | undefined> {
-    const content = await this.read(driver);
-    this.adopt(content);
-    return content.position;
+  /** Replaces the state with what the driver has stored. */
+  async load(driver: Driver): Promise<void> {
+    this.adopt(await this.read(driver));
   }
 
-  /** What the driver has stored, for {@link StoreState.show}. The signal is the driver's. */
+  /** Loads the driver's contents without changing the state. The signal is passed to the driver. */
   read(driver: Driver, signal?: AbortSignal): Promise<StoreContent> {
     return readStore(driver, this.mintRevision, this.#clock, signal);
   }
 
-  /** Makes these all there is, and leaves no doubt. Watches are not told. */
+  /** Replaces the state and forgets all indeterminate writes. Does not notify watches. */
   adopt(content: StoreContent): void {
-    this.show(content);
+    this.replace(content);
     this.#indeterminate.clear();
   }
 
-  /** Makes these all there is. Doubts stay: their writes may be younger. */
-  show({ cache, damaged, position }: StoreContent): void {
+  /** Replaces the state but keeps indeterminate writes, which may be newer than the content. */
+  replace({ cache, damaged, position }: StoreContent): void {
     const isOpening = this.#position === undefined;
     if (this.#positions?.next !== undefined && !isOpening) this.#advance();
     else if (this.#positions !== undefined) this.moveTo(checkPosition(position, "load"));
-    for (const judged of this.#judged.values()) judged.wasRemoved = true;
+    for (const basis of this.#bases.values()) basis.wasRemoved = true;
     for (const [key, { ref }] of this.pendingDeletes) {
-      // What has changed meanwhile may have been removed and made anew.
+      // A changed revision may mean that the resource was deleted and recreated.
       if (cache.get(ref)?.revision !== this.cache.get(ref)?.revision)
         this.pendingDeletes.delete(key);
     }
@@ -112,23 +117,26 @@ export class StoreState {
     this.damage.replaceAll(damaged);
   }
 
-  /** Takes over a write that is done. */
+  /** Records a completed write and notifies watches. */
   written(entry: Entry): void {
     const type = this.cache.get(entry.ref) === undefined ? "added" : "modified";
     this.cache.set(entry);
-    if (this.pendingDeletes.size > 0) this.#endDeleteOfOther(entry);
+    if (this.pendingDeletes.size > 0) this.#endDeleteIfRecreated(entry);
     this.damage.repair(entry.ref);
     this.broadcaster.publish(type, entry, this.#advance());
   }
 
-  /** What has other bytes than what was being deleted has taken its place. */
-  #endDeleteOfOther({ ref, envelope }: Entry): void {
+  /**
+   * A resource with different bytes than the one being deleted is a new one, so the delete has
+   * finished.
+   */
+  #endDeleteIfRecreated({ ref, envelope }: Entry): void {
     const key = referenceKey(ref);
     const deleted = this.pendingDeletes.get(key)?.envelope;
     if (deleted === undefined || !equalBytes(deleted, envelope)) this.pendingDeletes.delete(key);
   }
 
-  /** Takes over a removal that is done. */
+  /** Records a completed removal and notifies watches. */
   removed(ref: ResourceRef): void {
     const entry = this.cache.get(ref);
     this.cache.delete(ref);
@@ -136,12 +144,12 @@ export class StoreState {
     const key = referenceKey(ref);
     this.pendingDeletes.delete(key);
     if (entry === undefined) return;
-    const judged = this.#judged.get(key);
-    if (judged !== undefined) judged.wasRemoved = true;
+    const basis = this.#bases.get(key);
+    if (basis !== undefined) basis.wasRemoved = true;
     this.broadcaster.publish("deleted", entry, this.#advance());
   }
 
-  /** Takes over an entry that the system tells of; what is known already is no change. */
+  /** Records an entry from the change stream. An entry that is already cached produces no event. */
   found(found: StoredEntry): void {
     const entry = entryFound(found, () => found.revision);
     if ("where" in entry) {
@@ -154,37 +162,44 @@ export class StoreState {
     else this.written(entry);
   }
 
-  /** Notes what becomes of a resource while one write of it is judged. */
-  async judging<T>(ref: ResourceRef, judged: Judged, task: () => Promise<T>): Promise<T> {
+  /** Runs a write, and records in `basis` whether the resource is removed in the meantime. */
+  async trackingRemoval<T>(
+    ref: ResourceRef,
+    basis: WriteBasis,
+    task: () => Promise<T>,
+  ): Promise<T> {
     const key = referenceKey(ref);
-    this.#judged.set(key, judged);
+    this.#bases.set(key, basis);
     try {
       return await task();
     } finally {
-      this.#judged.delete(key);
+      this.#bases.delete(key);
     }
   }
 
-  /** Whether a restore can leave an entry as it is. */
-  isThere(entry: Entry): boolean {
+  /** Whether an entry is already stored, so that a restore can skip it. */
+  isStored(entry: Entry): boolean {
     const present = this.cache.get(entry.ref);
     if (present === undefined || this.isIndeterminate(entry.ref)) return false;
     return !this.damage.covers(entry.ref) && equalBytes(present.envelope, entry.envelope);
   }
 
-  /** Those of these entries that a restore has to write. */
+  /** Returns the entries that a restore has to write. */
   *missing(entries: readonly Entry[]): Steps<Entry[]> {
     const missing: Entry[] = [];
     for (const [index, entry] of entries.entries()) {
-      if (!this.isThere(entry)) missing.push(entry);
-      if (index % comparedInStep === 0) yield;
+      if (!this.isStored(entry)) missing.push(entry);
+      if (index % entriesPerStep === 0) yield;
     }
     return missing;
   }
 
-  /** Everything that is there, readable or not, or may be; some may come twice. */
+  /**
+   * Returns every reference that is or may be stored, including corrupt ones. There may be
+   * duplicates.
+   */
   async references(): Promise<ResourceRef[]> {
-    const present = await this.cache.all(this.turns);
+    const present = await this.cache.all(this.slices);
     const others = [...this.damage.certainReferences(), ...this.indeterminate()];
     return present.map(({ ref }) => ref).concat(others);
   }
@@ -194,11 +209,11 @@ export class StoreState {
     return [...this.#indeterminate.values()];
   }
 
-  doubt(ref: ResourceRef): void {
+  markIndeterminate(ref: ResourceRef): void {
     this.#indeterminate.set(referenceKey(ref), ref);
   }
 
-  certain(ref: ResourceRef): void {
+  markResolved(ref: ResourceRef): void {
     this.#indeterminate.delete(referenceKey(ref));
   }
 
@@ -206,21 +221,24 @@ export class StoreState {
     return this.#indeterminate.size > 0 && this.#indeterminate.has(referenceKey(ref));
   }
 
-  /** Asks the system what became of a write with an unknown outcome; if it landed, watches see it. */
+  /**
+   * Reads a resource to find out whether an indeterminate write happened. If it did, watches see
+   * it.
+   */
   async resolveOutcome(ref: ResourceRef, system: EntryFinder): Promise<void> {
     let found: LoadedEntry | undefined;
     try {
       found = await system.find(ref);
     } catch (error) {
       if (!BackendError.is(error, "corrupt")) throw error;
-      this.certain(ref);
+      this.markResolved(ref);
       this.damage.repair(ref);
       this.damage.add(damageAt(ref, error.reason));
       return;
     }
-    this.certain(ref);
+    this.markResolved(ref);
     const present = this.cache.get(ref);
-    // What can be read, or is not there, is not damaged.
+    // The read succeeded, so any earlier corruption is gone.
     this.damage.repair(ref);
     if (found === undefined) {
       if (present !== undefined) this.removed(ref);
@@ -233,15 +251,17 @@ export class StoreState {
   }
 }
 
-/** A delete that is under way. */
+/** A delete that the system has started but not finished. */
 export interface PendingDelete {
   readonly ref: ResourceRef;
-  /** What it takes away; undefined for what cannot be read. */
+  /** The envelope being deleted. Undefined if the entry is corrupt. */
   readonly envelope: Uint8Array | undefined;
 }
 
-/** What a write was judged by, and what has become of it since. */
-export interface Judged {
+/**
+ * The revision that a write was planned against, and whether the resource has been removed since.
+ */
+export interface WriteBasis {
   revision: Revision | undefined;
   wasRemoved: boolean;
 }

@@ -1,8 +1,8 @@
-/** The errors of what only asks. */
+/** Converts errors from calls that only read. */
 
 import { BackendError } from "../contract/index.ts";
 
-/** The error of a question, which changes nothing whatever became of it. */
+/** Wraps an error with outcome `none`, because a failed read changes nothing. */
 export function withoutEffect(error: unknown): BackendError {
   const { code, reason, retryable } = BackendError.from(error);
   return new BackendError(code, reason, { outcome: "none", retryable, cause: error });

@@ -1,9 +1,10 @@
-/** The one error class of the contract. */
+/** The error class that every backend throws. */
 
-import type { ResourceRef } from "./resource.ts";
 import type { Verb } from "./capabilities.ts";
+import { inheritsFrom, isError } from "./is-error.ts";
+import type { ResourceRef } from "./resource.ts";
 
-/** The codes every reader knows; packages add their own, which others treat as `internal`. */
+/** The standard error codes. A package may add its own; treat an unknown code like `internal`. */
 export const errorCodes = [
   "unsupported",
   "unsupported_format",
@@ -23,40 +24,48 @@ export const errorCodes = [
   "internal",
 ] as const;
 
-/** Says what went wrong. Codes are stable within a major version; messages are not. */
+/** Identifies what went wrong. Codes are stable within a major version; messages are not. */
 export type ErrorCode = (typeof errorCodes)[number] | (string & {});
 
 /**
- * What a failed verb left behind: `none` (nothing changed, no event), `unknown` (it may have
- * happened) or `pending` (a delete under way that cannot be undone).
+ * The effect of a failed call: `none` (nothing changed), `unknown` (the write may have happened) or
+ * `pending` (a delete has started and cannot be undone).
  */
 export type Outcome = "none" | "unknown" | "pending";
 
-/** Everything beside the message that a {@link BackendError} carries. */
+/** Optional details for a {@link BackendError}. */
 export interface BackendErrorDetails {
-  /** The name of the backend that refused. */
+  /** The name of the backend that failed. */
   readonly backend?: string | undefined;
-  /** What it was asked to do. */
+  /** The operation that failed. */
   readonly verb?: Verb | "open" | "close" | undefined;
-  /** The resource that the call was about, where it was about one. */
+  /** The resource involved, if any. */
   readonly ref?: ResourceRef | undefined;
-  /** The field of the reference or the manifest at fault, as a path: `namespace`, `metadata.name`. */
+  /**
+   * The path of the invalid reference or manifest field, such as `namespace` or `metadata.name`.
+   */
   readonly field?: string | undefined;
   /** Default: `unknown` for `timeout`, `unavailable` and `internal`, `none` for every other code. */
   readonly outcome?: Outcome | undefined;
-  /** Whether the same call can succeed later with nothing else changed. Default: as the code implies. */
+  /**
+   * Whether the same call may succeed later. Default: true for `unavailable`, `timeout` and
+   * `locked`.
+   */
   readonly retryable?: boolean | undefined;
-  /** What was thrown below, as it was. */
+  /** See {@link BackendError.timeLimit}. Default: that of `cause`. */
+  readonly timeLimit?: "feedTimeoutMs" | "closeTimeoutMs" | undefined;
+  /** The underlying error. */
   readonly cause?: unknown;
 }
 
 const retryableCodes: ReadonlySet<ErrorCode> = new Set(["unavailable", "timeout", "locked"]);
 
-/** Codes after which nobody knows, unless whoever throws them does. */
+/** Codes whose outcome defaults to `unknown`, because the request may have reached the system. */
 const unknownOutcomeCodes: ReadonlySet<ErrorCode> = new Set(["unavailable", "timeout", "internal"]);
 
 /**
- * Why a verb failed, in one line a person can act on.
+ * The error that a failed operation rejects with. Branch on `code`; the message is one line for
+ * people. `instanceof` and {@link BackendError.is} both work across copies of this package.
  *
  * @example
  * try {
@@ -66,29 +75,36 @@ const unknownOutcomeCodes: ReadonlySet<ErrorCode> = new Set(["unavailable", "tim
  * }
  */
 export class BackendError extends Error {
-  /** What {@link BackendError.is} knows it by, across copies of this package. */
+  /** Always `BackendError`, also in subclasses. */
   override readonly name = "BackendError";
-  /** What programs decide by. */
+  /** The stable error code. */
   readonly code: ErrorCode;
-  /** The message without the code before it. */
+  /** The message without its `[code]` prefix. */
   readonly reason: string;
-  /** The name of the backend that refused; undefined where the error was thrown outside any. */
+  /** The name of the backend that failed. Undefined if the error did not come from a backend. */
   readonly backend: string | undefined;
-  /** What it was asked to do. */
+  /** The operation that failed. */
   readonly verb: BackendErrorDetails["verb"];
-  /** The resource that the call was about, where it was about one. */
+  /** The resource involved, if any. */
   readonly ref: ResourceRef | undefined;
-  /** The field of the reference or the manifest at fault, as a path: `namespace`, `metadata.name`. */
+  /**
+   * The path of the invalid reference or manifest field, such as `namespace` or `metadata.name`.
+   */
   readonly field: string | undefined;
-  /** What the failed verb left behind. */
+  /** Whether the failed operation took effect. */
   readonly outcome: Outcome;
-  /** Whether the same call can succeed later with nothing else changed. */
+  /** Whether the same call may succeed later. */
   readonly retryable: boolean;
+  /**
+   * The `createBackend` option whose time limit expired, if the SDK stopped waiting for a driver that
+   * had reported no error. An overloaded machine can cause this.
+   */
+  readonly timeLimit?: BackendErrorDetails["timeLimit"];
 
   /**
-   * An error of this code, whose message is the code and the reason.
+   * Creates an error with the message `[code] reason`.
    *
-   * @param reason One line without the code; line breaks become spaces.
+   * @param reason One line. Line breaks are replaced by spaces.
    */
   constructor(code: ErrorCode, reason: string, details: BackendErrorDetails = {}) {
     const line = onOneLine(reason);
@@ -101,12 +117,15 @@ export class BackendError extends Error {
     this.field = details.field;
     this.outcome = details.outcome ?? (unknownOutcomeCodes.has(code) ? "unknown" : "none");
     this.retryable = details.retryable ?? retryableCodes.has(code);
+    this.timeLimit = details.timeLimit ?? timeLimitOf(details.cause);
   }
 
-  /**
-   * Whether a value is a BackendError, of this code if one is given. Two copies of this package in
-   * one program recognise each other's errors.
-   */
+  /** Makes `instanceof BackendError` true for errors from another copy of this package. */
+  static override [Symbol.hasInstance](value: unknown): boolean {
+    return inheritsFrom(value, this) || (this === BackendError && BackendError.is(value));
+  }
+
+  /** Checks whether a value is a BackendError, optionally with a given code. */
   static is(value: unknown, code?: ErrorCode): value is BackendError {
     return (
       isError(value) &&
@@ -118,8 +137,9 @@ export class BackendError extends Error {
   }
 
   /**
-   * A BackendError with the details that it lacks filled in (its outcome stands); anything else
-   * becomes `internal` with these details and the original as its cause.
+   * Converts any thrown value to a BackendError. A BackendError is copied with its missing details
+   * filled in, and keeps its outcome. Anything else becomes `internal`, with the value as its
+   * cause.
    */
   static from(value: unknown, details: BackendErrorDetails = {}): BackendError {
     if (!BackendError.is(value)) {
@@ -133,6 +153,7 @@ export class BackendError extends Error {
       field: value.field ?? details.field,
       outcome: value.outcome,
       retryable: value.retryable,
+      timeLimit: value.timeLimit,
       ...("cause" in value ? { cause: value.cause } : {}),
     });
     if (value.stack !== undefined) filled.stack = value.stack;
@@ -140,7 +161,14 @@ export class BackendError extends Error {
   }
 }
 
-/** Joins lines by a space. Line by line: one pattern for breaks and blanks around them backtracks. */
+/** Reads `timeLimit` from an underlying error, so that it survives wrapping. */
+function timeLimitOf(cause: unknown): BackendErrorDetails["timeLimit"] {
+  if (!isError(cause) || !("timeLimit" in cause)) return undefined;
+  const { timeLimit } = cause;
+  return timeLimit === "feedTimeoutMs" || timeLimit === "closeTimeoutMs" ? timeLimit : undefined;
+}
+
+/** Joins lines with spaces. A single regex for breaks and surrounding spaces would backtrack. */
 function onOneLine(text: string): string {
   const lines = text.split(/[\r\n]/);
   if (lines.length === 1) return text;
@@ -148,9 +176,4 @@ function onOneLine(text: string): string {
   const last = rest.pop() ?? "";
   const between = rest.map((line) => line.trim()).filter((line) => line !== "");
   return [first.trimEnd(), ...between, last.trimStart()].join(" ");
-}
-
-/** Whether it is an error, of another realm too: those of Node's modules are in Jest and in vitest's vmThreads. */
-function isError(value: unknown): value is Error {
-  return value instanceof Error || Object.prototype.toString.call(value) === "[object Error]";
 }

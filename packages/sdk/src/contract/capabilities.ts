@@ -1,8 +1,11 @@
-/** What a backend claims about itself: plain data, fixed once it is open, tested both ways. */
+/**
+ * What a backend declares about itself. Capabilities are plain data and never change while it is
+ * open.
+ */
 
 import type { ResourceFormat } from "./resource.ts";
 
-/** The verbs a backend can be asked to perform; snapshot and restore have claims of their own. */
+/** The operations of a backend. */
 export type Verb = "apply" | "get" | "list" | "delete" | "watch" | "snapshot" | "restore";
 
 /**
@@ -14,23 +17,32 @@ export type Verb = "apply" | "get" | "list" | "delete" | "watch" | "snapshot" | 
  */
 export type Managed = "objects" | "status";
 
-/** A kind that a backend holds where the system, not the caller, owns the kinds. */
+/** The rules for one kind, for backends whose system supports only certain kinds. */
 export interface KindDomain {
-  /** As references have it: `Job`. `*` stands for every kind that has no entry of its own. */
+  /**
+   * The kind as it appears in references, such as `Job`. `*` covers every kind without its own
+   * entry.
+   */
   readonly kind: string;
-  /** Default: both. A reference outside is `invalid_reference` with field `namespace`. */
+  /**
+   * Whether resources need a namespace or must not have one. A mismatch is `invalid_reference`.
+   * Default: either.
+   */
   readonly scope?: "namespaced" | "cluster";
-  /** Stands in for a missing namespace in every verb. Default: a missing namespace is cluster-scoped. */
+  /** Used in place of a missing namespace. Default: a missing namespace means cluster-scoped. */
   readonly defaultNamespace?: string;
   /** A regular expression (`u` flag, anchored at both ends) that names must match. Default: any name. */
   readonly names?: string;
-  /** Default: the backend's. */
+  /** The formats for this kind. Default: the backend's. */
   readonly formats?: readonly ResourceFormat[];
-  /** Default: the backend's. */
+  /** The fidelity for this kind. Default: the backend's. */
   readonly fidelity?: Capabilities["fidelity"];
-  /** Default: the backend's. */
+  /** The size limit for this kind. Default: the backend's. */
   readonly maxBodyBytes?: number;
-  /** In place of the backend's, which should be those that every kind has: older callers know only them. Default: the backend's. */
+  /**
+   * The preconditions for this kind. The backend's own list should contain only those that every
+   * kind supports. Default: the backend's.
+   */
   readonly preconditions?: Capabilities["preconditions"];
   /** What the system manages of this kind. Read it with {@link managedBy}. Default: nothing. */
   readonly managed?: Managed;
@@ -43,48 +55,70 @@ export interface KindDomain {
   }[];
 }
 
-/** The claims of one backend. {@link defaultCapabilities} gives the value of each that it leaves out. */
+/** What a backend supports and guarantees. See {@link defaultCapabilities} for the defaults. */
 export interface Capabilities {
   /** The version of the contract that the backend implements. */
   readonly contract: 1;
-  /** The verbs it performs; every other one rejects with `unsupported`. */
+  /** The supported operations. The others reject with `unsupported`. */
   readonly verbs: readonly Verb[];
-  /** What an acknowledged write survives: nothing, the end of the process, the loss of power. */
+  /** What an acknowledged write survives: nothing, a process crash, or a power loss. */
   readonly durability: "none" | "process" | "power-loss";
-  /** Whether get returns the applied bytes, or a live object with every applied field equal. */
+  /**
+   * Whether get returns the exact bytes that were applied, or an object in which every applied
+   * field is equal.
+   */
   readonly fidelity: "bytes" | "semantic";
-  /** Whether a snapshot shows one instant of the whole store, one instant of each kind, or can't be had. */
+  /**
+   * Whether a snapshot captures the whole store at one instant, each kind at one instant, or is
+   * unsupported.
+   */
   readonly snapshot: "consistent" | "per-kind" | "none";
-  /** Whether a restore is old-or-new at every instant, converges when repeated, or can't be had. */
+  /**
+   * Whether a restore is all-or-nothing, can be completed by running it again, or is unsupported.
+   */
   readonly restore: "atomic" | "resumable" | "none";
-  /** The writes that honour `ifRevision` without a race; any other one is `unsupported`. */
+  /**
+   * The writes that check `ifRevision` atomically. On other writes, `ifRevision` is `unsupported`.
+   */
   readonly preconditions: readonly ("create" | "replace" | "delete")[];
-  /** Whether `watch({since})` can continue; if not, every `since` yields a `reset`. */
+  /** Whether `watch({since})` can resume from a cursor. If not, it always starts with a `reset`. */
   readonly resume: boolean;
-  /** Whether changes made behind this handle's back become visible and are watched. */
+  /** Whether reads and watches show changes made by other handles or programs. */
   readonly externalWrites: boolean;
-  /** Who else may have the same store open: a store of its own per handle, nobody, anybody. */
+  /**
+   * `private`: each handle has its own store. `exclusive`: one handle at a time. `shared`: any
+   * number of handles.
+   */
   readonly sharing: "private" | "exclusive" | "shared";
-  /** Whether a read sees every write acknowledged anywhere, or those of this handle. */
+  /**
+   * Whether a read sees every acknowledged write from any handle, or is only guaranteed to see this
+   * handle's.
+   */
   readonly reads: "linearizable" | "read-your-writes";
-  /** The formats apply takes and reads can ask for. */
+  /** The formats that can be applied and read. */
   readonly formats: readonly ResourceFormat[];
-  /** The largest body that apply takes; a larger one is `too_large`. */
+  /** The maximum size of a manifest in bytes. A larger one is `too_large`. */
   readonly maxBodyBytes: number;
-  /** The kinds it holds; `"any"` accepts every well-formed reference, and so does an entry `*` for other kinds. */
+  /** The supported kinds. `"any"` accepts every valid reference. */
   readonly kinds: "any" | readonly KindDomain[];
   /**
-   * Whether resources, lists and events have a `position`: a decimal integer that means the same to every handle and never falls,
-   * also after reopening. Default: no.
+   * Whether resources, lists and events have a `position`: a decimal integer that is comparable
+   * across handles and never decreases, even after reopening. Default: false.
    */
   readonly position?: boolean;
-  /** Whether `list` honours `labelSelector`, `limit` and `after`. A backend that does not claim it may ignore them. Default: no. */
+  /**
+   * Whether `list` supports `labelSelector`, `limit` and `after`. Otherwise it may ignore them.
+   * Default: false.
+   */
   readonly selection?: boolean;
   /** The namespace that a command should use when neither the manifest nor the user names one. Default: the command's own. */
   readonly defaultNamespace?: string;
 }
 
-/** The value of every claim that a backend leaves out: what a Driver with no extras gets from the SDK. */
+/**
+ * The default value of each capability. `createBackend` adjusts some according to the driver's
+ * methods.
+ */
 export const defaultCapabilities: Capabilities = Object.freeze({
   contract: 1,
   verbs: Object.freeze(["apply", "get", "list", "delete", "watch", "snapshot", "restore"] as const),

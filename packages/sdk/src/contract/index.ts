@@ -1,4 +1,4 @@
-/** The contract: types first, no logic but the error class. */
+/** The types that every backend implements, and the error class. */
 
 export * from "./backend-error.ts";
 export * from "./capabilities.ts";

@@ -1,4 +1,4 @@
-/** Whether a value is a Uint8Array, of another realm too: jsdom and Jest give tests one of their own. */
+/** Whether a value is a Uint8Array, including one from another realm, as in jsdom and Jest. */
 export function isBytes(value: unknown): value is Uint8Array {
   if (!ArrayBuffer.isView(value)) return false;
   return (

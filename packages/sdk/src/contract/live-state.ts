@@ -1,15 +1,18 @@
-/** What a system itself shows of a resource. */
+/** The runtime state of a resource. */
 
 import type { ResourceRef } from "./resource.ts";
 
-/** One resource as its system shows it now: whether it runs, and why not. */
+/** A resource's current state as its system reports it. */
 export interface LiveState {
-  /** Its full address. */
+  /** The resource's full reference. */
   readonly ref: ResourceRef;
-  /** Whether the system does what the manifest asks for; null where it has no notion of that, as for a ConfigMap. */
+  /**
+   * Whether the system is doing what the manifest specifies. Null if readiness does not apply, as
+   * for a ConfigMap.
+   */
   readonly ready: boolean | null;
-  /** Why, in one line for people: `1 of 3 replicas is available`. Null where there is nothing to say. */
+  /** A one-line explanation, such as `1 of 3 replicas is available`, or null. */
   readonly reason: string | null;
-  /** What the system shows, as plain JSON data in the system's own shape. It belongs to the reader. */
+  /** The system's own representation, as plain JSON data. The caller may keep or modify it. */
   readonly object: Readonly<Record<string, unknown>>;
 }

@@ -1,18 +1,19 @@
-/** What callers may ask of a verb beside its arguments. */
+/** The options of each operation. */
 
 import type { Cursor, ResourceRef, Revision } from "./resource.ts";
 
-/** Options of every verb that only reads. */
+/** Options for operations that only read. */
 export interface ReadOptions {
-  /** Once aborted, the verb rejects with code `aborted`. */
+  /** Cancels the call, which then rejects with `aborted`. */
   readonly signal?: AbortSignal;
 }
 
 /** Options of restore. */
 export interface RestoreOptions extends ReadOptions {
   /**
-   * False promises that the snapshot's bytes stay as they are until the restore has resolved or rejected. The backend then need
-   * not copy them before it returns, which holds the event loop for as long as a copy takes. Default true.
+   * Set to false if you will not modify the snapshot's bytes until the restore settles. The backend
+   * can then skip a synchronous copy, which blocks the event loop for a large snapshot. Default:
+   * true.
    */
   readonly copy?: boolean;
   /**
@@ -22,26 +23,29 @@ export interface RestoreOptions extends ReadOptions {
   readonly onKept?: (ref: ResourceRef, reason: string) => void;
 }
 
-/** Options of list. All but `signal` need the claim `selection`. */
+/** Options for list. All except `signal` require the `selection` capability. */
 export interface ListOptions extends ReadOptions {
   /** Only manifests whose `metadata.labels` match, as with `kubectl get -l`: `app=web,tier in (a, b),!old`. */
   readonly labelSelector?: string;
-  /** At most so many items, the first in list order; `more` says whether others follow. */
+  /** The maximum number of items. The result's `more` field says whether others follow. */
   readonly limit?: number;
-  /** Only what follows this reference in list order: the last item of the page before. Each page is of its own instant. */
+  /**
+   * Start after this reference, usually the last item of the previous page. Pages may show
+   * different instants.
+   */
   readonly after?: ResourceRef;
 }
 
 /** Options of apply and delete. */
 export interface WriteOptions {
   /**
-   * Aborted before the write is handed to the system: nothing happened (`outcome: "none"`).
-   * Aborted after that: it may have happened (`outcome: "unknown"`).
+   * Cancels the wait. The error's outcome is `none` if the write had not been sent to the system
+   * yet, and `unknown` otherwise.
    */
   readonly signal?: AbortSignal;
   /**
-   * Write only over this revision, else `conflict`. `"absent"` (apply only) creates and never
-   * replaces. Default: write over whatever is there.
+   * Write only if the resource has this revision, and otherwise reject with `conflict`. On apply,
+   * `"absent"` means create only. Default: write unconditionally.
    */
   readonly ifRevision?: Revision | "absent";
 }
@@ -57,10 +61,10 @@ export interface DeleteOptions extends WriteOptions {
 
 /** Options of watch. */
 export interface WatchOptions {
-  /** Once aborted, the iteration ends. */
+  /** Ends the iteration when aborted. */
   readonly signal?: AbortSignal;
-  /** Continue after this point instead of replaying the present state. */
+  /** Resume after this cursor instead of replaying the current state. */
   readonly since?: Cursor;
-  /** How many live events may wait for a slow reader before it gets a `reset`. Default 1,024. */
+  /** The number of events buffered for a slow consumer before it gets a `reset`. Default: 1,024. */
   readonly bufferLimit?: number;
 }

@@ -1,76 +1,88 @@
-/** What a store holds: resources, their references, formats and versions. */
+/** Resources, their references, formats and revisions. */
 
 /**
- * The address of one resource. Without a namespace it is cluster-scoped.
+ * Identifies one resource. A reference without a namespace is cluster-scoped.
  *
  * @example
  * const ref: ResourceRef = { kind: "Pod", name: "nginx", namespace: "default" };
  */
 export interface ResourceRef {
-  /** What the resource is: `Pod`; outside Kubernetes' own API groups `Kind.group`. 1 to 253 code points. */
+  /** The kind, such as `Pod`, or `Kind.group` for a third-party API group. 1 to 253 code points. */
   readonly kind: string;
   /** Unique within its kind and namespace. 1 to 253 code points. */
   readonly name: string;
-  /** 1 to 253 code points. Left out, the resource is cluster-scoped. */
+  /** 1 to 253 code points. Omit it for a cluster-scoped resource. */
   readonly namespace?: string;
 }
 
-/** What a body is written in. Adapters may add formats of their own, hence the open string. */
+/** The format of a body. Custom adapters can add other names. */
 export type ResourceFormat = "yaml" | "json" | "hcl" | "native" | (string & {});
 
 declare const revisionBrand: unique symbol;
 declare const cursorBrand: unique symbol;
 
 /**
- * Versions one resource: new on every change, never used twice, compared for equality only.
- * The text means nothing outside the store that made it.
+ * An opaque version of one resource. Every change produces a new one, and none is reused. Compare
+ * revisions only for equality, and only within one store.
  */
 export type Revision = string & {
-  /** Of the type alone: keeps other texts from being taken for revisions. */
+  /** A type-level brand that keeps other strings from being used as revisions. */
   readonly [revisionBrand]: true;
 };
 
 /**
- * Names a point in a store's sequence of changes. Lists and watch events carry one; only
- * {@link WatchOptions.since} takes one.
+ * An opaque point in a store's sequence of changes. Lists and watch events have one, and
+ * {@link WatchOptions.since} accepts one.
  */
 export type Cursor = string & {
-  /** Of the type alone: keeps other texts from being taken for cursors. */
+  /** A type-level brand that keeps other strings from being used as cursors. */
   readonly [cursorBrand]: true;
 };
 
-/** One resource as a reader gets it. The bytes belong to the reader. */
+/** A resource as returned by a read. The caller may keep or modify its bytes. */
 export interface Resource {
-  /** Its full address. */
+  /** The resource's full reference. */
   readonly ref: ResourceRef;
   /** One manifest, in {@link format}. */
   readonly body: Uint8Array;
-  /** What {@link body} is written in: the format asked for, or in lists and watches the one it has. */
+  /**
+   * The format of {@link body}. Lists and watches fall back to the stored format if they cannot
+   * translate it.
+   */
   readonly format: ResourceFormat;
-  /** The version that {@link body} shows: `ifRevision` takes it. */
+  /** The revision of {@link body}. Pass it as `ifRevision` for a conditional write. */
   readonly revision: Revision;
-  /** With the claim `position`: higher with each write of this resource, and no higher than that of a list or event that shows it. */
+  /**
+   * With the `position` capability: increases with each write of this resource, and never exceeds
+   * the position of the list or event that contains it.
+   */
   readonly position?: string;
 }
 
 /** The resources of one kind at one point in time, ordered by namespace (none first), then name. */
 export interface ResourceList {
-  /** In that order, each with a body of its own. */
+  /** The resources, in that order. */
   readonly items: readonly Resource[];
   /** The point in time that the list shows; `watch({since})` continues from it. */
   readonly cursor: Cursor;
-  /** With the claim `position`: the list shows every change whose event has this position or a lower one, and no other. */
+  /**
+   * With the `position` capability: the list includes exactly the changes at or below this
+   * position.
+   */
   readonly position?: string;
-  /** With a `limit`: whether it has left items out. */
+  /** With a `limit`: whether more items follow. */
   readonly more?: boolean;
 }
 
-/** What an apply did. */
+/** The result of an apply. */
 export interface ApplyResult {
   /** The resource that the body declared. */
   readonly ref: ResourceRef;
-  /** `unchanged` means that the same bytes were there already: no event, same revision. */
+  /**
+   * `unchanged` means that the same bytes were already stored: there is no event, and the revision
+   * stays.
+   */
   readonly operation: "created" | "replaced" | "unchanged";
-  /** The version that is stored now. */
+  /** The revision that is stored now. */
   readonly revision: Revision;
 }

@@ -1,4 +1,4 @@
-/** The contract: five verbs over manifests, snapshot and restore, and what a backend says of itself. */
+/** The StoreBackend interface. */
 
 /// <reference lib="esnext.disposable" preserve="true" />
 
@@ -22,63 +22,64 @@ import type {
 } from "./resource.ts";
 import type { Watch } from "./watch.ts";
 
-/** What a backend knows of its own state; backends add fields of their own. */
+/** A backend's internal state, for monitoring and debugging. Backends may add fields. */
 export interface Diagnostics {
   /** The version of the contract. */
   readonly contract: 1;
   /** The backend's name. */
   readonly backend: string;
-  /** `failed`: every verb is `unavailable` until the store is opened anew. */
+  /** In the state `failed`, every operation is `unavailable` until the store is reopened. */
   readonly state: "open" | "failed" | "closing" | "closed";
-  /** The last error a verb or the system itself produced, as one line; null if there was none. */
+  /** The most recent error from an operation or from the system, as one line, or null. */
   readonly lastError: string | null;
-  /** How much there is of what. */
+  /** Current counts. */
   readonly counts: {
-    /** Resources that the store holds. */
+    /** Stored resources. */
     readonly resources: number;
-    /** Watches that are open. */
+    /** Open watches. */
     readonly subscribers: number;
-    /** Entries that could not be read; {@link Diagnostics.damaged} names them. */
+    /** Corrupt entries, which {@link Diagnostics.damaged} lists. */
     readonly damaged: number;
   };
-  /** The entries that could not be read; apply, delete or restore repairs them. */
+  /** Corrupt entries. Applying, deleting or restoring the resource repairs them. */
   readonly damaged: readonly {
-    /** Where a person finds it: a path, a key. */
+    /** The entry's location, such as a path or a key. */
     readonly where: string;
     /** What is wrong with it, in one line. */
     readonly reason: string;
   }[];
-  /** Fields of the backend's own. */
+  /** Backend-specific fields. */
   readonly [extra: string]: unknown;
 }
 
 /**
- * A store of resources. Every failure is a rejected promise with a `BackendError` (an argument of
- * the wrong type rejects with a TypeError); nothing throws synchronously. docs/specification.md has the numbered
- * requirements behind each sentence here.
+ * A store of resources. Operations never throw synchronously. They reject with a `BackendError`, or
+ * with a TypeError for an argument of the wrong type. docs/specification.md lists the exact
+ * requirements.
  */
 export interface StoreBackend extends AsyncDisposable {
-  /** Which backend this is, for people: `in-memory`, `filesystem`. */
+  /** The backend's name in messages, such as `in-memory` or `filesystem`. */
   readonly name: string;
-  /** What it claims: data that does not change while it is open. */
+  /** What the backend supports and guarantees. It does not change while the backend is open. */
   readonly capabilities: Capabilities;
 
   /**
-   * Creates the resource that the body declares, or replaces it whole. Once resolved, the write is
-   * as durable as the capabilities declare and visible to every later read of this handle.
+   * Creates or completely replaces the resource that the body declares. Once the call resolves, the
+   * write is as durable as `capabilities.durability` says, and every later read on this handle sees
+   * it.
    */
   apply(format: ResourceFormat, body: Uint8Array, options?: WriteOptions): Promise<ApplyResult>;
 
   /**
-   * The resource in this format: the applied bytes in the format they were applied in, a lossless
-   * translation in another, the envelope in `native`. Missing is `not_found`; what the format
-   * cannot say is `unsupported_format`.
+   * Reads a resource: its exact bytes in the format it was applied in, a lossless translation in
+   * another format, or its envelope in `native`. Rejects with `not_found`, or with
+   * `unsupported_format` if it cannot be translated.
    */
   get(ref: ResourceRef, format: ResourceFormat, options?: ReadOptions): Promise<Resource>;
 
   /**
-   * All resources of a kind, in one namespace or (undefined) in every one and cluster-scoped too.
-   * An item with no rendering in this format comes in the one it has; its `format` says so.
+   * Lists the resources of a kind in one namespace. With `undefined`, lists all namespaces and
+   * cluster-scoped resources. An item that cannot be translated is returned in its stored format.
    */
   list(
     kind: string,
@@ -87,12 +88,14 @@ export interface StoreBackend extends AsyncDisposable {
     options?: ListOptions,
   ): Promise<ResourceList>;
 
-  /** Removes a resource, and resolves when it is gone. Missing is `not_found`. */
+  /**
+   * Removes a resource and resolves when it is gone. Rejects with `not_found` if it does not exist.
+   */
   delete(ref: ResourceRef, options?: DeleteOptions): Promise<void>;
 
   /**
-   * Follows a kind: the present state as `added` in list order, a `bookmark`, then every change as
-   * it happens, with no gap and no duplicate. A reader that falls behind gets a `reset`.
+   * Watches a kind. Delivers the current resources as `added` events in list order, then a
+   * `bookmark`, then every change exactly once. A consumer that falls behind gets a `reset`.
    */
   watch(
     kind: string,
@@ -101,15 +104,19 @@ export interface StoreBackend extends AsyncDisposable {
     options?: WatchOptions,
   ): Promise<Watch>;
 
-  /** Everything as applied, as bytes that any backend's {@link restore} takes; equal states give equal bytes. */
+  /**
+   * Returns all resources as bytes that any backend can {@link restore}. Equal states produce equal
+   * bytes.
+   */
   snapshot(options?: ReadOptions): Promise<Uint8Array>;
 
-  /** Replaces everything managed with a snapshot's content. A snapshot that fails a check changes nothing. */
+  /** Replaces the store's contents with a snapshot. An invalid snapshot changes nothing. */
   restore(snapshot: Uint8Array, options?: RestoreOptions): Promise<void>;
 
   /**
-   * What the system itself shows of a resource: whether it runs, and why not. Backends whose system shows nothing do not have
-   * it. Missing is `not_found`; an error's `verb` is left out.
+   * Returns a resource's runtime state, such as whether it is ready. Only backends whose system
+   * runs resources have this method. Rejects with `not_found` if the resource does not exist. Its
+   * errors have no `verb`.
    *
    * @example
    * const state = await backend.live?.({ kind: "Deployment", name: "web", namespace: "shop" });
@@ -117,7 +124,10 @@ export interface StoreBackend extends AsyncDisposable {
    */
   live?(ref: ResourceRef, options?: ReadOptions): Promise<LiveState>;
 
-  /** The kinds of which the store has resources, in snapshot order; as fresh as a list. Every backend of `createBackend` has it. */
+  /**
+   * Returns the sorted kinds that have at least one resource, as fresh as a list. Every backend
+   * from `createBackend` has it.
+   */
   kinds?(options?: ReadOptions): Promise<readonly string[]>;
 
   /** The kinds that the system serves now and this store can hold. Only backends whose system defines the kinds have it. */
@@ -135,9 +145,12 @@ export interface StoreBackend extends AsyncDisposable {
   /** How many watches are open, without I/O. */
   subscriberCount(): number;
 
-  /** The backend's view of itself, without I/O; works after close. */
+  /** Returns the backend's internal state, without I/O. It also works after close. */
   diagnostics(): Diagnostics;
 
-  /** Waits for accepted writes (up to a bound), ends every watch, frees everything. Idempotent. */
+  /**
+   * Waits for accepted writes (up to a time limit), ends all watches and releases resources.
+   * Idempotent.
+   */
   close(): Promise<void>;
 }

@@ -1,42 +1,54 @@
-/** What a watch delivers. */
+/** Watches and their events. */
 
 /// <reference lib="esnext.disposable" preserve="true" />
 
 import type { Cursor, Resource } from "./resource.ts";
 
-/** One step of a watch. A reader keeps a faithful copy by following these four rules. */
+/**
+ * One event of a watch. Handling each type as described keeps an exact copy of the watched
+ * resources.
+ */
 export type WatchEvent =
-  /** Put the resource in, replace it, or take it out (`deleted` carries the last body and revision). */
+  /** Add, replace or remove the resource in your copy. */
   | {
-      /** `added` in a replay and for what is new, `modified` for what was there. */
+      /**
+       * `added` for a new or replayed resource, `modified` for an existing one, `deleted` for a
+       * removed one.
+       */
       readonly type: "added" | "modified" | "deleted";
-      /** As it is after the change; the last one there was for `deleted`. */
+      /** The resource after the change. For `deleted`, its last body and revision. */
       readonly resource: Resource;
       /** The point after this change. */
       readonly cursor: Cursor;
-      /** With the claim `position`: that of the change, which one transaction's changes share; in a replay, that of its bookmark. */
+      /**
+       * With the `position` capability: the change's position, shared by a whole transaction. In a
+       * replay, that of the bookmark.
+       */
       readonly position?: string;
     }
-  /** Everything up to this cursor was delivered; the first one ends the initial state. */
+  /** Everything up to this cursor has been delivered. The first bookmark ends the initial state. */
   | {
-      /** A mark, no change. */
+      /** Marks progress. Nothing has changed. */
       readonly type: "bookmark";
-      /** Up to where everything was delivered. */
+      /** The point up to which everything has been delivered. */
       readonly cursor: Cursor;
-      /** With the claim `position`: later changes have a higher one. */
+      /** With the `position` capability: all later changes have a higher position. */
       readonly position?: string;
     }
-  /** Forget what you know: a full replay and a bookmark follow. */
+  /** Discard your copy. A full replay and a bookmark follow. */
   | {
-      /** The stream begins anew. */
+      /** The stream starts over. */
       readonly type: "reset";
-      /** Why, in one line for people. */
+      /** A one-line explanation, for logs. */
       readonly reason: string;
     };
 
 /**
- * A running watch: iterate it once, close it when done (leaving a `for await` closes it too). Its iterator's `return`
- * closes it even while a `next` waits, which then ends: so an async generator is no such iterator.
+ * A running watch. Iterate it once, and close it when you are done; leaving a `for await` loop also
+ * closes it.
+ *
+ * For implementers: the iterator's `return` must also end a pending `next`. An async generator does
+ * not do that.
  *
  * @example
  * await using watch = await backend.watch("Pod", "default", "yaml");

@@ -1,6 +1,7 @@
 /** The in-memory backend, which is also the reference implementation. */
 
 import type { StoreBackend } from "../contract/index.ts";
+import { removeDriverAudit } from "../backend/audit-driver.ts";
 import { type BackendOptions, createBackend, type Driver } from "../backend/index.ts";
 
 /** Stores nothing. The cache in `createBackend` holds the only copy of the data. */
@@ -19,8 +20,10 @@ const memoryDriver: Driver = {
  * await using backend = await createInMemoryBackend();
  * await backend.apply("yaml", new TextEncoder().encode("apiVersion: v1\nkind: Pod\nmetadata: {name: a}\n"));
  */
-export function createInMemoryBackend(
+export async function createInMemoryBackend(
   options: Partial<BackendOptions> = {},
 ): Promise<StoreBackend> {
-  return createBackend(memoryDriver, { name: "in-memory", ...options });
+  const backend = await createBackend(memoryDriver, { name: "in-memory", ...options });
+  removeDriverAudit(backend);
+  return backend;
 }

@@ -1,7 +1,8 @@
 /** Removes secrets from an address before it is shown. */
 
 /** Up to the last @, because a password may contain any character. `kube:user@cluster` has no password and does not match. */
-const userInfo = /^(\s*[a-z][\w+.-]*:\/\/|\s*[a-z][\w+.-]*:(?=[^@]*:)|(?=[^@/]*:[^@]*@[^/?]*:\d))(.*)@/is;
+const userInfo =
+  /^(\s*[a-z][\w+.-]*:\/\/|\s*[a-z][\w+.-]*:(?=[^@]*:)|(?=[^@/]*:[^@]*@[^/?]*:\d))(.*)@/is;
 
 /** `?password=…`, and the `;pwd=…` of connection strings. */
 const secretParameter =

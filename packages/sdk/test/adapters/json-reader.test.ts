@@ -71,12 +71,12 @@ describe("readJson", () => {
     [
       "a byte order mark",
       "\ufeff{}",
-      "line 1, column 1: JSON does not begin with a byte order mark",
+      "line 1, column 1: JSON must not start with a byte order mark",
     ],
     [
       "a lone high surrogate",
       String.raw`["\ud800"]`,
-      "line 1, column 2: the string has a lone surrogate",
+      "line 1, column 2: the string contains a lone surrogate",
     ],
     ["a lone low surrogate", String.raw`["😀\udc00x"]`, "lone surrogate"],
     ["surrogates in the wrong order", String.raw`"\ude00\ud83d"`, "lone surrogate"],

@@ -8,6 +8,7 @@ import { BackendError } from "../../src/contract/index.ts";
 import { DecimalNumber, type ManifestValue } from "../../src/adapters/index.ts";
 import { bodyText } from "../../src/adapters/yaml/body-text.ts";
 import { DocumentReader } from "../../src/adapters/yaml/document-reader.ts";
+import { NodeBuilder } from "../../src/adapters/yaml/node-builder.ts";
 import { writeYaml } from "../../src/adapters/yaml/write-yaml.ts";
 import { decode, text as nastyText } from "./arbitrary-values.ts";
 import { randomYaml } from "./random-yaml.ts";
@@ -136,9 +137,10 @@ function faultsOf(compared: readonly Row[]): readonly Row[] {
 /** The first document as Go would serialize it, or the reason why it is rejected. */
 function attempt(body: Uint8Array): { readonly json?: string; readonly refusal?: string } {
   try {
-    const reader = new DocumentReader(bodyText(body));
+    const nodes = new NodeBuilder(bodyText(body));
+    const reader = new DocumentReader(nodes);
     const value = reader.next() ?? null;
-    return reader.notFinite === undefined ? { json: goJson(value) } : {};
+    return nodes.notFinite === undefined ? { json: goJson(value) } : {};
   } catch (error) {
     if (BackendError.is(error, "invalid_manifest")) return { refusal: error.reason };
     throw error;

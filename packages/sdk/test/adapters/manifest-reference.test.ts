@@ -104,22 +104,22 @@ const refusals: readonly (readonly [source: string, field: string | undefined, r
     [
       '{"apiVersion": "v1", "kind": "List", "items": []}',
       "kind",
-      "kind is List: it holds several resources",
+      "kind is List: split it into single resources",
     ],
     [
       '{"apiVersion": "v1", "kind": "PodList", "metadata": {"resourceVersion": ""}, "items": []}',
       "kind",
-      "kind is PodList: it holds several resources",
+      "kind is PodList: split it into single resources",
     ],
     [
       '{"apiVersion": "example.com/v1", "kind": "CacheList", "items": []}',
       "kind",
-      "kind is CacheList: it holds several resources",
+      "kind is CacheList: split it into single resources",
     ],
     [
       '{"apiVersion": "kustomize.config.k8s.io/v1alpha1", "kind": "Component"}',
       "kind",
-      "kind belongs to kustomize: apply what `kubectl kustomize` makes",
+      "kind belongs to kustomize: apply the output of `kubectl kustomize`",
     ],
     ['{"kind": "Kustomization", "resources": []}', "kind", "kind belongs to kustomize"],
     [

@@ -417,13 +417,10 @@ describe("runs of millions of characters, which could overflow the regex stack",
     expect(reference(source)).toEqual({ kind: "Job", name: "web" });
   });
 
-  test.each(["an identifier made of %s ends at the right offset", "𐌀"])(
-    "an identifier of %s ends where it must",
-    (letter) => {
-      for (const length of [4_095, 4_096, 4_097, 8_192, 8_193]) {
-        const source = inJob(`${letter.repeat(length)}! = 1`);
-        expect(failure(() => reference(source)).reason).toContain(`line 2, column ${length + 1}: `);
-      }
-    },
-  );
+  test.each(["é", "𐌀"])("an identifier made of %s ends at the right offset", (letter) => {
+    for (const length of [4_095, 4_096, 4_097, 8_192, 8_193]) {
+      const source = inJob(`${letter.repeat(length)}! = 1`);
+      expect(failure(() => reference(source)).reason).toContain(`line 2, column ${length + 1}: `);
+    }
+  });
 });

@@ -68,8 +68,8 @@ describe("YAML", () => {
     ]);
   });
 
-  test.each(["%j inside quotes does not start a document", "\n---a\n\ufeff"])(
-    "%j in quotes begins no document",
+  test.each(["\u2028---#", "\n---a\n\ufeff"])(
+    "%j inside quotes does not start a document",
     (text) => {
       const source = `${pod("a")}data: "${text}"\n`;
       expect(read(source)).toEqual([[1, source]]);

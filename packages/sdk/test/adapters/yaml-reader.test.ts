@@ -54,15 +54,12 @@ describe("the reference uses the same typing rules as other values", () => {
     expect(ref).toEqual({ kind: "ConfigMap", name: "a", ...(namespace && { namespace }) });
   });
 
-  test.each(["an unquoted name of %s is not a string", "0123", "1e3", "2.0"])(
-    "a name of %s is no text",
-    (name) => {
-      const source = `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\n`;
-      const error = failure(() => k8sYaml.reference(encode(source)));
-      expect(error).toMatchObject({ code: "invalid_manifest", field: "metadata.name" });
-      expect(error.reason).toMatch(/must be a string, not a (?:boolean|number): put it in quotes/);
-    },
-  );
+  test.each(["yes", "0123", "1e3", "2.0"])("an unquoted name of %s is not a string", (name) => {
+    const source = `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\n`;
+    const error = failure(() => k8sYaml.reference(encode(source)));
+    expect(error).toMatchObject({ code: "invalid_manifest", field: "metadata.name" });
+    expect(error.reason).toMatch(/must be a string, not a (?:boolean|number): put it in quotes/);
+  });
 });
 
 describe("documents that are empty do not count", () => {

@@ -40,8 +40,8 @@ describe("writeYaml", () => {
     );
   });
 
-  test.each(["writes four million repeats of %s after a non-Latin character", "'", '"'])(
-    "writes four million times %s behind another script",
+  test.each(["a", "'", '"'])(
+    "writes four million repeats of %s after a non-Latin character",
     (character) => {
       const manifest = `中${character.repeat(4_200_000)}`;
       expect(readYaml(writeYaml(manifest)) === manifest).toBe(true);

@@ -1,4 +1,4 @@
-/** What core holds drivers and callers to: claims, kinds, sizes, cursors. */
+/** How the SDK validates drivers and requests: capabilities, kinds, sizes and cursors. */
 
 import {
   BackendError,
@@ -13,7 +13,7 @@ import { SharedSystem, SystemDriver } from "./changes/shared-system.ts";
 import { MapDriver } from "./map-driver.ts";
 import { failure, open, ref } from "./support.ts";
 
-describe("kinds that the system owns", () => {
+describe("a backend with a list of kinds", () => {
   const kinds = [
     { kind: "Job", scope: "namespaced", defaultNamespace: "main", names: "[a-z]+" },
     { kind: "Node", scope: "cluster" },
@@ -24,7 +24,7 @@ describe("kinds that the system owns", () => {
       JSON.stringify({ apiVersion: "v1", kind, metadata: { name, namespace } }),
     );
 
-  test("a missing namespace is the kind's default in every verb, and results say it", async () => {
+  test("a missing namespace becomes the kind's default in every operation and result", async () => {
     await using backend = await createBackend(new MapDriver(), {
       name: "test",
       capabilities: { kinds },
@@ -35,7 +35,7 @@ describe("kinds that the system owns", () => {
     await backend.delete({ kind: "Job", name: "a" });
   });
 
-  test("an entry for other kinds leaves those with one of their own as they are", async () => {
+  test("the * entry does not affect kinds with their own entry", async () => {
     await using backend = await createBackend(new MapDriver(), {
       name: "test",
       defaultNamespace: "usual",
@@ -80,7 +80,7 @@ describe("kinds that the system owns", () => {
   });
 });
 
-test("a native body without its kind's default namespace travels with the full reference", async () => {
+test("a native body gets its kind's default namespace in the stored envelope", async () => {
   const kinds = [{ kind: "Job", defaultNamespace: "main" }] as const;
   const driver = new MapDriver();
   await using backend = await createBackend(driver, { name: "test", capabilities: { kinds } });
@@ -94,7 +94,7 @@ test("a native body without its kind's default namespace travels with the full r
 });
 
 test.each(["NaN", "0.5", "-1", "1e0", "9007199254740993", ""])(
-  "the cursor <epoch>-%s is none of the store's",
+  "the cursor <epoch>-%s is unknown to the store",
   async (tail) => {
     await using backend = await open(new MapDriver());
     const { cursor } = await backend.list("Job", undefined, "native");
@@ -122,7 +122,7 @@ test.each([
   { fidelity: "semantic" },
   { maxBodyBytes: -1 },
   { formats: ["yaml", "toml"] },
-] as const)("a Driver cannot claim %j", async (capabilities) => {
+] as const)("a Driver cannot declare %j", async (capabilities) => {
   const driver = new MapDriver();
   await expect(createBackend(driver, { name: "test", capabilities })).rejects.toThrow(TypeError);
   expect(driver.isClosed).toBe(true);
@@ -131,12 +131,12 @@ test.each([
 test.each([
   [{ externalWrites: false }, {}],
   [{ reads: "linearizable" }, { hasSync: false }],
-] as const)("a Driver with changes cannot claim %j: %j", async (capabilities, options) => {
+] as const)("a Driver with changes cannot declare %j: %j", async (capabilities, options) => {
   const driver = new SystemDriver(new SharedSystem(), options);
   await expect(createBackend(driver, { name: "test", capabilities })).rejects.toThrow(TypeError);
 });
 
-test("a Driver with changes can claim a shared store", async () => {
+test("a Driver with changes can declare a shared store", async () => {
   const driver = new SystemDriver(new SharedSystem());
   const capabilities = { sharing: "shared", reads: "read-your-writes" } as const;
   await using backend = await createBackend(driver, { name: "test", capabilities });
@@ -145,7 +145,7 @@ test("a Driver with changes can claim a shared store", async () => {
 
 test("a Driver with sync and without changes does not open", async () => {
   const driver = Object.assign(new MapDriver(), { sync: async () => 0n });
-  await expect(open(driver)).rejects.toThrow("driver.sync needs driver.changes");
+  await expect(open(driver)).rejects.toThrow("driver.sync requires driver.changes");
 });
 
 test.each([0, -1, 1.5])(
@@ -184,13 +184,13 @@ test("a close that fails does not hide why the store did not open", async () => 
   });
 });
 
-test("a kind that is no text for a message is escaped in it", async () => {
+test("control characters in a kind are escaped in messages", async () => {
   await using backend = await open(new MapDriver());
   const { message } = await failure(backend.list("a\u0085b", undefined, "toml"));
-  expect(message).toContain("a\\u0085b is not read or written");
+  expect(message).toContain("a\\u0085b does not support the format");
 });
 
-describe("what cannot be is refused before anything is opened", () => {
+describe("invalid options are rejected before the store is loaded", () => {
   const opened = async (options: object, change: object = {}): Promise<unknown> => {
     const driver = Object.assign(new SystemDriver(new SharedSystem()), change);
     const error: unknown = await createBackend(driver, { name: "test", ...options }).catch(
@@ -213,7 +213,7 @@ describe("what cannot be is refused before anything is opened", () => {
   });
 
   test.each(["sync", "changes", "read", "replaceAll", "confirm", "mintRevision", "diagnostics"])(
-    "driver.%s that is no function",
+    "driver.%s that is not a function",
     async (method) => {
       const error = await opened({}, { [method]: true });
       expect(error).toBeInstanceOf(TypeError);
@@ -221,7 +221,7 @@ describe("what cannot be is refused before anything is opened", () => {
     },
   );
 
-  test("a kind's names that are no pattern", async () => {
+  test("a kind's names that are not a regular expression", async () => {
     const kinds = [{ kind: "Job", scope: "cluster", names: "(" }] as const;
     const error = await opened({ capabilities: { kinds } });
     expect(error).toBeInstanceOf(TypeError);
@@ -229,7 +229,7 @@ describe("what cannot be is refused before anything is opened", () => {
   });
 });
 
-test("more time than a timer takes is no limit", async () => {
+test("a timeout beyond setTimeout's maximum means no limit", async () => {
   const options = { name: "test", closeTimeoutMs: 2 ** 31, feedTimeoutMs: Infinity };
   await using backend = await createBackend(new SystemDriver(new SharedSystem()), options);
   expect(backend.capabilities.sharing).toBe("shared");
@@ -239,7 +239,7 @@ describe("a default namespace of the store", () => {
   const manifest = (kind: string): Uint8Array =>
     new TextEncoder().encode(JSON.stringify({ apiVersion: "v1", kind, metadata: { name: "a" } }));
 
-  test("is that of Kubernetes' namespaced kinds, in every verb", async () => {
+  test("applies to the built-in namespaced kinds in every operation", async () => {
     await using store = await createInMemoryBackend({ defaultNamespace: "shop" });
     const short = { kind: "Pod", name: "a" };
     const full = { ...short, namespace: "shop" };
@@ -252,14 +252,14 @@ describe("a default namespace of the store", () => {
   });
 
   test.each(["Namespace", "ClusterRole", "CustomResourceDefinition", "Cache"])(
-    "is not that of a %s",
+    "does not apply to a %s",
     async (kind) => {
       await using store = await createInMemoryBackend({ defaultNamespace: "shop" });
       expect((await store.apply("json", manifest(kind))).ref).toEqual({ kind, name: "a" });
     },
   );
 
-  test("is given to what a snapshot has without one", async () => {
+  test("is added to snapshot entries that have none", async () => {
     await using before = await createInMemoryBackend();
     expect((await before.apply("json", manifest("Pod"))).ref).toEqual({ kind: "Pod", name: "a" });
     await using store = await createInMemoryBackend({ defaultNamespace: "shop" });
@@ -267,7 +267,7 @@ describe("a default namespace of the store", () => {
     expect((await store.list("Pod", "shop", "json")).items).toHaveLength(1);
   });
 
-  test("leaves what is older reachable beside what has its name, and restores both", async () => {
+  test("keeps an older resource without a namespace reachable, and restores both", async () => {
     const driver = new MapDriver();
     const older = await createBackend(driver, { name: "test" });
     await older.apply("json", manifest("Pod"));
@@ -296,7 +296,7 @@ describe("a default namespace of the store", () => {
     expect(JSON.parse(new TextDecoder().decode(body))).toMatchObject({ metadata: { name: "no" } });
   });
 
-  test("must be one", async () => {
+  test("must be a valid namespace", async () => {
     const openIn = (defaultNamespace: unknown): Promise<unknown> =>
       createInMemoryBackend({ defaultNamespace: defaultNamespace as string });
     await expect(openIn(1)).rejects.toThrow("defaultNamespace must be a string");

@@ -1,4 +1,4 @@
-/** What a system itself shows of a resource, read through a backend. */
+/** Reading a resource's runtime state with `live`. */
 
 import { BackendError, type Driver, type LiveState, StoreFailedError } from "@engenho/sdk";
 import { traceBackend } from "@engenho/sdk/tracing";
@@ -17,13 +17,13 @@ const crashing: Omit<LiveState, "ref"> = {
   object: { ActiveState: "failed", Result: "exit-code" },
 };
 
-test("a backend shows what its system shows, under the full reference", async () => {
+test("returns the system's state with the full reference", async () => {
   await using backend = await open(running(async () => crashing));
   await backend.apply("native", body("a"));
   expect(await backend.live?.(ref("a"))).toEqual({ ref: ref("a"), ...crashing });
 });
 
-test("a backend whose driver has no live has none, and claims the same", async () => {
+test("a backend has no live method if its driver has none, and the same capabilities", async () => {
   await using without = await open(new MapDriver());
   await using having = await open(running(async () => crashing));
   expect("live" in without).toBe(false);
@@ -31,13 +31,13 @@ test("a backend whose driver has no live has none, and claims the same", async (
   expect(having.capabilities).toEqual(without.capabilities);
 });
 
-test("a traced backend hands it on", async () => {
+test("a traced backend forwards live", async () => {
   await using backend = traceBackend(await open(running(async () => crashing)));
   await backend.apply("native", body("a"));
   expect(await backend.live?.(ref("a"))).toEqual({ ref: ref("a"), ...crashing });
 });
 
-test("what the store does not hold is not found, whatever the system has", async () => {
+test("a resource that is not in the store is not found, even if the system has it", async () => {
   const asked: string[] = [];
   const driver = running(async ({ name }) => {
     asked.push(name);
@@ -62,7 +62,7 @@ test.each([
   [new BackendError("permission_denied", "no"), { code: "permission_denied", retryable: false }],
   [new BackendError("timeout", "too late"), { code: "timeout", retryable: true }],
   [new Error("odd"), { code: "internal" }],
-])("a driver's %s has changed nothing", async (error, expected) => {
+])("a driver's %s has outcome none", async (error, expected) => {
   const driver = running(async () => {
     throw error;
   });
@@ -72,7 +72,7 @@ test.each([
   await backend.get(ref("a"), "native");
 });
 
-test("a driver that can vouch for nothing any more ends the store", async () => {
+test("a StoreFailedError from live fails the store", async () => {
   const driver = running(async () => {
     throw new StoreFailedError("the disk is gone");
   });
@@ -82,7 +82,7 @@ test("a driver that can vouch for nothing any more ends the store", async () => 
   expect((await failure(backend.get(ref("a"), "native"))).code).toBe("unavailable");
 });
 
-test("an aborted signal ends the call, and the driver's", async () => {
+test("aborting the call also aborts the driver's signal", async () => {
   const [asked, signals] = [new Gate(), [] as AbortSignal[]];
   const driver = running((_, signal) => {
     signals.push(signal);
@@ -101,7 +101,7 @@ test("an aborted signal ends the call, and the driver's", async () => {
   expect(signals).toHaveLength(1);
 });
 
-test("close ends what has no answer, and refuses what comes later", async () => {
+test("close rejects pending and later calls", async () => {
   const asked = new Gate();
   const signals: AbortSignal[] = [];
   const driver = running((_, signal) => {
@@ -122,11 +122,11 @@ test("close ends what has no answer, and refuses what comes later", async () => 
 test("a reference and options of the wrong type are refused as by get", async () => {
   await using backend = await open(running(async () => crashing));
   expect((await failure(ask(backend, "../a"))).code).toBe("invalid_reference");
-  // @ts-expect-error: no number is a signal
+  // @ts-expect-error: a number is not a signal
   await expect(backend.live?.(ref("a"), { signal: 1 })).rejects.toThrow(TypeError);
 });
 
-/** Never undefined: where there is no live, nothing that a test expects is thrown. */
+/** If the backend has no `live`, this throws an error that no test expects. */
 async function ask(
   backend: Awaited<ReturnType<typeof open>>,
   name: string,

@@ -1,4 +1,4 @@
-/** A driver over a Map, whose operations a test can hold up, fail or look into. */
+/** A driver over a Map, whose operations a test can block, fail or inspect. */
 
 import {
   type Driver,
@@ -9,13 +9,13 @@ import {
   type StoredEntry,
 } from "@engenho/sdk";
 
-/** What the driver was asked to do, in the order in which it was handed over. */
+/** One write that the driver received. */
 export interface Step {
   readonly verb: "put" | "remove";
   readonly ref: ResourceRef;
 }
 
-/** Stores in `stored`; `before` runs ahead of every write and may wait or throw. */
+/** Keeps entries in `stored`. `before` runs before every write and may wait or throw. */
 export class MapDriver implements Driver {
   readonly stored: Map<string, LoadedEntry> = new Map();
   readonly steps: Step[] = [];
@@ -53,7 +53,7 @@ export class MapDriver implements Driver {
   }
 }
 
-/** A promise that a test resolves by hand. */
+/** A promise that a test resolves explicitly. */
 export class Gate {
   readonly passed: Promise<void>;
   open: () => void = () => {};

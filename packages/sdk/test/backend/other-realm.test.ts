@@ -1,4 +1,4 @@
-/** Values of another realm, as test runners such as Jest give them. */
+/** Values from another realm, as test runners such as Jest produce them. */
 
 import { runInNewContext } from "node:vm";
 import { BackendError, createInMemoryBackend } from "@engenho/sdk";
@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 
 const text = JSON.stringify({ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "a" } });
 
-test("bytes of another realm are bytes", async () => {
+test("a Uint8Array from another realm is accepted", async () => {
   const body = runInNewContext(`new Uint8Array(${JSON.stringify([...Buffer.from(text)])})`);
   expect(body).not.toBeInstanceOf(Uint8Array);
   await using store = await createInMemoryBackend();

@@ -1,4 +1,4 @@
-/** Lists with selectors and limits, the kinds that are there, and preconditions of one kind. */
+/** Label selectors, pagination, `kinds` and per-kind preconditions. */
 
 import {
   createInMemoryBackend,
@@ -57,7 +57,7 @@ test.each([
   await expect(names(store, options)).rejects.toThrow(TypeError);
 });
 
-test("pages follow each other, also behind what was deleted or relabelled meanwhile", async () => {
+test("pagination continues after an item that was deleted or relabelled", async () => {
   await using store = await filled();
   const after = { kind: "Pod", name: "b" };
   expect(await names(store, { labelSelector: "app", limit: 2 })).toBe("ab+");
@@ -77,7 +77,7 @@ test("kinds are those that have resources", async () => {
   await expect(store.kinds?.()).rejects.toMatchObject({ code: "closed" });
 });
 
-test("a kind's preconditions stand in place of the backend's", async () => {
+test("a kind's preconditions override the backend's", async () => {
   await using store = await createInMemoryBackend({
     capabilities: {
       preconditions: ["create"],

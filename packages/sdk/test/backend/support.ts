@@ -1,4 +1,4 @@
-/** What the tests of core share: one kind of resource, and errors as values. */
+/** Shared helpers for the backend tests. */
 
 import {
   BackendError,
@@ -10,7 +10,7 @@ import {
 } from "@engenho/sdk";
 import { ManualClock } from "@engenho/testbed";
 
-/** Less than whatever else is waited for. */
+/** Shorter than every other timeout in these tests. */
 export const closeTimeoutMs = 1_000;
 
 export function ref(name: string): ResourceRef {
@@ -21,22 +21,24 @@ export function body(name: string, payload: string = "1"): Uint8Array {
   return encodeEnvelope({ ref: ref(name), payload: new TextEncoder().encode(payload) });
 }
 
-/** Time stands still, unless a test moves the clock: nothing is given up, however slow the machine is. */
+/** Opens a backend on a manual clock, so nothing times out on a slow machine. */
 export async function open(
   driver: Driver,
   clock: ManualClock = new ManualClock(),
 ): Promise<StoreBackend> {
   const backend = await createBackend(driver, { name: "test", closeTimeoutMs, clock });
-  // Where a test has failed, something may be held up for ever.
+  // After a test failure, a write may be blocked forever.
   return Object.assign(backend, { [Symbol.asyncDispose]: () => closeInTime(backend, clock) });
 }
 
-/** Closes a backend, whose time passes meanwhile: writes that do not end are given up, and then a feed. */
+/**
+ * Closes a backend and advances its clock past both close timeouts, for writes and for the stream.
+ */
 export async function closeInTime(backend: StoreBackend, clock: ManualClock): Promise<void> {
   await Promise.all([backend.close(), clock.move(2 * closeTimeoutMs)]);
 }
 
-/** What a promise rejects with, which must be a BackendError. */
+/** Returns a promise's rejection, which must be a BackendError. */
 export async function failure(promise: Promise<unknown>): Promise<BackendError> {
   const error: unknown = await promise.then(
     () => undefined,

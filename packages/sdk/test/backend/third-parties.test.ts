@@ -1,4 +1,4 @@
-/** What others bring must not hurt: Buffers, and adapters that fail. */
+/** The SDK is safe against Node Buffers and failing custom adapters. */
 
 import {
   BackendError,
@@ -12,7 +12,7 @@ import { MapDriver } from "./map-driver.ts";
 import { body, failure, open, ref } from "./support.ts";
 
 describe("a Node Buffer, whose slice is a view", () => {
-  test("is copied by apply and restore, and is not what reads return", async () => {
+  test("is copied by apply and restore, and never returned by reads", async () => {
     await using backend = await open(new MapDriver());
     const given = Buffer.from(body("a"));
     await backend.apply("native", given);
@@ -24,7 +24,7 @@ describe("a Node Buffer, whose slice is a view", () => {
     expect([...(await backend.get(ref("b"), "native")).body]).toEqual([...body("b")]);
   });
 
-  test("that a driver loads is not what readers of the applied format get, list and watch", async () => {
+  test("from a driver is copied for get, list and watch in the applied format", async () => {
     const driver = new MapDriver();
     const payload = new TextEncoder().encode("{}");
     const envelope = Buffer.from(encodeEnvelope({ ref: ref("a"), format: "json", payload }));
@@ -43,7 +43,7 @@ describe("a Node Buffer, whose slice is a view", () => {
     }
   });
 
-  test("that a driver loads is not what readers get", async () => {
+  test("from a driver is copied for native reads", async () => {
     const driver = new MapDriver();
     driver.stored.set("a", { ref: ref("a"), envelope: Buffer.from(body("a")) });
     await using backend = await open(driver);
@@ -52,7 +52,7 @@ describe("a Node Buffer, whose slice is a view", () => {
   });
 });
 
-describe("an adapter of somebody else's", () => {
+describe("a custom adapter", () => {
   const toml = (parts: Partial<FormatAdapter>): FormatAdapter => ({
     name: "toml",
     format: "toml",
@@ -63,7 +63,7 @@ describe("an adapter of somebody else's", () => {
     '{"apiVersion":"v1","kind":"Job","metadata":{"name":"a","namespace":"default"}}',
   );
 
-  test("that cannot print is no trouble to writers and to other formats", async () => {
+  test("that cannot print does not affect writes or other formats", async () => {
     const print = (): never => {
       throw new BackendError("too_large", "more than fits");
     };
@@ -79,7 +79,7 @@ describe("an adapter of somebody else's", () => {
     });
   });
 
-  test("that throws by accident is internal", async () => {
+  test("that throws an unexpected error causes internal", async () => {
     const reference = (): never => {
       throw new TypeError("cannot read properties of undefined");
     };
@@ -93,7 +93,7 @@ describe("an adapter of somebody else's", () => {
   });
 });
 
-test("a manifest that is given as text is refused without being repeated", async () => {
+test("a manifest passed as a string is rejected without being quoted", async () => {
   await using backend = await open(new MapDriver());
   const text: unknown = "kind: Secret\nstringData: { password: hunter2 }\n";
   for (const call of [

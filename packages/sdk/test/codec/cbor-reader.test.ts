@@ -124,7 +124,7 @@ describe("hostile bytes", () => {
         ...[0x1b, 0, 0x20, 0, 0, 0, 0, 0, last, 0xf6],
       );
     expect(decodeEnvelope(withKeys(1)).ref).toEqual({ kind: "A", name: "b" });
-    expect(() => decodeEnvelope(withKeys(0))).toThrow(/key twice/);
+    expect(() => decodeEnvelope(withKeys(0))).toThrow(/duplicate map key/);
   });
 
   test("no key reaches a prototype", () => {

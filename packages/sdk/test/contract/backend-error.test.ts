@@ -1,9 +1,9 @@
-/** The error class: its defaults, and that errors of another copy of the package are recognised. */
+/** BackendError: its defaults, and recognition across copies of the package. */
 
 import { BackendError, errorCodes } from "@engenho/sdk";
 import { expect, test } from "vitest";
 
-test("the message begins with the code, and what is left out has its default", () => {
+test("the message starts with the code, and omitted details have defaults", () => {
   const error = new BackendError("not_found", "there is no such resource");
   expect(error.message).toBe("[not_found] there is no such resource");
   expect(error).toMatchObject({
@@ -25,7 +25,7 @@ test("the message begins with the code, and what is left out has its default", (
   ]);
 });
 
-test("from fills in what a BackendError lacks, and keeps what it says", () => {
+test("from fills in missing details and keeps existing ones", () => {
   const cause = new Error("socket");
   const original = new BackendError("conflict", "stale", { verb: "apply", outcome: "none", cause });
   const filled = BackendError.from(original, { verb: "delete", backend: "b", outcome: "unknown" });
@@ -63,7 +63,7 @@ test("an error of another copy of this package is recognised by its shape", () =
     expect(BackendError.is(other)).toBe(false);
 });
 
-test("a message is one line, whatever it is made of", () => {
+test("a multi-line reason becomes one line", () => {
   const error = new BackendError("internal", "first\n  second\r\nthird");
   expect(error.message).toBe("[internal] first second third");
 });

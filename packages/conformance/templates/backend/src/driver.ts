@@ -27,7 +27,7 @@ export type MyBackendSystem = Map<string, LoadedEntry>;
  * A system that looks into what it is given has `check` to refuse it before anything is written, and `restoreOrder` where some
  * resources need others. One that others share throws a `ForeignObjectError` rather than write over what is theirs, unless the
  * factory was given `adopt: true`. A system that manages objects itself may also need `mustKeep`, `checkReadable` and
- * `apiResources`. The type `Driver` says how.
+ * `apiResources`, `failureSignal`. The type `Driver` says how.
  */
 export function createMyBackendDriver(system: MyBackendSystem): Driver {
   return {

@@ -1,24 +1,24 @@
-/** Questions to a driver that may never be answered. */
+/** Calls a driver method with a time limit. */
 
 import { BackendError } from "../../contract/index.ts";
 import type { Clock } from "./clock.ts";
 import { Timeout } from "./timeout.ts";
 import { orReason } from "./unless-aborted.ts";
 
-/** How long a question is worth asking. */
+/** The limits of one call. */
 export interface Bounds {
-  /** What is asked, for people. */
+  /** The method's name, for the error message. */
   readonly name: string;
   readonly clock: Clock;
   readonly timeoutMs: number;
-  /** Nobody wants to know once this is aborted; its reason is what they are told. */
+  /** Cancels the call, which then rejects with this signal's reason. */
   readonly until: AbortSignal;
 }
 
 /**
- * The answer, if it comes in time. Whoever answers is told by a signal that nobody waits any more.
+ * Runs a call, and aborts the signal that it receives on timeout or cancellation.
  *
- * @throws BackendError `timeout`; the reason of `until`.
+ * @throws BackendError `timeout`, or the abort reason of `until`.
  */
 export async function boundedCall<T>(
   call: (signal: AbortSignal) => Promise<T>,
@@ -28,8 +28,9 @@ export async function boundedCall<T>(
   const controller = new AbortController();
   const end = (): void => controller.abort(until.reason);
   const timeout = new Timeout(clock, timeoutMs, () => {
-    const reason = `the driver's ${name} has not answered within ${timeoutMs} ms`;
-    controller.abort(new BackendError("timeout", reason, { outcome: "none" }));
+    const reason = `driver.${name} did not return within ${timeoutMs} ms`;
+    const details = { outcome: "none", timeLimit: "feedTimeoutMs" } as const;
+    controller.abort(new BackendError("timeout", reason, details));
   });
   until.addEventListener("abort", end);
   timeout.begin();

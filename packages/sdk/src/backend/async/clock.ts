@@ -1,16 +1,16 @@
-/** The time that core waits by. */
+/** The clock behind the SDK's timeouts and pauses. */
 
-/** A clock and its timers. Core knows the time from nowhere else, so that a test can hold it. */
+/** A clock and its timers. A backend reads time only from its clock, so tests can control it. */
 export interface Clock {
-  /** Milliseconds since any one moment; never less than before. */
+  /** Monotonic milliseconds since an arbitrary origin. */
   now(): number;
-  /** Calls back once, after so many milliseconds. Returns what {@link Clock.clearTimeout} takes. */
+  /** Calls back once after a delay. Returns a handle for {@link Clock.clearTimeout}. */
   setTimeout(callback: () => void, ms: number): object | number;
-  /** Lets a timer not call back any more; one that has, or is undefined, is no error. */
+  /** Cancels a timer. Does nothing if it has already fired or is undefined. */
   clearTimeout(timer: unknown): void;
 }
 
-/** The real time. Its functions are looked up at each call: a test may have put others in their place. */
+/** The real clock. It looks up the global functions on every call, so it works with fake timers. */
 export const systemClock: Clock = {
   now: () => performance.now(),
   setTimeout: (callback, ms) => setTimeout(callback, ms),

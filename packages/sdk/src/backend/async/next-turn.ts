@@ -1,17 +1,20 @@
-/** Lets the event loop turn once: timers, and answers from outside, come before what waits for it. */
+/** Yields to the event loop, so that timers and I/O can run. */
 
 /**
- * Node has the first, browsers the second: they clamp timers to long pauses, but no messages. Looked up once, so that a test
- * that puts a clock of its own in their place holds up nothing.
+ * Node has setImmediate. Browsers need MessageChannel, because they clamp timers. Both are captured
+ * at import, so that fake timers installed later cannot stall the SDK.
  */
 const { setImmediate: found, MessageChannel: Channel } = globalThis as Partial<typeof globalThis>;
 
-/** Fake timers that were set before this was imported have a `clock`, in Jest and in vitest: messages are never faked. */
+/**
+ * Fake timers in Jest and vitest have a `clock` property. If they were installed before this
+ * import, use MessageChannel, which is never faked.
+ */
 const immediately = found !== undefined && "clock" in found ? undefined : found;
 
 let next: Promise<void> | undefined;
 
-/** Resolves in the next turn: at once for everybody who waits for it, as if nobody had waited. */
+/** Resolves on the next turn of the event loop. All callers in one turn share one promise. */
 export function nextTurn(): Promise<void> {
   next ??= new Promise((resolve) => {
     soon(() => {

@@ -1,32 +1,32 @@
-/** One call for everybody who asks at the same time. */
+/** Lets concurrent callers share one call. */
 
 /**
- * Calls run one at a time, and whoever asks while one runs shares the next: the one that runs may have looked already
- * at what the caller wants to be told of.
+ * Runs one call at a time. Callers that arrive during a call share the next one, because the
+ * running call may already have read data older than their request.
  */
 export class SharedCall<T> {
   readonly #call: () => Promise<T>;
-  readonly #isOutOfReach: (error: unknown) => boolean;
-  /** Undefined while none runs. */
+  readonly #isUnreachable: (error: unknown) => boolean;
+  /** The call in flight, if any. */
   #running: Promise<T> | undefined;
-  /** Of those who have asked since that began. */
+  /** The result for callers that arrived after the running call began. */
   #next: Promise<T> | undefined;
 
   /**
-   * @param isOutOfReach Whether a failure is everybody's who had asked by then: they have waited for as long as a call takes,
-   * and another one would take as long again.
+   * @param isUnreachable Whether an error should also fail the callers queued for the next call.
+   *   Otherwise they would wait for a second timeout.
    */
-  constructor(call: () => Promise<T>, isOutOfReach: (error: unknown) => boolean) {
+  constructor(call: () => Promise<T>, isUnreachable: (error: unknown) => boolean) {
     this.#call = call;
-    this.#isOutOfReach = isOutOfReach;
+    this.#isUnreachable = isUnreachable;
   }
 
-  /** Whether none runs, and none will. */
+  /** Whether no call is running or queued. */
   get isIdle(): boolean {
     return this.#running === undefined && this.#next === undefined;
   }
 
-  /** The result of a call that begins after this. */
+  /** Returns the result of a call that starts after this method is called. */
   result(): Promise<T> {
     return (this.#next ??= this.#after(this.#running));
   }
@@ -35,7 +35,7 @@ export class SharedCall<T> {
     try {
       await running;
     } catch (error) {
-      if (this.#isOutOfReach(error)) throw error;
+      if (this.#isUnreachable(error)) throw error;
     } finally {
       this.#next = undefined;
     }

@@ -1,8 +1,8 @@
-/** Waiting that ends early. */
+/** A cancellable sleep. */
 
 import type { Clock } from "./clock.ts";
 
-/** Resolves after so many milliseconds, or at once when the signal is aborted. */
+/** Resolves after a delay, or immediately when the signal is aborted. */
 export function pause(clock: Clock, ms: number, signal?: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     const end = (): void => {

@@ -1,29 +1,29 @@
-/** Limits to waiting. */
+/** Timeouts on a replaceable clock. */
 
 import type { Clock } from "./clock.ts";
 
-/** The longest time that a timer takes, in milliseconds. */
+/** The longest delay that setTimeout supports, in milliseconds. */
 const longestTimerMs = 2 ** 31 - 1;
 
-/** Does something once, so long after it began, unless it ends before. More time than a timer takes is no limit. */
+/** A restartable one-shot timer. A delay longer than setTimeout supports means no timeout. */
 export class Timeout {
   readonly #clock: Clock;
   readonly #ms: number;
-  readonly #passed: () => void;
+  readonly #onExpired: () => void;
   #timer: object | number | undefined;
 
-  constructor(clock: Clock, ms: number, passed: () => void) {
+  constructor(clock: Clock, ms: number, onExpired: () => void) {
     this.#clock = clock;
     this.#ms = ms;
-    this.#passed = passed;
+    this.#onExpired = onExpired;
   }
 
-  /** Begins, unless it has begun. */
+  /** Starts the timer, unless it is already running. */
   begin(): void {
     if (this.#timer !== undefined || this.#ms > longestTimerMs) return;
     this.#timer = this.#clock.setTimeout(() => {
       this.#timer = undefined;
-      this.#passed();
+      this.#onExpired();
     }, this.#ms);
   }
 
@@ -38,7 +38,7 @@ export class Timeout {
   }
 }
 
-/** Resolves when the promise has settled, or after so many milliseconds. */
+/** Resolves when the promise settles or the delay passes, whichever is first. */
 export function settledWithin(clock: Clock, promise: Promise<unknown>, ms: number): Promise<void> {
   return new Promise((resolve) => {
     const timeout = new Timeout(clock, ms, resolve);

@@ -1,18 +1,18 @@
-/** Lets somebody stop waiting. */
+/** Races promises against abort signals. */
 
 import { BackendError } from "../../contract/index.ts";
 
-/** What a promise comes to, or `aborted` as soon as a reader's signal is. */
+/** Settles like the promise, or rejects with `aborted` when the caller's signal is aborted. */
 export function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal | undefined): Promise<T> {
   return signal === undefined ? promise : orAborted(promise, signal, readAborted);
 }
 
-/** What a promise comes to, or the signal's reason as soon as that is aborted. */
+/** Settles like the promise, or rejects with the signal's reason when it is aborted. */
 export function orReason<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
   return orAborted(promise, signal, ({ reason }) => reason as unknown);
 }
 
-/** @throws BackendError `aborted` if a reader's signal is. */
+/** @throws BackendError `aborted` if the caller's signal is aborted. */
 export function refuseAborted(signal: AbortSignal | undefined): void {
   if (signal?.aborted === true) throw readAborted(signal);
 }
@@ -23,7 +23,7 @@ function readAborted({ reason }: AbortSignal): BackendError {
   });
 }
 
-/** A listener of its own, and not a race: that would stay with the signal as long as it lives. */
+/** Uses a removable listener. `Promise.race` would leak memory for as long as the signal lives. */
 function orAborted<T>(
   promise: Promise<T>,
   signal: AbortSignal,

@@ -1,9 +1,6 @@
 /** Copies and comparisons of bytes. */
 
-/**
- * A copy that shares nothing with the original. `bytes.slice()` is none where the bytes are a Node
- * Buffer: its `slice` is a view.
- */
+/** Copies bytes. `bytes.slice()` is not enough, because on a Node Buffer it returns a view. */
 export function copyBytes(bytes: Uint8Array): Uint8Array {
   return new Uint8Array(bytes);
 }

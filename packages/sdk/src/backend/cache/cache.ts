@@ -1,37 +1,41 @@
-/** The store's state in memory: what reads are served from. */
+/** The in-memory cache that serves all reads. */
 
 import type { ResourceRef } from "../../contract/index.ts";
 import { compareText } from "../../reference/index.ts";
-import type { Turns } from "../async/turns.ts";
+import type { TimeSlices } from "../async/time-slices.ts";
 import type { Entry } from "./entry.ts";
 import { sortSteps } from "./sort.ts";
 
 /**
- * The entries of one namespace: by name, in list order, or both. Each is made of the other one when it is
- * first asked for, and a change leaves only the names. What is still being sorted has its names.
+ * The entries of one namespace: by name, in list order, or both. Each form is built lazily from the
+ * other, and a change discards the sorted one. `byName` is always set while a sort is in progress.
  */
-interface NamespaceShelf {
+interface NamespaceIndex {
   byName: Map<string, Entry> | undefined;
   sorted: Entry[] | Promise<readonly Entry[]> | undefined;
 }
 
-/** The namespaces of one kind ("" has what is in none), and all their entries likewise. */
-interface KindShelf {
-  readonly namespaces: Map<string, NamespaceShelf>;
+/**
+ * The namespaces of one kind ("" holds cluster-scoped entries), and a cached sorted list of all its
+ * entries.
+ */
+interface KindIndex {
+  readonly namespaces: Map<string, NamespaceIndex>;
   sorted: Promise<readonly Entry[]> | undefined;
 }
 
 interface Place {
-  readonly kindShelf: KindShelf;
-  readonly shelf: NamespaceShelf;
+  readonly kindIndex: KindIndex;
+  readonly index: NamespaceIndex;
 }
 
 /**
- * Entries by reference. Lists are of the moment in which they are asked for, and never change under their reader. The keys are
- * the references' own texts: one text made of all three for each entry would be a tenth of the memory.
+ * Entries by reference. A list shows the moment it was requested and never changes afterwards. The
+ * maps are nested because a combined string key per entry would add about a tenth to the memory
+ * use.
  */
 export class EntryCache {
-  #kinds = new Map<string, KindShelf>();
+  #kinds = new Map<string, KindIndex>();
   #size = 0;
 
   get size(): number {
@@ -39,44 +43,48 @@ export class EntryCache {
   }
 
   get({ kind, namespace = "", name }: ResourceRef): Entry | undefined {
-    const shelf = this.#kinds.get(kind)?.namespaces.get(namespace);
-    return shelf === undefined ? undefined : namesOf(shelf).get(name);
+    const index = this.#kinds.get(kind)?.namespaces.get(namespace);
+    return index === undefined ? undefined : namesOf(index).get(name);
   }
 
   set(entry: Entry): void {
-    const { kindShelf, shelf } = this.#placeOf(entry.ref);
-    this.#put(entry, shelf);
-    kindShelf.sorted = undefined;
+    const { kindIndex, index } = this.#placeOf(entry.ref);
+    this.#put(entry, index);
+    kindIndex.sorted = undefined;
   }
 
   delete({ kind, namespace = "", name }: ResourceRef): void {
-    const kindShelf = this.#kinds.get(kind);
-    const shelf = kindShelf?.namespaces.get(namespace);
-    if (kindShelf === undefined || shelf === undefined) return;
-    const names = namesOf(shelf);
+    const kindIndex = this.#kinds.get(kind);
+    const index = kindIndex?.namespaces.get(namespace);
+    if (kindIndex === undefined || index === undefined) return;
+    const names = namesOf(index);
     if (!names.delete(name)) return;
     this.#size--;
-    shelf.sorted = undefined;
-    kindShelf.sorted = undefined;
+    index.sorted = undefined;
+    kindIndex.sorted = undefined;
     if (names.size > 0) return;
-    kindShelf.namespaces.delete(namespace);
-    if (kindShelf.namespaces.size === 0) this.#kinds.delete(kind);
+    kindIndex.namespaces.delete(namespace);
+    if (kindIndex.namespaces.size === 0) this.#kinds.delete(kind);
   }
 
   /** The entries of a kind in list order: of one namespace, or all. */
-  async list(kind: string, namespace: string | undefined, turns: Turns): Promise<readonly Entry[]> {
-    const kindShelf = this.#kinds.get(kind);
-    if (kindShelf === undefined) return [];
+  async list(
+    kind: string,
+    namespace: string | undefined,
+    slices: TimeSlices,
+  ): Promise<readonly Entry[]> {
+    const kindIndex = this.#kinds.get(kind);
+    if (kindIndex === undefined) return [];
     if (namespace !== undefined) {
-      const shelf = kindShelf.namespaces.get(namespace);
-      return shelf === undefined ? [] : inOrder(shelf, turns);
+      const index = kindIndex.namespaces.get(namespace);
+      return index === undefined ? [] : inOrder(index, slices);
     }
-    kindShelf.sorted ??= join(
-      [...kindShelf.namespaces]
+    kindIndex.sorted ??= join(
+      [...kindIndex.namespaces]
         .sort(([a], [b]) => compareText(a, b))
-        .map(([, shelf]) => inOrder(shelf, turns)),
+        .map(([, index]) => inOrder(index, slices)),
     );
-    return kindShelf.sorted;
+    return kindIndex.sorted;
   }
 
   /** The kinds that have entries, in snapshot order. */
@@ -85,72 +93,74 @@ export class EntryCache {
   }
 
   /** Every entry, in snapshot order. */
-  all(turns: Turns): Promise<readonly Entry[]> {
-    return join(this.kinds().map((kind) => this.list(kind, undefined, turns)));
+  all(slices: TimeSlices): Promise<readonly Entry[]> {
+    return join(this.kinds().map((kind) => this.list(kind, undefined, slices)));
   }
 
-  /** Makes these entries all there is. What comes in list order, as snapshots do, costs a list and no more. */
+  /**
+   * Replaces all entries. Sorted input, such as a snapshot, is appended without building name maps.
+   */
   replaceAll(entries: Iterable<Entry>): void {
     this.#kinds.clear();
     this.#size = 0;
-    let before: Entry | undefined;
-    let shelf: NamespaceShelf | undefined;
+    let previous: Entry | undefined;
+    let index: NamespaceIndex | undefined;
     for (const entry of entries) {
       const { kind, namespace, name } = entry.ref;
-      const isNeighbour = kind === before?.ref.kind && namespace === before.ref.namespace;
-      if (shelf === undefined || !isNeighbour) shelf = this.#placeOf(entry.ref).shelf;
-      const sorted = Array.isArray(shelf.sorted) ? shelf.sorted : undefined;
-      const last = isNeighbour ? before : sorted?.at(-1);
+      const isNeighbour = kind === previous?.ref.kind && namespace === previous.ref.namespace;
+      if (index === undefined || !isNeighbour) index = this.#placeOf(entry.ref).index;
+      const sorted = Array.isArray(index.sorted) ? index.sorted : undefined;
+      const last = isNeighbour ? previous : sorted?.at(-1);
       if (sorted !== undefined && (last === undefined || compareText(last.ref.name, name) < 0)) {
         sorted.push(entry);
         this.#size++;
-      } else this.#put(entry, shelf);
-      before = entry;
+      } else this.#put(entry, index);
+      previous = entry;
     }
   }
 
-  #put(entry: Entry, shelf: NamespaceShelf): void {
-    const names = namesOf(shelf);
+  #put(entry: Entry, index: NamespaceIndex): void {
+    const names = namesOf(index);
     const sizeBefore = names.size;
     names.set(entry.ref.name, entry);
     this.#size += names.size - sizeBefore;
-    shelf.sorted = undefined;
+    index.sorted = undefined;
   }
 
-  /** Makes what another one has all there is; that one is not to be used any more. */
+  /** Takes over the contents of another cache, which must not be used afterwards. */
   takeOver(other: EntryCache): void {
     this.#kinds = other.#kinds;
     this.#size = other.#size;
   }
 
-  /** Where an entry belongs; made if it is the first one there. */
+  /** Returns the indexes for a reference, creating them if necessary. */
   #placeOf({ kind, namespace = "" }: ResourceRef): Place {
-    let kindShelf = this.#kinds.get(kind);
-    if (kindShelf === undefined) {
-      kindShelf = { namespaces: new Map(), sorted: undefined };
-      this.#kinds.set(kind, kindShelf);
+    let kindIndex = this.#kinds.get(kind);
+    if (kindIndex === undefined) {
+      kindIndex = { namespaces: new Map(), sorted: undefined };
+      this.#kinds.set(kind, kindIndex);
     }
-    let shelf = kindShelf.namespaces.get(namespace);
-    if (shelf === undefined) {
-      shelf = { byName: undefined, sorted: [] };
-      kindShelf.namespaces.set(namespace, shelf);
+    let index = kindIndex.namespaces.get(namespace);
+    if (index === undefined) {
+      index = { byName: undefined, sorted: [] };
+      kindIndex.namespaces.set(namespace, index);
     }
-    return { kindShelf, shelf };
+    return { kindIndex, index };
   }
 }
 
-function namesOf(shelf: NamespaceShelf): Map<string, Entry> {
-  if (shelf.byName === undefined) {
-    const sorted = Array.isArray(shelf.sorted) ? shelf.sorted : [];
-    shelf.byName = new Map(sorted.map((entry) => [entry.ref.name, entry]));
+function namesOf(index: NamespaceIndex): Map<string, Entry> {
+  if (index.byName === undefined) {
+    const sorted = Array.isArray(index.sorted) ? index.sorted : [];
+    index.byName = new Map(sorted.map((entry) => [entry.ref.name, entry]));
   }
-  return shelf.byName;
+  return index.byName;
 }
 
-/** The entries of this moment, though it takes a while to sort them. */
-async function inOrder(shelf: NamespaceShelf, turns: Turns): Promise<readonly Entry[]> {
-  shelf.sorted ??= turns.run(sortSteps([...namesOf(shelf).values()], compareNames));
-  return shelf.sorted;
+/** Returns the entries as of this call, sorted. Sorting may take several turns. */
+async function inOrder(index: NamespaceIndex, slices: TimeSlices): Promise<readonly Entry[]> {
+  index.sorted ??= slices.run(sortSteps([...namesOf(index).values()], compareNames));
+  return index.sorted;
 }
 
 function compareNames(a: Entry, b: Entry): number {

@@ -1,9 +1,9 @@
-/** What could not be read when the store was opened, and which verbs it concerns. */
+/** Tracks corrupt entries and rejects the reads that they affect. */
 
 import { BackendError, type ResourceRef } from "../../contract/index.ts";
-import type { DamagedEntry } from "../driver.ts";
+import type { DamagedEntry } from "../stored-entry.ts";
 
-/** The damaged entries of a store; a successful write or delete of what one covers takes it out. */
+/** The corrupt entries of a store. Writing or deleting the resource clears its entry. */
 export class Damage {
   #entries: readonly DamagedEntry[] = [];
 
@@ -11,13 +11,16 @@ export class Damage {
     return this.#entries;
   }
 
-  /** Refuses a read that would include a damaged entry. */
+  /** Throws `corrupt` if this resource may be stored in a corrupt entry. */
   refuseReference(ref: ResourceRef): void {
     const damaged = this.#entries.find((entry) => covers(entry, ref));
     if (damaged !== undefined) throw corrupt(damaged);
   }
 
-  /** Refuses a list of this kind and namespace (undefined: all), or of everything, if damage may be in it. */
+  /**
+   * Throws `corrupt` if a list of this kind and namespace (undefined: all) could include a corrupt
+   * entry.
+   */
   refuseList(kind?: string, namespace?: string): void {
     const damaged = this.#entries.find(
       ({ known }) =>
@@ -31,7 +34,7 @@ export class Damage {
     return this.#entries.some((entry) => covers(entry, ref));
   }
 
-  /** The references of what is damaged, where they are known. */
+  /** The references of corrupt entries, where they are fully known. */
   certainReferences(): ResourceRef[] {
     return this.#entries.flatMap(({ known: { kind, name, namespace } }) => {
       if (kind === undefined || name === undefined || namespace === undefined) return [];
@@ -39,12 +42,12 @@ export class Damage {
     });
   }
 
-  /** Adds it in place of what was known of the same object. */
+  /** Adds a corrupt entry, replacing any earlier one at the same location. */
   add(entry: DamagedEntry): void {
     this.#entries = [...this.#entries.filter(({ where }) => where !== entry.where), entry];
   }
 
-  /** Forgets what a write or delete of this reference has repaired. */
+  /** Clears the corrupt entries that a write or delete of this reference has repaired. */
   repair(ref: ResourceRef): void {
     if (this.#entries.length === 0) return;
     this.#entries = this.#entries.filter(
@@ -52,8 +55,8 @@ export class Damage {
     );
   }
 
-  /** Forgets what was damaged at this place. */
-  mend(place: string): void {
+  /** Clears the corrupt entry at a location. */
+  removeAt(place: string): void {
     this.#entries = this.#entries.filter(({ where }) => where !== place);
   }
 
@@ -71,7 +74,7 @@ function covers({ known, mayBe }: DamagedEntry, ref: ResourceRef): boolean {
   );
 }
 
-/** Whether a covered reference is the one that is damaged, rather than one that it might be. */
+/** Whether the corrupt entry definitely belongs to this reference, not just possibly. */
 function isRepairedBy({ known, isPlaceOf }: DamagedEntry, ref: ResourceRef): boolean {
   if (isPlaceOf !== undefined) return isPlaceOf(ref);
   return known.kind !== undefined && known.name !== undefined && known.namespace !== undefined;

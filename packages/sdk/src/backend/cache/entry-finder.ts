@@ -1,24 +1,25 @@
-/** Finds out what single resources are now, also where a driver can only load everything. */
+/** Reads single entries from a driver, using `load` if it has no `read`. */
 
 import { BackendError, type ResourceRef } from "../../contract/index.ts";
 import { referenceKey } from "../../reference/index.ts";
-import type { Driver, LoadedEntry } from "../driver.ts";
+import type { Driver } from "../driver.ts";
+import type { LoadedEntry } from "../stored-entry.ts";
 import type { Clock } from "../async/clock.ts";
 import { SharedCall } from "../async/shared-call.ts";
-import { Turns } from "../async/turns.ts";
+import { TimeSlices } from "../async/time-slices.ts";
 import { Damage } from "./damage.ts";
 
-/** What a load has of the resources that it was for. */
+/** The requested entries from one load. */
 interface Found {
   readonly entries: ReadonlyMap<string, LoadedEntry>;
   readonly damage: Damage;
 }
 
-/** Those who ask at the same time share a load: it takes as long for one resource as for all. */
+/** Concurrent callers share one load, which costs the same for one resource as for many. */
 export class EntryFinder {
   readonly #driver: Driver;
   readonly #clock: Clock;
-  /** The keys that the next load is for. */
+  /** The keys to keep from the next load. */
   #wanted = new Set<string>();
   readonly #load: SharedCall<Found>;
 
@@ -31,7 +32,7 @@ export class EntryFinder {
     );
   }
 
-  /** @throws BackendError `corrupt` if it cannot be read; whatever the driver throws. */
+  /** @throws BackendError `corrupt` if the entry cannot be read, or the driver's error. */
   async find(ref: ResourceRef): Promise<LoadedEntry | undefined> {
     if (this.#driver.read !== undefined) return this.#driver.read(ref);
     const key = referenceKey(ref);
@@ -47,11 +48,11 @@ export class EntryFinder {
     this.#wanted = new Set();
     const { entries: all, damaged = [] } = await this.#driver.load();
     const entries = new Map<string, LoadedEntry>();
-    const turns = Turns.of(this.#clock);
+    const slices = TimeSlices.of(this.#clock);
     for await (const entry of all) {
       const key = referenceKey(entry.ref);
       if (wanted.has(key)) entries.set(key, entry);
-      if (turns.isOver) await turns.pause();
+      if (slices.isOver) await slices.pause();
     }
     const damage = new Damage();
     damage.replaceAll(damaged);

@@ -12,55 +12,58 @@ import type { EncodedReference } from "../../codec/wire-reference.ts";
 import { equalReferences, formatReference } from "../../reference/index.ts";
 
 /**
- * Immutable: a change makes another entry, so that lists and replays can share them. There may be
- * hundreds of thousands, so each has one array of bytes, and of the payload only where it is in it.
+ * A change creates a new entry, so lists and replays can share entries. A store may have hundreds
+ * of thousands, and each Uint8Array costs memory, so an entry holds one array and the payload's
+ * offset in it.
  */
 export interface Entry extends Draft {
   readonly revision: Revision;
-  /** Noted when it is first read: making the text would be a fifth of each read. */
+  /** Cached on first read. Formatting it each time would be a fifth of the cost of a read. */
   position?: string;
 }
 
-/** Everything of an entry but its revision. */
+/** An entry that has no revision yet. */
 export interface Draft {
   readonly ref: ResourceRef;
   readonly envelope: Uint8Array;
-  /** The envelope's label. */
+  /** The payload's format, if the envelope declares one. */
   readonly format: ResourceFormat | undefined;
-  /** Where the payload begins in the envelope; -1 if it does not stand there in one piece. */
+  /** The payload's offset in the envelope, or -1 if it is not contiguous there. */
   readonly payloadStart: number;
   readonly payloadLength: number;
 }
 
-/** The entry that a draft becomes. */
+/** Combines a draft and a revision. */
 export function entryOf(draft: Draft, revision: Revision): Entry {
   const { ref, envelope, format, payloadStart, payloadLength } = draft;
-  // Field by field: a spread makes an object that is larger than its fields.
+  // List the fields: V8 allocates a larger object for a spread.
   return { ref, envelope, format, payloadStart, payloadLength, revision };
 }
 
-/** The payload: a view of the envelope, or where it is spelled in another way, a copy. */
+/** Returns the payload: a view of the envelope if it is contiguous there, and otherwise a copy. */
 export function payloadOf(draft: Draft): Uint8Array {
   return payloadAt(draft.envelope, draft);
 }
 
-/** The payload as bytes of the caller's own. */
+/** Returns a copy of the payload. */
 export function copyOfPayload(draft: Draft): Uint8Array {
   const { envelope, payloadStart, payloadLength } = draft;
-  // In one step, since every event of every watch has one; what is in pieces is put together anew.
+  // This runs for every watch event, so avoid an intermediate view. A non-contiguous payload is
+  // copied anyway.
   if (payloadStart === -1) return payloadOf(draft);
   return envelope.slice(payloadStart, payloadStart + payloadLength);
 }
 
 /**
- * Makes a draft of an envelope's bytes, which nobody may change from then on. Where the declared
- * reference lacks its kind's default namespace, the envelope is written anew with the full one, so
- * that it says by itself what it is the envelope of.
+ * Creates a draft from an envelope, whose bytes must not be modified afterwards. If `full` adds a
+ * default namespace to `declared`, the envelope is re-encoded so that it contains the full
+ * reference.
  *
- * The draft's reference is the envelope's: the declared one's texts may be parts of a whole manifest's
- * text, which would stay in memory as long as they do. A likely one is known to have texts of its own.
+ * The draft's reference is decoded from the envelope. The strings in `declared` may be substrings
+ * of the manifest's text, which V8 would then keep alive, tripling the heap. `likely` must not have
+ * that problem.
  *
- * @throws BackendError `corrupt` if they are not an envelope, or not that of the declared reference.
+ * @throws BackendError `corrupt` if the bytes are not an envelope for the declared reference.
  */
 export function draftFromEnvelope(
   envelope: Uint8Array,
@@ -71,7 +74,10 @@ export function draftFromEnvelope(
   const bytes = plainBytes(envelope);
   const { ref, format, payloadStart, payloadLength } = locateEnvelope(bytes, likely);
   if (!equalReferences(ref, declared)) {
-    throw new BackendError("corrupt", `its envelope is that of ${formatReference(ref)}`);
+    throw new BackendError(
+      "corrupt",
+      `the envelope belongs to a different resource, ${formatReference(ref)}`,
+    );
   }
   if (!equalReferences(ref, full)) {
     const label = format === undefined ? {} : { format };
@@ -81,7 +87,9 @@ export function draftFromEnvelope(
   return { ref, envelope: bytes, format, payloadStart, payloadLength };
 }
 
-/** The same bytes as a Uint8Array and nothing more: a Node Buffer, which drivers load, has another `slice`. */
+/**
+ * Returns a plain Uint8Array view. Drivers often return Node Buffers, whose `slice` does not copy.
+ */
 function plainBytes(bytes: Uint8Array): Uint8Array {
   if (Object.getPrototypeOf(bytes) === Uint8Array.prototype) return bytes;
   return new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length);

@@ -1,32 +1,44 @@
-/** Turns what a driver finds in its system into entries. */
+/** Converts the result of `Driver.load` to cache entries. */
 
 import { BackendError, type ResourceRef, type Revision } from "../../contract/index.ts";
 import { formatReference } from "../../reference/index.ts";
 import type { Clock } from "../async/clock.ts";
-import type { DamagedEntry, Driver, LoadedEntry } from "../driver.ts";
+import { checkDriverReference } from "../check-driver-reference.ts";
+import type { Driver } from "../driver.ts";
+import type { DamagedEntry, LoadedEntry } from "../stored-entry.ts";
 import { type Draft, draftFromEnvelope, type Entry, entryOf } from "./entry.ts";
 import type { Position } from "../feed-event.ts";
 import { EntryCache } from "./cache.ts";
-import { Turns } from "../async/turns.ts";
+import { TimeSlices } from "../async/time-slices.ts";
 import { checkPosition } from "../changes/event-order.ts";
 
-/** All that a store has. */
+/** The complete contents of a store. */
 export interface StoreContent {
-  /** Its entries, for one state to take over. */
+  /** The entries. `StoreState` takes ownership of this cache. */
   readonly cache: EntryCache;
   readonly damaged: readonly DamagedEntry[];
-  /** The point that it shows, where the system has points. */
-  readonly position?: Position;
+  /** The position that the driver returned, if any. */
+  readonly position?: Position | undefined;
+  /** Whether the driver guarantees that the stream will not replay anything in the entries. */
+  readonly consistent?: boolean | undefined;
 }
 
-/** Reads everything. An entry without a revision gets a new one, or is refused where the driver must know it. */
+/**
+ * Loads everything. An entry without a revision gets a new one, which is an error if the driver has
+ * `changes`.
+ */
 export async function readStore(
   driver: Driver,
   mint: (envelope: Uint8Array) => Revision,
   clock: Clock,
   signal?: AbortSignal,
 ): Promise<StoreContent> {
-  const { entries: all, damaged: unreadable = [], position } = await driver.load(signal);
+  const {
+    entries: all,
+    damaged: unreadable = [],
+    position,
+    consistent,
+  } = await driver.load(signal);
   if (driver.changes !== undefined) checkPosition(position, "load");
   const revisionOf =
     driver.changes === undefined
@@ -34,17 +46,21 @@ export async function readStore(
       : refuseWithoutRevision;
   const cache = new EntryCache();
   const damaged = [...unreadable];
-  const turns = Turns.of(clock);
+  const slices = TimeSlices.of(clock);
   for await (const found of all) {
+    checkDriverReference(found.ref, "load");
     const entry = entryFound(found, revisionOf);
     if ("where" in entry) damaged.push(entry);
     else cache.set(entry);
-    if (turns.isOver) await turns.pause();
+    if (slices.isOver) await slices.pause();
   }
-  return { cache, damaged, ...(position === undefined ? {} : { position }) };
+  return { cache, damaged, position, consistent };
 }
 
-/** The entry, or the damage if its bytes are not its envelope. */
+/**
+ * Converts a loaded entry, or describes the corruption if its bytes are not a valid envelope for
+ * its reference.
+ */
 export function entryFound(
   { ref, envelope, revision }: LoadedEntry,
   revisionOf: (draft: Draft) => Revision,
@@ -58,13 +74,17 @@ export function entryFound(
   return entryOf(draft, revision ?? revisionOf(draft));
 }
 
-/** A resource that can't be read. */
+/** Describes a resource that cannot be read. */
 export function damageAt(ref: ResourceRef, reason: string): DamagedEntry {
   const known = { ...ref, namespace: ref.namespace ?? null };
   return { where: formatReference(ref), reason, known };
 }
 
+/**
+ * With `changes`, only the revision can distinguish this handle's write from another client's with
+ * the same bytes.
+ */
 function refuseWithoutRevision({ ref }: Draft): never {
-  const reason = `the driver gives ${formatReference(ref)} without a revision, and has changes`;
+  const reason = `driver.load returned ${formatReference(ref)} without a revision, which a driver with changes must provide`;
   throw new BackendError("internal", reason);
 }

@@ -1,13 +1,13 @@
-/** Mints what is never used twice: revisions and cursors of one opened store. */
+/** Generates the unique revisions and cursors of one open store. */
 
 import type { Revision } from "../../contract/index.ts";
 
-/** Random enough that no two openings of any store share it; readable in messages. */
+/** Returns a random id for one opening of a store, short enough to read in messages. */
 export function newEpoch(): string {
   return crypto.randomUUID().replaceAll("-", "").slice(0, 20);
 }
 
-/** Mints `<epoch>-<counter>`. */
+/** Generates revisions of the form `<epoch>-<counter>`. */
 export class RevisionMint {
   readonly #prefix: string;
   #counter = 0;
@@ -18,7 +18,7 @@ export class RevisionMint {
 
   next(): Revision {
     this.#counter++;
-    // Two parts and not three: the engine keeps such a text as its parts.
+    // Concatenate only two parts: V8 stores the result as a rope, with one node per concatenation.
     return `${this.#prefix}${this.#counter}` as Revision;
   }
 }

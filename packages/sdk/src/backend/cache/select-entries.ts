@@ -1,4 +1,4 @@
-/** Picks the entries that a list with a selector or a limit asks for. */
+/** Applies a list's label selector, limit and starting point. */
 
 import type { Steps } from "../../codec/steps.ts";
 import type { ListOptions } from "../../contract/index.ts";
@@ -6,14 +6,14 @@ import { compareReferences } from "../../reference/index.ts";
 import { refuseAborted } from "../async/unless-aborted.ts";
 import type { Entry } from "./entry.ts";
 
-/** The first `limit` entries behind `after` that match, and whether another one does. */
+/** Returns the first `limit` matching entries that follow `after`, and whether there are more. */
 export function* selectEntries(
   entries: readonly Entry[],
   matches: (entry: Entry) => boolean,
   { limit = Infinity, after, signal }: ListOptions,
 ): Steps<{ readonly selected: readonly Entry[]; readonly more: boolean }> {
   const selected: Entry[] = [];
-  for (let index = firstBehind(entries, after); index < entries.length; index++) {
+  for (let index = firstAfter(entries, after); index < entries.length; index++) {
     const entry = entries[index] as Entry;
     if (matches(entry)) {
       if (selected.length === limit) return { selected, more: true };
@@ -25,7 +25,7 @@ export function* selectEntries(
   return { selected, more: false };
 }
 
-function firstBehind(entries: readonly Entry[], after: ListOptions["after"]): number {
+function firstAfter(entries: readonly Entry[], after: ListOptions["after"]): number {
   if (after === undefined) return 0;
   let low = 0;
   for (let high = entries.length; low < high;) {

@@ -1,14 +1,14 @@
-/** Sorts in steps, since a hundred thousand names take a tenth of a second. */
+/** A merge sort that can pause. Sorting 100,000 names at once would block for about 100 ms. */
 
 import type { Steps } from "../../codec/steps.ts";
 
-/** So many are sorted in a few milliseconds by the engine, which is faster at it than merging is. */
+/** Runs up to this length use the built-in sort, which is faster and takes a few milliseconds. */
 const sortedAtOnce = 4_096;
 
-/** So many are merged in a fraction of that. */
+/** The number of items to merge between pauses. */
 const mergedAtOnce = 256;
 
-/** These items in order, in another array. */
+/** Returns a sorted copy. */
 export function* sortSteps<T>(items: readonly T[], compare: (a: T, b: T) => number): Steps<T[]> {
   if (items.length <= sortedAtOnce) return items.toSorted(compare);
   const middle = items.length >> 1;
@@ -16,7 +16,7 @@ export function* sortSteps<T>(items: readonly T[], compare: (a: T, b: T) => numb
   yield;
   const right = yield* sortSteps(items.slice(middle), compare);
   yield;
-  // What is nearly in order is soon merged.
+  // Skip the merge if the halves are already in order.
   if (compare(left.at(-1) as T, right[0] as T) <= 0) return left.concat(right);
   const merged: T[] = [];
   let l = 0;

@@ -1,31 +1,42 @@
-/** How what a driver has done becomes what readers see. */
+/** Makes a driver's completed writes visible in the cache. */
 
 import type { ResourceRef, Revision } from "../../contract/index.ts";
 import type { Written } from "../driver.ts";
 import type { Entry } from "../cache/entry.ts";
 
-/** Each method is called when the driver has done its part, and resolves when readers see it. */
+/**
+ * The write methods are called after the driver has resolved. They resolve when readers can see the
+ * result.
+ */
 export interface CacheUpdater {
-  /** Whether the cache may be behind what others have written, and {@link CacheUpdater.catchUp} can tell it. */
+  /**
+   * Whether the cache can lag behind other writers and {@link CacheUpdater.catchUp} can bring it up
+   * to date.
+   */
   readonly canCatchUp: boolean;
-  /** An entry was put. Its revision: the system's, or else the one that the entry has. */
+  /**
+   * An entry was put. Resolves to the revision that the system assigned, or else the entry's own.
+   */
   put(entry: Entry, written: Written | void): Promise<Revision>;
   /** A resource was removed. */
   removed(ref: ResourceRef, written: Written | void): Promise<void>;
   /** Everything was replaced at once. */
   replaced(entries: readonly Entry[], written: Written | void): Promise<void>;
-  /** Everything may have been replaced, or not. May throw what the store comes to by that. */
-  replacedPerhaps(cause: unknown): Promise<void>;
   /**
-   * The cache shows everything that was acknowledged before the call. Rejects with outcome `none`. Once the signal is
-   * aborted, nobody waits any more.
+   * `replaceAll` failed with an unknown outcome. Throws StoreFailedError if the result cannot be
+   * determined.
+   */
+  replaceFailed(cause: unknown): Promise<void>;
+  /**
+   * Waits until the cache includes every write acknowledged before this call. Errors have outcome
+   * `none`.
    */
   catchUp(signal?: AbortSignal): Promise<void>;
   /**
-   * The same for one resource, which may take less. Resolves to false where the system says that there is no such resource: the
-   * cache may show it still.
+   * Like `catchUp`, for one resource. Resolves to false if the system reports that it does not
+   * exist, even if it is still cached.
    */
   catchUpResource(ref: ResourceRef, signal?: AbortSignal): Promise<boolean>;
-  /** Finds out what became of a write with an unknown outcome. */
+  /** Finds out whether a write with an unknown outcome happened. */
   resolveOutcome(ref: ResourceRef): Promise<void>;
 }

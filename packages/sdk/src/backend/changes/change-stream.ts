@@ -1,87 +1,96 @@
-/** Follows a system that others write to, through whatever trouble passes. */
+/** Keeps the cache in step with a driver's change stream, through disconnects and gaps. */
 
 import { BackendError } from "../../contract/index.ts";
 import { boundedCall } from "../async/bounded-call.ts";
 import type { Clock } from "../async/clock.ts";
-import { Connection, type Gap } from "./connection.ts";
-import { type Driver, StoreFailedError } from "../driver.ts";
-import type { FeedEvent, Position } from "../feed-event.ts";
-import type { Done } from "./event-order.ts";
-import type { Lifecycle } from "../lifecycle.ts";
-import { Outage } from "./outage.ts";
-import { Timeout } from "../async/timeout.ts";
+import { SharedCall } from "../async/shared-call.ts";
 import { pause } from "../async/sleep.ts";
-import { PositionWaiters } from "./position-waiters.ts";
+import { settledWithin, Timeout } from "../async/timeout.ts";
 import type { StoreContent } from "../cache/read-store.ts";
+import type { Driver } from "../driver.ts";
+import { StoreFailedError } from "../driver-errors.ts";
+import type { FeedEvent, Position } from "../feed-event.ts";
+import type { Lifecycle } from "../lifecycle.ts";
 import type { StoreState } from "../store-state.ts";
+import { Connection, type Gap } from "./connection.ts";
+import type { WritePosition } from "./event-order.ts";
+import { isUnreachable, readHead } from "./head.ts";
+import { Outage, StreamTimeout } from "./outage.ts";
+import { PositionWaiters } from "./position-waiters.ts";
+import { StagedLoad } from "./staged-load.ts";
 
-/** A driver that can be followed. */
+/** A driver that has a change stream. */
 export type FollowedDriver = Driver & Required<Pick<Driver, "changes">>;
 
 export function isFollowed(driver: Driver): driver is FollowedDriver {
   return driver.changes !== undefined;
 }
 
-/** What a feed is made of. */
+/** The dependencies of a ChangeStream. */
 export interface ChangeStreamParts {
   readonly driver: FollowedDriver;
   readonly state: StoreState;
   readonly lifecycle: Lifecycle;
   readonly clock: Clock;
-  /** How long it may be lost before the store is out of reach, in milliseconds. */
+  /** The `feedTimeoutMs` option. */
   readonly timeoutMs: number;
-  /** What the state shows. */
-  readonly position: Position;
-  /** How long it took to load that, in milliseconds. */
-  readonly loadMs: number;
 }
 
-/** How often what a load took the next one may take, where that is more than `timeoutMs`. */
+/** A reload may take this many times as long as the last load, and at least `timeoutMs`. */
 const loadTimeoutFactor = 10;
 
-/** A connection that stood so long has held: the next attempt is a first one. In milliseconds. */
-const heldMs = 100;
+/** A connection that lasts this many milliseconds resets the reconnect back-off. */
+const stableMs = 100;
 
-/** Alone writes the cache of a store that others write to. */
+/**
+ * The only writer of the cache when the driver has `changes`. Readers see changes in stream order,
+ * so an older change from another client can never overwrite a newer write.
+ */
 export class ChangeStream {
   readonly #driver: FollowedDriver;
   readonly #state: StoreState;
   readonly #lifecycle: Lifecycle;
   readonly #clock: Clock;
   readonly #timeoutMs: number;
-  /** How long a load may take, in milliseconds. */
   #loadTimeoutMs: number;
   readonly #waiters: PositionWaiters;
   readonly #outage: Outage;
-  /** Runs while somebody waits and nothing moves. */
-  readonly #silence: Timeout;
+  readonly #head: SharedCall<Position>;
+  /** Runs while a caller is waiting and the stream is not advancing. */
+  readonly #stall: Timeout;
   readonly #ending = new AbortController();
   #connection: Connection;
   #isLoading = false;
-  /** Attempts to follow since the feed has moved, or a connection has held. */
+  /** A load that readers cannot see yet. Stream events go to it instead of the cache. */
+  #staged: StagedLoad | undefined;
+  /** The request for a staged load's fence, while it is in flight. It never rejects. */
+  #fenceRequest: Promise<void> | undefined;
+  /** Settles when the first load is published or fails. Undefined afterwards. */
+  #opening: PromiseWithResolvers<void> | undefined;
+  /** Connection attempts since the stream last advanced or a connection was stable. */
   #attempts = 0;
   #running: Promise<void> = Promise.resolve();
-  /** What earlier connections have not freed yet. */
+  /** Earlier connections that the driver has not released yet. */
   readonly #freeing = new Set<Promise<void>>();
 
-  /** Begins to follow; rejects if the driver cannot. */
+  /** Loads the store and starts the stream. Resolves when the cache holds a consistent state. */
   static async open(parts: ChangeStreamParts): Promise<ChangeStream> {
-    const feed = new ChangeStream(parts);
-    await feed.#connection.open(feed.#driver, parts.position);
-    feed.#outage.following();
-    feed.#running = feed.#run();
-    return feed;
+    const { driver, state, lifecycle, clock } = parts;
+    const began = clock.now();
+    const load = new StagedLoad(await state.read(driver));
+    lifecycle.checkAvailable();
+    const stream = new ChangeStream(parts, load.position, clock.now() - began);
+    try {
+      await stream.#start(load);
+      return stream;
+    } catch (error) {
+      await settledWithin(clock, stream.close(), parts.timeoutMs);
+      throw error;
+    }
   }
 
-  private constructor({
-    driver,
-    state,
-    lifecycle,
-    clock,
-    timeoutMs,
-    position,
-    loadMs,
-  }: ChangeStreamParts) {
+  private constructor(parts: ChangeStreamParts, position: Position, loadMs: number) {
+    const { driver, state, lifecycle, clock, timeoutMs } = parts;
     this.#driver = driver;
     this.#state = state;
     this.#lifecycle = lifecycle;
@@ -90,54 +99,67 @@ export class ChangeStream {
     this.#timeoutMs = timeoutMs;
     this.#loadTimeoutMs = this.#loadTimeoutAfter(loadMs);
     this.#waiters = new PositionWaiters(position);
-    this.#silence = new Timeout(clock, timeoutMs, () => this.#silent());
+    this.#head = new SharedCall(() => this.#readHead(), isUnreachable);
+    this.#stall = new Timeout(clock, timeoutMs, () => this.#stalled());
     const giveUp = (error: BackendError): void => this.#giveUp(error);
     this.#outage = new Outage({ lifecycle, clock, timeoutMs, giveUp });
     lifecycle.whenFailed((failure) => this.#end(failure));
   }
 
-  /** For diagnostics: whether the system is followed now, and how far it was. */
+  /** For diagnostics: whether the stream is connected, and the position that readers see. */
   get status(): { readonly following: boolean; readonly position: string } {
     return { following: this.#outage.isFollowing, position: String(this.#waiters.reached) };
   }
 
+  /** Returns a position that includes every write acknowledged before this call. */
+  head(): Promise<Position> {
+    return this.#head.result();
+  }
+
   /**
-   * Resolves once readers see everything up to a position. Rejects with an unknown outcome if they will not soon, and
-   * with the signal's reason when that is aborted.
+   * Resolves when readers see everything up to a position. Rejects with outcome `unknown` in an
+   * outage, and with the signal's reason if it is aborted.
    */
-  async passed(position: Position, signal?: AbortSignal): Promise<void> {
+  async waitFor(position: Position, signal?: AbortSignal): Promise<void> {
     if (position <= this.#waiters.reached) return;
     this.#ending.signal.throwIfAborted();
     if (this.#outage.error !== undefined) throw this.#outage.error;
-    const passed = this.#waiters.wait(position, signal);
-    if (this.#waiters.size > 0) this.#silence.begin();
+    const reached = this.#waiters.wait(position, signal);
+    if (this.#waiters.size > 0) this.#stall.begin();
     try {
-      await passed;
+      await reached;
     } finally {
-      if (this.#waiters.size === 0) this.#silence.end();
+      if (this.#waiters.size === 0) this.#stall.end();
     }
   }
 
   /**
-   * A write is done, and resolves as {@link ChangeStream.passed} does. If readers see everything that was before it, they see it at
-   * once: when the feed tells of it, that is a repetition.
+   * Resolves when readers see a completed write. If it directly follows the position that they
+   * already see, `applyToCache` shows it at once, and its event is later ignored as a repeat.
    */
-  async done({ position, previous }: Done, show: () => void): Promise<void> {
-    // What is being loaded may be of another history, with a count of its own.
-    const isNext = previous === this.#waiters.reached && !this.#isLoading;
-    if (!isNext || this.#ending.signal.aborted) return this.passed(position);
+  async waitForWrite(
+    { position, previous }: WritePosition,
+    applyToCache: () => void,
+  ): Promise<void> {
+    // During a reload, positions may belong to a different history than the cache does.
+    const isReloading = this.#isLoading || this.#staged !== undefined;
+    const isNext = previous === this.#waiters.reached && !isReloading;
+    if (!isNext || this.#ending.signal.aborted) return this.waitFor(position);
     this.#state.moveTo(position);
-    show();
+    applyToCache();
     this.#waiters.reach(position);
   }
 
-  /** Asks the driver something: for no longer than `timeoutMs`, and not after the end. */
-  ask<T>(name: string, call: (signal: AbortSignal) => Promise<T>): Promise<T> {
-    const { signal: until } = this.#ending;
-    return boundedCall(call, { name, clock: this.#clock, timeoutMs: this.#timeoutMs, until });
+  /** Calls a driver method, and cancels it after the time limit or when the stream is closed. */
+  query<T>(
+    name: string,
+    call: (signal: AbortSignal) => Promise<T>,
+    timeoutMs: number = this.#timeoutMs,
+  ): Promise<T> {
+    return boundedCall(call, { name, clock: this.#clock, timeoutMs, until: this.#ending.signal });
   }
 
-  /** Follows no more: whoever still waits is rejected. Resolves when the driver has freed what it held for that. */
+  /** Stops the stream and rejects all waiters. Resolves when the driver has released its connections. */
   async close(): Promise<void> {
     this.#end(
       new BackendError("closed", "the backend was closed before the change was seen", {
@@ -148,9 +170,30 @@ export class ChangeStream {
     await Promise.all(this.#freeing);
   }
 
+  /** The position of the last event that was applied, whether or not readers can see it. */
+  get #received(): Position {
+    return this.#staged?.position ?? this.#waiters.reached;
+  }
+
+  async #start(load: StagedLoad): Promise<void> {
+    await this.#connection.open(this.#driver, load.position);
+    this.#ending.signal.throwIfAborted();
+    const opening = Promise.withResolvers<void>();
+    this.#opening = opening;
+    this.#staged = load;
+    this.#outage.following();
+    try {
+      this.#publishIfReady();
+    } finally {
+      this.#running = this.#run();
+    }
+    await opening.promise;
+  }
+
   async #run(): Promise<void> {
     for (let isConnected = true; ; isConnected = false) {
       const began = this.#clock.now();
+      const wasStaged = this.#staged !== undefined;
       try {
         if (!isConnected) await this.#connect();
         await this.#follow(this.#connection);
@@ -158,8 +201,11 @@ export class ChangeStream {
         if (!this.#ending.signal.aborted) this.#lost(error);
       }
       this.#free(this.#connection);
-      if (this.#clock.now() - began >= heldMs) this.#attempts = 0;
-      await pause(this.#clock, pauseAfter(this.#attempts++), this.#ending.signal);
+      if (this.#clock.now() - began >= stableMs) this.#attempts = 0;
+      // A fresh reload needs the stream to become visible, so reconnect without a pause.
+      if (wasStaged || this.#staged === undefined) {
+        await pause(this.#clock, backOffMs(this.#attempts++), this.#ending.signal);
+      }
       if (this.#ending.signal.aborted) return;
     }
   }
@@ -167,49 +213,61 @@ export class ChangeStream {
   async #connect(): Promise<void> {
     this.#connection = new Connection(this.#clock);
     this.#outage.connecting();
-    await this.#connection.open(this.#driver, this.#waiters.reached);
+    await this.#connection.open(this.#driver, this.#received);
     this.#outage.following();
   }
 
-  /** Resolves at the end of a connection, and after a gap with everything read anew. */
+  /** Consumes one connection until it ends. If it ends in a gap, reloads the store. */
   async #follow(connection: Connection): Promise<void> {
+    // Request the fence only now, because some drivers need a running stream to answer `sync`.
+    if (this.#staged?.hasFence === false) {
+      this.#fenceRequest ??= this.#requestFence(this.#staged).finally(() => {
+        this.#fenceRequest = undefined;
+      });
+    }
     const gap = await connection.follow(
-      (event) => this.#take(event),
+      (event) => this.#apply(event),
       (reason) => this.#outage.reloading(reason),
     );
     if (gap === undefined) this.#outage.ended();
     else await this.#reload(gap, connection);
   }
 
-  #take({ position, changes }: FeedEvent & { type: "changes" }): void {
-    if (position <= this.#waiters.reached) return;
+  #apply({ position, changes }: FeedEvent & { type: "changes" }): void {
+    if (position <= this.#received) return;
+    if (this.#staged !== undefined) {
+      this.#staged.apply(position, changes);
+      if (this.#staged.hasFence) this.#progressed();
+      this.#publishIfReady();
+      return;
+    }
     this.#state.moveTo(position);
     for (const change of changes) {
       if (change.type === "put") this.#state.found(change.entry);
       else if (change.type === "remove") this.#state.removed(change.ref);
       else if (change.type === "damage") this.#state.damage.add(change.damaged);
-      else this.#state.damage.mend(change.where);
+      else this.#state.damage.removeAt(change.where);
     }
-    this.#moved(position);
+    this.#advance(position);
   }
 
-  /**
-   * Reads everything anew, and goes on from there, also where the system's count has gone back: it is another history
-   * then. Watches start over: nobody knows what happened meanwhile, not even that nothing did.
-   */
-  async #reload({ reason, isOtherHistory }: Gap, connection: Connection): Promise<void> {
-    const before = this.#waiters.reached;
+  /** Reloads after a gap. The stream continues from the loaded position, even if that is lower. */
+  async #reload(gap: Gap, connection: Connection): Promise<void> {
+    const abandoned = this.#staged;
     this.#isLoading = true;
     try {
-      const content = await this.#load(connection);
-      const { position = before } = content;
-      this.#state.show(content);
-      this.#state.broadcaster.reset(reason);
-      if (isOtherHistory === true || position < before) {
-        const lost = `${reason}: its count has gone back, and is at ${position} now`;
-        this.#waiters.reject(new BackendError("unavailable", lost, { outcome: "unknown" }));
-      }
-      this.#moved(position);
+      // Without `sync`, the fence request is itself a load, and two loads must not overlap.
+      await this.#fenceRequest;
+      const load = new StagedLoad(await this.#load(connection), gap.reason);
+      load.isOtherHistory =
+        gap.isOtherHistory === true ||
+        abandoned?.isOtherHistory === true ||
+        load.position < this.#received;
+      // Without `sync`, the fence comes from a second load. Some drivers restart their stream with a
+      // gap on every load, so after one such attempt the load is published as it is.
+      if (abandoned !== undefined && this.#driver.sync === undefined) load.setFence(load.position);
+      this.#staged = load;
+      this.#publishIfReady();
     } finally {
       this.#isLoading = false;
     }
@@ -217,16 +275,15 @@ export class ChangeStream {
 
   async #load(connection: Connection): Promise<StoreContent> {
     const timeout = new Timeout(this.#clock, this.#loadTimeoutMs, () => {
-      const reason = `the driver's load has not ended within ${this.#loadTimeoutMs} ms`;
-      connection.abort(new BackendError("timeout", reason));
-      // The store may have grown since it was last loaded, and would never come back.
+      const reason = `driver.load did not finish within ${this.#loadTimeoutMs} ms`;
+      connection.abort(new BackendError("timeout", reason, { timeLimit: "feedTimeoutMs" }));
+      // The store may have grown. With a fixed limit, every attempt would then time out.
       this.#loadTimeoutMs *= 2;
     });
     const began = this.#clock.now();
     timeout.begin();
     try {
-      const store = this.#state.read(this.#driver, connection.signal);
-      const content = await connection.step(store);
+      const content = await connection.step(this.#state.read(this.#driver, connection.signal));
       this.#loadTimeoutMs = this.#loadTimeoutAfter(this.#clock.now() - began);
       return content;
     } finally {
@@ -238,11 +295,61 @@ export class ChangeStream {
     return Math.max(this.#timeoutMs, loadTimeoutFactor * loadMs);
   }
 
-  #moved(position: Position): void {
-    this.#attempts = 0;
-    this.#outage.proven();
+  #readHead(): Promise<Position> {
+    const read = (signal: AbortSignal): Promise<Position> => readHead(this.#driver, signal);
+    return this.#driver.sync === undefined
+      ? this.query("load", read, this.#loadTimeoutMs)
+      : this.query("sync", read);
+  }
+
+  /** Finds the position that a staged load must reach. A failure counts as a lost connection. */
+  async #requestFence(load: StagedLoad): Promise<void> {
+    try {
+      const fence = await this.head();
+      if (this.#isLoading) return;
+      load.setFence(fence);
+      if (this.#opening !== undefined) this.#stall.restart();
+      this.#publishIfReady();
+    } catch (error) {
+      if (this.#opening !== undefined) this.#opening.reject(error);
+      else if (!this.#isLoading) this.#connection.abort(error);
+    }
+  }
+
+  /** Replaces the cache with the staged load once it is consistent. */
+  #publishIfReady(): void {
+    const load = this.#staged;
+    if (load === undefined || !load.isReady || this.#ending.signal.aborted) return;
+    this.#staged = undefined;
+    this.#state.replace(load.content);
+    if (this.#opening !== undefined) {
+      this.#opening.resolve();
+      this.#opening = undefined;
+      this.#stall.end();
+      this.#waiters.reach(load.position);
+      if (load.gapReason !== undefined) this.#outage.proven();
+      return;
+    }
+    // Reset watches even if the state looks the same: resources may have come and gone in the gap.
+    const reason = load.gapReason ?? "the store was reloaded";
+    this.#state.broadcaster.reset(reason);
+    if (load.isOtherHistory) {
+      const lost = `${reason}: the system was rolled back and is now at position ${load.position}`;
+      this.#waiters.reject(new BackendError("unavailable", lost, { outcome: "unknown" }));
+    }
+    this.#advance(load.position);
+  }
+
+  /** Records that readers now see this position. */
+  #advance(position: Position): void {
     this.#waiters.reach(position);
-    if (this.#waiters.size > 0) this.#silence.restart();
+    this.#outage.proven();
+    this.#progressed();
+  }
+
+  #progressed(): void {
+    this.#attempts = 0;
+    if (this.#waiters.size > 0 || this.#opening !== undefined) this.#stall.restart();
   }
 
   #lost(error: unknown): void {
@@ -251,18 +358,18 @@ export class ChangeStream {
     else this.#outage.lost(cause);
   }
 
-  /** Somebody has waited for as long as anybody does, and nothing has moved: a connection may be dead and not tell. */
-  #silent(): void {
-    const { reached } = this.#waiters;
-    const cause = `nothing after position ${reached} has come for ${this.#timeoutMs} ms, and somebody waits for it`;
-    this.#outage.silent(new Error(cause));
+  /** A caller has waited `timeoutMs` and the stream has not advanced. The connection may be half-open. */
+  #stalled(): void {
+    const problem = `no event after position ${this.#received} arrived within ${this.#timeoutMs} ms, although a later position exists`;
+    this.#outage.stalled(new StreamTimeout(problem));
   }
 
-  /** Lets nobody wait until the system can be followed again. */
+  /** Fails all watches and waiters at the start of an outage, and drops the connection. */
   #giveUp(error: BackendError): void {
     this.#state.broadcaster.end(this.#lifecycle.watchFailure());
     this.#waiters.reject(error);
-    // A load has a time limit of its own.
+    this.#opening?.reject(error);
+    // A load has its own time limit.
     if (!this.#isLoading) this.#connection.abort(error.cause);
   }
 
@@ -277,12 +384,13 @@ export class ChangeStream {
     this.#ending.abort(error);
     this.#connection.abort(error);
     this.#outage.close();
-    this.#silence.end();
+    this.#stall.end();
     this.#waiters.reject(error);
+    this.#opening?.reject(error);
   }
 }
 
-/** Milliseconds before another attempt: none at first, then 20, 40, … up to two seconds. */
-function pauseAfter(attempts: number): number {
+/** The delay before a reconnect, in milliseconds: 0 at first, then 20, 40 and so on up to 2,000. */
+function backOffMs(attempts: number): number {
   return attempts === 0 ? 0 : Math.min(10 * 2 ** attempts, 2_000);
 }

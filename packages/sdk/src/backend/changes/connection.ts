@@ -1,4 +1,4 @@
-/** One time of following a driver's changes. */
+/** One connection to a driver's change stream. */
 
 import type { Clock } from "../async/clock.ts";
 import { pause } from "../async/sleep.ts";
@@ -7,13 +7,19 @@ import type { FeedEvent, Position } from "../feed-event.ts";
 import { EventOrder } from "./event-order.ts";
 import { orReason } from "../async/unless-aborted.ts";
 
-/** How many changes are taken before others have a turn, which costs about a millisecond: some five milliseconds' worth. */
+/**
+ * The number of changes to apply before yielding to the event loop. They take about 5 ms, and
+ * yielding about 1 ms.
+ */
 const changesPerTurn = 250;
 
-/** The end of a feed that has lost something. */
+/** The event that ends a stream that has lost changes. */
 export type Gap = FeedEvent & { readonly type: "gap" };
 
-/** From a call of `changes` to the end of its iteration, or until it is aborted: then nothing of it is waited for. */
+/**
+ * Lasts from one call of `changes` to the end of its iteration. After `abort`, nothing waits for
+ * the driver any more.
+ */
 export class Connection {
   readonly #clock: Clock;
   readonly #controller = new AbortController();
@@ -24,65 +30,65 @@ export class Connection {
     this.#clock = clock;
   }
 
-  /** Aborted when nobody listens any more. */
+  /** Aborted when the connection is abandoned. */
   get signal(): AbortSignal {
     return this.#controller.signal;
   }
 
-  /** Has every step that is waited for reject with this. */
+  /** Makes every pending step reject with this cause. */
   abort(cause: unknown): void {
     this.#controller.abort(cause);
   }
 
-  /** Resolves when the driver has ended whatever it did for this connection; never rejects. */
+  /** Resolves when the driver has finished all work for this connection. Never rejects. */
   async freed(): Promise<void> {
     await Promise.allSettled(this.#work);
   }
 
-  /** Waits for a step of the driver unless the connection is aborted. */
+  /** Waits for work by the driver, unless the connection is aborted first. */
   step<T>(work: Promise<T>): Promise<T> {
     this.#work.push(work);
     return orReason(work, this.signal);
   }
 
-  /** Begins to follow what comes after this position. */
+  /** Starts streaming the changes after this position. */
   open(driver: Required<Pick<Driver, "changes">>, from: Position): Promise<void> {
     return this.step(this.#open(driver, from));
   }
 
-  /** Resolves at the end: with the gap, if that is one. */
+  /** Consumes the stream until it ends. Resolves to the gap event if that is how it ended. */
   follow(
-    take: (event: FeedEvent & { type: "changes" }) => void,
-    lost: (reason: string) => void,
+    onChanges: (event: FeedEvent & { type: "changes" }) => void,
+    onGap: (reason: string) => void,
   ): Promise<Gap | undefined> {
-    return this.step(this.#follow(take, lost));
+    return this.step(this.#follow(onChanges, onGap));
   }
 
   async #open(driver: Required<Pick<Driver, "changes">>, from: Position): Promise<void> {
     this.#events = await driver.changes(from, this.signal);
-    // Too late: nobody will iterate.
+    // The connection was abandoned while it opened, so release the iterator.
     if (this.signal.aborted) await this.#events[Symbol.asyncIterator]().return?.();
   }
 
   async #follow(
-    take: (event: FeedEvent & { type: "changes" }) => void,
-    lost: (reason: string) => void,
+    onChanges: (event: FeedEvent & { type: "changes" }) => void,
+    onGap: (reason: string) => void,
   ): Promise<Gap | undefined> {
     const order = new EventOrder();
     let gap: Gap | undefined;
-    let taken = 0;
+    let applied = 0;
     for await (const event of this.#events ?? []) {
       if (this.signal.aborted) return undefined;
       order.check(event);
       if (event.type === "gap") {
         gap = event;
-        lost(gap.reason);
+        onGap(gap.reason);
         break;
       }
-      take(event);
-      taken += 1 + event.changes.length;
-      if (taken < changesPerTurn) continue;
-      taken = 0;
+      onChanges(event);
+      applied += 1 + event.changes.length;
+      if (applied < changesPerTurn) continue;
+      applied = 0;
       await pause(this.#clock, 0);
     }
     return gap;

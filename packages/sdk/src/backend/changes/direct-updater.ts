@@ -1,7 +1,8 @@
-/** The updater for a system that nobody else writes to: what the driver has done is there. */
+/** The cache updater for drivers without `changes`. */
 
 import type { ResourceRef, Revision } from "../../contract/index.ts";
-import { type Driver, StoreFailedError, type Written } from "../driver.ts";
+import type { Driver, Written } from "../driver.ts";
+import { StoreFailedError } from "../driver-errors.ts";
 import { type Entry, entryOf } from "../cache/entry.ts";
 import type { Clock } from "../async/clock.ts";
 import type { CacheUpdater } from "./cache-updater.ts";
@@ -9,17 +10,17 @@ import { EntryCache } from "../cache/cache.ts";
 import { EntryFinder } from "../cache/entry-finder.ts";
 import type { StoreState } from "../store-state.ts";
 
-/** Makes the cache show what was done, at once. */
+/** Applies each completed write to the cache at once. No other client writes to the system. */
 export class DirectUpdater implements CacheUpdater {
   readonly canCatchUp = false;
   readonly #driver: Driver;
   readonly #state: StoreState;
-  readonly #finder: EntryFinder;
+  readonly finder: EntryFinder;
 
   constructor(driver: Driver, state: StoreState, clock: Clock) {
     this.#driver = driver;
     this.#state = state;
-    this.#finder = new EntryFinder(driver, clock);
+    this.finder = new EntryFinder(driver, clock);
   }
 
   async put(entry: Entry, written: Written | void): Promise<Revision> {
@@ -38,12 +39,14 @@ export class DirectUpdater implements CacheUpdater {
     this.#state.adopt({ cache, damaged: [] });
   }
 
-  /** A store that can't be read any more has failed. */
-  async replacedPerhaps(cause: unknown): Promise<void> {
+  /** Reloads to learn the result. If that fails too, the state is unknown and the store fails. */
+  async replaceFailed(cause: unknown): Promise<void> {
     try {
       await this.#state.load(this.#driver);
     } catch {
-      throw new StoreFailedError("what became of a restore could not be found out", { cause });
+      throw new StoreFailedError("could not determine whether a failed restore took effect", {
+        cause,
+      });
     }
   }
 
@@ -54,6 +57,6 @@ export class DirectUpdater implements CacheUpdater {
   }
 
   resolveOutcome(ref: ResourceRef): Promise<void> {
-    return this.#state.resolveOutcome(ref, this.#finder);
+    return this.#state.resolveOutcome(ref, this.finder);
   }
 }

@@ -1,129 +1,141 @@
-/** Tells trouble that passes from trouble that stays. */
+/** Decides when connection problems count as an outage, and when the outage is over. */
 
 import { BackendError } from "../../contract/index.ts";
 import type { Lifecycle } from "../lifecycle.ts";
 import type { Clock } from "../async/clock.ts";
 import { Timeout } from "../async/timeout.ts";
 
-/** What an outage needs to know, and whom it tells. */
+/** The cause of an outage in which the driver reported no error and the SDK stopped waiting. */
+export class StreamTimeout extends Error {
+  /** Copied to every BackendError that has this error as its cause. */
+  readonly timeLimit = "feedTimeoutMs";
+}
+
+/** The dependencies of an Outage. */
 export interface OutageParts {
   readonly lifecycle: Lifecycle;
   readonly clock: Clock;
-  /** How long the system may be lost before it is out of reach, in milliseconds. */
+  /** How long the stream may be down before an outage begins, in milliseconds. */
   readonly timeoutMs: number;
-  /** It is out of reach: nobody is to wait for it any more. */
+  /** Called when an outage begins, to fail everything that is waiting. */
   readonly giveUp: (error: BackendError) => void;
 }
 
 /**
- * Whether the system can be followed. An outage is over when a connection stands; if connections stood and failed in
- * it, only when one is proven: it has told something, has ended in peace, or has held for half of `timeoutMs`.
+ * An outage normally ends when a connection opens. If connections open and then fail, they count as
+ * one long outage, which ends only when a connection is proven: it delivers an event, ends without
+ * an error, or stays open for half of `timeoutMs`.
  */
 export class Outage {
   readonly #lifecycle: Lifecycle;
   readonly #giveUp: (error: BackendError) => void;
   readonly #timeout: Timeout;
-  /** Until a connection that tells nothing is proven. */
-  readonly #holding: Timeout;
+  /** Proves an idle connection after half of `timeoutMs`. */
+  readonly #probation: Timeout;
   #isFollowing = false;
   #isProven = false;
   #needsProof = false;
-  /** The time is up, and a connection stands that is not proven: its failure is the last. */
+  /**
+   * The timeout expired while an unproven connection was open. If it fails, the outage begins at
+   * once.
+   */
   #isOverdue = false;
-  #cause = new Error("the driver's changes do not begin");
+  #cause: Error = new StreamTimeout("driver.changes did not connect in time");
   #error: BackendError | undefined;
 
   constructor({ lifecycle, clock, timeoutMs, giveUp }: OutageParts) {
     this.#lifecycle = lifecycle;
     this.#giveUp = giveUp;
     this.#timeout = new Timeout(clock, timeoutMs, () => this.#timeUp());
-    this.#holding = new Timeout(clock, timeoutMs / 2, () => this.proven());
+    this.#probation = new Timeout(clock, timeoutMs / 2, () => this.proven());
   }
 
   get isFollowing(): boolean {
     return this.#isFollowing;
   }
 
-  /** What whoever would wait is told, while the system is out of reach. */
+  /** The error for new waiters during an outage. Undefined at other times. */
   get error(): BackendError | undefined {
     return this.#error;
   }
 
-  /** A connection is asked for. */
+  /** A connection attempt has started. */
   connecting(): void {
     this.#isFollowing = false;
     this.#timeout.begin();
   }
 
-  /** A connection stands. */
+  /** A connection has opened. */
   following(): void {
     this.#isFollowing = true;
     this.#isProven = false;
-    this.#holding.begin();
+    this.#probation.begin();
     if (!this.#needsProof) this.#end();
   }
 
-  /** The connection is as it should be. */
+  /** The connection has been shown to work. */
   proven(): void {
     if (this.#isProven && this.#error === undefined) return;
     this.#isProven = true;
     this.#needsProof = false;
-    this.#holding.end();
+    this.#probation.end();
     this.#end();
   }
 
-  /** Changes were lost, and what there is must be loaded: no connection proves anything before that. */
+  /** The stream had a gap. It counts as down until the store has been reloaded. */
   reloading(reason: string): void {
     this.#needsProof = true;
-    this.#without(new Error(`changes were lost: ${reason}`));
+    this.#disconnected(new StreamTimeout(`changes were lost: ${reason}`));
     this.#timeout.begin();
   }
 
-  /** The connection has ended in peace. */
+  /** The connection ended without an error. */
   ended(): void {
     this.proven();
-    this.#without(new Error("the driver's changes have ended"));
+    this.#disconnected(new StreamTimeout("the stream ended and did not reconnect in time"));
   }
 
-  /** Something has failed. */
+  /** The connection, or an attempt to connect, failed. */
   lost(cause: Error): void {
     if (this.#isFollowing && !this.#isProven) this.#needsProof = true;
-    this.#without(cause);
-    this.#lifecycle.lastError = `the system's changes: ${cause.message}`;
-    const isForGood = BackendError.is(cause) && !cause.retryable;
-    if (isForGood || this.#isOverdue) this.#outOfReach(cause);
+    this.#disconnected(cause);
+    this.#lifecycle.lastError = `change stream: ${cause.message}`;
+    const isPermanent = BackendError.is(cause) && !cause.retryable;
+    if (isPermanent || this.#isOverdue) this.#beginOutage(cause);
     else this.#timeout.begin();
   }
 
-  /** The connection stands and tells nothing, for longer than somebody can wait. */
-  silent(cause: Error): void {
+  /**
+   * The connection is open but did not advance while a caller waited. The outage begins at once.
+   */
+  stalled(cause: Error): void {
     this.#needsProof = true;
-    this.#without(cause);
-    this.#lifecycle.lastError = `the system's changes: ${cause.message}`;
-    this.#outOfReach(cause);
+    this.#disconnected(cause);
+    this.#lifecycle.lastError = `change stream: ${cause.message}`;
+    this.#beginOutage(cause);
   }
 
-  /** Nobody is to be told any more. */
+  /** Stops all timers. */
   close(): void {
     this.#isFollowing = false;
     this.#timeout.end();
-    this.#holding.end();
+    this.#probation.end();
   }
 
-  #without(cause: Error): void {
+  #disconnected(cause: Error): void {
     this.#isFollowing = false;
     this.#isProven = false;
-    this.#holding.end();
+    this.#probation.end();
     this.#cause = cause;
   }
 
   #timeUp(): void {
     if (this.#isFollowing) this.#isOverdue = true;
-    else this.#outOfReach(this.#cause);
+    else this.#beginOutage(this.#cause);
   }
 
-  #outOfReach(cause: Error): void {
-    this.#error = this.#lifecycle.outOfReach(cause);
+  #beginOutage(cause: Error): void {
+    this.#error = this.#lifecycle.beginOutage(cause);
     this.#giveUp(this.#error);
   }
 

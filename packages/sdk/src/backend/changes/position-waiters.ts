@@ -1,4 +1,4 @@
-/** Those who wait until a feed has come to a position. */
+/** Callers that are waiting for the change stream to reach a position. */
 
 import type { Position } from "../feed-event.ts";
 
@@ -8,7 +8,7 @@ interface Waiter {
   readonly reject: (error: unknown) => void;
 }
 
-/** Where a feed has come to, and who waits for more. */
+/** The position that readers see, and the callers waiting for a later one. */
 export class PositionWaiters {
   readonly #waiters = new Set<Waiter>();
   #reached: Position;
@@ -25,7 +25,7 @@ export class PositionWaiters {
     return this.#waiters.size;
   }
 
-  /** Resolves once the feed has come to this position or beyond; rejects with the signal's reason when that is aborted. */
+  /** Resolves when this position is reached. Rejects with the signal's reason if it is aborted. */
   wait(position: Position, signal: AbortSignal | undefined): Promise<void> {
     if (position <= this.#reached) return Promise.resolve();
     return new Promise((resolve, reject) => {
@@ -51,13 +51,16 @@ export class PositionWaiters {
     });
   }
 
-  /** The feed is here now, also where that is less than before. */
+  /**
+   * Sets the current position, which may be lower than before, and wakes the waiters that it
+   * satisfies.
+   */
   reach(position: Position): void {
     this.#reached = position;
     for (const waiter of [...this.#waiters]) if (waiter.position <= position) waiter.resolve();
   }
 
-  /** Rejects everybody who waits now. */
+  /** Rejects all current waiters. */
   reject(error: Error): void {
     for (const waiter of [...this.#waiters]) waiter.reject(error);
   }

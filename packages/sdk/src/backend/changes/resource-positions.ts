@@ -1,4 +1,4 @@
-/** Asks a driver about single resources, where that takes less than to ask how far its system is. */
+/** Calls `Driver.syncResource`, the cheaper alternative to `sync` for one resource. */
 
 import type { ResourceRef } from "../../contract/index.ts";
 import { referenceKey } from "../../reference/index.ts";
@@ -8,38 +8,37 @@ import type { Position } from "../feed-event.ts";
 import { defaultConcurrentWrites } from "../writes/restore-entries.ts";
 import type { ChangeStream } from "./change-stream.ts";
 import { checkPosition } from "./event-order.ts";
+import { isUnreachable } from "./head.ts";
 
-/** The questions about single resources that are under way: one for all who ask about the same one. */
+/** The `syncResource` calls in flight. Concurrent callers for one resource share a call. */
 export class ResourcePositions {
   readonly #driver: Driver;
   readonly #feed: ChangeStream;
-  readonly #isOutOfReach: (error: unknown) => boolean;
   /** By the resource's key. */
   readonly #calls = new Map<string, SharedCall<Position | undefined>>();
 
-  /** @param isOutOfReach As {@link SharedCall} takes it. */
-  constructor(driver: Driver, feed: ChangeStream, isOutOfReach: (error: unknown) => boolean) {
+  constructor(driver: Driver, feed: ChangeStream) {
     this.#driver = driver;
     this.#feed = feed;
-    this.#isOutOfReach = isOutOfReach;
   }
 
   /**
-   * A position that includes what the resource is, or none where there is no such resource. Undefined if that can't be asked, or
-   * is asked about so many others that one question about the whole system takes less.
+   * Resolves to a position that includes the resource's current state, or to undefined if it does
+   * not exist. Returns no promise if the caller should use `sync` instead: the driver has no
+   * `syncResource`, or so many calls are in flight that one `sync` is cheaper.
    */
   of(ref: ResourceRef): Promise<Position | undefined> | undefined {
     if (this.#driver.syncResource === undefined) return undefined;
     const key = referenceKey(ref);
     const call = this.#calls.get(key);
     if (call !== undefined) return this.#result(key, call);
-    const most = this.#driver.maxConcurrentWrites ?? defaultConcurrentWrites;
-    if (this.#calls.size >= most) return undefined;
-    const ask = async (signal: AbortSignal): Promise<Position | undefined> => {
+    const limit = this.#driver.maxConcurrentWrites ?? defaultConcurrentWrites;
+    if (this.#calls.size >= limit) return undefined;
+    const request = async (signal: AbortSignal): Promise<Position | undefined> => {
       const position = await this.#driver.syncResource?.(ref, signal);
       return position === undefined ? undefined : checkPosition(position, "syncResource");
     };
-    const first = new SharedCall(() => this.#feed.ask("syncResource", ask), this.#isOutOfReach);
+    const first = new SharedCall(() => this.#feed.query("syncResource", request), isUnreachable);
     this.#calls.set(key, first);
     return this.#result(key, first);
   }

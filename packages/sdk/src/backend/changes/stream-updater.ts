@@ -1,19 +1,19 @@
-/** The updater for a system that others write to: readers see what its feed has told, and nothing else. */
+/** The cache updater for drivers with `changes`. */
 
-import { BackendError, type ResourceRef, type Revision } from "../../contract/index.ts";
-import { type Driver, StoreFailedError, type Written } from "../driver.ts";
+import type { ResourceRef, Revision } from "../../contract/index.ts";
+import type { Driver, Written } from "../driver.ts";
+import { StoreFailedError } from "../driver-errors.ts";
 import { type Entry, entryOf } from "../cache/entry.ts";
 import type { ChangeStream } from "./change-stream.ts";
 import type { Position } from "../feed-event.ts";
-import { checkDone, checkPosition } from "./event-order.ts";
+import { checkWritePosition } from "./event-order.ts";
 import type { CacheUpdater } from "./cache-updater.ts";
 import type { Lifecycle } from "../lifecycle.ts";
 import { ResourcePositions } from "./resource-positions.ts";
-import { SharedCall } from "../async/shared-call.ts";
 import type { StoreState } from "../store-state.ts";
 import { withoutEffect } from "../without-effect.ts";
 
-/** What such an updater is made of. */
+/** The dependencies of a StreamUpdater. */
 export interface StreamUpdaterParts {
   readonly driver: Driver;
   readonly feed: ChangeStream;
@@ -21,14 +21,12 @@ export interface StreamUpdaterParts {
   readonly lifecycle: Lifecycle;
 }
 
-/** Waits for the feed. */
+/** Leaves the cache to the change stream, and waits until the stream has delivered each write. */
 export class StreamUpdater implements CacheUpdater {
   readonly canCatchUp: boolean;
   readonly #feed: ChangeStream;
   readonly #state: StoreState;
   readonly #lifecycle: Lifecycle;
-  /** A position that includes everything acknowledged before: the driver's own, or that of a load. */
-  readonly #head: SharedCall<Position>;
   readonly #resources: ResourcePositions;
 
   constructor({ driver, feed, state, lifecycle }: StreamUpdaterParts) {
@@ -36,42 +34,40 @@ export class StreamUpdater implements CacheUpdater {
     this.#feed = feed;
     this.#state = state;
     this.#lifecycle = lifecycle;
-    const name = this.canCatchUp ? "sync" : "load";
-    this.#head = new SharedCall(
-      () => feed.ask(name, (signal) => headOf(driver, signal)),
-      isOutOfReach,
-    );
-    this.#resources = new ResourcePositions(driver, feed, isOutOfReach);
+    this.#resources = new ResourcePositions(driver, feed);
   }
 
   async put(entry: Entry, written: Written | void): Promise<Revision> {
     const { revision = entry.revision } = written ?? {};
-    await this.#feed.done(checkDone(written, "put"), () =>
+    await this.#feed.waitForWrite(checkWritePosition(written, "put"), () =>
       this.#state.written(entryOf(entry, revision)),
     );
     return revision;
   }
 
   async removed(ref: ResourceRef, written: Written | void): Promise<void> {
-    await this.#feed.done(checkDone(written, "remove"), () => this.#state.removed(ref));
+    await this.#feed.waitForWrite(checkWritePosition(written, "remove"), () =>
+      this.#state.removed(ref),
+    );
   }
 
   async replaced(_: readonly Entry[], written: Written | void): Promise<void> {
-    await this.#feed.passed(checkDone(written, "replaceAll").position);
+    await this.#feed.waitFor(checkWritePosition(written, "replaceAll").position);
   }
 
-  /** If it was, the feed will tell. */
-  async replacedPerhaps(): Promise<void> {}
+  /** Nothing to do: if the restore happened, the stream will report it. */
+  async replaceFailed(): Promise<void> {}
 
   async catchUp(signal?: AbortSignal): Promise<void> {
-    if (this.canCatchUp) await this.#reach(this.#head.result(), signal);
+    if (this.canCatchUp) await this.#reach(this.#feed.head(), signal);
   }
 
   async catchUpResource(ref: ResourceRef, signal?: AbortSignal): Promise<boolean> {
     const position = this.#resources.of(ref);
     if (position === undefined) await this.catchUp(signal);
     else if (!(await this.#reach(position, signal))) {
-      // What is damaged may be this one, or was until it went.
+      // A corrupt entry may be this resource, and only a full catch-up shows whether it is still
+      // there.
       if (!this.#state.damage.covers(ref)) return false;
       await this.catchUp(signal);
     }
@@ -79,32 +75,19 @@ export class StreamUpdater implements CacheUpdater {
   }
 
   async resolveOutcome(ref: ResourceRef): Promise<void> {
-    const isShown = this.canCatchUp && (await this.catchUpResource(ref));
-    if (!isShown) await this.#reach(this.#head.result());
-    this.#state.certain(ref);
+    const mayExist = this.canCatchUp && (await this.catchUpResource(ref));
+    if (!mayExist) await this.#reach(this.#feed.head());
+    this.#state.markResolved(ref);
   }
 
-  /** Waits until readers see this position; resolves to whether there is one. */
-  async #reach(asked: Promise<Position | undefined>, signal?: AbortSignal): Promise<boolean> {
+  /** Waits until readers see the position. Resolves to false if there is no position. */
+  async #reach(pending: Promise<Position | undefined>, signal?: AbortSignal): Promise<boolean> {
     try {
-      const position = await asked;
-      if (position !== undefined) await this.#feed.passed(position, signal);
+      const position = await pending;
+      if (position !== undefined) await this.#feed.waitFor(position, signal);
       return position !== undefined;
     } catch (error) {
       throw withoutEffect(error instanceof StoreFailedError ? this.#lifecycle.fail(error) : error);
     }
   }
-}
-
-/** Whether others who have asked meanwhile are told the same: they would wait as long again for it. */
-function isOutOfReach(error: unknown): boolean {
-  return BackendError.is(error) && error.retryable;
-}
-
-async function headOf(driver: Driver, signal: AbortSignal): Promise<Position> {
-  if (driver.sync !== undefined) return checkPosition(await driver.sync(signal), "sync");
-  const { entries, position } = await driver.load(signal);
-  // To the end, which frees what the driver holds; the feed tells what they are.
-  for await (const _ of entries);
-  return checkPosition(position, "load");
 }

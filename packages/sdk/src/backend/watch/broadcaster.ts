@@ -1,4 +1,4 @@
-/** Fans changes out to watches, and remembers the latest for those that come back. */
+/** Delivers changes to watches, and keeps recent ones so that a watch can resume. */
 
 import type { Cursor } from "../../contract/index.ts";
 import type { Entry } from "../cache/entry.ts";
@@ -12,21 +12,21 @@ export interface Change {
   readonly position: Position | undefined;
 }
 
-/** What the broadcaster tells. None of these may throw or wait. */
+/** Receives the broadcaster's notifications. No method may throw or block. */
 export interface Subscriber {
   /** A change of any kind and namespace. */
   change(change: Change): void;
-  /** The state was replaced, or its changes were missed. */
+  /** The state was replaced, or changes were lost. */
   reset(reason: string): void;
-  /** No more will come: the store was closed (undefined) or failed. */
+  /** The store was closed (no error) or has failed. */
   end(error: Error | undefined): void;
 }
 
-/** How far back a watch can resume: changes, and bytes of envelopes. */
+/** The limits of the history that watches can resume from, in changes and in envelope bytes. */
 const maxHistoryLength = 4_096;
 const maxHistoryBytes = 16 * 1024 * 1024;
 
-/** The sequence of a store's changes. Cursors are `<epoch>-<changes so far>`. */
+/** The sequence of a store's changes. A cursor has the form `<epoch>-<number of changes>`. */
 export class Broadcaster {
   readonly #epoch: string;
   readonly #subscribers = new Set<Subscriber>();
@@ -44,14 +44,14 @@ export class Broadcaster {
     return this.#subscribers.size;
   }
 
-  /** The present point in the sequence. */
+  /** The cursor after the latest change. */
   get cursor(): Cursor {
     return this.#cursorAt(this.#sequence);
   }
 
   /**
-   * The cursor of a replayed resource: it names no point between two changes (the replay shows one
-   * point, but only its end is past all of it), so resuming from it is a reset.
+   * The cursor for replayed resources. A consumer that stops partway through a replay has an
+   * incomplete state, so resuming from this cursor causes a reset.
    */
   get replayCursor(): Cursor {
     return `${this.cursor}-replay` as Cursor;
@@ -75,7 +75,10 @@ export class Broadcaster {
     for (const subscriber of [...this.#subscribers]) subscriber.change(change);
   }
 
-  /** Everything after a cursor, oldest first; undefined if that can't be had. */
+  /**
+   * Returns the changes after a cursor, oldest first. Undefined if the cursor is unknown or too
+   * old.
+   */
   since(cursor: Cursor): readonly Change[] | undefined {
     const oldest = this.#sequence - this.#history.length;
     const sequence = Number(cursor.slice(this.#epoch.length + 1));
@@ -84,7 +87,7 @@ export class Broadcaster {
     return this.#history.slice(sequence - oldest);
   }
 
-  /** Tells every watch to start over, and forgets the changes that led here. */
+  /** Resets every watch and clears the history. */
   reset(reason: string): void {
     if (this.#isHeld) return;
     this.#sequence++;
@@ -93,12 +96,12 @@ export class Broadcaster {
     for (const subscriber of [...this.#subscribers]) subscriber.reset(reason);
   }
 
-  /** From now on nothing is told, until {@link Broadcaster.release}. */
+  /** Suppresses all notifications until {@link Broadcaster.release}. */
   hold(): void {
     this.#isHeld = true;
   }
 
-  /** Tells of everything since {@link Broadcaster.hold} by one reset. */
+  /** Resumes notifications, with one reset in place of everything that was suppressed. */
   release(reason: string): void {
     this.#isHeld = false;
     this.reset(reason);
@@ -113,7 +116,10 @@ export class Broadcaster {
     return `${this.#epoch}-${sequence}` as Cursor;
   }
 
-  /** Drops the older half when there is too much, which costs less than dropping one at a time. */
+  /**
+   * Drops the older half of the history when it is full, which is cheaper than dropping one change
+   * at a time.
+   */
   #trimHistory(): void {
     while (this.#history.length > maxHistoryLength || this.#historyBytes > maxHistoryBytes) {
       const kept = this.#history.length >> 1;

@@ -9,20 +9,22 @@ import { type WatchScope, WatchStream } from "./watch-stream.ts";
 
 interface WatchOwner {
   readonly canResume: boolean;
-  /** An error as the backend's callers get it. */
+  /** Adds the backend's name and the verb to an error. */
   readonly reported: (error: unknown) => Error;
 }
 
-/** Begins with the changes since the cursor if they can be had, and otherwise with the present state. */
+/**
+ * Opens a watch that resumes from the cursor if possible, and otherwise replays the current state.
+ */
 export function openWatch(
   state: StoreState,
   scope: WatchScope,
   { signal, since }: WatchOptions,
   { canResume, reported }: WatchOwner,
 ): Watch {
-  // It has had no listener since the last wait ended.
+  // The signal may have been aborted since the caller's last await, when no listener was attached.
   refuseAborted(signal);
-  const { damage, broadcaster, cache, renderer, turns } = state;
+  const { damage, broadcaster, cache, renderer, slices } = state;
   const missed = since === undefined || !canResume ? undefined : broadcaster.since(since);
   const source = {
     view: () => {
@@ -31,9 +33,9 @@ export function openWatch(
       } catch (error) {
         throw reported(error);
       }
-      return cache.list(scope.kind, scope.namespace, turns);
+      return cache.list(scope.kind, scope.namespace, slices);
     },
-    turns,
+    slices,
     get cursor(): Cursor {
       return broadcaster.cursor;
     },
@@ -54,6 +56,6 @@ export function openWatch(
   signal?.addEventListener("abort", abort);
   broadcaster.subscribe(stream);
   if (since !== undefined && missed === undefined)
-    stream.reset("the changes since that cursor can't be had");
+    stream.reset("cannot resume: the cursor is too old or unknown");
   return stream;
 }

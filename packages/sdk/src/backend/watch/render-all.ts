@@ -1,4 +1,4 @@
-/** Renders what a list holds without keeping everybody else waiting. */
+/** Renders the items of a list without blocking the event loop. */
 
 import {
   BackendError,
@@ -8,28 +8,31 @@ import {
 } from "../../contract/index.ts";
 import type { Entry } from "../cache/entry.ts";
 import type { Renderer } from "./render.ts";
-import type { Turns } from "../async/turns.ts";
+import type { TimeSlices } from "../async/time-slices.ts";
 
-/** A translation takes up to a millisecond, and a copy hardly longer than a look at the clock. */
+/**
+ * The number of items to render between clock checks. A translation takes up to 1 ms, but a plain
+ * copy costs little more than reading the clock.
+ */
 const renderedAtOnce = 8;
 
 /**
- * The entries in this format, each in its own if it has no rendering in it. They never change: the list is of one point in time,
- * however long it takes.
+ * Renders entries in a format, falling back to the stored format. Entries are immutable, so the
+ * list shows one instant however long this takes.
  *
- * @throws BackendError `aborted` once the signal is.
+ * @throws BackendError `aborted` if the signal is aborted.
  */
 export async function renderAll(
   entries: readonly Entry[],
   format: ResourceFormat,
   renderer: Renderer,
-  { signal, turns }: ReadOptions & { readonly turns: Turns },
+  { signal, slices }: ReadOptions & { readonly slices: TimeSlices },
 ): Promise<Resource[]> {
   const items: Resource[] = [];
   for (const entry of entries) {
     items.push(renderer.leniently(entry, format));
-    if (items.length % renderedAtOnce !== 0 || !turns.isOver) continue;
-    await turns.pause();
+    if (items.length % renderedAtOnce !== 0 || !slices.isOver) continue;
+    await slices.pause();
     if (signal?.aborted === true) {
       throw new BackendError("aborted", "the caller's signal was aborted", {
         cause: signal.reason,

@@ -1,4 +1,4 @@
-/** Turns an entry into what a reader asked for. */
+/** Converts cache entries to resources in a requested format. */
 
 import {
   BackendError,
@@ -14,12 +14,12 @@ import { copyOfPayload, type Entry, payloadOf } from "../cache/entry.ts";
 import type { Domain } from "../domain.ts";
 import { Translations } from "./translations.ts";
 
-/** Renders the entries of one store; every body is the reader's own. */
+/** Renders the entries of one store. Every returned body is a copy. */
 export class Renderer {
   readonly #adapters: AdapterRegistry;
   readonly #domain: Domain;
   readonly #translations = new Translations();
-  /** What unlabelled payloads were found to be written in; undefined for opaque ones. */
+  /** The detected formats of unlabelled payloads. */
   readonly #detected = new WeakMap<Entry, ResourceFormat | "opaque">();
   readonly #labels = new WeakMap<Entry, ReadonlyMap<string, string>>();
   readonly #positions: PositionSource | undefined;
@@ -31,10 +31,10 @@ export class Renderer {
   }
 
   /**
-   * The entry in exactly this format: `native` is the envelope, its own format the payload, any other a
-   * translation.
+   * Renders an entry in exactly this format: the envelope for `native`, the payload for its stored
+   * format, and otherwise a translation.
    *
-   * @throws BackendError `unsupported_format` if it has no rendering in this format.
+   * @throws BackendError `unsupported_format` if it cannot be translated.
    */
   strictly(entry: Entry, format: ResourceFormat): Resource {
     if (this.#positions !== undefined)
@@ -42,9 +42,9 @@ export class Renderer {
     return resourceOf(entry, this.#body(entry, format), format);
   }
 
-  /** The entry in this format, or if it has no rendering in it, in the one it is in. */
+  /** Renders an entry in this format if possible, and otherwise in its stored format. */
   leniently(entry: Entry, format: ResourceFormat): Resource {
-    // An error for each opaque item of a list would cost more than the item.
+    // Avoid throwing for each opaque item of a list: the error costs more than the item.
     if (format !== "native" && this.#ownFormat(entry) === undefined)
       return this.strictly(entry, "native");
     try {
@@ -55,7 +55,7 @@ export class Renderer {
     }
   }
 
-  /** The entry's labels; its body is parsed for them once. */
+  /** Returns an entry's labels, parsing its body only once. */
   labels(entry: Entry): ReadonlyMap<string, string> {
     let labels = this.#labels.get(entry);
     if (labels === undefined) {
@@ -74,14 +74,16 @@ export class Renderer {
     if (own === undefined) {
       throw new BackendError(
         "unsupported_format",
-        "its payload is opaque: it can be read as native only",
+        "the payload has no known format: read it as native",
       );
     }
     if (own === format) return copyOfPayload(entry);
     return this.#translation(entry, own, format);
   }
 
-  /** Apart from the rest, since a closure costs whoever calls the function that it stands in. */
+  /**
+   * A separate method, because a closure in `#body` would slow down calls that need no translation.
+   */
   #translation(entry: Entry, own: ResourceFormat, format: ResourceFormat): Uint8Array {
     const translate = (): Uint8Array =>
       transcode(payloadOf(entry), own, format, this.#adapters, entry.ref);
@@ -100,7 +102,7 @@ export class Renderer {
   }
 }
 
-/** Field by field rather than by spreads, since every event of every watch is one. */
+/** Avoids object spreads, because this runs for every event of every watch. */
 function resourceOf(
   { ref, revision, position }: Entry,
   body: Uint8Array,

@@ -1,42 +1,46 @@
-/** Remembers translations: many readers of one entry in one format cost one translation. */
+/** Caches translations, so that a thousand watches do not translate one change a thousand times. */
 
 import { BackendError, type ResourceFormat } from "../../contract/index.ts";
+import { isBytes } from "../../contract/is-bytes.ts";
 import type { Entry } from "../cache/entry.ts";
 
-/** How many bytes are remembered. A larger store is translated anew by each list, as it was read. */
+/** The cache size in bytes. A store with more than this is translated again by every list. */
 const maxBytes = 16 * 1024 * 1024;
 
-/** What a refusal counts for. */
-const refusalBytes = 256;
+/** The size charged for a cached error. */
+const errorBytes = 256;
 
-/** A translation, or why there is none. */
+/** A translation, or the error that prevented it. */
 type Outcome = Uint8Array | BackendError;
 
 type Generation = WeakMap<Entry, Map<ResourceFormat, Outcome>>;
 
 /**
- * By entry and format. What was not asked for in the last `maxBytes` of translations is forgotten: half
- * of them at a time, which costs less than looking for the oldest one. What is no longer in the store
- * goes by itself, since nobody holds its entry.
+ * A two-generation cache by entry and format. When the recent generation fills up, the older one is
+ * dropped, which is cheaper than tracking the least recently used item. Weak keys release the
+ * translations of removed entries.
  */
 export class Translations {
   #recent: Generation = new WeakMap();
   #recentBytes = 0;
   #older: Generation = new WeakMap();
 
-  /** The translation; its bytes are not to be changed. Throws what `translate` threw. */
+  /**
+   * Returns a translation, whose bytes must not be modified. Rethrows a cached error from
+   * `translate`.
+   */
   get(entry: Entry, format: ResourceFormat, translate: () => Uint8Array): Uint8Array {
     let outcome = this.#recent.get(entry)?.get(format);
     if (outcome === undefined) {
       outcome = this.#older.get(entry)?.get(format) ?? outcomeOf(translate);
       this.#remember(entry, format, outcome);
     }
-    if (outcome instanceof BackendError) throw outcome;
+    if (!isBytes(outcome)) throw outcome;
     return outcome;
   }
 
   #remember(entry: Entry, format: ResourceFormat, outcome: Outcome): void {
-    const bytes = outcome instanceof BackendError ? refusalBytes : outcome.length;
+    const bytes = isBytes(outcome) ? outcome.length : errorBytes;
     if (bytes > maxBytes / 2) return;
     if (this.#recentBytes + bytes > maxBytes / 2) {
       this.#older = this.#recent;

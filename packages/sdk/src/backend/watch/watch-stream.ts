@@ -1,29 +1,29 @@
-/** One watch: the present state, then changes, for a reader that may be slow. */
+/** One watch: it replays the current state, then buffers changes for its consumer. */
 
 import type { Cursor, Resource, ResourceFormat, Watch, WatchEvent } from "../../contract/index.ts";
-import type { Turns } from "../async/turns.ts";
+import type { TimeSlices } from "../async/time-slices.ts";
 import type { Entry } from "../cache/entry.ts";
 import type { Position } from "../feed-event.ts";
 import type { Change, Subscriber } from "./broadcaster.ts";
 
-/** What a watch needs of its backend. */
+/** What a watch needs from its backend. */
 export interface WatchSource {
   /**
-   * The present entries in list order, in an array that is never changed. Throws the error that ends the watch if they cannot be
-   * read; the promise never rejects.
+   * Returns the current entries in list order, as an immutable array. Throws synchronously, which
+   * ends the watch, if one is corrupt. The promise never rejects.
    */
   view(): Promise<readonly Entry[]>;
-  readonly turns: Turns;
-  /** The present point in the sequence of changes, and the one that replayed resources carry. */
+  readonly slices: TimeSlices;
+  /** The current cursor, and the cursor for replayed resources. */
   readonly cursor: Cursor;
   readonly replayCursor: Cursor;
   readonly position?: Position | undefined;
   render(entry: Entry, format: ResourceFormat): Resource;
-  /** Called once, when the watch has ended for whatever reason. */
+  /** Called once when the watch ends, for any reason. */
   closed(stream: WatchStream): void;
 }
 
-/** What a watch is about. */
+/** The parameters of a watch. */
 export interface WatchScope {
   readonly kind: string;
   readonly namespace: string | undefined;
@@ -33,30 +33,36 @@ export interface WatchScope {
 
 type Step = IteratorResult<WatchEvent, undefined>;
 
-/** Resolves the promise of a call of `next`; with a promise that is rejected, rejects it. */
+/** Resolves a pending call of `next`. Passing a rejected promise rejects it. */
 type Waiter = (step: Step | Promise<Step>) => void;
 
 const done: Step = Object.freeze({ done: true, value: undefined });
 
-/** Pull-driven: events are rendered when they are read, so a reader that stops costs only the buffer. */
+/** Events are rendered when they are read, so a stalled consumer costs only its buffer. */
 export class WatchStream implements Watch, Subscriber {
   readonly #source: WatchSource;
   readonly #scope: WatchScope;
-  /** Events that come before live ones, produced one at a time from an immutable view, while there are. */
+  /**
+   * The remaining replay events, which come before live ones. They are generated lazily from an
+   * immutable view.
+   */
   #replay: Iterator<WatchEvent> | undefined;
-  /** The replay while it waits for its entries, or for its next turn. Calls of `next` wait with it. */
+  /** Set while the replay waits for its entries or for a time slice. Calls of `next` wait too. */
   #paused: Promise<Iterator<WatchEvent>> | undefined;
   #live: Change[] = [];
-  /** How many of `#live` were read: dropping them one by one would move the rest each time. */
+  /**
+   * The number of `#live` items already read. Shifting them off one by one would move the rest each
+   * time.
+   */
   #liveRead = 0;
   #resetReason: string | undefined;
   #error: Error | undefined;
   #ended = false;
   readonly #waiters: Waiter[] = [];
-  /** One for all calls of `next`: a thousand watches wait anew after each event. */
+  /** Shared by all calls of `next`, to avoid allocating a closure per event and watch. */
   readonly #wait = (resolve: Waiter): void => void this.#waiters.push(resolve);
 
-  /** Starts with these missed changes, or (undefined) with the whole state. */
+  /** Starts with the missed changes, or with the whole state if `missed` is undefined. */
   constructor(source: WatchSource, scope: WatchScope, missed: readonly Change[] | undefined) {
     this.#source = source;
     this.#scope = scope;
@@ -66,7 +72,7 @@ export class WatchStream implements Watch, Subscriber {
 
   change(change: Change): void {
     if (this.#ended || this.#resetReason !== undefined || !this.#concerns(change)) return;
-    // A reader that waits for its replay is not behind.
+    // A consumer that is waiting for the replay has not fallen behind.
     const isWaiting = this.#waiters.length > 0;
     if (!isWaiting && this.#live.length - this.#liveRead >= this.#scope.bufferLimit) {
       this.reset(
@@ -74,7 +80,7 @@ export class WatchStream implements Watch, Subscriber {
       );
       return;
     }
-    // Without a pending replay, a waiting reader has read everything before.
+    // Unless the replay is paused, a waiting consumer has already read all earlier events.
     const waiter = this.#paused === undefined ? this.#waiters.shift() : undefined;
     if (waiter === undefined) this.#live.push(change);
     else waiter({ done: false, value: this.#event(change) });
@@ -87,7 +93,10 @@ export class WatchStream implements Watch, Subscriber {
     this.#serve();
   }
 
-  /** Ends the iteration: at once without an error, after what is waiting with one. */
+  /**
+   * Ends the iteration. Without an error it ends at once; an error is delivered after the buffered
+   * events.
+   */
   end(error?: Error): void {
     if (this.#ended) return;
     this.#ended = true;
@@ -101,7 +110,7 @@ export class WatchStream implements Watch, Subscriber {
     this.#error = undefined;
     this.#dropWaiting();
     this.end();
-    // If it had ended before, calls of `next` may have waited for the replay that is dropped now.
+    // If the watch had already ended, calls of `next` may still be waiting for the dropped replay.
     this.#serve();
   }
 
@@ -126,7 +135,7 @@ export class WatchStream implements Watch, Subscriber {
     return this.#ended ? this.#lastStep() : new Promise<Step>(this.#wait);
   }
 
-  /** Answers as many waiting calls of `next` as there are answers. */
+  /** Resolves as many pending calls of `next` as possible. */
   #serve(): void {
     while (this.#waiters.length > 0 && this.#paused === undefined) {
       const event = this.#take();
@@ -136,12 +145,12 @@ export class WatchStream implements Watch, Subscriber {
     }
   }
 
-  /** A method of its own, since a closure slows down every call of the function that it stands in. */
+  /** A separate method, because a closure in `#take` would slow down every event. */
   #pause(replay: Iterator<WatchEvent>): void {
-    this.#replayLater(this.#source.turns.pause().then(() => replay));
+    this.#replayLater(this.#source.slices.pause().then(() => replay));
   }
 
-  /** Goes on with this replay when it is there, unless it is dropped before. */
+  /** Continues with this replay when it is ready, unless it has been dropped by then. */
   #replayLater(replay: Promise<Iterator<WatchEvent>>): void {
     this.#replay = undefined;
     this.#paused = replay;
@@ -153,7 +162,7 @@ export class WatchStream implements Watch, Subscriber {
     });
   }
 
-  /** The error if there is one, and the end from then on. */
+  /** Rejects once with the error, if there is one, and returns `done` after that. */
   #lastStep(): Promise<Step> {
     const error = this.#error;
     this.#error = undefined;
@@ -167,7 +176,7 @@ export class WatchStream implements Watch, Subscriber {
       const replayed = replay.next();
       if (replayed.done === true) this.#replay = undefined;
       else {
-        if (this.#source.turns.isOver) this.#pause(replay);
+        if (this.#source.slices.isOver) this.#pause(replay);
         return replayed.value;
       }
     }
@@ -195,7 +204,7 @@ export class WatchStream implements Watch, Subscriber {
     return { type: "reset", reason };
   }
 
-  /** The state as it is now, whatever changes later. */
+  /** Starts a replay of the current state. Later changes do not affect it. */
   #replayState(): void {
     const { replayCursor: cursor, position } = this.#source;
     const bookmark = bookmarkOf(this.#source);

@@ -1,22 +1,25 @@
-/** Lets a caller stop waiting for a write that goes on. */
+/** Lets a caller stop waiting for a write that may still be running. */
 
 import { BackendError } from "../../contract/index.ts";
 
-/** One write's place in the queue: shared by the one who waits for it and the one who does it. */
-export class Turn {
-  /** Whether the system may have the write already. */
-  wasHandedOver = false;
-  /** Whether nobody waits for it any more. */
-  wasGivenUp = false;
+/** The state of one queued write, shared by the caller's side and the side that executes it. */
+export class WriteTicket {
+  /** Whether the write may have reached the system. */
+  wasSent = false;
+  /** Whether the caller has stopped waiting. */
+  isAbandoned = false;
 
-  /** Called by the one who does it, before anything has an effect. */
-  take(): void {
-    if (this.wasGivenUp)
-      throw new BackendError("aborted", "the write was given up before it began");
+  /** Call this before any step that has an effect. */
+  throwIfAbandoned(): void {
+    if (this.isAbandoned)
+      throw new BackendError("aborted", "the write was cancelled before it began");
   }
 }
 
-/** The moment when close waits no longer; unlike an AbortSignal it forgets a listener at once. */
+/**
+ * Fires when `close` stops waiting. It is cheaper than an AbortSignal to add and remove a listener
+ * per write.
+ */
 export class Deadline {
   readonly #listeners = new Set<() => void>();
 
@@ -28,16 +31,16 @@ export class Deadline {
     this.#listeners.delete(listener);
   }
 
-  /** Tells everybody who is still waiting. */
+  /** Calls all current listeners. */
   pass(): void {
     for (const listener of [...this.#listeners]) listener();
   }
 }
 
-/** The first of: the write's result, the caller's abort, the end of `closeTimeoutMs`. */
+/** Settles with the write's result, unless the caller aborts or `closeTimeoutMs` expires first. */
 export function awaitWrite<T>(
   result: Promise<T>,
-  turn: Turn,
+  ticket: WriteTicket,
   signal: AbortSignal | undefined,
   closeDeadline: Deadline,
 ): Promise<T> {
@@ -48,10 +51,12 @@ export function awaitWrite<T>(
     };
     const giveUp = (code: "aborted" | "closed", event: string): void => {
       stop();
-      turn.wasGivenUp = true;
-      const outcome = turn.wasHandedOver ? "unknown" : "none";
-      const effect = turn.wasHandedOver ? "the write may have happened" : "nothing was written";
-      reject(new BackendError(code, `${event}; ${effect}`, { outcome, cause: signal?.reason }));
+      ticket.isAbandoned = true;
+      const outcome = ticket.wasSent ? "unknown" : "none";
+      const effect = ticket.wasSent ? "the write may have happened" : "nothing was written";
+      const timeLimit = code === "closed" ? "closeTimeoutMs" : undefined;
+      const details = { outcome, timeLimit, cause: signal?.reason } as const;
+      reject(new BackendError(code, `${event}; ${effect}`, details));
     };
     const onAbort = (): void => giveUp("aborted", "the caller's signal was aborted");
     const onDeadline = (): void =>

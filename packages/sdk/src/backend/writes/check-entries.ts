@@ -1,50 +1,51 @@
-/** Has the driver look at what a restore is to write, before anything is written. */
+/** Runs `Driver.check` on everything that a restore will write, before it writes anything. */
 
 import { BackendError } from "../../contract/index.ts";
 import type { Entry } from "../cache/entry.ts";
 import type { Clock } from "../async/clock.ts";
-import { Turns } from "../async/turns.ts";
-import type { Turn } from "./await-write.ts";
+import { TimeSlices } from "../async/time-slices.ts";
+import type { WriteTicket } from "./await-write.ts";
 import { refusal } from "./check-snapshot.ts";
 import { Failures } from "./failures.ts";
 
-/** How many are looked at side by side, where the driver takes so many. */
-const mostAtOnce = 8;
+/** The maximum number of concurrent checks. */
+const maxConcurrentChecks = 8;
 
-/** How to look at them. */
+/** The dependencies of `checkEntries`. */
 export interface CheckParts {
-  /** Rejects with a BackendError for an entry that the system would not take. */
+  /** Rejects with a BackendError if the system would not accept the entry. */
   readonly check: (entry: Entry) => Promise<void>;
-  /** How many the driver takes at once. */
+  /** The driver's concurrency limit. */
   readonly limit: number;
-  readonly turn: Turn;
+  readonly ticket: WriteTicket;
   readonly clock: Clock;
 }
 
 /**
- * Looks at a few at a time, and lets others have their turn.
+ * Checks entries in small batches, yielding to the event loop between them.
  *
- * @throws BackendError naming the offenders. One that is `unavailable` ends it: no entry is at fault.
+ * @throws BackendError listing the invalid entries. An `unavailable` error is thrown at once,
+ *   because it is not caused by an entry.
  */
 export async function checkEntries(
   entries: readonly Entry[],
-  { check, limit, turn, clock }: CheckParts,
+  { check, limit, ticket, clock }: CheckParts,
 ): Promise<void> {
-  const atOnce = Math.min(mostAtOnce, limit);
+  const batchSize = Math.min(maxConcurrentChecks, limit);
   const offenders = new Failures();
-  const turns = Turns.of(clock);
-  for (let start = 0; start < entries.length; start += atOnce) {
-    turn.take();
-    const few = entries.slice(start, start + atOnce);
-    const results = await Promise.allSettled(few.map(check));
-    for (const [index, { ref }] of few.entries()) {
+  const slices = TimeSlices.of(clock);
+  for (let start = 0; start < entries.length; start += batchSize) {
+    ticket.throwIfAbandoned();
+    const batch = entries.slice(start, start + batchSize);
+    const results = await Promise.allSettled(batch.map(check));
+    for (const [index, { ref }] of batch.entries()) {
       const result = results[index];
       if (result?.status !== "rejected") continue;
       const error = BackendError.from(result.reason);
       if (error.code === "unavailable") throw error;
       offenders.add(ref, error);
     }
-    if (turns.isOver) await turns.pause();
+    if (slices.isOver) await slices.pause();
   }
   if (offenders.count > 0) throw offenders.toError(refusal);
 }

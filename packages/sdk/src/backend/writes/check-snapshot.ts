@@ -1,4 +1,4 @@
-/** Looks at every entry of a snapshot before anything is restored from it. */
+/** Validates every entry of a snapshot before a restore begins. */
 
 import {
   BackendError,
@@ -15,15 +15,16 @@ import { draftFromEnvelope, type Entry, entryOf } from "../cache/entry.ts";
 import { copyBytes } from "../cache/bytes.ts";
 import { Failures } from "./failures.ts";
 
-/** What the error of a refused snapshot begins with. */
+/** The start of the error message for an invalid snapshot. */
 export const refusal = "the snapshot cannot be restored";
 
 /**
- * The snapshot's entries, in snapshot order. Its bytes are copied at once, since the caller may overwrite them; the steps do the rest.
- * With `copy: false` the steps copy too.
+ * Returns steps that validate a snapshot and produce its sorted entries. The bytes are copied
+ * synchronously, because the caller may overwrite them. With `copy: false`, the steps do the
+ * copying.
  *
- * @throws BackendError `corrupt` for bytes that are not a snapshot; the first offender's code for one
- * whose entries this backend cannot hold, naming each.
+ * @throws BackendError `corrupt` if the bytes are not a snapshot. If this backend cannot store some
+ *   entries, one error that lists them.
  */
 export function checkSnapshot(
   bytes: Uint8Array,
@@ -34,7 +35,7 @@ export function checkSnapshot(
   return checkCopy(copyOf(bytes, copy !== false), domain, mint);
 }
 
-/** Visits each entry of a snapshot, whose envelope the store may keep. */
+/** Visits each entry of the copied snapshot. The store may keep the envelopes. */
 type ReadCopy = (visit: (item: ReadEntry) => void) => Steps<void>;
 
 function copyOf(snapshot: Uint8Array, isAtOnce: boolean): ReadCopy {
@@ -44,7 +45,8 @@ function copyOf(snapshot: Uint8Array, isAtOnce: boolean): ReadCopy {
   return function* (visit) {
     for (const [index, copy] of parts.entries()) {
       const { bytes, origin } = copies[index] ?? copy();
-      // A view would keep all of a snapshot that is in one piece.
+      // If the snapshot was not split, copy each envelope: a view would keep the whole snapshot in
+      // memory.
       const take = (start: number, end: number): Uint8Array =>
         split === undefined ? bytes.slice(start, end) : bytes.subarray(start, end);
       readSnapshot(bytes, take, visit, origin);
@@ -66,7 +68,8 @@ function* checkCopy(
     try {
       let ref = domain.ownReference(item.ref, entries.at(-1)?.ref);
       if (ref !== item.ref && domain.mayLackNamespace) {
-        // In its default namespace, it would meet another one of the snapshot.
+        // Do not add the default namespace if that would collide with another entry of the
+        // snapshot.
         given ??= givenReferences(read);
         if (given.has(referenceKey(ref))) ({ ref } = item);
       }
@@ -82,7 +85,10 @@ function* checkCopy(
   return seen.isInOrder ? entries : entries.sort((a, b) => compareReferences(a.ref, b.ref));
 }
 
-/** Refuses a reference that was there before; while they come in snapshot order, none can have been. */
+/**
+ * Detects duplicate references. While the entries are sorted there can be none, so no Set is
+ * needed.
+ */
 class SeenReferences {
   #keys: Set<string> | undefined;
 
@@ -97,12 +103,12 @@ class SeenReferences {
       this.#keys = new Set(before.map((entry) => referenceKey(entry.ref)));
     }
     const key = referenceKey(ref);
-    if (this.#keys.has(key)) throw new BackendError("corrupt", "it is there twice");
+    if (this.#keys.has(key)) throw new BackendError("corrupt", "duplicate entry");
     this.#keys.add(key);
   }
 }
 
-/** The keys of all references as they stand in the snapshot. */
+/** The keys of all references as written in the snapshot, without default namespaces. */
 function givenReferences(read: ReadCopy): ReadonlySet<string> {
   const keys = new Set<string>();
   atOnce(read(({ ref }) => keys.add(referenceKey(ref))));

@@ -1,4 +1,4 @@
-/** Turns what a caller applies into the entry that it asks for. */
+/** Converts the arguments of an apply to a draft entry. */
 
 import { BackendError, type ResourceFormat, type ResourceRef } from "../../contract/index.ts";
 import type { AdapterRegistry, FormatAdapter } from "../../adapters/index.ts";
@@ -7,7 +7,7 @@ import { copyBytes } from "../cache/bytes.ts";
 import type { Domain } from "../domain.ts";
 import { type Draft, draftFromEnvelope } from "../cache/entry.ts";
 
-/** Checks a body against the backend's claims and copies it: the draft's bytes are nobody else's. */
+/** Validates a body against the backend's capabilities and copies it into a draft. */
 export function draftApply(
   format: ResourceFormat,
   body: Uint8Array,
@@ -31,13 +31,16 @@ export function draftApply(
   return draft;
 }
 
-/** The reference that the body declares; what a third party's adapter throws by accident is `internal`. */
+/**
+ * Returns the reference that the body declares. An unexpected error from a custom adapter becomes
+ * `internal`.
+ */
 function declaredReference(adapter: FormatAdapter, body: Uint8Array): ResourceRef {
   try {
     return adapter.reference(body);
   } catch (cause) {
     if (BackendError.is(cause)) throw cause;
-    throw new BackendError("internal", `the adapter ${adapter.name} has failed`, {
+    throw new BackendError("internal", `the adapter ${adapter.name} threw an unexpected error`, {
       outcome: "none",
       cause,
     });

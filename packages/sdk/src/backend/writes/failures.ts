@@ -1,12 +1,12 @@
-/** Tells of many resources that have failed by one error. */
+/** Combines the errors of many resources into one. */
 
 import { BackendError, type Outcome, type ResourceRef } from "../../contract/index.ts";
 import { formatReference } from "../../reference/index.ts";
 
-/** How many an error names. */
+/** The maximum number of resources listed in the message. */
 const maxNamed = 10;
 
-/** What kept resources from being written, while the others go on. */
+/** Collects per-resource errors while work on the other resources continues. */
 export class Failures {
   readonly #reasons: string[] = [];
   #count = 0;
@@ -29,10 +29,10 @@ export class Failures {
   }
 
   /**
-   * One error for all of them, with the code of the worst. It is retryable if each of them is, and its outcome is theirs
-   * if they have the same.
+   * Returns one error with the code of the most severe. It is retryable only if all are. Its
+   * outcome is `unknown` if theirs differ.
    *
-   * @param summary What has not happened because of them.
+   * @param summary The start of the message.
    */
   toError(summary: string): BackendError {
     const rest = this.#count - this.#reasons.length;
@@ -47,7 +47,7 @@ export class Failures {
   }
 }
 
-/** What a retry does not mend comes first, then what may have happened. */
+/** Severity: a non-retryable error ranks highest, then one that may have had an effect. */
 function weightOf({ retryable, outcome }: BackendError): number {
   return (retryable ? 0 : 2) + (outcome === "none" ? 0 : 1);
 }

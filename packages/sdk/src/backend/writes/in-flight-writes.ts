@@ -1,12 +1,13 @@
-/** Writes that were given up on and may land yet. */
+/** Tracks writes that timed out but may still reach the system. */
 
 import type { ResourceRef, Revision } from "../../contract/index.ts";
 import { referenceKey } from "../../reference/index.ts";
 import type { Expected } from "../driver.ts";
 
 /**
- * What writes of unknown outcome expected to find: as long as it is there, they may land, and nothing can be called
- * unchanged over them. A write that is done takes it away.
+ * Remembers the revision that each indeterminate write expected. While that revision is stored, the
+ * write can still take effect, so applying the same bytes must not be reported as `unchanged`.
+ * Writing them again changes the revision and fences the old write.
  */
 export class InFlightWrites {
   readonly #expected = new Map<string, Set<Expected>>();
@@ -16,7 +17,7 @@ export class InFlightWrites {
     this.#expected.set(key, new Set(this.#expected.get(key)).add(expected));
   }
 
-  /** One that expected nothing may land over anything. */
+  /** Whether a late write could replace this revision. An unconditional one could replace any. */
   mayReplace(ref: ResourceRef, revision: Revision): boolean {
     const expected = this.#expected.get(referenceKey(ref));
     return expected !== undefined && (expected.has(revision) || expected.has(undefined));

@@ -1,8 +1,11 @@
-/** Deletes that the system has begun and not ended: until then the resource is there, and is written no more. */
+/**
+ * Tracks deletes that the system has started but not finished. Until then, the resource is readable
+ * but not writable.
+ */
 
 import { BackendError, type ResourceRef } from "../../contract/index.ts";
 import { referenceKey } from "../../reference/index.ts";
-import { StoreFailedError } from "../driver.ts";
+import { StoreFailedError } from "../driver-errors.ts";
 import type { Clock } from "../async/clock.ts";
 import { pause } from "../async/sleep.ts";
 import type { Lifecycle } from "../lifecycle.ts";
@@ -11,23 +14,23 @@ import type { Entry } from "../cache/entry.ts";
 import type { PendingDelete, StoreState } from "../store-state.ts";
 import { lookUp, type LookUpParts } from "./look-up.ts";
 
-/** How long to wait before asking what has become of a delete, in milliseconds: at first, and at most. */
+/** The first and the longest interval between polls of a pending delete, in milliseconds. */
 const firstPauseMs = 50;
 const longestPauseMs = 10_000;
 
-/** Whether a driver says that a delete is under way. */
+/** Whether a driver's error reports a delete in progress. */
 export function isPending(error: unknown): boolean {
   return BackendError.is(error) && error.outcome === "pending";
 }
 
-/** What looks after them. */
+/** The dependencies of PendingDeletes. */
 export interface PendingDeletesParts extends LookUpParts {
   readonly state: StoreState;
   readonly lifecycle: Lifecycle;
   readonly clock: Clock;
 }
 
-/** Looks after each until readers see that it has ended. */
+/** Polls each pending delete until the cache shows that it has finished. */
 export class PendingDeletes {
   readonly #parts: PendingDeletesParts;
   readonly #ending = new AbortController();
@@ -37,14 +40,14 @@ export class PendingDeletes {
     parts.lifecycle.whenFailed(() => this.close());
   }
 
-  /** The system has begun to delete this entry, or if there is none, what cannot be read. */
+  /** Starts tracking a delete. `entry` is undefined if the resource is corrupt. */
   add(ref: ResourceRef, entry: Entry | undefined): void {
     const pending = { ref, envelope: entry?.envelope };
     this.#parts.state.pendingDeletes.set(referenceKey(ref), pending);
     void this.#follow(pending);
   }
 
-  /** Whether readers still see what is being deleted. */
+  /** Whether the cached resource is the one being deleted. */
   covers(ref: ResourceRef): boolean {
     const { cache, damage, pendingDeletes } = this.#parts.state;
     if (pendingDeletes.size === 0) return false;
@@ -53,29 +56,33 @@ export class PendingDeletes {
     const { envelope } = pending;
     const present = cache.get(ref);
     if (envelope === undefined) return present === undefined && damage.covers(ref);
-    // Where others write, another one may be there by now. Its revision does not tell: to mark it as deleted may change that.
+    // Another client may have recreated it. Compare bytes, because marking it as deleted can change
+    // its revision.
     return present !== undefined && equalBytes(present.envelope, envelope);
   }
 
-  /** @throws BackendError `conflict`, retryable, for what is being deleted. */
+  /** @throws BackendError `conflict`, retryable, if the resource is being deleted. */
   refuse(ref: ResourceRef): void {
     if (!this.covers(ref)) return;
     throw new BackendError("conflict", "the resource is being deleted", { retryable: true });
   }
 
-  /** Asks whether it has ended, in the turn of this resource. Where the driver has `changes`, they tell of it. */
+  /**
+   * Checks whether the delete has finished. Call it from this resource's queue. A change stream
+   * makes this unnecessary.
+   */
   async update(ref: ResourceRef): Promise<void> {
     const { driver, lifecycle } = this.#parts;
     if (driver.changes !== undefined || !this.covers(ref)) return;
     try {
       await lookUp(ref, this.#parts);
     } catch (error) {
-      // What cannot be found out now is asked again.
+      // Ignore other errors: the next poll tries again.
       if (error instanceof StoreFailedError) lifecycle.fail(error);
     }
   }
 
-  /** Asks no more. */
+  /** Stops polling. */
   close(): void {
     this.#ending.abort();
   }

@@ -1,59 +1,65 @@
-/** What a write comes to, judged by what is there. */
+/** Plans a write from the resource's current state. */
 
 import { BackendError, type Revision } from "../../contract/index.ts";
-import { type Expected, ForeignObjectError, type Written } from "../driver.ts";
+import type { Expected, Written } from "../driver.ts";
+import { ForeignObjectError } from "../driver-errors.ts";
 import type { Entry } from "../cache/entry.ts";
 
-/** An answer without a write, or what to ask the driver. */
-export type Decision<T> = Answer<T> | Act<T>;
+/** Either a result that needs no write, or a call to the driver. */
+export type Decision<T> = Answer<T> | DriverCall<T>;
 
-/** What a caller is told of what is there already. */
+/** The result of a write that would change nothing. */
 interface Answer<T> {
   readonly answer: T;
-  /** What must be as durable as a write of it before that is said. */
+  /** The stored entry, which must be confirmed as durable first. */
   readonly confirms: Entry;
 }
 
-/** Something to ask the driver, by what it is to find. */
-export interface Act<T> {
+/** A write to send to the driver. */
+export interface DriverCall<T> {
   readonly expected: Expected;
-  /** Lets the driver refuse it before it is handed over. */
+  /** Lets the driver reject the write before it is sent. */
   readonly check?: (() => Promise<void>) | undefined;
-  /** Asks the driver. */
-  readonly act: () => Promise<Written | void>;
-  /** Called if the system has begun to do it and will end it in its own time, as only deletes can be. */
-  readonly begun?: () => void;
-  /** Resolves when readers see what the driver has answered. */
-  readonly show: (written: Written | void) => Promise<T>;
+  /** Calls the driver. */
+  readonly send: () => Promise<Written | void>;
+  /**
+   * Called if the system has started the write and will finish it later. Only deletes can do that.
+   */
+  readonly onPending?: () => void;
+  /** Resolves when readers can see the completed write. */
+  readonly complete: (written: Written | void) => Promise<T>;
 }
 
-/** A decision of what is there. With `insists`, the driver is to look at nothing but the caller's condition. */
-export type Judge<T> = (
+/** Plans a write. With `isLastTry`, the driver must check only the caller's own precondition. */
+export type Planner<T> = (
   present: Entry | undefined,
-  about: { readonly isDamaged: boolean; readonly insists: boolean },
+  about: { readonly isDamaged: boolean; readonly isLastTry: boolean },
 ) => Decision<T>;
 
-/** A decision, or why there is none. */
+/** Runs a planner, and returns an error that it throws as a `refusal`. */
 export function decisionOf<T>(
-  judge: () => Decision<T>,
+  plan: () => Decision<T>,
 ): Decision<T> | { readonly refusal: unknown } {
   try {
-    return judge();
+    return plan();
   } catch (refusal) {
     return { refusal };
   }
 }
 
-/** Whether the driver has found the store's own object to be another than expected, and has done nothing. */
-export function isOvertaken(error: unknown): boolean {
+/** Whether the driver rejected the write because another client changed the resource first. */
+export function isLostRace(error: unknown): boolean {
   if (error instanceof ForeignObjectError) return false;
   return BackendError.is(error, "conflict") && error.outcome === "none";
 }
 
-/** The conflict of a write that others have overtaken again and again: nothing says that the caller is wrong. */
+/**
+ * The error for a write that lost every race. It is retryable, because the caller's precondition
+ * may still hold.
+ */
 export function contended(error: unknown): BackendError {
   const { reason } = BackendError.from(error);
-  const why = `${reason} (others write it all the time)`;
+  const why = `${reason} (other clients keep modifying the resource; retry)`;
   return new BackendError("conflict", why, { outcome: "none", retryable: true, cause: error });
 }
 
@@ -66,11 +72,14 @@ export function checkPrecondition(
   if (ifRevision === undefined) return;
   if (ifRevision === "absent") {
     if (present === undefined && !isDamaged) return;
-    throw new BackendError("conflict", "the resource exists already");
+    throw new BackendError("conflict", "the resource already exists");
   }
   if (present?.revision === ifRevision) return;
   if (present !== undefined)
-    throw new BackendError("conflict", "the resource has changed: its revision is another");
+    throw new BackendError(
+      "conflict",
+      "revision mismatch: the resource was modified; read it again and retry",
+    );
   throw new BackendError(
     "conflict",
     isDamaged ? "the resource cannot be read" : "the resource does not exist",

@@ -1,11 +1,12 @@
-/** Restores into a system that cannot replace everything at once. */
+/** Restores a snapshot entry by entry, for drivers without `replaceAll`. */
 
 import { BackendError, type ResourceRef, type RestoreOptions } from "../../contract/index.ts";
 import type { Steps } from "../../codec/steps.ts";
 import { referenceKey } from "../../reference/index.ts";
-import type { Turns } from "../async/turns.ts";
-import type { Turn } from "./await-write.ts";
-import { type Driver, StoreFailedError } from "../driver.ts";
+import type { TimeSlices } from "../async/time-slices.ts";
+import type { WriteTicket } from "./await-write.ts";
+import type { Driver } from "../driver.ts";
+import { StoreFailedError } from "../driver-errors.ts";
 import type { Entry } from "../cache/entry.ts";
 import type { CacheUpdater } from "../changes/cache-updater.ts";
 import { Failures } from "./failures.ts";
@@ -13,13 +14,13 @@ import { isPending, type PendingDeletes } from "./pending-deletes.ts";
 import { inRestoreOrder } from "./restore-order.ts";
 import type { StoreState } from "../store-state.ts";
 
-/** How many writes run at once where the driver does not say. */
+/** The default for `Driver.maxConcurrentWrites`. */
 export const defaultConcurrentWrites = 64;
 
-/** So many references are looked up in a fraction of a millisecond. */
-const lookedUpInStep = 64;
+/** The number of references to process between pauses. It takes well under a millisecond. */
+const referencesPerStep = 64;
 
-/** What a restore works with. */
+/** The dependencies of a restore. */
 export interface RestoreParts {
   readonly driver: Driver;
   readonly updater: CacheUpdater;
@@ -29,28 +30,29 @@ export interface RestoreParts {
 }
 
 /**
- * Puts every entry that differs or is in doubt, in the driver's order; then removes what is not among them, the other way
- * round. An entry that fails holds up no other, but nothing is removed unless all was put: it may be all that there is.
+ * Puts every entry that differs or is indeterminate, in the driver's order. Then removes all other
+ * resources, in reverse order. One failed entry does not stop the others. Nothing is removed unless
+ * every put succeeded, because the old resources may be the only copy.
  *
- * Ends at once where the store has failed, is out of reach or does not answer, and when the caller has aborted it. The cache shows
- * what was done: called again, it goes on from there.
+ * Stops at once if the store fails or is unreachable, or the caller aborts. Running it again
+ * continues where it stopped.
  */
 export async function restoreEntries(
   entries: readonly Entry[],
-  turn: Turn,
+  ticket: WriteTicket,
   parts: RestoreParts,
 ): Promise<void> {
-  await new EntryRestore(turn, parts).run(entries);
+  await new EntryRestore(ticket, parts).run(entries);
 }
 
 class EntryRestore {
-  readonly #turn: Turn;
+  readonly #ticket: WriteTicket;
   readonly #parts: RestoreParts;
   readonly #failures = new Failures();
   #isUntouched = true;
 
-  constructor(turn: Turn, parts: RestoreParts) {
-    this.#turn = turn;
+  constructor(ticket: WriteTicket, parts: RestoreParts) {
+    this.#ticket = ticket;
     this.#parts = parts;
   }
 
@@ -58,14 +60,14 @@ class EntryRestore {
     const { driver, state } = this.#parts;
     try {
       const puts = inRestoreOrder(entries, ({ ref }) => ref, driver, entries);
-      await this.#inTurn(puts, (entry) => this.#put(entry));
-      this.#refuse("not everything was written, and nothing removed");
+      await this.#byRank(puts, (entry) => this.#put(entry));
+      this.#throwIfFailed("some resources could not be written, so none were removed");
       const present = await state.references();
-      const references = await state.turns.run(referencesToRemove(entries, present));
+      const references = await state.slices.run(referencesToRemove(entries, present));
       await this.#removeAll(references, entries);
-      this.#refuse("not everything was removed");
+      this.#throwIfFailed("some resources could not be removed");
     } catch (error) {
-      // One write that was not begun says nothing of the others.
+      // Reset the outcome to `unknown`: even if this write had not started, others may have.
       if (error instanceof StoreFailedError)
         throw new StoreFailedError(error.message, { cause: error });
       throw this.#isUntouched ? error : withEffect(error);
@@ -89,23 +91,23 @@ class EntryRestore {
           onKept?.(ref, reason);
         }
       }
-      await this.#inTurn([rank.filter(isLeaving)], (ref) => this.#remove(ref));
+      await this.#byRank([rank.filter(isLeaving)], (ref) => this.#remove(ref));
     }
   }
 
-  async #inTurn<T>(
+  async #byRank<T>(
     ranks: readonly (readonly T[])[],
-    act: (item: T) => Promise<void>,
+    action: (item: T) => Promise<void>,
   ): Promise<void> {
     const { driver, state } = this.#parts;
     const { maxConcurrentWrites = defaultConcurrentWrites } = driver;
     for (const rank of ranks)
-      await forEachConcurrently(rank, maxConcurrentWrites, state.turns, act);
+      await forEachConcurrently(rank, maxConcurrentWrites, state.slices, action);
   }
 
   async #put(entry: Entry): Promise<void> {
     const { driver, updater, state, deletes } = this.#parts;
-    if (state.isThere(entry) && !deletes.covers(entry.ref)) return;
+    if (state.isStored(entry) && !deletes.covers(entry.ref)) return;
     await this.#change(entry.ref, async () => {
       await deletes.update(entry.ref);
       deletes.refuse(entry.ref);
@@ -129,44 +131,47 @@ class EntryRestore {
     });
   }
 
-  /** Changes one resource. Rejects only if no other one can do better. */
-  async #change(ref: ResourceRef, act: () => Promise<void>): Promise<void> {
+  /** Changes one resource. Rejects only for errors that would affect every other resource too. */
+  async #change(ref: ResourceRef, action: () => Promise<void>): Promise<void> {
     const { state, deletes } = this.#parts;
-    this.#turn.take();
+    this.#ticket.throwIfAbandoned();
     try {
-      await act();
-      state.certain(ref);
+      await action();
+      state.markResolved(ref);
       this.#isUntouched = false;
     } catch (error) {
       if (error instanceof StoreFailedError) throw error;
       const failure = BackendError.from(error);
       if (failure.outcome !== "none") {
         this.#isUntouched = false;
-        if (!deletes.covers(ref)) state.doubt(ref);
+        if (!deletes.covers(ref)) state.markIndeterminate(ref);
       }
-      if (isUnanswered(failure)) throw failure;
+      if (isUnresponsive(failure)) throw failure;
       this.#failures.add(ref, failure);
     }
   }
 
-  #refuse(summary: string): void {
+  #throwIfFailed(summary: string): void {
     if (this.#failures.count > 0) throw this.#failures.toError(summary);
   }
 }
 
-/** Whether other writes would come to the same, each after its time limit, while all others wait for the restore. */
-function isUnanswered(failure: BackendError): boolean {
+/**
+ * Whether the system is not responding. Every other write would time out too, while the restore
+ * blocks the queue.
+ */
+function isUnresponsive(failure: BackendError): boolean {
   return failure.code === "unavailable" || (failure.code === "timeout" && !isPending(failure));
 }
 
-/** The error of a restore that has changed something before. */
+/** Changes outcome `none` to `unknown`, for a restore that has already changed something. */
 function withEffect(error: unknown): unknown {
   if (!BackendError.is(error) || error.outcome !== "none") return error;
   const { code, reason, field, retryable } = error;
   return new BackendError(code, reason, { field, retryable, outcome: "unknown", cause: error });
 }
 
-/** Those of these references that are not among the entries, each once. */
+/** Returns the distinct references in `present` that are not in `entries`. */
 function* referencesToRemove(
   entries: readonly Entry[],
   present: readonly ResourceRef[],
@@ -174,7 +179,7 @@ function* referencesToRemove(
   const seen = new Set<string>();
   for (const [index, { ref }] of entries.entries()) {
     seen.add(referenceKey(ref));
-    if (index % lookedUpInStep === 0) yield;
+    if (index % referencesPerStep === 0) yield;
   }
   const removed: ResourceRef[] = [];
   for (const [index, ref] of present.entries()) {
@@ -183,26 +188,29 @@ function* referencesToRemove(
       seen.add(key);
       removed.push(ref);
     }
-    if (index % lookedUpInStep === 0) yield;
+    if (index % referencesPerStep === 0) yield;
   }
   return removed;
 }
 
-/** Starts nothing more after the first failure, and rejects with the worst when everything started has ended. */
+/**
+ * Runs an action on each item. After a failure, starts no more, waits for those in flight and
+ * throws the most severe error.
+ */
 async function forEachConcurrently<T>(
   items: readonly T[],
   concurrency: number,
-  turns: Turns,
-  act: (item: T) => Promise<void>,
+  slices: TimeSlices,
+  action: (item: T) => Promise<void>,
 ): Promise<void> {
   const failures: unknown[] = [];
   let next = 0;
   const worker = async (): Promise<void> => {
     while (next < items.length && failures.length === 0) {
       try {
-        await act(items[next++] as T);
-        // What is there already, or a driver that answers at once, takes no turn of the event loop.
-        if (turns.isOver) await turns.pause();
+        await action(items[next++] as T);
+        // Skipped entries and synchronous drivers never yield to the event loop on their own.
+        if (slices.isOver) await slices.pause();
       } catch (error) {
         failures.push(error);
       }
@@ -212,7 +220,7 @@ async function forEachConcurrently<T>(
   if (failures.length > 0) throw worstOf(failures);
 }
 
-/** What says most of the store: that it has failed, that something may have happened, anything else. */
+/** Picks the most severe error: a failed store, then an unknown outcome, then the first. */
 function worstOf(failures: readonly unknown[]): unknown {
   const fatal = failures.find((failure) => failure instanceof StoreFailedError);
   const unknown = failures.find(

@@ -1,12 +1,13 @@
-/** The order in which a restore writes where some resources need others. */
+/** Orders a restore's writes when some resources depend on others. */
 
 import { BackendError, type ResourceRef } from "../../contract/index.ts";
-import type { Driver, StoredEntry } from "../driver.ts";
+import type { Driver } from "../driver.ts";
+import type { StoredEntry } from "../stored-entry.ts";
 
 /**
- * One list for each rank that the driver gives, lowest first; within a rank the order stays as it is.
+ * Groups items by the driver's rank, lowest first, keeping their order within a rank.
  *
- * @throws BackendError `internal` for a rank that is no number.
+ * @throws BackendError `internal` if a rank is not a finite number.
  */
 export function inRestoreOrder<T>(
   items: readonly T[],
@@ -23,6 +24,6 @@ export function inRestoreOrder<T>(
 
 function checkRank(rank: unknown): number {
   if (typeof rank === "number" && Number.isFinite(rank)) return rank;
-  const reason = `driver.restoreOrder must give a finite number, and has given ${String(rank)}`;
+  const reason = `driver.restoreOrder must return a finite number, not ${String(rank)}`;
   throw new BackendError("internal", reason, { outcome: "none" });
 }

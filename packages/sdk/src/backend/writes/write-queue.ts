@@ -1,8 +1,9 @@
-/** Decides which writes run at once: those of one reference in order, a restore alone. */
+/** Schedules writes: in order for each resource, and a restore on its own. */
 
 /**
- * First-in-first-out per key; `exclusive` waits for everything before it and holds up everything after. A task has a slot
- * only where it asks for one: what it waits for beside the system's answer keeps nobody from asking.
+ * A FIFO queue per key. An `exclusive` task waits for all earlier tasks and blocks all later ones.
+ * Tasks hold a concurrency slot only inside `limited`, so waiting for the change stream does not
+ * use one.
  */
 export class WriteQueue {
   /** The last task of each key that has one, settled or not. */
@@ -46,14 +47,14 @@ export class WriteQueue {
     await Promise.all([this.#barrier, ...this.#tails.values()]);
   }
 
-  /** Runs what the system has to do for a task, beside at most so much else. */
+  /** Runs a driver call once a concurrency slot is free. */
   limited<T>(task: () => Promise<T>): Promise<T> {
     if (this.#free === 0) return this.#slot().then(() => this.#holding(task));
     this.#free--;
     return this.#holding(task);
   }
 
-  /** Resolves with the slot of a task that has ended. */
+  /** Resolves when a finished task hands over its slot. */
   #slot(): Promise<void> {
     return new Promise((resolve) => this.#waiting.push(resolve));
   }

@@ -1,4 +1,4 @@
-/** Applies, deletes and restores: what happens between a checked request and the driver. */
+/** Executes validated applies, deletes and restores against the driver. */
 
 import {
   BackendError,
@@ -11,24 +11,19 @@ import {
 } from "../../contract/index.ts";
 import type { Steps } from "../../codec/steps.ts";
 import { referenceKey } from "../../reference/index.ts";
-import { awaitWrite, Deadline, Turn } from "./await-write.ts";
-import {
-  type Driver,
-  type Expected,
-  ForeignObjectError,
-  StoreFailedError,
-  type Written,
-} from "../driver.ts";
+import { awaitWrite, Deadline, WriteTicket } from "./await-write.ts";
+import type { Driver, Expected, Written } from "../driver.ts";
+import { ForeignObjectError, StoreFailedError } from "../driver-errors.ts";
 import { checkEntries } from "./check-entries.ts";
 import { equalBytes } from "../cache/bytes.ts";
 import { type Draft, type Entry, entryOf } from "../cache/entry.ts";
 import type { CacheUpdater } from "../changes/cache-updater.ts";
 import {
-  type Act,
+  type DriverCall,
   checkPrecondition,
   contended,
-  isOvertaken,
-  type Judge,
+  isLostRace,
+  type Planner,
   decisionOf,
 } from "./plan-write.ts";
 import { IndeterminateWrites } from "./indeterminate-writes.ts";
@@ -39,11 +34,11 @@ import { settledWithin } from "../async/timeout.ts";
 import { pause } from "../async/sleep.ts";
 import { isPending, PendingDeletes } from "./pending-deletes.ts";
 import { defaultConcurrentWrites, restoreEntries } from "./restore-entries.ts";
-import type { Judged, StoreState } from "../store-state.ts";
+import type { WriteBasis, StoreState } from "../store-state.ts";
 import { withoutEffect } from "../without-effect.ts";
 import { WriteQueue } from "./write-queue.ts";
 
-/** What a writer is made of. */
+/** The dependencies of a Writer. */
 export interface WriterParts {
   readonly driver: Driver;
   readonly state: StoreState;
@@ -52,22 +47,28 @@ export interface WriterParts {
   readonly clock: Clock;
 }
 
-/** How often a write is judged before others have overtaken it often enough: with pauses, half a second. */
+/**
+ * The number of attempts for a write that keeps losing races, about half a second with back-off.
+ * The last attempt checks only the caller's precondition, so an unconditional write then succeeds.
+ */
 const maxTries = 8;
 
-/** What the system was found to have of a resource; undefined as long as the cache may be behind. */
+/** What the system reported about a resource. Undefined while the cache may be stale. */
 type Known = "as the cache shows" | "absent" | undefined;
 
-/** One write on its way. */
+/** One write in progress. */
 interface Write<T> {
   readonly ref: ResourceRef;
-  readonly turn: Turn;
-  readonly judge: Judge<T>;
-  readonly judged: Judged;
+  readonly ticket: WriteTicket;
+  readonly plan: Planner<T>;
+  readonly basis: WriteBasis;
   readonly signal: AbortSignal | undefined;
 }
 
-/** Orders the writes of one store and keeps its state true to what the driver did. */
+/**
+ * Orders the writes of one store and keeps its state in step with the driver. Writes to one
+ * resource are never merged: each gets its own result, revision and event.
+ */
 export class Writer {
   readonly #driver: Driver;
   readonly #state: StoreState;
@@ -95,14 +96,14 @@ export class Writer {
   apply(draft: Draft, { ifRevision, signal }: WriteOptions): Promise<ApplyResult> {
     const { ref, envelope } = draft;
     let isChecked = this.#driver.check === undefined;
-    return this.#write(ref, signal, (present, { isDamaged, insists }) => {
+    return this.#write(ref, signal, (present, { isDamaged, isLastTry }) => {
       checkPrecondition(present, isDamaged, ifRevision);
       if (present !== undefined && !isDamaged && this.#isUnchanged(present, envelope))
         return {
           answer: { ref: { ...ref }, operation: "unchanged", revision: present.revision },
           confirms: present,
         };
-      const expected = ifRevision ?? this.#expected(present, isDamaged || insists);
+      const expected = ifRevision ?? this.#expected(present, isDamaged || isLastTry);
       const entry = entryOf(draft, this.#mintRevision(envelope));
       return {
         expected,
@@ -112,10 +113,10 @@ export class Writer {
               await this.#check(entry);
               isChecked = true;
             },
-        act: () => this.#driver.put(entry, expected, signal),
-        show: async (written): Promise<ApplyResult> => {
+        send: () => this.#driver.put(entry, expected, signal),
+        complete: async (written): Promise<ApplyResult> => {
           const revision = await this.#updater.put(entry, written);
-          const operation = wasThere(written, present) ? "replaced" : "created";
+          const operation = existedBefore(written, present) ? "replaced" : "created";
           return { ref: { ...ref }, operation, revision };
         },
       };
@@ -123,43 +124,46 @@ export class Writer {
   }
 
   delete(ref: ResourceRef, { ifRevision, signal, wait = true }: DeleteOptions): Promise<void> {
-    return this.#write(ref, signal, (present, { isDamaged, insists }) => {
+    return this.#write(ref, signal, (present, { isDamaged, isLastTry }) => {
       if (present === undefined && !isDamaged) throw notFound();
       checkPrecondition(present, isDamaged, ifRevision);
-      const expected = ifRevision ?? this.#expected(present, isDamaged || insists);
+      const expected = ifRevision ?? this.#expected(present, isDamaged || isLastTry);
       return {
         expected,
-        act: () => this.#driver.remove(ref, expected, signal, { wait }),
-        begun: () => this.#deletes.add(ref, present),
-        show: async (written) => {
+        send: () => this.#driver.remove(ref, expected, signal, { wait }),
+        onPending: () => this.#deletes.add(ref, present),
+        complete: async (written) => {
           await this.#updater.removed(ref, written);
-          if (!wasThere(written, present) && !isDamaged) throw notFound();
+          if (!existedBefore(written, present) && !isDamaged) throw notFound();
         },
       };
     });
   }
 
-  /** Makes the entries that these steps give all there is. Watches are told to start over when it ends, however it ends. */
+  /**
+   * Replaces the store's contents with the entries that `checking` produces. Watches get one reset
+   * at the end, even if it fails partway.
+   */
   restore(checking: Steps<readonly Entry[]>, { signal, onKept }: RestoreOptions): Promise<void> {
-    const turn = new Turn();
+    const ticket = new WriteTicket();
     const result = this.#queue.exclusive(async () => {
-      turn.take();
-      this.#lifecycle.checkSound();
-      // In its turn: revisions are minted here, after those of earlier writes.
-      const entries = await this.#state.turns.run(checking);
+      ticket.throwIfAbandoned();
+      this.#lifecycle.checkAvailable();
+      // Validate inside the queue, so that revisions are created after those of earlier writes.
+      const entries = await this.#state.slices.run(checking);
       if (this.#driver.checkReadable !== undefined)
         await this.#driver.checkReadable({ verb: "restore" }, signal).catch((error: unknown) => {
           throw withoutEffect(error);
         });
-      // What others have written decides what is left to do.
+      // Other clients' writes affect which entries need writing or removing.
       await this.#updater.catchUp();
-      await this.#checkWritten(entries, turn);
-      turn.take();
-      turn.wasHandedOver = true;
+      await this.#checkWritten(entries, ticket);
+      ticket.throwIfAbandoned();
+      ticket.wasSent = true;
       this.#state.broadcaster.hold();
       try {
         await (this.#driver.replaceAll === undefined
-          ? restoreEntries(entries, turn, {
+          ? restoreEntries(entries, ticket, {
               driver: this.#driver,
               updater: this.#updater,
               state: this.#state,
@@ -174,73 +178,80 @@ export class Writer {
         for (const ref of this.#state.indeterminate()) this.#indeterminate.add(ref);
       }
     });
-    return awaitWrite(result, turn, signal, this.#closeDeadline);
+    return awaitWrite(result, ticket, signal, this.#closeDeadline);
   }
 
-  /** Has the driver check what a restore is to write; entry by entry, what is there stays as it is. */
-  async #checkWritten(entries: readonly Entry[], turn: Turn): Promise<void> {
+  /**
+   * Runs `Driver.check` on the entries that will be written. An entry-by-entry restore skips
+   * unchanged ones.
+   */
+  async #checkWritten(entries: readonly Entry[], ticket: WriteTicket): Promise<void> {
     if (this.#driver.check === undefined) return;
     const { maxConcurrentWrites = defaultConcurrentWrites } = this.#driver;
     const written =
       this.#driver.replaceAll === undefined
-        ? await this.#state.turns.run(this.#state.missing(entries))
+        ? await this.#state.slices.run(this.#state.missing(entries))
         : entries;
     await checkEntries(written, {
       check: (entry) => this.#check(entry, entries),
       limit: maxConcurrentWrites,
-      turn,
+      ticket,
       clock: this.#clock,
     });
   }
 
-  /** Resolves when every accepted write has ended, or when the time is up; then the rest is `unknown`. */
+  /**
+   * Waits for accepted writes. Those still in flight after the time limit fail with outcome
+   * `unknown`.
+   */
   async close(timeoutMs: number): Promise<void> {
     this.#deletes.close();
     await settledWithin(this.#clock, this.#queue.drained(), timeoutMs);
     this.#closeDeadline.pass();
   }
 
-  /** Runs a write in its turn: what it does is judged by what is there then. */
-  #write<T>(ref: ResourceRef, signal: AbortSignal | undefined, judge: Judge<T>): Promise<T> {
-    const turn = new Turn();
-    const asked = performance.now();
+  /** Queues a write. It is planned when it reaches the front, against the state at that time. */
+  #write<T>(ref: ResourceRef, signal: AbortSignal | undefined, plan: Planner<T>): Promise<T> {
+    const ticket = new WriteTicket();
+    const queuedAt = this.#indeterminate.failedLookUps;
     const result = this.#queue.run(referenceKey(ref), async () => {
-      turn.take();
-      this.#lifecycle.checkSound();
-      if (this.#state.isIndeterminate(ref)) await this.#indeterminate.resolve(ref, asked);
+      ticket.throwIfAbandoned();
+      this.#lifecycle.checkAvailable();
+      if (this.#state.isIndeterminate(ref)) await this.#indeterminate.resolve(ref, queuedAt);
       if (this.#deletes.covers(ref)) await this.#deletes.update(ref);
-      const judged: Judged = { revision: undefined, wasRemoved: false };
-      const write = { ref, turn, judge, judged, signal };
-      if (!this.#updater.canCatchUp) return await this.#carryOut(write);
-      return await this.#state.judging(ref, judged, () => this.#carryOut(write));
+      const basis: WriteBasis = { revision: undefined, wasRemoved: false };
+      const write = { ref, ticket, plan, basis, signal };
+      if (!this.#updater.canCatchUp) return await this.#execute(write);
+      return await this.#state.trackingRemoval(ref, basis, () => this.#execute(write));
     });
-    return awaitWrite(result, turn, signal, this.#closeDeadline);
+    return awaitWrite(result, ticket, signal, this.#closeDeadline);
   }
 
   /**
-   * Where others write too, the cache may be behind: nothing is refused and nothing answered by it before it has caught
-   * up, and what the driver finds to be otherwise than expected is judged again.
+   * Plans and sends a write. With `sync`, the cache may be stale, so it catches up before rejecting
+   * a write or reporting it as unchanged, and plans again after a conflict from the driver. An
+   * uncontended write needs one round trip.
    */
-  async #carryOut<T>(write: Write<T>): Promise<T> {
-    const { ref, judged, signal } = write;
+  async #execute<T>(write: Write<T>): Promise<T> {
+    const { ref, basis, signal } = write;
     let known: Known = this.#updater.canCatchUp ? undefined : "as the cache shows";
     for (let tries = 1; ;) {
       try {
-        const done = await this.#queue.limited(() => this.#judge(write, known, tries));
-        if (done !== undefined) return await done();
+        const finish = await this.#queue.limited(() => this.#plan(write, known, tries));
+        if (finish !== undefined) return await finish();
         known = await this.#find(ref, signal);
       } catch (error) {
-        if (!this.#updater.canCatchUp || !write.turn.wasHandedOver || !isOvertaken(error))
-          throw error;
-        write.turn.wasHandedOver = false;
+        if (!this.#updater.canCatchUp || !write.ticket.wasSent || !isLostRace(error)) throw error;
+        write.ticket.wasSent = false;
         known = await this.#find(ref, signal);
-        if (known === "absent" && judged.revision === undefined) {
-          // It may have been there in between, which only the cache can tell, once it has come to that.
+        if (known === "absent" && basis.revision === undefined) {
+          // It may have been created and deleted in between. Only an up-to-date cache can show
+          // that.
           await this.#updater.catchUp(signal);
           known = "as the cache shows";
         }
-        const isAsJudged = this.#present(ref, known)?.revision === judged.revision;
-        if (isAsJudged && !judged.wasRemoved) throw error;
+        const isUnchanged = this.#present(ref, known)?.revision === basis.revision;
+        if (isUnchanged && !basis.wasRemoved) throw error;
         if (tries >= maxTries) throw contended(error);
         await pause(this.#clock, 2 ** tries++);
       }
@@ -248,40 +259,43 @@ export class Writer {
   }
 
   async #find(ref: ResourceRef, signal: AbortSignal | undefined): Promise<Known> {
-    const isShown = await this.#updater.catchUpResource(ref, signal);
-    return isShown ? "as the cache shows" : "absent";
+    const mayExist = await this.#updater.catchUpResource(ref, signal);
+    return mayExist ? "as the cache shows" : "absent";
   }
 
   #present(ref: ResourceRef, known: Known): Entry | undefined {
     return known === "absent" ? undefined : this.#state.cache.get(ref);
   }
 
-  /** Judges, and has the driver act. Resolves to what remains, or to nothing if the cache must catch up first. */
-  async #judge<T>(
-    { ref, turn, judge, judged }: Write<T>,
+  /**
+   * Plans the write and calls the driver. Resolves to the remaining step, or to undefined if the
+   * cache must catch up first.
+   */
+  async #plan<T>(
+    { ref, ticket, plan, basis }: Write<T>,
     known: Known,
     tries: number,
   ): Promise<(() => Promise<T>) | undefined> {
-    turn.take();
-    this.#lifecycle.checkSound();
+    ticket.throwIfAbandoned();
+    this.#lifecycle.checkAvailable();
     const isDamaged = this.#state.damage.covers(ref);
     const present = this.#present(ref, known);
-    judged.revision = present?.revision;
-    judged.wasRemoved = false;
-    const insists = tries >= maxTries;
+    basis.revision = present?.revision;
+    basis.wasRemoved = false;
+    const isLastTry = tries >= maxTries;
     const decision = decisionOf(() => {
       if (present !== undefined || isDamaged) this.#deletes.refuse(ref);
-      return judge(present, { isDamaged, insists });
+      return plan(present, { isDamaged, isLastTry });
     });
-    if ("act" in decision) {
+    if ("send" in decision) {
       if (decision.check !== undefined) {
         await decision.check();
-        turn.take();
-        this.#lifecycle.checkSound();
+        ticket.throwIfAbandoned();
+        this.#lifecycle.checkAvailable();
       }
       // From now on an abort leaves the outcome unknown.
-      turn.wasHandedOver = true;
-      return await this.#act(ref, decision);
+      ticket.wasSent = true;
+      return await this.#send(ref, decision);
     }
     if (known === undefined) return undefined;
     if ("refusal" in decision) throw decision.refusal;
@@ -289,7 +303,10 @@ export class Writer {
     return async () => decision.answer;
   }
 
-  /** Nothing has been written by then, whatever the driver says. */
+  /**
+   * Runs `Driver.check`. Its errors always get outcome `none`, because nothing has been written
+   * yet.
+   */
   async #check(entry: Entry, restored?: readonly Entry[]): Promise<void> {
     try {
       await this.#driver.check?.(entry, restored);
@@ -307,32 +324,36 @@ export class Writer {
     }
   }
 
-  /** Has the driver act. Resolves to what remains until readers see it. */
-  async #act<T>(
+  /** Calls the driver. Resolves to a function that waits until readers see the write. */
+  async #send<T>(
     ref: ResourceRef,
-    { expected, act, begun, show }: Act<T>,
+    { expected, send, onPending, complete }: DriverCall<T>,
   ): Promise<() => Promise<T>> {
     let written: Written | void;
     try {
-      written = await act();
+      written = await send();
     } catch (error) {
-      if (begun === undefined || !isPending(error)) throw this.#doubted(ref, expected, error);
-      begun();
+      if (onPending === undefined || !isPending(error))
+        throw this.#failedWrite(ref, expected, error);
+      onPending();
       throw error;
     }
     return async () => {
       try {
-        const result = await show(written);
+        const result = await complete(written);
         this.#inFlight.forget(ref);
         return result;
       } catch (error) {
-        throw this.#doubted(ref, expected, error);
+        throw this.#failedWrite(ref, expected, error);
       }
     };
   }
 
-  /** The error of a write that the system may have by then, which may leave a doubt. */
-  #doubted(ref: ResourceRef, expected: Expected, error: unknown): BackendError {
+  /**
+   * Converts the error of a write that was sent, and records the write as indeterminate if it may
+   * have happened.
+   */
+  #failedWrite(ref: ResourceRef, expected: Expected, error: unknown): BackendError {
     const failure = this.#driverFailure(error);
     if (failure.outcome !== "none") {
       if (this.#updater.canCatchUp) this.#inFlight.add(ref, expected);
@@ -341,12 +362,12 @@ export class Writer {
     return failure;
   }
 
-  /** Bytes that are there already, and that no earlier write can replace any more. */
+  /** Whether these bytes are already stored and no earlier write can still replace them. */
   #isUnchanged({ ref, envelope, revision }: Entry, wanted: Uint8Array): boolean {
     return equalBytes(envelope, wanted) && !this.#inFlight.mayReplace(ref, revision);
   }
 
-  /** Nothing has been sent by then, whatever a driver's mint throws. */
+  /** Creates a revision. Nothing has been sent yet, so an unexpected error has outcome `none`. */
   #mintRevision(envelope: Uint8Array): Revision {
     try {
       return this.#state.mintRevision(envelope);
@@ -355,13 +376,16 @@ export class Writer {
     }
   }
 
-  /** What a write without a condition expects: what it was judged by, if it can be judged again. */
-  #expected(present: Entry | undefined, isAnything: boolean): Expected {
-    if (!this.#updater.canCatchUp || isAnything) return undefined;
+  /**
+   * The condition for an unconditional write: the cached revision if a conflict can be retried, and
+   * otherwise none.
+   */
+  #expected(present: Entry | undefined, isUnconditional: boolean): Expected {
+    if (!this.#updater.canCatchUp || isUnconditional) return undefined;
     return present?.revision ?? "absent";
   }
 
-  /** What a driver threw, as the error of the write that met it. */
+  /** Converts a driver's error to a BackendError. A StoreFailedError also fails the store. */
   #driverFailure(error: unknown, outcome: "none" | "unknown" = "unknown"): BackendError {
     if (error instanceof ForeignObjectError) return error;
     if (error instanceof StoreFailedError) return this.#lifecycle.fail(error);
@@ -377,17 +401,17 @@ export class Writer {
     } catch (error) {
       const mayHaveHappened = !BackendError.is(error) || error.outcome !== "none";
       if (mayHaveHappened && !(error instanceof StoreFailedError))
-        await this.#updater.replacedPerhaps(error);
+        await this.#updater.replaceFailed(error);
       throw error;
     }
   }
 }
 
-/** Whether something was there before a write. */
-function wasThere(written: Written | void, present: Entry | undefined): boolean {
+/** Whether the resource existed before the write. */
+function existedBefore(written: Written | void, present: Entry | undefined): boolean {
   return written?.replaced ?? present !== undefined;
 }
 
 function notFound(): BackendError {
-  return new BackendError("not_found", "there is no such resource");
+  return new BackendError("not_found", "the resource does not exist");
 }

@@ -1,11 +1,11 @@
-/** The real time, which is what core waits by unless it is given another one. */
+/** The system clock, which the SDK uses unless it is given another. */
 
 import { createBackend } from "@engenho/sdk";
 import { expect, test, vi } from "vitest";
 import { body, failure } from "../support.ts";
 import { MapDriver } from "../map-driver.ts";
 
-test("timers that a test puts in place of the real ones are those that are used", async () => {
+test("uses fake timers that a test installs", async () => {
   const driver = new MapDriver();
   driver.before = () => new Promise(() => {});
   const backend = await createBackend(driver, { name: "test" });

@@ -1,10 +1,10 @@
-/** A turn of the event loop, by whatever an engine has for it. */
+/** `nextTurn` yields to the event loop with whichever API the engine has. */
 
 import { afterEach, expect, test, vi } from "vitest";
 
 afterEach(() => {
   vi.unstubAllGlobals();
-  // Later files of this process must not get the module that has found no setImmediate.
+  // Later test files in this process must not get the module instance that saw no setImmediate.
   vi.resetModules();
 });
 
@@ -12,7 +12,7 @@ test.each([
   { has: "setImmediate", lacks: [] },
   { has: "MessageChannel", lacks: ["setImmediate"] },
   { has: "setTimeout alone", lacks: ["setImmediate", "MessageChannel"] },
-])("timers go on where there is $has", async ({ lacks }) => {
+])("lets timers run on an engine with $has", async ({ lacks }) => {
   for (const name of lacks) vi.stubGlobal(name, undefined);
   vi.resetModules();
   const { nextTurn } = await import("../../../src/backend/async/next-turn.ts");

@@ -1,11 +1,11 @@
-/** The cache against a model: a Map, sorted whenever it is asked. */
+/** Compares the cache with a model: a Map that is sorted on demand. */
 
 import { compareReferences, type ResourceRef, type Revision } from "@engenho/sdk";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Entry } from "../../../src/backend/cache/entry.ts";
 import { systemClock } from "../../../src/backend/async/clock.ts";
-import { Turns } from "../../../src/backend/async/turns.ts";
+import { TimeSlices } from "../../../src/backend/async/time-slices.ts";
 import { EntryCache } from "../../../src/backend/cache/cache.ts";
 
 let written = 0;
@@ -47,8 +47,8 @@ const steps = fc.oneof(
   fc.record({ does: fc.constant("list" as const), ref: references }),
 );
 
-test("holds what it was given, in order, whatever is asked in between, and lists never change", async () => {
-  const turns = Turns.of(systemClock);
+test("matches the model after any operations, and returned lists never change", async () => {
+  const turns = TimeSlices.of(systemClock);
   await fc.assert(
     fc.asyncProperty(fc.array(steps, { maxLength: 25 }), async (program) => {
       const cache = new EntryCache();
@@ -78,7 +78,7 @@ test("holds what it was given, in order, whatever is asked in between, and lists
           const { kind, namespace } = step.ref;
           const isListed = ({ ref }: Entry): boolean =>
             ref.kind === kind && (namespace === undefined || ref.namespace === namespace);
-          // Compared at the end: what was listed must not have changed since.
+          // Compare at the end, to check that earlier lists have not changed.
           gotten.push(cache.list(kind, namespace, turns));
           wanted.push(inOrder().filter(isListed));
         }

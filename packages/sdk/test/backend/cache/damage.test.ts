@@ -1,4 +1,4 @@
-/** What core makes of entries that cannot be read, and of a store that has failed. */
+/** How the SDK handles corrupt entries and a failed store. */
 
 import { BackendError, type Driver, StoreFailedError, type StoreBackend } from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
@@ -43,7 +43,7 @@ describe("a store that has failed", () => {
     expect(backend.diagnostics()).toMatchObject({ state: "failed", counts: { subscribers: 0 } });
   });
 
-  test("says of each write that the driver has what the driver says of it", async () => {
+  test("reports each write in flight with the outcome that the driver gave", async () => {
     const driver = new MapDriver();
     await using backend = await open(driver);
     const first = new StoreFailedError("fsync failed: EIO");
@@ -59,14 +59,14 @@ describe("a store that has failed", () => {
   });
 });
 
-describe("damage", () => {
+describe("a corrupt entry", () => {
   const damage = {
     where: "Job/default/bad",
     reason: "it is torn",
     known: { kind: "Job", namespace: "default", name: "bad" },
   };
 
-  test("concerns the verbs that would include it, and no others", async () => {
+  test("fails only the operations that would include it", async () => {
     const driver = new MapDriver();
     driver.damaged = [damage];
     await using backend = await open(driver);
@@ -107,7 +107,7 @@ describe("damage", () => {
     expect(driver.steps.map((step) => step.ref)).toEqual([ref("bad")]);
   });
 
-  test("an entry whose bytes are not its envelope is damage, found by core", async () => {
+  test("is detected by the SDK if the bytes are not the entry's envelope", async () => {
     const driver = new MapDriver();
     driver.stored.set("a", { ref: ref("a"), envelope: Uint8Array.of(1, 2, 3) });
     driver.stored.set("b", { ref: ref("b"), envelope: body("another") });
@@ -119,7 +119,7 @@ describe("damage", () => {
     expect(backend.resourceCount()).toBe(0);
   });
 
-  test("a conditional write does not take damage for absence", async () => {
+  test("does not count as absent for a conditional write", async () => {
     const driver = new MapDriver();
     driver.damaged = [damage];
     await using backend = await open(driver);
@@ -129,7 +129,7 @@ describe("damage", () => {
   });
 });
 
-describe("a write that was torn, as a read of it says", () => {
+describe("a write that the driver reads back as torn", () => {
   async function tornStore(): Promise<StoreBackend> {
     const read = (): Promise<never> => Promise.reject(new BackendError("corrupt", "it is torn"));
     const driver = Object.assign(new MapDriver(), { read });
@@ -144,21 +144,21 @@ describe("a write that was torn, as a read of it says", () => {
     return backend;
   }
 
-  test("is damage, which a write repairs", async () => {
+  test("is corrupt until a write repairs it", async () => {
     await using backend = await tornStore();
     expect(await failure(backend.get(ref("a"), "native"))).toMatchObject({ code: "corrupt" });
     expect(await backend.apply("native", body("a", "3"))).toMatchObject({ operation: "replaced" });
     await backend.get(ref("a"), "native");
   });
 
-  test("is repaired by the bytes from before it too", async () => {
+  test("is also repaired by applying the previous bytes", async () => {
     await using backend = await tornStore();
     await backend.apply("native", body("a"));
     expect((await backend.get(ref("a"), "native")).body).toEqual(body("a"));
   });
 });
 
-test("a torn write is damage, not a deletion, also where load is all there is to ask", async () => {
+test("a torn write is corruption, not a deletion, also for a driver without read", async () => {
   const driver = new MapDriver();
   await using backend = await open(driver);
   await backend.apply("native", body("a"));
@@ -173,7 +173,7 @@ test("a torn write is damage, not a deletion, also where load is all there is to
   expect(await failure(backend.get(ref("a"), "native"))).toMatchObject({ code: "corrupt" });
 });
 
-test("damage that was found once is counted once, and ends when the entry can be read", async () => {
+test("repeated corruption is counted once, and cleared when the entry is readable", async () => {
   let isTorn = true;
   const driver = new MapDriver();
   const read: Driver["read"] = async () => {

@@ -1,4 +1,4 @@
-/** Sorting in steps against the engine's. */
+/** Compares the pausing sort with the built-in one. */
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
@@ -12,7 +12,7 @@ interface Item {
 
 const byKey = (a: Item, b: Item): number => a.key - b.key;
 
-test("sorts as the engine does, equal ones in their order, whether merged or not", () => {
+test("is stable and matches the built-in sort, with or without merging", () => {
   fc.assert(
     fc.property(
       fc.constantFrom(0, 1, 4_096, 4_097, 20_000),

@@ -1,4 +1,4 @@
-/** Writes that others overtake again and again, and writes that wait beside each other. */
+/** Writes that keep losing races, and concurrent writes that wait. */
 
 import { BackendError, encodeEnvelope, referenceKey } from "@engenho/sdk";
 import { ManualClock } from "@engenho/testbed";
@@ -8,13 +8,13 @@ import { body, failure, open, ref, settle } from "../support.ts";
 import { SharedSystem, SystemDriver } from "./shared-system.ts";
 import { until } from "./support.ts";
 
-/** What a write comes to that pauses whenever others have overtaken it: for half a second in all. */
+/** Awaits a write while advancing the clock through its back-off, half a second in total. */
 async function endOf<T>(write: Promise<T>, clock: ManualClock): Promise<T> {
   const [result] = await Promise.all([write, clock.move(500)]);
   return result;
 }
 
-/** Somebody who writes this resource before every request of the driver. */
+/** Makes another client write this resource before each of the driver's requests. */
 function overtaken(driver: SystemDriver, name: string): void {
   let count = 0;
   driver.at = (stage) => {
@@ -22,7 +22,7 @@ function overtaken(driver: SystemDriver, name: string): void {
   };
 }
 
-test("an apply without a condition wins in the end: it is the last", async () => {
+test("an unconditional apply eventually wins", async () => {
   const driver = new SystemDriver(new SharedSystem());
   const clock = new ManualClock();
   await using backend = await open(driver, clock);
@@ -34,7 +34,7 @@ test("an apply without a condition wins in the end: it is the last", async () =>
   expect((await backend.get(ref("a"), "native")).body).toEqual(body("a", "ours"));
 });
 
-test("so does a delete", async () => {
+test("an unconditional delete eventually wins", async () => {
   const driver = new SystemDriver(new SharedSystem());
   const clock = new ManualClock();
   await using backend = await open(driver, clock);
@@ -44,7 +44,7 @@ test("so does a delete", async () => {
   expect(driver.system.state.has(referenceKey(ref("a")))).toBe(false);
 });
 
-test("an apply that wins in the end says what it has met, and not what was there before", async () => {
+test("an apply that finally wins reports the state that it replaced, not the cached one", async () => {
   const driver = new SystemDriver(new SharedSystem());
   const clock = new ManualClock();
   await using backend = await open(driver, clock);
@@ -59,7 +59,7 @@ test("an apply that wins in the end says what it has met, and not what was there
   expect(await endOf(write, clock)).toMatchObject({ operation: "replaced" });
 });
 
-test("a delete that comes in the end to where nothing is any more has deleted nothing", async () => {
+test("a delete that finally finds nothing is not_found", async () => {
   const driver = new SystemDriver(new SharedSystem());
   const clock = new ManualClock();
   await using backend = await open(driver, clock);
@@ -78,14 +78,14 @@ test("a delete that comes in the end to where nothing is any more has deleted no
   expect(error).toMatchObject({ code: "not_found", outcome: "none" });
 });
 
-test("a write with a condition that keeps being overtaken is a conflict that may be tried again", async () => {
+test("a conditional write that keeps losing races is a retryable conflict", async () => {
   const driver = new SystemDriver(new SharedSystem());
   const clock = new ManualClock();
   await using backend = await open(driver, clock);
   let puts = 0;
   driver.put = async () => {
     puts++;
-    // There and gone again, so that the condition holds whenever one looks.
+    // Created and deleted again, so that the condition holds whenever it is checked.
     driver.system.put(ref("a"), body("a", "theirs"));
     driver.system.remove(ref("a"));
     throw new BackendError("conflict", "something is there");
@@ -96,7 +96,7 @@ test("a write with a condition that keeps being overtaken is a conflict that may
   expect(puts).toBe(8);
 });
 
-test("what becomes of other resources is no reason to judge anew", async () => {
+test("changes to other resources do not cause a retry", async () => {
   const driver = new SystemDriver(new SharedSystem());
   await using backend = await open(driver);
   let puts = 0;
@@ -113,7 +113,7 @@ test("what becomes of other resources is no reason to judge anew", async () => {
   expect(puts).toBe(1);
 });
 
-test("writes that wait for the feed keep no other from the system, and no more run there than it takes", async () => {
+test("writes that wait for the stream free their slot, and the concurrency limit holds", async () => {
   const driver = new SystemDriver(new SharedSystem());
   Object.assign(driver, { maxConcurrentWrites: 2 });
   await using backend = await open(driver);
@@ -136,7 +136,7 @@ test("writes that wait for the feed keep no other from the system, and no more r
   expect(most).toBe(2);
 });
 
-test("doubts at the same time share one load where there is no sync", async () => {
+test("concurrent indeterminate writes share one load without sync", async () => {
   const driver = new SystemDriver(new SharedSystem(), { hasSync: false });
   await using backend = await open(driver);
   const watch = await backend.watch("Job", undefined, "native");
@@ -154,7 +154,7 @@ test("doubts at the same time share one load where there is no sync", async () =
   for await (const event of watch) expect(event.type).not.toBe("reset");
 });
 
-test("a feed that always has something ready leaves others their turn", async () => {
+test("a stream that always has an event ready does not starve the event loop", async () => {
   const driver = new SystemDriver(new SharedSystem());
   let told = 0n;
   driver.changes = async () =>

@@ -1,4 +1,4 @@
-/** Damage that a feed tells of. */
+/** Corruption reported by a change stream. */
 
 import type { FeedEvent } from "@engenho/sdk";
 import { expect, test } from "vitest";
@@ -6,7 +6,7 @@ import { body, failure, open, ref } from "../support.ts";
 import { SharedSystem, SystemDriver } from "./shared-system.ts";
 import { silence, until } from "./support.ts";
 
-test("damage of an unknown reference lasts until its place is mended", async () => {
+test("corruption with an unknown reference lasts until its location is reported as mended", async () => {
   const driver = new SystemDriver(new SharedSystem(), { hasSync: false });
   let isMended = (): void => {};
   const mended = new Promise<void>((resolve) => (isMended = resolve));
@@ -30,7 +30,7 @@ test("damage of an unknown reference lasts until its place is mended", async () 
   expect((await backend.list("Job", undefined, "native")).items).toEqual([]);
 });
 
-test("a watch that must start over where damage is ends as a new one would", async () => {
+test("a watch that resets onto a corrupt entry fails as a new watch would", async () => {
   const driver = new SystemDriver(new SharedSystem());
   await using backend = await open(driver);
   await backend.apply("native", body("a", "old"));

@@ -1,4 +1,4 @@
-/** Feeds that are over: nobody waits for what nobody will tell. */
+/** After the change stream has stopped for good, no call waits for it. */
 
 import { BackendError, StoreFailedError } from "@engenho/sdk";
 import { ManualClock } from "@engenho/testbed";
@@ -8,7 +8,7 @@ import { body, closeInTime, failure, open, ref, settle } from "../support.ts";
 import { SharedSystem, SystemDriver } from "./shared-system.ts";
 import { eventsOf, until } from "./support.ts";
 
-/** A driver whose feed is held up and then fails, and one read and one write that its system has not answered yet. */
+/** A driver whose stream blocks and then fails, with one read and one write still unanswered. */
 async function halfWay(trouble: Error) {
   const driver = new SystemDriver(new SharedSystem());
   const clock = new ManualClock();
@@ -28,7 +28,7 @@ async function halfWay(trouble: Error) {
   return { backend, clock, answers, events, read, write };
 }
 
-test("what the system answers after close is not waited for", async () => {
+test("a response that arrives after close does not wait for the stream", async () => {
   const { backend, clock, ...rest } = await halfWay(new Error("no connection"));
   const { answers, events, read, write } = rest;
   await closeInTime(backend, clock);
@@ -38,7 +38,7 @@ test("what the system answers after close is not waited for", async () => {
   events.open();
 });
 
-test("what the system answers after the store has failed is not waited for", async () => {
+test("a response that arrives after the store has failed does not wait for the stream", async () => {
   const failed = new StoreFailedError("another cluster answers");
   const { backend, answers, events, read, write } = await halfWay(failed);
   events.open();
@@ -49,7 +49,7 @@ test("what the system answers after the store has failed is not waited for", asy
   await backend.close();
 });
 
-test("a sync that throws at once is trouble of those who asked, and of nobody after them", async () => {
+test("a sync that throws synchronously fails only its own callers", async () => {
   const driver = new SystemDriver(new SharedSystem());
   const sync = driver.sync as NonNullable<typeof driver.sync>;
   let isDown = true;
@@ -66,7 +66,7 @@ test("a sync that throws at once is trouble of those who asked, and of nobody af
   expect((await backend.list("Job", undefined, "native")).items).toEqual([]);
 });
 
-test("a sync that fails the store ends it for good", async () => {
+test("a StoreFailedError from sync fails the store permanently", async () => {
   const driver = new SystemDriver(new SharedSystem());
   driver.sync = async () => {
     throw new StoreFailedError("another cluster answers");
@@ -82,7 +82,7 @@ test("a sync that fails the store ends it for good", async () => {
   expect([backend.diagnostics().state, driver.signal?.aborted]).toEqual(["failed", true]);
 });
 
-test("a load that fails the store ends it for good, after a gap and for a doubt", async () => {
+test("a StoreFailedError from load fails the store, after a gap or an indeterminate write", async () => {
   for (const why of ["gap", "doubt"]) {
     const driver = new SystemDriver(new SharedSystem(), { hasSync: false });
     await using backend = await open(driver);
@@ -97,7 +97,7 @@ test("a load that fails the store ends it for good, after a gap and for a doubt"
   }
 });
 
-test("a put that fails the store ends the feed, and those that wait for it", async () => {
+test("a StoreFailedError from put stops the stream and rejects its waiters", async () => {
   const driver = new SystemDriver(new SharedSystem());
   await using backend = await open(driver);
   const events = new Gate();

@@ -1,4 +1,4 @@
-/** Drivers that tell what cannot be: it has no effect, and a message that says what it was. */
+/** Invalid data from a driver has no effect and produces a message that describes it. */
 
 import type { FeedEvent, Revision, StoreChange } from "@engenho/sdk";
 import { expect, test } from "vitest";
@@ -29,15 +29,20 @@ test.each<[string, FeedEvent[], string[], RegExp]>([
     ["a"],
     /2 after.* 3/,
   ],
-  ["no position", [changes(undefined, put("a"))], [], /must give a position, a bigint/],
-  ["a position of another type", [changes(1, put("a"))], [], /bigint, and has given a number/],
+  ["no position", [changes(undefined, put("a"))], [], /must provide a position as a bigint/],
+  ["a position of another type", [changes(1, put("a"))], [], /bigint, not a number/],
   [
     "an entry without a revision",
     [changes(1n, put("a"), put("b", ""))],
     [],
     /Job default\/b without a revision/,
   ],
-  ["a change of no type", [changes(1n, put("a"), { type: "puts" } as never)], [], /that is none/],
+  [
+    "a change of no type",
+    [changes(1n, put("a"), { type: "puts" } as never)],
+    [],
+    /malformed change/,
+  ],
   ["an event of no type", [{ type: "change" } as never], [], /neither changes nor a gap/],
 ])("%s", async (_, events, shown, message) => {
   const driver = new SystemDriver(new SharedSystem(), { hasSync: false });
@@ -65,17 +70,17 @@ test.each(["sync", "put", "remove"] as const)("%s without a bigint", async (meth
   const error = await failure(call);
   expect([error.code, error.reason]).toEqual([
     "internal",
-    expect.stringMatching(`driver.${method} must give a position, a bigint, and has given a`),
+    expect.stringMatching(`driver.${method} must provide a position as a bigint, not a`),
   ]);
 });
 
-test("what is said to be before a write, and is not", async () => {
+test("a previous position that is not lower is rejected", async () => {
   const driver = new SystemDriver(new SharedSystem());
   await using backend = await open(driver);
   driver.put = async () => ({ position: 1n, previous: 1n, revision: "s-1" as Revision });
   const { code, reason } = await failure(backend.apply("native", body("a")));
   expect([code, reason]).toEqual([
     "internal",
-    "test: apply Job default/a: driver.put has given 1 as the position before 1",
+    "test: apply Job default/a: driver.put returned previous 1, which must be lower than position 1",
   ]);
 });

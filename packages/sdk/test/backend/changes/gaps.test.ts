@@ -1,4 +1,4 @@
-/** Feeds that have lost changes: what is loaded then is what there is. */
+/** After a gap in the change stream, the store is reloaded. */
 
 import type { FeedEvent } from "@engenho/sdk";
 import { ManualClock } from "@engenho/testbed";
@@ -8,7 +8,7 @@ import { body, failure, open, ref, settle } from "../support.ts";
 import { SharedSystem, SystemDriver } from "./shared-system.ts";
 import { eventsOf, gap, until } from "./support.ts";
 
-test("a gap whose load fails is trouble like any other, and passes", async () => {
+test("a failed reload is retried like any other stream error", async () => {
   const driver = new SystemDriver(new SharedSystem());
   const changes = driver.changes.bind(driver);
   let isLost = true;
@@ -22,7 +22,7 @@ test("a gap whose load fails is trouble like any other, and passes", async () =>
   expect(driver.loads).toBeGreaterThan(2);
   expect(backend.diagnostics()).toMatchObject({
     state: "open",
-    lastError: "the system's changes: connection refused",
+    lastError: "change stream: connection refused",
   });
   driver.at = () => {};
   isLost = false;
@@ -30,7 +30,7 @@ test("a gap whose load fails is trouble like any other, and passes", async () =>
   expect(await backend.apply("native", body("a"))).toMatchObject({ operation: "created" });
 });
 
-test("a system whose count has gone back is shown as it is now", async () => {
+test("a system that was rolled back is shown in its current state", async () => {
   const driver = new SystemDriver(new SharedSystem());
   await using backend = await open(driver);
   for (const name of ["a", "b", "c"]) await backend.apply("native", body(name));
@@ -39,7 +39,7 @@ test("a system whose count has gone back is shown as it is now", async () => {
   const before = driver.system;
   const events = new Gate();
   driver.at = (stage) => (stage === "event" ? events.passed : undefined);
-  // Done in the history that is lost, and not told before that.
+  // This write succeeds in the history that is about to be lost, and its event never arrives.
   const lost = failure(backend.apply("native", body("lost")));
   await settle();
   driver.system = new SharedSystem();
@@ -54,7 +54,7 @@ test("a system whose count has gone back is shown as it is now", async () => {
   expect(items.map((item) => item.ref.name)).toEqual(["new", "z"]);
 });
 
-test("who waits for a position of a lost history is not answered by the count of another one", async () => {
+test("a waiter for a position in a lost history is not satisfied by the new history", async () => {
   const driver = new SystemDriver(new SharedSystem());
   await using backend = await open(driver);
   await backend.apply("native", body("a"));
@@ -75,7 +75,7 @@ test("who waits for a position of a lost history is not answered by the count of
   expect(items.map((item) => item.ref.name)).toEqual(["a", "b", "c", "d"]);
 });
 
-test("a write that is answered in the same moment as a load stays where readers see it", async () => {
+test("a write acknowledged at the same moment as a reload stays visible", async () => {
   for (let ticks = 0; ticks < 20; ticks++) {
     const driver = new SystemDriver(new SharedSystem(), { tellsPrevious: true, hasSync: false });
     const changes = driver.changes.bind(driver);

@@ -1,8 +1,7 @@
-/** A driver with changes, as short as one can be: the example in the documentation of `Driver.changes`. */
+/** A minimal driver with a change stream. */
 
 import { type Driver, referenceKey, type StoreChange, type StoredEntry } from "@engenho/sdk";
 
-/* example */
 const log: StoreChange[] = []; // the system: its nth change has position n
 const readers = new EventTarget();
 const append = (change: StoreChange) => {
@@ -35,6 +34,5 @@ const driver: Driver = {
     })(),
   close: async () => {},
 };
-/* end */
 
 export { append, driver, log };

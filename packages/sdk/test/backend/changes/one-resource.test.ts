@@ -1,4 +1,4 @@
-/** Drivers that can say what one resource is without asking how far the system is. */
+/** Drivers with `syncResource`, the cheaper `sync` for one resource. */
 
 import type { StoreBackend } from "@engenho/sdk";
 import { ManualClock } from "@engenho/testbed";
@@ -7,7 +7,9 @@ import { Gate } from "../map-driver.ts";
 import { body, failure, open, ref, settle } from "../support.ts";
 import { SharedSystem, SystemDriver } from "./shared-system.ts";
 
-/** A system with `a`, `b` and `c` in it, which others wrote, and a driver that has told nothing of what comes now. */
+/**
+ * A system in which other clients wrote `a`, `b` and `c`, and a driver whose stream is now blocked.
+ */
 async function behind(): Promise<{
   readonly driver: SystemDriver;
   readonly backend: StoreBackend;
@@ -23,7 +25,7 @@ async function behind(): Promise<{
   return { driver, backend, feed, clock };
 }
 
-test("get asks for its resource alone, and waits for no other change", async () => {
+test("get syncs only its own resource and does not wait for other changes", async () => {
   const { driver, backend, feed } = await behind();
   await using store = backend;
   driver.system.put(ref("b"), body("b", "2"));
@@ -37,12 +39,12 @@ test("get asks for its resource alone, and waits for no other change", async () 
   expect(driver.questions).toEqual(["a", "b"]);
 });
 
-test("what others have removed is not found, though readers of everything see it still", async () => {
+test("a resource that another client removed is not found, even while lists still show it", async () => {
   const { driver, backend, feed, clock } = await behind();
   await using store = backend;
   driver.system.remove(ref("a"));
   expect(await failure(store.get(ref("a"), "native"))).toMatchObject({ code: "not_found" });
-  // The driver finds it gone; it is asked about after a pause.
+  // The driver reports a conflict, and the SDK checks again after a pause.
   const [deletion] = await Promise.all([failure(store.delete(ref("a"))), clock.move(10)]);
   expect(deletion).toMatchObject({ code: "not_found" });
   const same = store.apply("native", body("a"));
@@ -53,7 +55,7 @@ test("what others have removed is not found, though readers of everything see it
   expect(await same).toMatchObject({ operation: "created", revision: "s-5" });
 });
 
-test("a write is refused, or called unchanged, by its resource alone", async () => {
+test("a rejected or unchanged write syncs only its own resource", async () => {
   const { driver, backend } = await behind();
   await using store = backend;
   expect(await store.apply("native", body("a"))).toMatchObject({ operation: "unchanged" });
@@ -63,7 +65,7 @@ test("a write is refused, or called unchanged, by its resource alone", async () 
   expect(driver.questions).toEqual(["a", "b", "d"]);
 });
 
-test("verbs about many resources ask for everything", async () => {
+test("operations on many resources call sync", async () => {
   const { driver, backend } = await behind();
   await using store = backend;
   await store.list("Job", undefined, "native");
@@ -72,7 +74,7 @@ test("verbs about many resources ask for everything", async () => {
   expect(driver.questions).toEqual(["everything", "everything", "everything"]);
 });
 
-test("those who ask about one resource while it is asked about share the next question", async () => {
+test("callers that arrive during a syncResource share the next call", async () => {
   const { driver, backend } = await behind();
   await using store = backend;
   const answer = new Gate();
@@ -87,7 +89,7 @@ test("those who ask about one resource while it is asked about share the next qu
   expect(driver.questions).toEqual(["a", "b", "a"]);
 });
 
-test("those who ask about more resources than may be written at once ask for everything, once", async () => {
+test("beyond the concurrency limit, callers share one sync", async () => {
   const driver = new SystemDriver(new SharedSystem(), { hasSyncResource: true });
   for (const name of "abcd") driver.system.put(ref(name), body(name));
   await using store = await open(Object.assign(driver, { maxConcurrentWrites: 2 }));
@@ -95,7 +97,7 @@ test("those who ask about more resources than may be written at once ask for eve
   expect(driver.questions).toEqual(["a", "b", "everything"]);
 });
 
-test("what is damaged is corrupt until it is known to be gone", async () => {
+test("a corrupt resource stays corrupt until the stream reports its removal", async () => {
   const { driver, backend, feed } = await behind();
   await using store = backend;
   feed.open();
@@ -105,17 +107,17 @@ test("what is damaged is corrupt until it is known to be gone", async () => {
   expect(await failure(store.get(ref("a"), "native"))).toMatchObject({ code: "not_found" });
 });
 
-test("a position that is none is the driver's fault", async () => {
+test("an invalid position is reported as a driver error", async () => {
   const { driver, backend } = await behind();
   await using store = backend;
   driver.syncResource = async () => 1 as never;
   const error = await failure(store.get(ref("a"), "native"));
   expect(error).toMatchObject({ code: "internal", outcome: "none" });
-  expect(error.reason).toContain("driver.syncResource must give a position");
+  expect(error.reason).toContain("driver.syncResource must provide a position");
 });
 
-test("without sync there is no use for it", async () => {
+test("syncResource without sync is rejected", async () => {
   const driver = new SystemDriver(new SharedSystem(), { hasSync: false });
   driver.syncResource = async () => undefined;
-  await expect(open(driver)).rejects.toThrow("driver.syncResource needs driver.sync");
+  await expect(open(driver)).rejects.toThrow("driver.syncResource requires driver.sync");
 });

@@ -1,4 +1,4 @@
-/** Which trouble is waited for, and how long. */
+/** When stream errors become an outage, and when the outage ends. */
 
 import { createBackend, type FeedEvent, type StoreBackend } from "@engenho/sdk";
 import { ManualClock } from "@engenho/testbed";
@@ -21,7 +21,7 @@ async function failing(ms: number): Promise<never> {
   throw new Error("connection reset");
 }
 
-/** A backend whose feeds these are, one after the other, and whether its watch has ended. */
+/** A backend whose driver returns these streams in turn, and whether its watch has ended. */
 async function following(feed: (nth: number, signal: AbortSignal) => AsyncIterable<FeedEvent>) {
   const driver = new SystemDriver(new SharedSystem());
   const feeds = { count: 0 };
@@ -57,13 +57,13 @@ async function close(backend: StoreBackend): Promise<void> {
 test.each([
   { how: "at once", livesMs: 0 },
   { how: "after a second", livesMs: 1_000 },
-])("connections that all fail $how are trouble that stays", async ({ livesMs }) => {
+])("connections that all fail $how cause an outage", async ({ livesMs }) => {
   const { backend, state } = await following(() => nothingUntil(failing(livesMs)));
   await pass(feedTimeoutMs / 2);
   expect(state.ended).toBeUndefined();
   await pass(feedTimeoutMs);
   expect(state.ended).toMatchObject({ code: "unavailable", retryable: true });
-  // A connection that will fail as they all did is no recovery.
+  // A connection that opens but will fail again does not end the outage.
   for (let i = 0; i < 20; i++) {
     await pass(333);
     expect(await failure(backend.list("Job", undefined, "native"))).toMatchObject({
@@ -74,7 +74,7 @@ test.each([
   await close(backend);
 });
 
-test("connections that end in peace are none, and the next is made at once", async () => {
+test("connections that end cleanly are not an outage, and reconnect at once", async () => {
   const { backend, feeds, state } = await following(() => nothingUntil(wait(500)));
   await pass(10 * feedTimeoutMs);
   expect(state.ended).toBeUndefined();
@@ -83,14 +83,14 @@ test("connections that end in peace are none, and the next is made at once", asy
   await close(backend);
 });
 
-test("losses are not added up: each is measured until there is a connection that holds", async () => {
+test("separate disconnects do not add up if a stable connection comes between them", async () => {
   const { backend, state } = await following(() => nothingUntil(failing(0.6 * feedTimeoutMs)));
   await pass(10 * feedTimeoutMs);
   expect(state.ended).toBeUndefined();
   await close(backend);
 });
 
-test("one that holds after a loss is enough, though it tells nothing", async () => {
+test("a stable connection ends the outage even if it is idle", async () => {
   const { backend, state } = await following((nth, signal) =>
     nth > 0 ? silence(signal) : nothingUntil(failing(0)),
   );
@@ -100,7 +100,7 @@ test("one that holds after a loss is enough, though it tells nothing", async () 
   await close(backend);
 });
 
-test("attempts come after ever longer pauses while none holds", async () => {
+test("reconnects back off while no connection is stable", async () => {
   const { backend, feeds } = await following(() => nothingUntil(failing(0)));
   await pass(60_000);
   expect(feeds.count).toBeGreaterThan(30);

@@ -1,4 +1,7 @@
-/** Random programs of several handles and a writer behind their backs, with trouble in between, against the history. */
+/**
+ * Random programs with several handles, an external writer and injected faults, checked against the
+ * system's history.
+ */
 
 import { type Clock, createBackend, type StoreBackend, type WatchEvent } from "@engenho/sdk";
 import fc, { type Scheduler } from "fast-check";
@@ -31,7 +34,8 @@ const program = fc.record({
   hasSync: fc.boolean(),
   hasSyncResource: fc.boolean(),
   tellsPrevious: fc.boolean(),
-  /** Whether the second handle is closed in the midst of it. */
+  pagesLoads: fc.boolean(),
+  /** Whether the second handle is closed partway through. */
   closes: fc.boolean(),
 });
 type Program = typeof program extends fc.Arbitrary<infer P> ? P : never;
@@ -51,7 +55,7 @@ test(
   isThorough ? 300_000 : 30_000,
 );
 
-/** A pause ends when it is its turn; what is a matter of timeout never does. */
+/** Pauses end when the scheduler picks them, and timeouts never expire. */
 function clockOf(scheduler: Scheduler): Clock {
   return {
     now: () => 0,
@@ -65,7 +69,9 @@ function clockOf(scheduler: Scheduler): Clock {
 
 async function run(given: Program, scheduler: Scheduler): Promise<void> {
   const system = new SharedSystem();
-  const newDriver = (): SystemDriver => new SystemDriver(system, given);
+  const newDriver = (): SystemDriver =>
+    // Without sync, a gap during the catch-up makes the SDK publish the next load unchecked.
+    new SystemDriver(system, { ...given, pagesLoads: given.pagesLoads && given.hasSync });
   const drivers = [newDriver(), newDriver()] as const;
   const opened = (driver: SystemDriver): Promise<StoreBackend> =>
     createBackend(driver, { name: "test", clock: clockOf(scheduler), feedTimeoutMs: 1e6 });
@@ -102,7 +108,9 @@ async function run(given: Program, scheduler: Scheduler): Promise<void> {
   for (const backend of backends) await backend.close();
 }
 
-/** With calls under way. What the driver held for its feed is freed before it is closed itself. */
+/**
+ * Closes with calls in flight. The driver's stream must be released before the driver is closed.
+ */
 async function closeInBetween(
   backend: StoreBackend,
   driver: SystemDriver,
@@ -113,7 +121,7 @@ async function closeInBetween(
   expect([driver.isClosed, driver.isFreed]).toEqual([true, true]);
 }
 
-/** Each client knows what it was told itself. */
+/** Each client tracks the revisions that it has seen. */
 async function runClient(
   backend: StoreBackend,
   system: SharedSystem,
@@ -154,7 +162,7 @@ async function runOutside(
   }
 }
 
-/** Every step of a driver takes a turn, and some fail. */
+/** Every driver step waits for the scheduler, and some fail. */
 function haveTrouble(driver: SystemDriver, { trouble }: Program, scheduler: Scheduler): void {
   driver.at = async (stage) => {
     await scheduler.schedule(Promise.resolve(), stage);
@@ -163,7 +171,10 @@ function haveTrouble(driver: SystemDriver, { trouble }: Program, scheduler: Sche
   driver.isSlow = () => trouble.next().value < 3;
 }
 
-/** What the answers leave unexplained. A client whose reads are its own writes sees those at least. */
+/**
+ * Returns the results that the history cannot explain. A read-your-writes client must see at least
+ * its own writes.
+ */
 function faultsOf(
   lines: readonly Told[],
   system: SharedSystem,
@@ -180,7 +191,7 @@ function faultsOf(
   });
 }
 
-/** Resolves once a handle has come to where the system is, and shows what it has. */
+/** Resolves when a handle has caught up with the system. */
 async function settled(
   backend: StoreBackend,
   system: SharedSystem,

@@ -1,4 +1,4 @@
-/** Callers who retry without a pause: they must not keep the system from coming back. */
+/** Callers that retry in a tight loop must not prevent recovery. */
 
 import { BackendError, createBackend, type StoreBackend } from "@engenho/sdk";
 import { ManualClock } from "@engenho/testbed";
@@ -8,7 +8,7 @@ import { body, closeInTime, failure, open, ref } from "../support.ts";
 import { SharedSystem, SystemDriver } from "./shared-system.ts";
 import { broken, eventsOf } from "./support.ts";
 
-/** A backend whose system is out of reach until `mend` is called, and the next attempt to follow it has come. */
+/** A backend in an outage, which lasts until `mend` is called and the stream reconnects. */
 async function outOfReach(): Promise<{
   readonly backend: StoreBackend;
   readonly mend: () => void;
@@ -31,7 +31,7 @@ async function outOfReach(): Promise<{
   return { backend, mend };
 }
 
-/** What a call rejects with, and whether the event loop has turned by then. */
+/** Returns a call's error, and whether the event loop turned before it rejected. */
 async function failureAfterTurn(call: () => Promise<unknown>): Promise<BackendError> {
   let hasTurned = false;
   setImmediate(() => (hasTurned = true));
@@ -48,7 +48,7 @@ test.each<[string, (backend: StoreBackend) => Promise<unknown>]>([
   ["watch", (backend) => backend.watch("Job", undefined, "native")],
   ["snapshot", (backend) => backend.snapshot()],
   ["restore", (backend) => backend.restore(Uint8Array.of(0x80))],
-])("%s is refused after a turn of the event loop while the system is away", async (_, call) => {
+])("%s rejects after a turn of the event loop during an outage", async (_, call) => {
   const { backend } = await outOfReach();
   expect(await failureAfterTurn(() => call(backend))).toMatchObject({
     retryable: true,
@@ -56,14 +56,14 @@ test.each<[string, (backend: StoreBackend) => Promise<unknown>]>([
   });
 });
 
-test("a loop without a pause lets timers go on, and ends when the system is back", async () => {
+test("a tight retry loop lets timers run, and ends when the system recovers", async () => {
   const { backend, mend } = await outOfReach();
   let ticks = 0;
   const timer = setInterval(() => {
     if (++ticks === 3) mend();
   }, 1);
   try {
-    // Without turns it would never end by itself.
+    // If the SDK did not yield, this loop would never end.
     for (let tries = 1; tries < 20_000; tries++) {
       try {
         await backend.apply("native", body("b"));
@@ -79,21 +79,21 @@ test("a loop without a pause lets timers go on, and ends when the system is back
   expect((await backend.get(ref("b"), "native")).ref).toEqual(ref("b"));
 });
 
-test("so does one that opens the store", async () => {
+test("a tight loop of opens lets timers run", async () => {
   const driver = new MapDriver();
   driver.load = () => Promise.reject(new BackendError("unavailable", "not yet"));
   const opening = (): Promise<unknown> => createBackend(driver, { name: "test" });
   expect(await failureAfterTurn(opening)).toMatchObject({ verb: "open", retryable: true });
 });
 
-test("callers at the same time are refused at the same time", async () => {
+test("concurrent callers are rejected in the same turn", async () => {
   const { backend } = await outOfReach();
   const calls = [backend.get(ref("a"), "native"), backend.apply("native", body("a"))];
-  // Otherwise the second one would be unhandled for a moment, which ends a process.
+  // Otherwise the second rejection would be briefly unhandled, which kills the process.
   for (const call of calls) expect(await failure(call)).toMatchObject({ code: "unavailable" });
 });
 
-test("a close that has failed says that it fails again", async () => {
+test("a failed close is not retryable", async () => {
   const driver = new MapDriver();
   driver.close = () => Promise.reject(new BackendError("unavailable", "not now"));
   const backend = await createBackend(driver, { name: "test" });

@@ -1,4 +1,7 @@
-/** A system with many writers, whose whole history a test can look into, and a driver for it that can be held up. */
+/**
+ * A shared system whose full history tests can inspect, and a driver for it that tests can block or
+ * fail.
+ */
 
 import {
   BackendError,
@@ -30,9 +33,9 @@ export type State = ReadonlyMap<string, StoredEntry>;
 export class SharedSystem {
   readonly log: Commit[] = [];
   readonly #states: State[] = [new Map()];
-  /** A clock: whoever looks at it moves it on. */
+  /** A logical clock, which advances each time it is read. */
   now = 0;
-  /** Changes up to here cannot be had any more. */
+  /** Changes up to this position have been trimmed from the history. */
   compacted = 0;
   readonly #listeners = new Set<() => void>();
 
@@ -87,9 +90,10 @@ export class SharedSystem {
   }
 }
 
-/** Where a test can hold up or fail a driver. */
+/** The points at which a test can block or fail a driver. */
 export type Stage =
   | "load"
+  | "page"
   | "request"
   | "response"
   | "connect"
@@ -99,7 +103,7 @@ export type Stage =
   | "sync request"
   | "sync response";
 
-/** A write that was given up on and has landed after all. */
+/** A write that timed out and took effect later. */
 export interface LateWrite {
   readonly ref: ResourceRef;
   readonly expected: Expected;
@@ -109,7 +113,7 @@ export interface LateWrite {
 
 /** One handle of a shared system. */
 export class SystemDriver implements Driver {
-  /** Another one: the system was restored from a backup, and its count with it. */
+  /** Replace it to simulate a restore from backup, which also rewinds the positions. */
   system: SharedSystem;
   at: (stage: Stage) => Promise<void> | void = () => {};
   readonly damaged: DamagedEntry[] = [];
@@ -117,23 +121,25 @@ export class SystemDriver implements Driver {
   readonly late: LateWrite[] = [];
   /** What writes of unknown outcome expected. */
   readonly doubted = new Set<Expected>();
-  /** Resolve when writes that were given up on have landed, or never will. */
+  /** Each resolves when a timed-out write has taken effect or definitely failed. */
   readonly underway: Promise<void>[] = [];
-  /** Whether the next write is given up on and lands later, or never. */
+  /** Whether the next write times out and takes effect later, if at all. */
   isSlow: () => boolean = () => false;
   gaps = 0;
   loads = 0;
   isClosed = false;
-  /** Whether the last feed has ended. */
+  /** Whether the latest stream has been released. */
   isFreed = true;
-  /** Of the last feed. */
+  /** The signal of the latest stream. */
   signal: AbortSignal | undefined;
   sync?: (signal: AbortSignal) => Promise<Position>;
   syncResource?: (ref: ResourceRef, signal: AbortSignal) => Promise<Position | undefined>;
-  /** What was asked by the two: names, and "everything". */
+  /** The calls so far: a name for `syncResource`, and "everything" for `sync`. */
   readonly questions: string[] = [];
-  /** Whether it says what is right before a write. */
+  /** Whether writes return `previous`. */
   readonly #tellsPrevious: boolean;
+  /** Whether `load` takes its position first and then reads the entries one at a time. */
+  readonly #pagesLoads: boolean;
 
   constructor(
     system: SharedSystem,
@@ -141,14 +147,17 @@ export class SystemDriver implements Driver {
       hasSync = true,
       hasSyncResource = false,
       tellsPrevious = false,
+      pagesLoads = false,
     }: {
       readonly hasSync?: boolean;
       readonly hasSyncResource?: boolean;
       readonly tellsPrevious?: boolean;
+      readonly pagesLoads?: boolean;
     } = {},
   ) {
     this.system = system;
     this.#tellsPrevious = tellsPrevious;
+    this.#pagesLoads = pagesLoads;
     if (hasSync) this.sync = () => this.#sync();
     if (hasSync && hasSyncResource) this.syncResource = (ref) => this.#syncResource(ref);
   }
@@ -157,7 +166,21 @@ export class SystemDriver implements Driver {
     this.loads++;
     await this.at("load");
     const position = BigInt(this.system.head);
-    return { entries: [...this.system.state.values()], damaged: this.damaged, position };
+    const { damaged } = this;
+    if (this.#pagesLoads) return { entries: this.#pages(), damaged, position };
+    return { entries: [...this.system.state.values()], damaged, position, consistent: true };
+  }
+
+  /** Yields the entries in key order, each as it is at the time when it is read. */
+  async *#pages(): AsyncGenerator<StoredEntry> {
+    for (let last = ""; ;) {
+      const { state } = this.system;
+      const key = [...state.keys()].sort().find((each) => each > last);
+      if (key === undefined) return;
+      last = key;
+      yield state.get(key) as StoredEntry;
+      await this.at("page");
+    }
   }
 
   put({ ref, envelope }: StoredEntry, expected: Expected): Promise<Written> {
@@ -217,11 +240,11 @@ export class SystemDriver implements Driver {
       attempt();
       this.late.push({ ...write, landedAt: this.system.now++ });
     } catch {
-      // Then it never lands.
+      // The late write is dropped.
     }
   }
 
-  /** Takes a step to free what it holds, as a connection does. */
+  /** Takes an extra step to release the stream, as a real connection does. */
   async *#follow(from: number, signal: AbortSignal): AsyncGenerator<FeedEvent> {
     this.isFreed = false;
     try {
@@ -264,7 +287,7 @@ export class SystemDriver implements Driver {
     return { type: "changes", position: BigInt(position), changes };
   }
 
-  /** The position of its last change, which is all that some systems know of a resource. */
+  /** Returns the position of the resource's last change, which is all that some systems know. */
   async #syncResource(ref: ResourceRef): Promise<Position | undefined> {
     this.questions.push(ref.name);
     await this.at("sync request");

@@ -1,4 +1,4 @@
-/** Systems that say nothing: what nobody answers is not waited for longer than a timeout lasts. */
+/** Unresponsive systems: every wait ends at a timeout. */
 
 import { queryObjects } from "node:v8";
 import { BackendError, createBackend, type StoreBackend } from "@engenho/sdk";
@@ -22,14 +22,14 @@ const pass = (ms: number): Promise<void> => clock.move(ms);
 const wait = (ms: number): Promise<void> =>
   new Promise((resolve) => void clock.setTimeout(resolve, ms));
 
-/** With a driver that does not notice it. */
+/** The driver ignores its signal. */
 async function close(backend: StoreBackend): Promise<void> {
   const closed = backend.close();
   await pass(20_000);
   await closed;
 }
 
-test("a sync that is never answered is a timeout of those who asked, and of nobody after them", async () => {
+test("a sync that never returns times out for its own callers only", async () => {
   const driver = new SystemDriver(new SharedSystem());
   await using backend = await open(driver);
   let hung: AbortSignal | undefined;
@@ -41,7 +41,7 @@ test("a sync that is never answered is a timeout of those who asked, and of nobo
   };
   const first = failure(backend.list("Job", undefined, "native"));
   await pass(1);
-  // It would share the next one, and be told no sooner than after twice the time.
+  // Otherwise it would share the next call and wait for twice the timeout.
   const second = failure(backend.list("Job", undefined, "native"));
   await pass(feedTimeoutMs);
   for (const asked of [first, second])
@@ -50,7 +50,7 @@ test("a sync that is never answered is a timeout of those who asked, and of nobo
   expect(hung?.aborted).toBe(true);
 });
 
-test("who waits for what became of another write waits once, and not for itself again", async () => {
+test("writes queued behind an indeterminate write share one timeout", async () => {
   const driver = new SystemDriver(new SharedSystem());
   const backend = await open(driver);
   const sync = driver.sync as NonNullable<typeof driver.sync>;
@@ -74,7 +74,7 @@ test("who waits for what became of another write waits once, and not for itself 
   await close(backend);
 });
 
-test("what became of no write is kept no longer than somebody waits for it", async () => {
+test("a failed look-up is remembered only while writes are queued", async () => {
   const driver = new SystemDriver(new SharedSystem());
   const backend = await open(driver);
   const sync = driver.sync as NonNullable<typeof driver.sync>;
@@ -93,7 +93,7 @@ test("what became of no write is kept no longer than somebody waits for it", asy
   await close(backend);
 });
 
-test("close does not wait for a sync, and asks for none any more", async () => {
+test("close does not wait for a sync and starts no new one", async () => {
   const driver = new SystemDriver(new SharedSystem());
   const backend = await open(driver);
   let asked = 0;
@@ -110,14 +110,14 @@ test("close does not wait for a sync, and asks for none any more", async () => {
   expect(asked).toBe(1);
 });
 
-test("a connection that tells nothing while somebody waits is given up, and another one made", async () => {
+test("a connection that stalls while a caller waits is replaced", async () => {
   const driver = new SystemDriver(new SharedSystem());
   const changes = driver.changes.bind(driver);
   let dead: AbortSignal | undefined;
   driver.changes = async (_, signal) => {
     dead = signal;
     driver.changes = changes;
-    // Half open: it does not even notice that it is aborted.
+    // A half-open connection, which does not even react to its signal.
     return nothingUntil(new Promise(() => {}));
   };
   const backend = await open(driver);
@@ -135,7 +135,7 @@ test("a connection that tells nothing while somebody waits is given up, and anot
   await close(backend);
 });
 
-test("a position that the feed never comes to is not waited for", async () => {
+test("waiting for a position that the stream never reaches times out", async () => {
   const driver = new SystemDriver(new SharedSystem());
   const sync = driver.sync as NonNullable<typeof driver.sync>;
   driver.sync = async (signal) => (await sync(signal)) + 5n;
@@ -143,10 +143,10 @@ test("a position that the feed never comes to is not waited for", async () => {
   const read = failure(backend.list("Job", undefined, "native"));
   await pass(feedTimeoutMs);
   expect(await read).toMatchObject({ code: "unavailable", outcome: "none", retryable: true });
-  expect((await read).reason).toMatch(/nothing after position 0 .*somebody waits/);
+  expect((await read).reason).toMatch(/no event after position 0 /);
 });
 
-test("a feed that moves is waited for", async () => {
+test("a slow stream does not time out while it advances", async () => {
   const driver = new SystemDriver(new SharedSystem());
   await using backend = await open(driver);
   driver.at = (stage) => (stage === "event" ? wait(9_000) : undefined);
@@ -156,7 +156,7 @@ test("a feed that moves is waited for", async () => {
   expect((await read).body).toEqual(body("z"));
 });
 
-test("an idle feed that nobody waits for may be silent for ever", async () => {
+test("an idle stream without waiters never times out", async () => {
   const driver = new SystemDriver(new SharedSystem());
   await using backend = await open(driver);
   const first = driver.signal;
@@ -165,7 +165,7 @@ test("an idle feed that nobody waits for may be silent for ever", async () => {
   expect(backend.diagnostics().lastError).toBeNull();
 });
 
-test("a load that hangs after a gap is given up and begun anew", async () => {
+test("a reload that hangs is abandoned and restarted", async () => {
   const driver = new SystemDriver(new SharedSystem());
   const backend = await open(driver);
   const signals: (AbortSignal | undefined)[] = [];
@@ -186,7 +186,7 @@ test("a load that hangs after a gap is given up and begun anew", async () => {
   await close(backend);
 });
 
-test("a load that outlasts timeout has twice the time, and after one that ended ten times its own", async () => {
+test("the reload timeout doubles after each timeout, and is ten times the last successful load", async () => {
   const driver = new SystemDriver(new SharedSystem());
   const backend = await open(driver);
   const load = driver.load.bind(driver);
@@ -220,7 +220,7 @@ test("a load that outlasts timeout has twice the time, and after one that ended 
   await close(backend);
 });
 
-test("a connection that is never made is given up and tried again", async () => {
+test("a connection attempt that hangs is abandoned and retried", async () => {
   const driver = new SystemDriver(new SharedSystem());
   const backend = await open(driver);
   const changes = driver.changes.bind(driver);
@@ -244,7 +244,7 @@ test("a connection that is never made is given up and tried again", async () => 
   await close(backend);
 });
 
-test("without limit, everything is waited for", async () => {
+test("with an infinite timeout, nothing times out", async () => {
   const driver = new SystemDriver(new SharedSystem());
   const backend = await createBackend(driver, { name: "test", clock, feedTimeoutMs: Infinity });
   const gate = new Gate();
@@ -256,7 +256,7 @@ test("without limit, everything is waited for", async () => {
   await backend.close();
 });
 
-test("who gives up is forgotten", async () => {
+test("an aborted waiter is removed", async () => {
   const waiters = new PositionWaiters(0n);
   const controller = new AbortController();
   const waits = [1n, 2n].map((position) => waiters.wait(position, controller.signal));
@@ -269,7 +269,7 @@ test("who gives up is forgotten", async () => {
   expect(waiters.size).toBe(0);
 });
 
-test("a silent feed is asked to end at close, and waited for", async () => {
+test("close aborts an idle stream and waits for it to end", async () => {
   const driver = new SystemDriver(new SharedSystem());
   const log: string[] = [];
   driver.changes = async (_, signal) =>

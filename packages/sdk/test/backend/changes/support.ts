@@ -1,10 +1,10 @@
-/** What the tests of feeds share: open handles, steps that fail, and what a feed may tell. */
+/** Shared helpers for the change stream tests. */
 
 import type { FeedEvent, StoreBackend, WatchEvent } from "@engenho/sdk";
 import { settle } from "../support.ts";
 import type { Stage, SystemDriver } from "./shared-system.ts";
 
-/** Fails at this stage until it is told to stop. */
+/** Makes the driver fail at this stage until the returned function is called. */
 export function broken(
   driver: SystemDriver,
   where: Stage,
@@ -16,7 +16,7 @@ export function broken(
   return () => void (driver.at = () => {});
 }
 
-/** Opens a watch; each call is its next event. */
+/** Opens a watch and returns a function that reads its next event. */
 export async function eventsOf(
   backend: StoreBackend,
 ): Promise<() => Promise<WatchEvent | undefined>> {
@@ -25,12 +25,12 @@ export async function eventsOf(
   return async () => (await events.next()).value;
 }
 
-/** For what takes no time, but many steps. */
+/** Waits for a condition that needs many turns but no clock time. */
 export async function until(holds: () => boolean): Promise<void> {
   while (!holds()) await settle();
 }
 
-/** One gap, from a feed that takes a turn to free what it holds. */
+/** A stream that yields one gap and takes a turn to clean up. */
 export async function* gap(
   reason = "compacted",
   details: { readonly isOtherHistory?: boolean } = {},
@@ -44,18 +44,18 @@ export async function* gap(
 
 const nothing: readonly FeedEvent[] = [];
 
-/** Tells nothing until this is done, or fails with it. */
+/** A stream that yields nothing, and ends or fails with this promise. */
 export async function* nothingUntil(done: Promise<unknown>): AsyncGenerator<FeedEvent> {
   await done;
   yield* nothing;
 }
 
-/** Ends when the signal is aborted, and tells nothing. */
+/** A stream that yields nothing and ends when the signal is aborted. */
 export function silence(signal: AbortSignal): AsyncGenerator<FeedEvent> {
   return nothingUntil(new Promise((resolve) => signal.addEventListener("abort", resolve)));
 }
 
-/** Tells these, and then nothing. */
+/** A stream that yields these events and then stays idle. */
 export async function* telling(
   events: readonly FeedEvent[],
   signal: AbortSignal,

@@ -1,13 +1,16 @@
-/** What the clients of a shared system are told, and whether the system's own history explains it. */
+/**
+ * Records the results that clients of a shared system get, and checks them against the system's
+ * history.
+ */
 
 import { BackendError, referenceKey, type StoreBackend, type WatchEvent } from "@engenho/sdk";
 import { body, ref } from "../support.ts";
 import type { LateWrite, SharedSystem, State } from "./shared-system.ts";
 
-/** One call, with what came back and the positions that the system had meanwhile. */
+/** One call, its result, and the range of system positions during it. */
 export interface Told {
   readonly call: Call;
-  /** What a rejection's code or a verb's result comes to, in one word. */
+  /** The result or the error code, as one word. */
   readonly answer: string;
   readonly outcome?: string | undefined;
   readonly revision?: string | undefined;
@@ -29,17 +32,17 @@ export interface Call {
 const show = (envelope: Uint8Array = new Uint8Array()): string =>
   Buffer.from(envelope).toString("base64");
 
-/** What an answer is judged by. */
+/** The context for checking a result. */
 export interface Judged {
   /** The first position that may explain it. */
   readonly seen: number;
-  /** Whether writes must be called what they were. */
+  /** Whether a write's reported operation must be exact. */
   readonly isExact: boolean;
   /** What writes of unknown outcome expected. */
   readonly doubted: ReadonlySet<string | undefined>;
 }
 
-/** Calls, and writes down what came of it. */
+/** Makes a call and records its result. */
 export async function perform(
   backend: StoreBackend,
   system: SharedSystem,
@@ -76,8 +79,9 @@ async function answerOf(
 }
 
 /**
- * Why no moment of the call explains its answer; undefined if one does. Calls of a store whose reads are its own writes
- * may be explained by any moment since what they had seen before, and their writes may be called something else.
+ * Returns a problem unless some moment during the call explains its result. With read-your-writes,
+ * any moment since the client's previous observation may explain it, and a write's reported
+ * operation may be inexact.
  */
 export function unexplained(
   told: Told,
@@ -126,8 +130,9 @@ function holds({ ifRevision }: Call, present: string | undefined): boolean {
 }
 
 /**
- * Why a write that was given up on landed too late: a later one had been acknowledged. What it expected keeps it away,
- * but for absence, which comes back.
+ * Returns a problem if a timed-out write took effect after a later one was acknowledged. Its
+ * expected revision should prevent that. An expected absence cannot, because a resource can become
+ * absent again.
  */
 export function lateFault(
   { ref: late, expected, givenUpAt, landedAt }: LateWrite,
@@ -148,7 +153,10 @@ export function lateFault(
   return `a write given up at ${givenUpAt} landed at ${landedAt}, after ${JSON.stringify(overtaken)}`;
 }
 
-/** A write that was done is one transaction of the system, which found what the answer (if exact) says it found. */
+/**
+ * A successful write must match one transaction of the system, including the previous state that
+ * its result implies.
+ */
 function writeFault(
   { call, answer, revision, from, to }: Told,
   system: SharedSystem,
@@ -170,7 +178,7 @@ function writeFault(
     if (!isExact) return undefined;
     if (answer === "deleted") return before === undefined ? "nothing was there" : undefined;
     if ((before === undefined) !== (answer === "created")) return `it was not ${answer}`;
-    // Bytes that are there are put again where that keeps an earlier write away.
+    // The same bytes may be written again in order to fence an earlier write.
     const isSame = before !== undefined && show(before.envelope) === show(wanted);
     return isSame && !doubted.has(before.revision) ? "it was unchanged" : undefined;
   };
@@ -185,8 +193,8 @@ function inOrder(state: State): readonly string[] {
 }
 
 /**
- * Why a watch is no account of the system's history: between two resets it shows one state and then every change after
- * it, in order. A complete one ends with the present state.
+ * Returns a problem unless, between resets, the watch shows one real state followed by every later
+ * change in order. A complete watch must end at the current state.
  */
 export function watchFault(
   events: readonly WatchEvent[],

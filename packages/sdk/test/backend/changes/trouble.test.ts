@@ -1,4 +1,4 @@
-/** Feeds that break, stay broken, or have lost changes. */
+/** Change streams that disconnect, stay down or lose changes. */
 
 import { BackendError, StoreFailedError } from "@engenho/sdk";
 import { ManualClock } from "@engenho/testbed";
@@ -8,7 +8,7 @@ import { body, failure, open, ref } from "../support.ts";
 import { SharedSystem, SystemDriver } from "./shared-system.ts";
 import { broken, eventsOf, until } from "./support.ts";
 
-test("trouble that passes is not seen: events go on where they were", async () => {
+test("a brief disconnect is invisible: events continue where they stopped", async () => {
   const driver = new SystemDriver(new SharedSystem());
   const clock = new ManualClock();
   await using backend = await open(driver, clock);
@@ -20,7 +20,7 @@ test("trouble that passes is not seen: events go on where they were", async () =
   await clock.move(1_000);
   expect(backend.diagnostics()).toMatchObject({
     state: "open",
-    lastError: "the system's changes: no connection",
+    lastError: "change stream: no connection",
     feed: { following: false, position: "0" },
   });
   mend();
@@ -29,7 +29,7 @@ test("trouble that passes is not seen: events go on where they were", async () =
   expect(backend.diagnostics()).toMatchObject({ feed: { following: true, position: "2" } });
 });
 
-test("a feed that ends by itself is followed anew", async () => {
+test("a stream that ends is reopened", async () => {
   const driver = new SystemDriver(new SharedSystem());
   let feeds = 0;
   const changes = driver.changes.bind(driver);
@@ -41,7 +41,7 @@ test("a feed that ends by itself is followed anew", async () => {
   expect(await backend.apply("native", body("a"))).toMatchObject({ operation: "created" });
 });
 
-test("a gap is read anew: one reset, even if nothing is different", async () => {
+test("a gap causes a reload and one reset, even if nothing has changed", async () => {
   const driver = new SystemDriver(new SharedSystem());
   await using backend = await open(driver);
   await backend.apply("native", body("a", "1"));
@@ -66,7 +66,7 @@ test("a gap is read anew: one reset, even if nothing is different", async () => 
   expect(again.map((event) => event?.type)).toEqual(["reset", "added", "bookmark"]);
 });
 
-test("a cursor from before a gap is a reset, one from before trouble that passed is not", async () => {
+test("a cursor resumes across a disconnect, but not across a gap", async () => {
   const driver = new SystemDriver(new SharedSystem());
   const clock = new ManualClock();
   await using backend = await open(driver, clock);
@@ -91,7 +91,7 @@ test("a cursor from before a gap is a reset, one from before trouble that passed
   expect(await resume()).toBe("reset");
 });
 
-test("trouble that stays rejects watches and makes verbs unavailable, until it has passed", async () => {
+test("an outage fails watches and makes operations unavailable until it ends", async () => {
   const driver = new SystemDriver(new SharedSystem());
   const clock = new ManualClock();
   await using backend = await open(driver, clock);
@@ -125,7 +125,7 @@ test("trouble that stays rejects watches and makes verbs unavailable, until it h
   expect(value).toMatchObject({ type: "added", resource: { ref: ref("a") } });
 });
 
-test("trouble that a retry does not mend is not waited for", async () => {
+test("a non-retryable stream error starts an outage at once", async () => {
   const driver = new SystemDriver(new SharedSystem());
   await using backend = await open(driver);
   const next = await eventsOf(backend);
@@ -136,7 +136,7 @@ test("trouble that a retry does not mend is not waited for", async () => {
   expect(await failure(next())).toMatchObject({ code: "unavailable", cause: denied });
 });
 
-test("a feed that fails the store ends it for good", async () => {
+test("a StoreFailedError from the stream fails the store permanently", async () => {
   const driver = new SystemDriver(new SharedSystem());
   await using backend = await open(driver);
   const next = await eventsOf(backend);
@@ -151,7 +151,7 @@ test("a feed that fails the store ends it for good", async () => {
   });
 });
 
-test("a driver that cannot follow does not open, and is closed", async () => {
+test("if the stream cannot start, opening fails and the driver is closed", async () => {
   const driver = new SystemDriver(new SharedSystem());
   broken(driver, "connect");
   expect(await failure(open(driver))).toMatchObject({ code: "internal", verb: "open" });
@@ -172,7 +172,7 @@ test.each(["position", "revision"])(
   },
 );
 
-test("what another one has damaged is corrupt, until somebody mends it", async () => {
+test("an entry that another client corrupts is corrupt until it is repaired", async () => {
   const driver = new SystemDriver(new SharedSystem());
   await using backend = await open(driver);
   await backend.apply("native", body("a", "1"));

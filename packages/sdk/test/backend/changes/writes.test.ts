@@ -1,4 +1,4 @@
-/** Writes beside other writers: what their callers are told, and when. */
+/** Writes that race with other clients: their results and their timing. */
 
 import { BackendError, encodeSnapshot, type Revision, type StoreBackend } from "@engenho/sdk";
 import { ManualClock } from "@engenho/testbed";
@@ -10,7 +10,7 @@ import { SharedSystem, SystemDriver } from "./shared-system.ts";
 const text = async (backend: StoreBackend): Promise<string> =>
   new TextDecoder().decode((await backend.get(ref("a"), "native")).body.slice(-1));
 
-test("a driver with changes claims external writes; without sync, its reads are its own writes", async () => {
+test("a driver with changes declares external writes, and read-your-writes without sync", async () => {
   const system = new SharedSystem();
   await using linearizable = await open(new SystemDriver(system));
   expect(linearizable.capabilities).toMatchObject({ externalWrites: true, reads: "linearizable" });
@@ -18,7 +18,7 @@ test("a driver with changes claims external writes; without sync, its reads are 
   expect(own.capabilities).toMatchObject({ externalWrites: true, reads: "read-your-writes" });
 });
 
-test("a write resolves when the feed has told it, with the system's revision", async () => {
+test("a write resolves when the stream delivers it, with the system's revision", async () => {
   const driver = new SystemDriver(new SharedSystem());
   await using backend = await open(driver);
   const gate = new Gate();
@@ -33,7 +33,7 @@ test("a write resolves when the feed has told it, with the system's revision", a
   expect(backend.resourceCount()).toBe(1);
 });
 
-test("a write with nothing before it that readers do not see is shown at once, and told once", async () => {
+test("a write that directly follows the visible position is shown at once, with one event", async () => {
   const driver = new SystemDriver(new SharedSystem(), { tellsPrevious: true });
   await using backend = await open(driver);
   await using watch = await backend.watch("Job", undefined, "native");
@@ -61,7 +61,7 @@ test("a write with nothing before it that readers do not see is shown at once, a
   ]);
 });
 
-test("a change from before a write is told before it, and never over it", async () => {
+test("an earlier change is delivered before a write and never overwrites it", async () => {
   const driver = new SystemDriver(new SharedSystem());
   await using backend = await open(driver);
   await using watch = await backend.watch("Job", undefined, "native");
@@ -80,7 +80,7 @@ test("a change from before a write is told before it, and never over it", async 
   expect(told.map(({ value }) => value?.type)).toEqual(["added", "deleted", "added"]);
 });
 
-test("a write that another one has overtaken is judged again by what is there", async () => {
+test("a write that loses a race is planned again against the new state", async () => {
   const driver = new SystemDriver(new SharedSystem());
   const clock = new ManualClock();
   await using backend = await open(driver, clock);
@@ -109,7 +109,7 @@ test("a condition that holds in the cache and not in the system is a conflict", 
   expect(driver.expectations).toHaveLength(2);
 });
 
-test("nothing is refused, and nothing called unchanged, by a cache that is behind", async () => {
+test("a stale cache never causes a rejection or an unchanged result", async () => {
   const driver = new SystemDriver(new SharedSystem());
   await using backend = await open(driver);
   const { revision } = await backend.apply("native", body("a", "1"));
@@ -126,7 +126,7 @@ test("nothing is refused, and nothing called unchanged, by a cache that is behin
   expect(await failure(other)).toMatchObject({ code: "conflict" });
 });
 
-test("a conflict that is none of the cache's is the caller's", async () => {
+test("a conflict that a stale cache does not explain is returned to the caller", async () => {
   const driver = new SystemDriver(new SharedSystem());
   await using backend = await open(driver);
   driver.at = (stage) => {
@@ -157,7 +157,7 @@ test("reads are linearizable: they wait for what was acknowledged to others", as
   expect(snapshot).toEqual(await other.snapshot());
 });
 
-test("reads at the same time ask the system once", async () => {
+test("concurrent reads share one sync", async () => {
   const driver = new SystemDriver(new SharedSystem());
   await using backend = await open(driver);
   let calls = 0;
@@ -166,7 +166,7 @@ test("reads at the same time ask the system once", async () => {
   expect(calls).toBeLessThanOrEqual(2);
 });
 
-test("a reader whose signal is aborted waits no longer", async () => {
+test("an aborted read stops waiting", async () => {
   const driver = new SystemDriver(new SharedSystem());
   await using backend = await open(driver);
   const gate = new Gate();
@@ -179,7 +179,7 @@ test("a reader whose signal is aborted waits no longer", async () => {
   gate.open();
 });
 
-test("a write of unknown outcome is found out before the next one", async () => {
+test("an indeterminate write is resolved before the next write", async () => {
   const driver = new SystemDriver(new SharedSystem());
   await using backend = await open(driver);
   driver.at = (stage) => {
@@ -192,7 +192,7 @@ test("a write of unknown outcome is found out before the next one", async () => 
   expect(await backend.apply("native", body("a", "1"))).toMatchObject({ operation: "unchanged" });
 });
 
-test("a write that may land yet is kept from it: the bytes that are there are put once more", async () => {
+test("a write that may still arrive is fenced by writing the same bytes again", async () => {
   const driver = new SystemDriver(new SharedSystem());
   await using backend = await open(driver);
   const { revision } = await backend.apply("native", body("a", "1"));
@@ -212,7 +212,7 @@ test("a write that may land yet is kept from it: the bytes that are there are pu
   expect(await backend.apply("native", body("a", "1"))).toMatchObject({ operation: "unchanged" });
 });
 
-test("without sync, it is found out by how far a load has come", async () => {
+test("without sync, an indeterminate write is resolved from a load's position", async () => {
   const driver = new SystemDriver(new SharedSystem(), { hasSync: false });
   await using backend = await open(driver);
   const gate = new Gate();
@@ -228,7 +228,7 @@ test("without sync, it is found out by how far a load has come", async () => {
   expect(driver.loads).toBe(2);
 });
 
-test("a driver that does not say where its write stands is told so", async () => {
+test("a put without a position is reported as a driver error", async () => {
   const driver = new SystemDriver(new SharedSystem());
   const put = driver.put.bind(driver);
   driver.put = async (...args) => void (await put(...args)) as never;
@@ -236,11 +236,11 @@ test("a driver that does not say where its write stands is told so", async () =>
   expect(await failure(backend.apply("native", body("a")))).toMatchObject({
     code: "internal",
     outcome: "unknown",
-    reason: expect.stringContaining("driver.put must give a position"),
+    reason: expect.stringContaining("driver.put must provide a position"),
   });
 });
 
-test("a restore beside another writer: one reset, and what the feed told meanwhile is in it", async () => {
+test("a restore with a concurrent writer causes one reset that includes the other changes", async () => {
   const driver = new SystemDriver(new SharedSystem());
   await using backend = await open(driver);
   await backend.apply("native", body("old"));
@@ -262,7 +262,7 @@ test("a restore beside another writer: one reset, and what the feed told meanwhi
   expect([...driver.system.state.values()].map((entry) => entry.ref.name)).toEqual(["a"]);
 });
 
-test("close ends the feed, and those that wait for it", async () => {
+test("close stops the stream and rejects its waiters", async () => {
   const driver = new SystemDriver(new SharedSystem());
   const clock = new ManualClock();
   const backend = await open(driver, clock);

@@ -1,4 +1,4 @@
-/** Translations: made once for many readers, remembered within bounds, and yielding in long lists. */
+/** Translations are cached within a size limit, and long lists yield. */
 
 import { BackendError, createInMemoryBackend, type FormatAdapter, k8sYaml } from "@engenho/sdk";
 import { ManualClock } from "@engenho/testbed";
@@ -12,7 +12,7 @@ function manifest(name: string, note: string): Uint8Array {
   return new TextEncoder().encode(text);
 }
 
-/** YAML that counts the translations from it. */
+/** A YAML adapter that counts its translations. */
 class CountingYaml implements FormatAdapter {
   readonly name = "counting-yaml";
   readonly format = "yaml";
@@ -24,7 +24,7 @@ class CountingYaml implements FormatAdapter {
   }
 }
 
-test("every reader of one resource in one format shares a translation, and has a body of its own", async () => {
+test("readers share one translation, and each gets its own copy", async () => {
   const yaml = new CountingYaml();
   await using backend = await createInMemoryBackend({ adapters: [yaml] });
   const watches = await Promise.all(
@@ -48,7 +48,7 @@ test("every reader of one resource in one format shares a translation, and has a
   expect(yaml.translated).toBe(1);
 });
 
-test("a change is translated anew", async () => {
+test("a changed resource is translated again", async () => {
   const yaml = new CountingYaml();
   await using backend = await createInMemoryBackend({ adapters: [yaml] });
   for (const note of ["one", "two"]) {
@@ -59,7 +59,7 @@ test("a change is translated anew", async () => {
   expect(yaml.translated).toBe(2);
 });
 
-test("what cannot be translated is tried once, and read as it is each time", async () => {
+test("a failed translation is attempted once, and the stored format is returned each time", async () => {
   const yaml = new CountingYaml();
   await using backend = await createInMemoryBackend({ adapters: [yaml] });
   await backend.apply("yaml", manifest("a", ".nan"));
@@ -74,7 +74,7 @@ test("what cannot be translated is tried once, and read as it is each time", asy
   expect(yaml.translated).toBe(1);
 });
 
-test("what was not asked for in 16 MiB of translations is forgotten, and what is larger never kept", () => {
+test("unused translations are evicted after 16 MiB, and oversized ones are never cached", () => {
   const translations = new Translations();
   const entries = Array.from({ length: 40 }, (): Entry => ({}) as Entry);
   let made = 0;
@@ -90,7 +90,7 @@ test("what was not asked for in 16 MiB of translations is forgotten, and what is
   for (let i = 0; i < 8; i++) get(i, mebibyte);
   expect(made).toBe(8);
   for (let i = 8; i < 32; i++) {
-    get(0, mebibyte); // Asked for again and again: it stays.
+    get(0, mebibyte); // Used repeatedly, so it stays cached.
     get(i, mebibyte);
   }
   expect(made).toBe(32);
@@ -100,8 +100,8 @@ test("what was not asked for in 16 MiB of translations is forgotten, and what is
   expect(made).toBe(35);
 });
 
-test("a long list lets others have a turn, shows one point in time, and can be aborted", async () => {
-  // By which each translation takes longer than a slice.
+test("a long list yields, shows one instant and can be aborted", async () => {
+  // On this clock, each translation takes longer than a slice.
   let now = 0;
   const clock = Object.assign(new ManualClock(), { now: () => (now += 20) });
   await using backend = await createInMemoryBackend({ clock });

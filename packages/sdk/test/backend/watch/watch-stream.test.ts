@@ -1,16 +1,16 @@
-/** One watch on its own, whose source a test holds up. */
+/** A WatchStream in isolation, with a source that the test can block. */
 
 import type { Cursor } from "@engenho/sdk";
 import { ManualClock } from "@engenho/testbed";
 import { expect, test } from "vitest";
-import { Turns } from "../../../src/backend/async/turns.ts";
+import { TimeSlices } from "../../../src/backend/async/time-slices.ts";
 import { type WatchSource, WatchStream } from "../../../src/backend/watch/watch-stream.ts";
 import { settle } from "../support.ts";
 
 test("close ends a call of next that waits for a replay when the store has failed", async () => {
   const source: WatchSource = {
     view: () => new Promise(() => {}),
-    turns: Turns.of(new ManualClock()),
+    slices: TimeSlices.of(new ManualClock()),
     cursor: "1" as Cursor,
     replayCursor: "1" as Cursor,
     render: () => expect.unreachable(),

@@ -1,4 +1,4 @@
-/** What a restore copies: bytes of the store's own, in parts that do not grow with what they copy. */
+/** A restore copies the snapshot into buffers of bounded size. */
 
 import { createBackend, createInMemoryBackend, encodeEnvelope, encodeSnapshot } from "@engenho/sdk";
 import fc from "fast-check";
@@ -13,14 +13,14 @@ const entriesOf = (sizes: readonly number[]) =>
     return { ref, envelope: encodeEnvelope({ ref, payload: new Uint8Array(size).fill(i) }) };
   });
 
-test("a restore has the bytes of its call, in buffers of bounded size", async () => {
+test("a restore uses the bytes as of the call, in buffers of bounded size", async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.array(fc.nat(70_000), { maxLength: 30, size: "max" }),
       fc.nat(100),
       async (sizes, offset) => {
         const snapshot = encodeSnapshot(entriesOf(sizes));
-        // A view that begins somewhere in its buffer, as a snapshot may.
+        // A snapshot may be a view with a non-zero offset.
         const given = Buffer.concat([new Uint8Array(offset), snapshot]).subarray(offset);
         expect(
           splitSnapshot(given)?.every((part) => part().bytes.buffer.byteLength < 140_000),
@@ -36,20 +36,20 @@ test("a restore has the bytes of its call, in buffers of bounded size", async ()
   );
 });
 
-test("with `copy: false` the bytes are read later, and are the caller's again once it has resolved", async () => {
+test("with copy: false, the bytes are read later and not used after the restore resolves", async () => {
   const [early, late] = [entriesOf([70_000, 70_000]), entriesOf([70_000, 70_000])];
   late[1]?.envelope.fill(9, 1_000, 2_000);
   const given = encodeSnapshot(early);
   await using backend = await createInMemoryBackend();
   const restoring = backend.restore(given, { copy: false });
-  // What a caller has promised not to do shows when the bytes are read.
+  // Break the promise not to modify the bytes, to observe when they are read.
   given.set(encodeSnapshot(late));
   await restoring;
   given.fill(7);
   expect(Buffer.compare(await backend.snapshot(), encodeSnapshot(late))).toBe(0);
 });
 
-test("with `copy: false` nothing is stored of bytes that change after an abort", async () => {
+test("with copy: false, bytes that change after an abort are not stored", async () => {
   await using backend = await createInMemoryBackend();
   const given = encodeSnapshot(entriesOf([70_000, 70_000]));
   const controller = new AbortController();
@@ -61,7 +61,7 @@ test("with `copy: false` nothing is stored of bytes that change after an abort",
   expect(backend.resourceCount()).toBe(0);
 });
 
-test("damage far into a snapshot is named by its offset in the whole", async () => {
+test("corruption deep in a snapshot is reported with its offset in the whole snapshot", async () => {
   const snapshot = Buffer.from(encodeSnapshot(entriesOf([70_000, 70_000, 70_000])));
   const at = snapshot.indexOf("job-2");
   snapshot[at] = 0xff;
@@ -73,7 +73,7 @@ test.each([
   ["in order", ["a", "a"]],
   ["out of order", ["b", "a", "b"]],
   ["by its default namespace", ["a", "a/default"]],
-])("a reference that is there twice is refused: %s", async (_, names) => {
+])("a duplicate reference is rejected: %s", async (_, names) => {
   const kinds = [{ kind: "Job", scope: "namespaced", defaultNamespace: "default" }] as const;
   const options = { name: "test", capabilities: { kinds } };
   await using backend = await createBackend(new MapDriver(), options);
@@ -84,6 +84,6 @@ test.each([
   });
   const error = await failure(backend.restore(encodeSnapshot(entries)));
   expect(error).toMatchObject({ code: "corrupt" });
-  expect(error.message).toContain("there twice");
+  expect(error.message).toContain("duplicate entry");
   expect(backend.resourceCount()).toBe(0);
 });

@@ -1,4 +1,4 @@
-/** The driver refuses what its system would not take, before anything is written. */
+/** `Driver.check` rejects entries before anything is written. */
 
 import { BackendError, encodeSnapshot, StoreFailedError, type StoredEntry } from "@engenho/sdk";
 import { ManualClock } from "@engenho/testbed";
@@ -27,7 +27,7 @@ describe("an apply", () => {
     expect(backend.resourceCount()).toBe(0);
   });
 
-  test("is checked, then written; what is there already is neither", async () => {
+  test("is checked and then written, unless it is unchanged", async () => {
     const driver = new StrictDriver();
     await using backend = await open(driver);
     await backend.apply("native", body("a"));
@@ -47,7 +47,7 @@ describe("an apply", () => {
       () => new StoreFailedError("gone"),
       { code: "unavailable", retryable: false },
     ],
-  ])("that cannot be checked has written nothing, and says so: %s", async (_, error, expected) => {
+  ])("whose check fails has outcome none: %s", async (_, error, expected) => {
     const driver = new StrictDriver();
     await using backend = await open(driver);
     driver.before = () => {
@@ -89,7 +89,7 @@ describe("an apply", () => {
     expect((await backend.get(ref("a"), "native")).body).toEqual(body("a", "2"));
   });
 
-  test("that others overtake is checked once", async () => {
+  test("that loses a race is checked only once", async () => {
     const system = new SharedSystem();
     const checked: string[] = [];
     const driver = Object.assign(new SystemDriver(system), {
@@ -111,7 +111,7 @@ describe("an apply", () => {
 describe("a restore", () => {
   const names = Array.from({ length: 30 }, (_, i) => `n${String(i).padStart(2, "0")}`);
 
-  test("is refused whole, naming up to ten of what the driver refuses", async () => {
+  test("is rejected as a whole, listing up to ten invalid entries", async () => {
     const driver = new StrictDriver();
     await using backend = await open(driver);
     await backend.apply("native", body("old"));
@@ -134,7 +134,7 @@ describe("a restore", () => {
   test.each([
     [64, 8],
     [2, 2],
-  ])("has a few checked at once, and what stays as it is not at all (%i)", async (limit, few) => {
+  ])("checks entries in small batches and skips unchanged ones (%i)", async (limit, few) => {
     const driver = Object.assign(new StrictDriver(), { maxConcurrentWrites: limit });
     await using backend = await open(driver);
     await backend.restore(snapshotOf(names.slice(0, 5)));
@@ -153,7 +153,7 @@ describe("a restore", () => {
     expect(most).toBe(few);
   });
 
-  test("whose system is out of reach says that, and asks no further", async () => {
+  test("stops checking when the system is unavailable", async () => {
     const driver = new StrictDriver();
     await using backend = await open(driver);
     driver.before = () => {

@@ -1,4 +1,4 @@
-/** What is stored already is made durable before a caller is told that nothing has changed. */
+/** `Driver.confirm` makes a stored entry durable before an apply is reported as unchanged. */
 
 import { BackendError, createBackend, type StoredEntry, StoreFailedError } from "@engenho/sdk";
 import { expect, test } from "vitest";
@@ -6,7 +6,7 @@ import { SharedSystem, SystemDriver } from "../changes/shared-system.ts";
 import { Gate, MapDriver } from "../map-driver.ts";
 import { body, failure, open, ref, settle } from "../support.ts";
 
-/** Keeps what it was asked to confirm; `confirming` may wait or throw. */
+/** Records the entries that it confirms. `confirming` may wait or throw. */
 class ConfirmingDriver extends MapDriver {
   readonly confirmed: StoredEntry[] = [];
   confirming: () => Promise<void> | void = () => {};
@@ -17,7 +17,7 @@ class ConfirmingDriver extends MapDriver {
   }
 }
 
-test("an apply that changes nothing is answered once the driver has confirmed what is there", async () => {
+test("an unchanged apply resolves after the driver has confirmed the entry", async () => {
   const driver = new ConfirmingDriver();
   const gate = new Gate();
   driver.confirming = () => gate.passed;
@@ -49,7 +49,7 @@ test("an apply whose condition does not hold confirms nothing", async () => {
   expect(driver.confirmed).toEqual([]);
 });
 
-test("what keeps it from being confirmed is the apply's error, and nothing has changed", async () => {
+test("an error from confirm fails the apply with outcome none", async () => {
   const driver = new ConfirmingDriver();
   await using backend = await open(driver);
   await backend.apply("native", body("a"));
@@ -69,7 +69,7 @@ test("what keeps it from being confirmed is the apply's error, and nothing has c
   expect(await backend.apply("native", body("a"))).toMatchObject({ operation: "unchanged" });
 });
 
-test("a store that fails over it has failed for good", async () => {
+test("a StoreFailedError from confirm fails the store permanently", async () => {
   const driver = new ConfirmingDriver();
   await using backend = await open(driver);
   await backend.apply("native", body("a"));
@@ -80,7 +80,7 @@ test("a store that fails over it has failed for good", async () => {
   expect(await failure(backend.get(ref("a"), "native"))).toMatchObject({ code: "unavailable" });
 });
 
-test("an abort meanwhile leaves nothing behind, and says so", async () => {
+test("an abort during confirm has outcome none", async () => {
   const driver = new ConfirmingDriver();
   const gate = new Gate();
   driver.confirming = () => gate.passed;
@@ -94,7 +94,7 @@ test("an abort meanwhile leaves nothing behind, and says so", async () => {
   gate.open();
 });
 
-test("where others write, what is confirmed is what is there once the cache has caught up", async () => {
+test("with other writers, the entry is confirmed after the cache has caught up", async () => {
   const system = new SharedSystem();
   const confirmed: StoredEntry[] = [];
   const driver = Object.assign(new SystemDriver(system), {

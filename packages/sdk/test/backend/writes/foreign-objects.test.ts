@@ -1,4 +1,4 @@
-/** Objects of others that lie where a resource of the store would. */
+/** Foreign objects: those that have a resource's name but do not belong to the store. */
 
 import { BackendError, encodeSnapshot, ForeignObjectError } from "@engenho/sdk";
 import { ManualClock } from "@engenho/testbed";
@@ -7,7 +7,7 @@ import { SharedSystem, SystemDriver } from "../changes/shared-system.ts";
 import { body, failure, open, ref } from "../support.ts";
 import { StrictDriver } from "./strict-system.ts";
 
-test("an apply over somebody else's object is a conflict that no retry mends", async () => {
+test("an apply over a foreign object is a non-retryable conflict", async () => {
   const driver = new StrictDriver();
   driver.addForeign(ref("a"));
   await using backend = await open(driver);
@@ -30,7 +30,7 @@ test("a driver that adopts takes it over", async () => {
   expect((await backend.get(ref("a"), "native")).body).toEqual(body("a"));
 });
 
-test("a restore writes all others, and names it", async () => {
+test("a restore writes all other resources and reports the foreign one", async () => {
   const driver = new StrictDriver();
   driver.addForeign(ref("b"));
   await using backend = await open(driver);
@@ -42,21 +42,16 @@ test("a restore writes all others, and names it", async () => {
 });
 
 test.each([
-  [
-    "somebody else's object is a conflict at once",
-    () => new ForeignObjectError("not ours"),
-    1,
-    false,
-  ],
+  ["a foreign object is a conflict at once", () => new ForeignObjectError("not ours"), 1, false],
   ["a lost race is run again", () => new BackendError("conflict", "it has changed"), 8, true],
-])("where others write all the time, %s", async (_, error, puts, retryable) => {
+])("under constant contention, %s", async (_, error, puts, retryable) => {
   const driver = new SystemDriver(new SharedSystem());
   const clock = new ManualClock();
   await using backend = await open(driver, clock);
   let count = 0;
   driver.put = async () => {
     count++;
-    // There and gone again: what core judged by is no longer sure.
+    // Created and deleted again, so the SDK cannot trust the state that it planned against.
     driver.system.put(ref("a"), body("a", "theirs"));
     driver.system.remove(ref("a"));
     throw error();

@@ -1,4 +1,4 @@
-/** What a write of unknown outcome may still replace. */
+/** Which revisions an indeterminate write can still replace. */
 
 import { expect, test } from "vitest";
 import { InFlightWrites } from "../../../src/backend/writes/in-flight-writes.ts";
@@ -18,20 +18,20 @@ test("a write that expected a revision may land over that one", () => {
   expect(late.mayReplace(other, old)).toBe(false);
 });
 
-test("one that expected nothing may land over anything", () => {
+test("an unconditional write may land over any revision", () => {
   const late = new InFlightWrites();
   late.add(ref, undefined);
   expect(late.mayReplace(ref, old)).toBe(true);
   expect(late.mayReplace(ref, young)).toBe(true);
 });
 
-test("one that expected absence lands over nothing that is there", () => {
+test("a create-only write cannot replace an existing revision", () => {
   const late = new InFlightWrites();
   late.add(ref, "absent");
   expect(late.mayReplace(ref, old)).toBe(false);
 });
 
-test("a write that is done takes all of them away", () => {
+test("a completed write clears all earlier ones", () => {
   const late = new InFlightWrites();
   for (const expected of [old, undefined]) late.add(ref, expected);
   late.forget(ref);

@@ -1,4 +1,4 @@
-/** Deletes that take their time: what the caller, readers, watches and later writes are told until they have ended. */
+/** Slow deletes: what the caller, reads, watches and later writes see until they finish. */
 
 import { BackendError, encodeSnapshot, type ResourceRef, type StoreBackend } from "@engenho/sdk";
 import { ManualClock } from "@engenho/testbed";
@@ -16,7 +16,7 @@ function snapshotOf(...names: readonly string[]): Uint8Array {
   return encodeSnapshot(names.map((name) => ({ ref: ref(name), envelope: body(name) })));
 }
 
-/** What every write of a resource that is being deleted comes to. */
+/** The error for any write to a resource that is being deleted. */
 async function expectRefusals(backend: StoreBackend, name: string): Promise<void> {
   expect(await failure(backend.apply("native", body(name, "2")))).toMatchObject(refused);
   expect(await failure(backend.apply("native", body(name)))).toMatchObject(refused);
@@ -24,7 +24,7 @@ async function expectRefusals(backend: StoreBackend, name: string): Promise<void
 }
 
 describe("without changes", () => {
-  /** A store with these, of which `a` is held. */
+  /** A store with these resources, in which deleting `a` blocks. */
   async function opened(options: { readonly hasRead?: boolean }, ...names: readonly string[]) {
     const driver = new StrictDriver(options);
     driver.held.add("a");
@@ -35,7 +35,7 @@ describe("without changes", () => {
     return { driver, backend, pass: (ms: number) => clock.move(ms) };
   }
 
-  test("the resource is there until core has asked and it is gone, and watches hear of it", async () => {
+  test("the resource stays visible until a poll finds it gone, and then watches see the delete", async () => {
     const { driver, backend, pass } = await opened({}, "a");
     const next = await eventsOf(backend);
     for (let i = 0; i < 2; i++) await next();
@@ -53,7 +53,7 @@ describe("without changes", () => {
     await backend.close();
   });
 
-  test("core asks after growing pauses, and not after close", async () => {
+  test("polls with growing intervals, and stops at close", async () => {
     const { driver, backend, pass } = await opened({}, "a");
     await failure(backend.delete(ref("a")));
     const asked = async (ms: number): Promise<number> => {
@@ -79,7 +79,7 @@ describe("without changes", () => {
     await backend.close();
   });
 
-  test("a system that cannot be asked for a while changes nothing", async () => {
+  test("failed polls change nothing", async () => {
     const { driver, backend, pass } = await opened({}, "a");
     await failure(backend.delete(ref("a")));
     driver.before = () => {
@@ -111,7 +111,7 @@ describe("without changes", () => {
     await backend.close();
   });
 
-  test("a restore that removes it does all else and says that it is under way", async () => {
+  test("a restore that removes it completes the rest and reports it as pending", async () => {
     const { driver, backend } = await opened({}, "a", "b");
     for (let i = 0; i < 2; i++) {
       const error = await failure(backend.restore(snapshotOf("c")));
@@ -126,7 +126,7 @@ describe("without changes", () => {
     await backend.close();
   });
 
-  test("a restore that has it does all else and names it, also where its bytes are the same", async () => {
+  test("a restore that contains it completes the rest and reports it, even if its bytes are unchanged", async () => {
     const { driver, backend } = await opened({}, "a", "b");
     await failure(backend.delete(ref("a")));
     const error = await failure(backend.restore(snapshotOf("a", "c")));
@@ -140,30 +140,33 @@ describe("without changes", () => {
 });
 
 describe("with changes", () => {
-  /** A system that ends no delete by itself. */
+  /** A system in which deletes never finish on their own. */
   class SlowDriver extends SystemDriver {
     override async remove(_: ResourceRef): Promise<never> {
       throw new BackendError("timeout", "a finalizer holds it", { outcome: "pending" });
     }
   }
 
-  test.each([true, false])("the stream tells that it has ended (sync: %s)", async (hasSync) => {
-    const driver = new SlowDriver(new SharedSystem(), { hasSync });
-    await using backend = await open(driver);
-    await backend.apply("native", body("a"));
-    const next = await eventsOf(backend);
-    for (let i = 0; i < 2; i++) await next();
-    expect(await failure(backend.delete(ref("a")))).toMatchObject(pending);
-    await expectRefusals(backend, "a");
-    expect((await backend.get(ref("a"), "native")).body).toEqual(body("a"));
-    const { loads } = driver;
-    driver.system.remove(ref("a"));
-    expect(await next()).toMatchObject({ type: "deleted", resource: { ref: ref("a") } });
-    expect(await backend.apply("native", body("a"))).toMatchObject({ operation: "created" });
-    expect(driver.loads).toBe(loads);
-  });
+  test.each([true, false])(
+    "the stream reports that the delete has finished (sync: %s)",
+    async (hasSync) => {
+      const driver = new SlowDriver(new SharedSystem(), { hasSync });
+      await using backend = await open(driver);
+      await backend.apply("native", body("a"));
+      const next = await eventsOf(backend);
+      for (let i = 0; i < 2; i++) await next();
+      expect(await failure(backend.delete(ref("a")))).toMatchObject(pending);
+      await expectRefusals(backend, "a");
+      expect((await backend.get(ref("a"), "native")).body).toEqual(body("a"));
+      const { loads } = driver;
+      driver.system.remove(ref("a"));
+      expect(await next()).toMatchObject({ type: "deleted", resource: { ref: ref("a") } });
+      expect(await backend.apply("native", body("a"))).toMatchObject({ operation: "created" });
+      expect(driver.loads).toBe(loads);
+    },
+  );
 
-  test("a system that says that it is gone is believed before the stream tells", async () => {
+  test("syncResource can report that it is gone before the stream does", async () => {
     const driver = new SlowDriver(new SharedSystem(), { hasSyncResource: true });
     await using backend = await open(driver);
     await backend.apply("native", body("a"));
@@ -190,7 +193,7 @@ describe("with changes", () => {
     expect(await backend.apply("native", body("a", "2"))).toMatchObject({ operation: "replaced" });
   });
 
-  test("what others have made anew can be written", async () => {
+  test("a resource that another client recreated can be written", async () => {
     const driver = new SlowDriver(new SharedSystem());
     await using backend = await open(driver);
     await backend.apply("native", body("a"));
@@ -201,7 +204,7 @@ describe("with changes", () => {
     expect(await backend.apply("native", body("a", "2"))).toMatchObject({ operation: "replaced" });
   });
 
-  test("what was made anew while changes were lost can be written", async () => {
+  test("a resource that was recreated during a gap can be written", async () => {
     const driver = new SlowDriver(new SharedSystem());
     const clock = new ManualClock();
     await using backend = await open(driver, clock);

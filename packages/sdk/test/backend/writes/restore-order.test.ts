@@ -1,4 +1,4 @@
-/** Restores entry by entry: in the driver's order, and on behind entries that fail. */
+/** Entry-by-entry restores follow the driver's order and continue after a failed entry. */
 
 import { BackendError, encodeEnvelope, encodeSnapshot, type ResourceRef } from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
@@ -19,11 +19,11 @@ const shop: readonly ResourceRef[] = [
   { kind: "Namespace", name: "shop" },
 ];
 
-describe("a driver that says an order", () => {
-  test("gets what others need first, and has it removed last", async () => {
+describe("a driver with restoreOrder", () => {
+  test("has dependencies written first and removed last", async () => {
     const driver = new StrictDriver();
     await using backend = await open(driver);
-    // All that runs beside the first of a rank has begun before it goes on.
+    // All writes of this rank have started before the first one continues.
     driver.before = () => settle();
     await backend.restore(snapshotOf(shop));
     const changes = (): string[] => driver.steps().filter((step) => /^(put|remove)/.test(step));
@@ -32,7 +32,7 @@ describe("a driver that says an order", () => {
     expect(changes()).toEqual(["remove a", "remove b", "remove shop"]);
   });
 
-  test("that is none has nothing written", async () => {
+  test("that returns an invalid rank has nothing written", async () => {
     const driver = Object.assign(new MapDriver(), { restoreOrder: () => Number.NaN });
     await using backend = await open(driver);
     const error = await failure(backend.restore(snapshotOf(shop)));
@@ -63,7 +63,7 @@ describe("a restore with entries that fail", () => {
     const error = await failure(backend.restore(snapshot));
     expect(error).toMatchObject({ code: "conflict", outcome: "unknown", retryable: true });
     expect(error.reason).toBe(
-      "test: restore: not everything was written, and nothing removed: " +
+      "test: restore: some resources could not be written, so none were removed: " +
         "Job default/n01: it is busy; Job default/n03: it is busy",
     );
     expect(stored(driver)).toEqual([
@@ -77,7 +77,7 @@ describe("a restore with entries that fail", () => {
     expect(await backend.snapshot()).toEqual(snapshot);
   });
 
-  test("says by its code what a retry does not mend, and names ten", async () => {
+  test("reports the code of a non-retryable error, and lists ten entries", async () => {
     const driver = new MapDriver();
     await using backend = await open(driver);
     const busy = new BackendError("conflict", "it is busy", { retryable: true });

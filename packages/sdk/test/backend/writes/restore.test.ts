@@ -1,4 +1,4 @@
-/** Restores through a driver that fails, and over what earlier failures have left in doubt. */
+/** Restores through a failing driver, and after indeterminate writes. */
 
 import { BackendError, StoreFailedError, type Driver, encodeSnapshot } from "@engenho/sdk";
 import { ManualClock } from "@engenho/testbed";
@@ -11,7 +11,7 @@ describe("a restore without replaceAll", () => {
     [..."abc"].map((name) => ({ ref: ref(name), envelope: body(name) })),
   );
 
-  test("that fails halfway leaves the cache true, resets watches, and converges when repeated", async () => {
+  test("that fails halfway leaves the cache accurate, resets watches, and converges when repeated", async () => {
     const driver = Object.assign(new MapDriver(), { maxConcurrentWrites: 1 });
     await using backend = await open(driver);
     await backend.apply("native", body("old"));
@@ -41,7 +41,7 @@ describe("a restore without replaceAll", () => {
   });
 });
 
-describe("a restore over doubts", () => {
+describe("a restore after indeterminate writes", () => {
   const lose =
     (name: string): MapDriver["after"] =>
     (step) => {
@@ -54,7 +54,7 @@ describe("a restore over doubts", () => {
       names.map(([name, payload]) => ({ ref: ref(name), envelope: body(name, payload) })),
     );
 
-  test("puts again what the cache has and the system may not", async () => {
+  test("rewrites an entry that is cached but may be missing from the system", async () => {
     const driver = new MapDriver();
     await using backend = await open(driver);
     const load = driver.load.bind(driver);
@@ -69,7 +69,7 @@ describe("a restore over doubts", () => {
     expect([...driver.stored.values()].map(({ envelope }) => envelope)).toEqual([body("a", "old")]);
   });
 
-  test("removes what the cache does not have and the system may", async () => {
+  test("removes an entry that is not cached but may be in the system", async () => {
     const driver = new MapDriver();
     await using backend = await open(driver);
     driver.after = lose("b");
@@ -81,7 +81,7 @@ describe("a restore over doubts", () => {
     expect(driver.stored.size).toBe(0);
   });
 
-  test("that fails is looked into at once: reads and watches learn what landed", async () => {
+  test("that fails is resolved at once, so reads and watches see what was written", async () => {
     const driver = new MapDriver();
     await using backend = await open(driver);
     driver.after = lose("a");
@@ -90,7 +90,7 @@ describe("a restore over doubts", () => {
     expect(backend.resourceCount()).toBe(1);
   });
 
-  test("begins no write after close has given up on it", async () => {
+  test("starts no write after close has timed out", async () => {
     const driver = Object.assign(new MapDriver(), { maxConcurrentWrites: 1 });
     const gate = new Gate();
     driver.before = () => gate.passed;
@@ -112,7 +112,7 @@ describe("a replaceAll with an unknown outcome", () => {
     });
   const snapshot = encodeSnapshot([{ ref: ref("a"), envelope: body("a", "new") }]);
 
-  test("is looked into: the cache is what the system has", async () => {
+  test("is resolved by reloading the cache", async () => {
     const driver = atomic();
     await using backend = await open(driver);
     driver.stored.set("a", { ref: ref("a"), envelope: body("a", "new") });
@@ -122,7 +122,7 @@ describe("a replaceAll with an unknown outcome", () => {
     });
   });
 
-  test("that can't be looked into fails the store", async () => {
+  test("fails the store if the reload fails", async () => {
     const driver = atomic();
     await using backend = await open(driver);
     driver.load = () => Promise.reject(new Error("still no connection"));

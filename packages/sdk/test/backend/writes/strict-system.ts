@@ -1,4 +1,7 @@
-/** A system that checks its objects, deletes slowly and shares its place with others, and a driver for it. */
+/**
+ * A system that validates objects, deletes slowly and contains foreign objects, and a driver for
+ * it.
+ */
 
 import {
   BackendError,
@@ -15,15 +18,18 @@ import {
 /** An object as the system has it. */
 interface SystemObject {
   readonly ref: ResourceRef;
-  /** Undefined: somebody else's. */
+  /** Undefined for a foreign object. */
   readonly entry: StoredEntry | undefined;
 }
 
-/** Refuses payloads that begin with "bad", and resources without their namespace. Has one that is nobody's: `default`. */
+/**
+ * Rejects payloads that start with "bad", and resources whose namespace is missing. The namespace
+ * `default` always exists.
+ */
 export class StrictDriver implements Driver {
   readonly objects = new Map<string, SystemObject>();
   readonly log: string[] = [];
-  /** Names of what is held when it is deleted. */
+  /** The names of resources whose deletion blocks. */
   readonly held = new Set<string>();
   readonly #adopts: boolean;
   /** Runs ahead of every step, and may wait or throw. */
@@ -43,7 +49,7 @@ export class StrictDriver implements Driver {
     this.objects.set(referenceKey(ref), { ref, entry: undefined });
   }
 
-  /** What was asked of it since the last call. */
+  /** Returns the requests received since the last call. */
   steps(): string[] {
     return this.log.splice(0);
   }
@@ -86,7 +92,7 @@ export class StrictDriver implements Driver {
     this.log.push("close");
   }
 
-  /** Lets a delete that is under way end. */
+  /** Lets a pending delete finish. */
   release(ref: ResourceRef): void {
     this.held.delete(ref.name);
     this.objects.delete(referenceKey(ref));

@@ -1,4 +1,4 @@
-/** Writes through a driver that waits or fails: order, outcomes, abort, close. */
+/** Writes through a slow or failing driver: ordering, outcomes, abort and close. */
 
 import { BackendError, encodeSnapshot, StoreFailedError, type WatchEvent } from "@engenho/sdk";
 import { ManualClock } from "@engenho/testbed";
@@ -29,7 +29,7 @@ describe("order", () => {
     expect(seen).toMatchObject({ type: "added" });
   });
 
-  test("writes of one reference run one after another, others beside them, up to the driver's limit", async () => {
+  test("writes to one resource run in order, and others run concurrently up to the driver's limit", async () => {
     const driver = Object.assign(new MapDriver(), { maxConcurrentWrites: 2 });
     const gates = new Map([..."abc"].map((name) => [name, new Gate()]));
     driver.before = (step) => gates.get(step.ref.name)?.passed;
@@ -105,7 +105,7 @@ describe("a write with an unknown outcome", () => {
     expect(await backend.apply("native", body("a", "2"))).toMatchObject({ operation: "replaced" });
   });
 
-  test("is cleared up before the next write of that resource, or that write is refused", async () => {
+  test("is resolved before the next write of that resource, or that write is rejected", async () => {
     const driver = new MapDriver();
     await using backend = await open(driver);
     const load = driver.load.bind(driver);
@@ -123,7 +123,7 @@ describe("a write with an unknown outcome", () => {
     expect(await backend.apply("native", body("a", "2"))).toMatchObject({ operation: "replaced" });
   });
 
-  test("is found out for many resources by loads that do not run at once", async () => {
+  test("is resolved for many resources by loads that do not overlap", async () => {
     const driver = new MapDriver();
     await using backend = await open(driver);
     const load = driver.load.bind(driver);
@@ -159,7 +159,7 @@ describe("a write with an unknown outcome", () => {
   });
 });
 
-test("a driver's error that says no outcome is taken for unknown where that is likely", async () => {
+test("a driver error without an outcome gets the default for its code", async () => {
   const driver = new MapDriver();
   await using backend = await open(driver);
   driver.after = () => {
@@ -175,7 +175,7 @@ test("a driver's error that says no outcome is taken for unknown where that is l
 });
 
 describe("abort", () => {
-  test("of a write in the queue leaves nothing, and is told at once", async () => {
+  test("of a queued write rejects at once and has no effect", async () => {
     const driver = new MapDriver();
     const gate = new Gate();
     driver.before = () => gate.passed;
@@ -192,7 +192,7 @@ describe("abort", () => {
     expect(driver.steps).toHaveLength(1);
   });
 
-  test("of a write that the driver has is unknown; what becomes of it is seen", async () => {
+  test("of a write in flight has outcome unknown, and its result becomes visible", async () => {
     const driver = new MapDriver();
     const gate = new Gate();
     driver.before = () => gate.passed;
@@ -246,7 +246,7 @@ describe("a driver that cannot mint a revision", () => {
     },
   );
 
-  test("and has failed for good ends the store", async () => {
+  test("and throws StoreFailedError fails the store", async () => {
     await using backend = await open(unable(new StoreFailedError("boom")));
     expect(await failure(backend.apply("native", body("a")))).toMatchObject({
       code: "unavailable",

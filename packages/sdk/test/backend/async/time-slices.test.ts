@@ -1,4 +1,4 @@
-/** What takes long lets others have a turn. */
+/** Long operations yield to the event loop. */
 
 import {
   createInMemoryBackend,
@@ -12,7 +12,7 @@ import { expect, test } from "vitest";
 import { body, open, ref } from "../support.ts";
 import { MapDriver } from "../map-driver.ts";
 
-/** A clock by which each look at it takes a millisecond. */
+/** A clock that advances by one millisecond each time it is read. */
 class SlowClock extends ManualClock {
   #looks = 0;
 
@@ -23,14 +23,14 @@ class SlowClock extends ManualClock {
 
 const names = Array.from({ length: 2_000 }, (_, i) => `job-${String(i).padStart(4, "0")}`);
 
-/** A store with these names, applied last first. */
+/** A store with these names, applied in reverse order. */
 async function openFull(): Promise<StoreBackend> {
   const backend = await open(new MapDriver(), new SlowClock());
   for (const name of names.toReversed()) await backend.apply("native", body(name));
   return backend;
 }
 
-/** How often the event loop turns before a task has ended. */
+/** Counts the turns of the event loop until a task finishes. */
 async function turnsOf(task: Promise<unknown>): Promise<number> {
   let isRunning = true;
   const end = (): void => void (isRunning = false);
@@ -51,7 +51,7 @@ async function replayOf(watch: Watch): Promise<string[]> {
   return replayed;
 }
 
-test("a large store is opened in turns", async () => {
+test("opening a large store yields", async () => {
   const driver = new MapDriver();
   const first = await open(driver);
   for (let i = 0; i < 100; i++) await first.apply("native", body(`job-${i}`));
@@ -63,14 +63,14 @@ test("a large store is opened in turns", async () => {
   expect((await again.get(ref("job-99"), "native")).ref).toEqual(ref("job-99"));
 });
 
-test("a large snapshot is checked by the driver in turns", async () => {
+test("checking a large snapshot with the driver yields", async () => {
   const driver = Object.assign(new MapDriver(), { check: () => {}, maxConcurrentWrites: 1 });
   await using backend = await open(driver, new SlowClock());
   const entries = names.slice(0, 100).map((name) => ({ ref: ref(name), envelope: body(name) }));
   expect(await turnsOf(backend.restore(encodeSnapshot(entries)))).toBeGreaterThan(5);
 });
 
-test("a long list is made in turns, and has nothing that was written after its cursor", async () => {
+test("a long list yields, and excludes writes after its cursor", async () => {
   await using backend = await openFull();
   const listing = backend.list("Job", undefined, "native");
   const writing = backend.apply("native", body("job-0000-meanwhile"));
@@ -82,7 +82,7 @@ test("a long list is made in turns, and has nothing that was written after its c
   expect(await replayOf(since)).toEqual(["job-0000-meanwhile"]);
 });
 
-test("a long replay is read in turns, and what is written meanwhile comes behind it", async () => {
+test("a long replay yields, and concurrent writes follow it", async () => {
   await using backend = await openFull();
   const watch = await backend.watch("Job", undefined, "native", { bufferLimit: 1 });
   const events: WatchEvent[] = [];
@@ -90,14 +90,14 @@ test("a long replay is read in turns, and what is written meanwhile comes behind
     for await (const event of watch) if (events.push(event) === names.length + 4) break;
   })();
   const turns = turnsOf(reading);
-  // More than the buffer takes, but the reader waits for its replay.
+  // This exceeds the buffer, but a consumer that is waiting for its replay is not reset.
   for (const name of ["new-1", "new-2", "new-3"]) await backend.apply("native", body(name));
   expect(await turns).toBeGreaterThan(20);
   const told = events.map((event) => ("resource" in event ? event.resource.ref.name : event.type));
   expect(told).toEqual([...names, "bookmark", "new-1", "new-2", "new-3"]);
 });
 
-test("a large snapshot is taken in turns, and has nothing that was written meanwhile", async () => {
+test("a large snapshot yields, and excludes concurrent writes", async () => {
   await using backend = await openFull();
   const before = encodeSnapshot(names.map((name) => ({ ref: ref(name), envelope: body(name) })));
   const taking = backend.snapshot();
@@ -107,7 +107,7 @@ test("a large snapshot is taken in turns, and has nothing that was written meanw
   expect(await taking).toEqual(before);
 });
 
-test("a large snapshot is read in turns", async () => {
+test("decoding a large snapshot yields", async () => {
   await using backend = await createInMemoryBackend({ clock: new SlowClock() });
   const entries = names.map((name) => ({
     ref: ref(name),
@@ -117,12 +117,12 @@ test("a large snapshot is read in turns", async () => {
   expect(backend.resourceCount()).toBe(names.length);
 });
 
-test("a large restore writes one by one in turns", async () => {
+test("a large entry-by-entry restore yields", async () => {
   await using backend = await open(new MapDriver(), new SlowClock());
   await backend.apply("native", body("before"));
   const entries = names.map((name) => ({ ref: ref(name), envelope: body(name) }));
   const restoring = backend.restore(encodeSnapshot(entries));
-  // Its place among the writes is the one in which it was asked for.
+  // The restore keeps its place in the order of writes.
   const writing = backend.apply("native", body("later"));
   expect((await backend.list("Job", undefined, "native")).items).toHaveLength(1);
   expect(await turnsOf(restoring)).toBeGreaterThan(5);

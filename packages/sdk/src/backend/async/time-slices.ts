@@ -1,32 +1,36 @@
-/** Lets others have a turn of the event loop while something long is done. */
+/** Splits long work into slices, so that it does not block the event loop. */
 
 import type { Steps } from "../../codec/steps.ts";
 import type { Clock } from "./clock.ts";
 import { nextTurn } from "./next-turn.ts";
 
-/** How long a slice is, in milliseconds. A turn costs little, but collecting a slice's garbage may take longer than the slice. */
+/**
+ * The length of a slice in milliseconds. Yielding is cheap, but collecting a slice's garbage can
+ * take longer than the slice.
+ */
 const sliceMs = 5;
 
 /**
- * Long work in slices: ask after each step, and pause where it is time. All work by one clock shares one slice in each turn of
- * the event loop, so that a hundred lists at once hold it no longer than one.
+ * Check `isOver` after each step of long work, and `pause` when it is true. All work on one clock
+ * shares one slice per turn of the event loop, so a hundred concurrent lists block it no longer
+ * than one.
  */
-export class Turns {
-  static readonly #byClock = new WeakMap<Clock, Turns>();
+export class TimeSlices {
+  static readonly #byClock = new WeakMap<Clock, TimeSlices>();
   readonly #clock: Clock;
-  /** When this turn's slice ends; undefined before anything long has begun in it. */
+  /** When the current slice ends. Undefined if no long work has run in this turn. */
   #end: number | undefined;
-  /** Each gets a slice of its own, in the order in which they paused. */
+  /** Paused tasks. Each resumes in its own slice, in order. */
   readonly #waiting: (() => void)[] = [];
 
-  /** Those that all work by this clock shares. */
-  static of(clock: Clock): Turns {
-    let turns = Turns.#byClock.get(clock);
-    if (turns === undefined) {
-      turns = new Turns(clock);
-      Turns.#byClock.set(clock, turns);
+  /** Returns the instance shared by all work on this clock. */
+  static of(clock: Clock): TimeSlices {
+    let slices = TimeSlices.#byClock.get(clock);
+    if (slices === undefined) {
+      slices = new TimeSlices(clock);
+      TimeSlices.#byClock.set(clock, slices);
     }
-    return turns;
+    return slices;
   }
 
   private constructor(clock: Clock) {
@@ -39,13 +43,13 @@ export class Turns {
     return now >= (this.#end ?? this.#begin(now));
   }
 
-  /** Resolves when others had their turn, with a new slice. */
+  /** Yields to the event loop, and resolves at the start of a new slice. */
   pause(): Promise<void> {
     if (this.#end === undefined) this.#begin(this.#clock.now());
     return new Promise((resolve) => this.#waiting.push(resolve));
   }
 
-  /** Does all steps, with pauses. */
+  /** Runs all steps, pausing whenever the slice is used up. */
   async run<T>(steps: Steps<T>): Promise<T> {
     for (;;) {
       const { done, value } = steps.next();

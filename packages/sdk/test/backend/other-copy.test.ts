@@ -1,0 +1,64 @@
+/** A plugin may bring its own copy of the SDK, whose errors must mean the same as ours. */
+
+import { BackendError, ForeignObjectError, StoreFailedError } from "@engenho/sdk";
+import { afterAll, expect, test, vi } from "vitest";
+import { SharedSystem, SystemDriver } from "./changes/shared-system.ts";
+import { MapDriver } from "./map-driver.ts";
+import { body, failure, open, ref } from "./support.ts";
+
+vi.resetModules();
+const other = {
+  ...(await import("../../src/contract/backend-error.ts")),
+  ...(await import("../../src/backend/driver-errors.ts")),
+};
+
+// Later test files in this process must not get a mixture of the two copies.
+afterAll(() => void vi.resetModules());
+
+const classesOf = (value: unknown): boolean[] => [
+  value instanceof BackendError,
+  value instanceof ForeignObjectError,
+  value instanceof StoreFailedError,
+];
+
+test("instanceof recognises each error of another copy, and nothing else", () => {
+  expect(other.BackendError).not.toBe(BackendError);
+  expect(classesOf(new other.BackendError("conflict", "a"))).toEqual([true, false, false]);
+  expect(classesOf(new other.ForeignObjectError("a"))).toEqual([true, true, false]);
+  expect(classesOf(new other.StoreFailedError("a"))).toEqual([false, false, true]);
+  for (const value of [new Error("a"), { name: "BackendError" }, "a", null, undefined]) {
+    expect(classesOf(value)).toEqual([false, false, false]);
+  }
+});
+
+test("a subclass from another copy is recognised, and our own subclasses stay distinct", () => {
+  class Theirs extends other.ForeignObjectError {}
+  class Ours extends ForeignObjectError {}
+  class OurFailure extends StoreFailedError {}
+  expect(new Theirs("a") instanceof ForeignObjectError).toBe(true);
+  expect(new Theirs("a") instanceof Ours).toBe(false);
+  expect(new Ours("a") instanceof Ours).toBe(true);
+  expect(new StoreFailedError("a") instanceof OurFailure).toBe(false);
+});
+
+test("a ForeignObjectError from an earlier release, which has no mark, is recognised", () => {
+  const released = { ForeignObjectError: class extends other.BackendError {} };
+  expect(new released.ForeignObjectError("conflict", "a") instanceof ForeignObjectError).toBe(true);
+});
+
+test("a StoreFailedError from another copy fails the store", async () => {
+  const driver = new MapDriver();
+  driver.before = () => Promise.reject(new other.StoreFailedError("fsync failed"));
+  await using backend = await open(driver);
+  expect(await failure(backend.apply("native", body("a")))).toMatchObject({ code: "unavailable" });
+  expect(backend.diagnostics().state).toBe("failed");
+});
+
+test("a ForeignObjectError from another copy is not treated as a lost race", async () => {
+  const driver = new SystemDriver(new SharedSystem());
+  driver.put = () => Promise.reject(new other.ForeignObjectError("it has another owner"));
+  await using backend = await open(driver);
+  const error = await failure(backend.apply("native", body("a")));
+  expect(error).toMatchObject({ code: "conflict", retryable: false, ref: ref("a") });
+  expect(driver.questions).toEqual([]);
+});
