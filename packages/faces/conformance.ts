@@ -1,4 +1,4 @@
-/** A mix of memory, a directory and an etcd cluster under judgement. */
+/** A conformance subject: a mix of memory, a directory and an etcd cluster. */
 
 import { createHash } from "node:crypto";
 import { join } from "node:path";
@@ -14,10 +14,10 @@ import {
 import { etcd, findServer, startEtcd } from "@engenho/testbed";
 import { mix } from "./src/index.ts";
 
-// Before any requirement runs: the member is no leak of one, and ends with this process.
+// Started before any requirement runs, so the leak detector does not blame one for it. It exits with this process.
 const { endpoints } = await startEtcd({ server: await findServer(etcd), size: 1 });
 
-/** A store that is open: its parts, and what others write to its cluster with. */
+/** The parts of an open mix, and the extra etcd handles used for external writes. */
 interface Opened {
   readonly memory: StoreBackend;
   readonly directory: StoreBackend;
@@ -26,10 +26,10 @@ interface Opened {
 
 const opened = new Map<string, Opened>();
 
-/** The kind that goes to memory, wherever it is. */
+/** The kind that goes to memory, in every namespace. */
 const inMemory = "Job";
 
-/** The namespace that goes to etcd: the one in which the suite keeps most of what it writes. */
+/** The namespace that goes to etcd. The suite writes most of its resources there. */
 const inCluster = "default";
 
 const subject: Subject = defineSubject({
@@ -58,7 +58,7 @@ const subject: Subject = defineSubject({
 export default subject;
 
 async function open(context: StoreContext): Promise<StoreBackend> {
-  // The directory is what keeps a second handle out.
+  // The directory's lock prevents a second handle on the mix.
   const root = join(context.directory, "store");
   const directory = await createFsBackend({ root, durability: "process" });
   const memory = await createInMemoryBackend();
@@ -79,7 +79,7 @@ async function open(context: StoreContext): Promise<StoreBackend> {
   return Object.assign(store, { close });
 }
 
-/** A directory stands for a store. */
+/** The etcd prefix is derived from the scratch directory, so each store has its own. */
 function openCluster({ directory }: StoreContext): Promise<StoreBackend> {
   const prefix = createHash("sha256").update(directory).digest("hex").slice(0, 16);
   return createRaftBackend({ endpoints, prefix });

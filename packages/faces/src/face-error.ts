@@ -1,8 +1,8 @@
-/** The errors that faces, clusters and federations add to those of the SDK. */
+/** The error codes that faces, clusters and federations add to the SDK's. */
 
 import { BackendError, type BackendErrorDetails } from "@engenho/sdk";
 
-/** The `code` of such a `BackendError`; stable within a major version. */
+/** The `code` of a `BackendError` from this package. Codes are stable within a major version. */
 export type FaceErrorCode =
   | "missing_part"
   | "zero_reconciliation_cadence"

@@ -1,4 +1,4 @@
-/** Faces, clusters and federations, and one store made of several. */
+/** Mixes, which combine several stores into one, and faces, clusters and federations. */
 
 export { Cluster, ClusterBuilder, type ClusterHealth } from "./cluster/cluster.ts";
 export { type ClusterDeclaration, type Topology, topologies } from "./cluster/declaration.ts";

@@ -1,4 +1,4 @@
-/** Faces and clusters: what is coherent, and what starting and stopping do. */
+/** Validation and lifecycle of faces and clusters. */
 
 import { expect, test } from "vitest";
 import { Cluster, Face, faces, mix, prescribedHomelab, topologies } from "../src/index.ts";
@@ -54,7 +54,7 @@ test.each([
   ["[even_quorum]", strategy(500, 300, 4)],
   ["[topology_too_small_for_quorum]", strategy(500, 300, 5)],
   ["quorum_size must be a whole number", strategy(500, 300, Number.NaN)],
-])("the first broken rule is the answer: %s", (message, broken) => {
+])("the first failing check is reported: %s", (message, broken) => {
   expect(() => builder().strategy(broken).build()).toThrow(message);
 });
 
@@ -63,7 +63,7 @@ test.each(["solo", "pair", "meshAllPeers", "phalanx"] as const)("%s is too small
 });
 
 test.each(allFaces.filter(({ name }) => name !== "nomad"))(
-  "$name refuses a backend of jobs, but not a mix with it",
+  "$name rejects a jobs-only backend, but accepts a mix that includes one",
   async (face) => {
     const jobs = await scheduler();
     const refused = await failureOf(builder().face(face).withFaceBackend(jobs).start());
@@ -81,7 +81,7 @@ test("a Nomad face refuses a backend without HCL", async () => {
   );
 });
 
-test("a shutdown ends watches and verbs, and the resources are there after a new start", async () => {
+test("shutdown ends watches and rejects calls, and a restart keeps the resources", async () => {
   const backend = await memory("own");
   const cluster = new Cluster(builder().build(), backend);
   expect((await failureOf(cluster.apply("json", pod))).code).toBe("not_started");
@@ -99,7 +99,7 @@ test("a shutdown ends watches and verbs, and the resources are there after a new
   expect(() => cluster.start()).toThrow("[closed]");
 });
 
-test("health counts, and notices a backend that is gone", async () => {
+test("health reports counts, and detects a closed backend", async () => {
   const backend = await memory("own");
   await using cluster = await builder().face(faces.nomad("jobs")).withFaceBackend(backend).start();
   await cluster.apply("json", pod);

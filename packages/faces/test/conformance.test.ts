@@ -1,4 +1,4 @@
-/** The suite, over a mix of memory, a directory and an etcd cluster. */
+/** Runs the conformance suite on a mix of memory, a directory and etcd. */
 
 import { requirements } from "@engenho/conformance";
 import { conformance } from "@engenho/conformance/vitest";
@@ -7,17 +7,17 @@ import { expect, test } from "vitest";
 
 const server = await serverForTests(etcd);
 
-test("there is an etcd to mix in", ({ skip }) => {
+test("etcd is available", ({ skip }) => {
   skip(server === undefined, "there is no etcd");
   expect(server?.name).toBe("etcd");
 });
 
 const isSoak = process.env["SOAK"] === "true";
 
-/** Beside the lives: opening, closing, claims, other writers, and the first of each profile. scattered.test.ts asks all of a mix in memory. */
+/** Opening, closing, capabilities, external writes and the first five of each profile. scattered.test.ts runs everything in memory. */
 const onRealParts = /^(CORE-(0[01]|1)|EXT-|[A-Z]+-00[1-5])/;
 
-// Its parts have their own tests, with full sizes: what is asked here is whether they are one store.
+// Each part is tested at full size in its own package. This run checks that together they behave as one store.
 if (server !== undefined)
   conformance((await import("../conformance.ts")).default, {
     seed: Number(process.env["SEED"]),

@@ -1,4 +1,4 @@
-/** Federations: each policy puts writes where its name says, and no answer is partial. */
+/** Routing policies and failure handling of federations. */
 
 import { beforeEach, expect, test } from "vitest";
 import { Face, faces, Federation, type RoutingPolicy } from "../src/index.ts";
@@ -28,7 +28,7 @@ test.each([
   ["namespace", undefined, 3],
   ["namespace-prefix", "team-b", 1],
   ["namespace-prefix", "team-a-test", 2],
-] as const)("%s takes %s to member %i", async (policy, namespace, member) => {
+] as const)("%s routes %s to member %i", async (policy, namespace, member) => {
   const all = federate({ ...byNamespace, policy });
   const { ref } = await all.apply("json", manifest("Pod", "web", namespace));
   expect(members[member]?.resourceCount()).toBe(1);
@@ -39,7 +39,7 @@ test.each([
   expect(failure.message).toContain(`[not_found] member ${member}: `);
 });
 
-test("what cannot be routed is refused", async () => {
+test("invalid routing and unroutable resources are rejected", async () => {
   expect(() => new Federation({ members: [], routing: byNamespace })).toThrow("[empty_federation]");
   expect(() => federate({ ...byNamespace, defaultMember: 5 })).toThrow("[bad_member_index]");
   expect(() => federate({ ...byNamespace, map: { a: -1 } })).toThrow("[bad_member_index]");
@@ -47,14 +47,14 @@ test("what cannot be routed is refused", async () => {
   expect((await failureOf(applying)).code).toBe("no_route");
 });
 
-test("a list has what was written to the members directly, sorted", async () => {
+test("a list includes direct writes to the members, in order", async () => {
   for (const [index, member] of members.entries())
     await member.apply("json", manifest("Pod", index < 2 ? "b" : "a", "shop"));
   const items = await federate({ policy: "first" }).list("Pod", "shop", "json");
   expect(items.map(({ ref, member }) => ref.name + member)).toEqual(["a2", "a3", "a4", "b0", "b1"]);
 });
 
-test("a lost member fails what needs it, and a watch resumes when it is back", async () => {
+test("calls that need a stopped member fail, and a watch resumes after it restarts", async () => {
   const all = federate(byNamespace);
   const events = (await all.watch("Pod", undefined, "json"))[Symbol.asyncIterator]();
   await upToBookmark(events);

@@ -1,4 +1,4 @@
-/** What the parts hold when a mix of them is opened: what it can't address, and what others write meanwhile. */
+/** Opening a mix whose parts contain misplaced resources, with and without concurrent writers. */
 
 import type { StoreBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
@@ -7,7 +7,7 @@ import { altered, failureOf, manifest, memory } from "./support.ts";
 
 const pod = { kind: "Pod", name: "one", namespace: "a" } as const;
 
-test("a part with resources of a kind that the mix does not hold is refused: a restore would delete them", async () => {
+test("a mix does not open if a part contains a kind that the mix cannot hold", async () => {
   const rest = await memory("rest");
   await rest.apply("json", manifest("Secret", "one", "b"));
   const pods = await memory("pods", { kinds: [{ kind: "Pod" }] });
@@ -22,7 +22,7 @@ test("a part with resources of a kind that the mix does not hold is refused: a r
   expect(rest.resourceCount()).toBe(1);
 });
 
-test("what is older than the default namespace is moved into it", async () => {
+test("a resource stored without a namespace is moved into the default namespace", async () => {
   const rest = await memory("rest");
   await rest.apply("json", manifest("Pod", "one"));
   const keep = { close: async (): Promise<void> => {} };
@@ -42,7 +42,7 @@ test("what is older than the default namespace is moved into it", async () => {
   expect([rest, team].map((part) => part.resourceCount())).toEqual([0, 1]);
 });
 
-test("a move deletes nothing that others have written meanwhile", async () => {
+test("a move does not delete a resource that was modified concurrently", async () => {
   const from = await memory("from");
   await from.apply("json", manifest("Pod", "one", "a", 1));
   const remove: StoreBackend["delete"] = async (...args) => {
@@ -58,7 +58,7 @@ test("a move deletes nothing that others have written meanwhile", async () => {
   expect((await from.get(pod, "json")).body).toEqual(manifest("Pod", "one", "a", 2));
 });
 
-test("a move replaces nothing that others have created meanwhile", async () => {
+test("a move does not overwrite a resource that was created concurrently", async () => {
   const [from, to] = [await memory("from"), await memory("to")];
   await from.apply("json", manifest("Pod", "one", "a", 1));
   const apply: StoreBackend["apply"] = async (...args) => {

@@ -1,4 +1,4 @@
-/** What a mix does beside the contract: where things lie, and what happens when a part is lost. */
+/** Behaviour specific to mixes: routing, restores across parts, and the loss of a part. */
 
 import {
   BackendError,
@@ -19,7 +19,7 @@ import {
   upToBookmark,
 } from "./support.ts";
 
-test("each resource lies where the first route that matches leads", async () => {
+test("each resource is stored by the first matching route", async () => {
   const [jobs, team, rest] = [await memory("jobs"), await memory("team"), await memory("rest")];
   await using store = await mix({
     routes: [
@@ -41,7 +41,7 @@ test("each resource lies where the first route that matches leads", async () => 
   expect(store.resourceCount()).toBe(4);
 });
 
-test("a default namespace is filled in before the routes are looked at", async () => {
+test("a default namespace is filled in before routing", async () => {
   const team = await memory("team");
   await using store = await mix({
     defaultNamespace: "team-a",
@@ -54,7 +54,7 @@ test("a default namespace is filled in before the routes are looked at", async (
   await expect(store.get({ kind: "Pod", name: "one" }, "yaml")).resolves.toMatchObject({ ref });
 });
 
-test("a part that is closed is unavailable, and the others go on", async () => {
+test("a closed part is unavailable, and the other parts keep working", async () => {
   const lost = await memory("lost");
   await using store = await mix({
     routes: [{ namespaces: ["team-a"], backend: lost }],
@@ -81,7 +81,7 @@ test("a part that is closed is unavailable, and the others go on", async () => {
   expect(store.subscriberCount()).toBe(0);
 });
 
-test("a watch that cannot be opened anew after a reset says so", async () => {
+test("a watch fails if it cannot be reopened after a reset", async () => {
   const part = await memory("part");
   let isAway = false;
   const watch: StoreBackend["watch"] = (...args) =>
@@ -98,9 +98,9 @@ test("a watch that cannot be opened anew after a reset says so", async () => {
   expect(await failureOf(events.next())).toMatchObject({ code: "unavailable" });
 });
 
-test("what the routes no longer lead to is refused, or moved", async () => {
+test("after a change of routes, misplaced resources are reported or moved", async () => {
   const [one, other] = [await memory("one"), await memory("other")];
-  // Parts that stay open, as directories would stay there.
+  // These parts ignore close, so that their content persists as a directory's would.
   const kept = [one, other].map((part) => altered(part, { close: async () => {} }));
   const [first, second] = kept as [StoreBackend, StoreBackend];
   const before = await mix({ routes: [{ kinds: ["Job"], backend: first }], otherwise: second });
@@ -124,7 +124,7 @@ test("what the routes no longer lead to is refused, or moved", async () => {
   expect(await upToBookmark(events)).toEqual(["reset", "added pod", "bookmark"]);
 });
 
-test("a move that finds other content in the way changes nothing of it", async () => {
+test("a move changes nothing if the target has different content", async () => {
   const [one, other] = [await memory("one"), await memory("other")];
   await one.apply("json", manifest("Pod", "pod", "a", 1));
   await other.apply("json", manifest("Pod", "pod", "a", 2));
@@ -138,7 +138,7 @@ test("a move that finds other content in the way changes nothing of it", async (
   expect([one.resourceCount(), other.resourceCount()]).toEqual([1, 1]);
 });
 
-test("a restore that one part refuses stops there, and can be repeated", async () => {
+test("a restore stops at the first part that fails, and can be repeated", async () => {
   const source = await createInMemoryBackend();
   for (const namespace of ["team-a", "team-b"])
     await source.apply("json", manifest("Pod", "one", namespace));
@@ -159,16 +159,20 @@ test("a restore that one part refuses stops there, and can be repeated", async (
   const failed = { code: "unavailable", retryable: true };
   expect(await failureOf(store.restore(snapshot))).toMatchObject({ ...failed, outcome: "none" });
   away.delete("first");
-  expect(await failureOf(store.restore(snapshot))).toMatchObject({ ...failed, outcome: "unknown" });
+  expect(await failureOf(store.restore(snapshot))).toMatchObject({
+    ...failed,
+    outcome: "unknown",
+    reason: expect.stringContaining("1 of 2 parts restored"),
+  });
   away.delete("last");
   await store.restore(snapshot);
   expect(await store.snapshot()).toEqual(snapshot);
 });
 
-test("a part with kinds of its own is restored first: what it refuses leaves the others as they are", async () => {
+test("a part with a fixed list of kinds is restored first, so its failure leaves the others unchanged", async () => {
   const jobs = await scheduler();
   const restore: StoreBackend["restore"] = async () => {
-    throw new BackendError("invalid_manifest", "the scheduler does not take it");
+    throw new BackendError("invalid_manifest", "the scheduler rejects it");
   };
   await using store = await mix({
     routes: [
@@ -186,7 +190,7 @@ test("a part with kinds of its own is restored first: what it refuses leaves the
   expect(store.resourceCount()).toBe(2);
 });
 
-test("a snapshot that is refused is refused by one store", async () => {
+test("the error for a corrupt snapshot names the mix once", async () => {
   await using store = await mix({ routes: [], otherwise: await memory("rest") });
   const { message } = await failureOf(store.restore(new Uint8Array([1])));
   expect(message).toMatch(/^\[corrupt\] mix: restore: /);
@@ -208,8 +212,8 @@ test("bookmarks do not make a slow reader fall behind", async () => {
       read();
       return undefined;
     }
-    const told = withBookmarks();
-    return Object.assign(told, {
+    const extra = withBookmarks();
+    return Object.assign(extra, {
       close: () => events.close(),
       [Symbol.asyncDispose]: () => events.close(),
     });
@@ -222,25 +226,25 @@ test("bookmarks do not make a slow reader fall behind", async () => {
   expect(await upToBookmark(events)).toEqual(["added one", "bookmark"]);
 });
 
-test("what a part told before another's reset does not come after it", async () => {
+test("an event from before another part's reset is not delivered after the reset", async () => {
   const parts = [await memory("part"), await memory("rest")] as const;
   await parts[1].apply("json", manifest("Pod", "one", "b"));
   const resource = await parts[1].get({ kind: "Pod", namespace: "b", name: "one" }, "json");
-  const told = parts.map(() => Promise.withResolvers<WatchEvent>());
+  const extra = parts.map(() => Promise.withResolvers<WatchEvent>());
   let opened = 0;
   const backends = parts.map((part, index) => {
     const watch: StoreBackend["watch"] = async (...args) => {
       const isFirst = opened++ < parts.length;
       const events = await part.watch(...args);
-      async function* thenTold(): AsyncGenerator<WatchEvent, undefined> {
+      async function* withExtraEvent(): AsyncGenerator<WatchEvent, undefined> {
         for await (const event of events) {
           yield event;
-          if (isFirst && event.type === "bookmark") yield (await told[index]?.promise) ?? event;
+          if (isFirst && event.type === "bookmark") yield (await extra[index]?.promise) ?? event;
         }
         return undefined;
       }
       const close = () => events.close();
-      return Object.assign(thenTold(), { close, [Symbol.asyncDispose]: close });
+      return Object.assign(withExtraEvent(), { close, [Symbol.asyncDispose]: close });
     };
     return altered(part, { watch });
   });
@@ -251,13 +255,13 @@ test("what a part told before another's reset does not come after it", async () 
   expect(await upToBookmark(events)).toEqual(["added one", "bookmark"]);
   const next = events.next();
   await nextTurn();
-  told[1]?.resolve({ type: "deleted", resource, cursor });
-  told[0]?.resolve({ type: "reset", reason: "tried" });
+  extra[1]?.resolve({ type: "deleted", resource, cursor });
+  extra[0]?.resolve({ type: "reset", reason: "tried" });
   expect((await next).value).toMatchObject({ type: "reset" });
   expect(await upToBookmark(events)).toEqual(["added one", "bookmark"]);
 });
 
-test("what others put into the wrong part is not shown", async () => {
+test("a resource written directly to the wrong part is not shown", async () => {
   const jobs = await memory("jobs");
   await using store = await mix({
     routes: [{ kinds: ["Job"], namespaces: ["a"], backend: jobs }],
@@ -271,7 +275,7 @@ test("what others put into the wrong part is not shown", async () => {
   expect((await store.list("Job", undefined, "json")).items).toHaveLength(1);
 });
 
-test("a write that waits for a read of several parts can be given up", async () => {
+test("a write that waits for a read of several parts can be aborted", async () => {
   const slow = await memory("slow");
   const { promise: isRead, resolve: read } = Promise.withResolvers<void>();
   const list: StoreBackend["list"] = (...args) => isRead.then(() => slow.list(...args));
@@ -291,7 +295,7 @@ test("a write that waits for a read of several parts can be given up", async () 
   expect(store.resourceCount()).toBe(1);
 });
 
-test("a resource of a part that shows nothing of its system is neither ready nor not", async () => {
+test("ready is null for a resource whose part has no live state", async () => {
   const running = await memory("running");
   const live: NonNullable<StoreBackend["live"]> = async (ref) => ({
     ref,

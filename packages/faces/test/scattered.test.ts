@@ -1,4 +1,4 @@
-/** The suite, over mixes in memory: one in which everything is joined from three parts, one with a part that takes jobs only. */
+/** Runs the conformance suite on two in-memory mixes: one spread over three parts, and one with a part that accepts only jobs. */
 
 import { defineSubject, requirements } from "@engenho/conformance";
 import { conformance } from "@engenho/conformance/vitest";
@@ -15,7 +15,7 @@ conformance(defineSubject({ name: "scattered in memory", open: () => scatterInMe
   thoroughSeconds: full ? undefined : 1,
 });
 
-// What differs is what it takes.
+// This mix differs only in which resources it accepts, so the core profile is enough.
 conformance(
   defineSubject({
     name: "a scheduler and memory",

@@ -1,4 +1,4 @@
-/** Stores whose resources are spread over parts by name: the suite keeps most of a test in one namespace, which no route divides. */
+/** Mixes that spread resources over their parts by name. The suite mostly uses one namespace, so ordinary routes would not split it. */
 
 import {
   createAdapterRegistry,
@@ -6,15 +6,15 @@ import {
   type ResourceRef,
   type StoreBackend,
 } from "@engenho/sdk";
-import { claimsOf } from "../src/mix/claims.ts";
+import { capabilitiesOf } from "../src/mix/capabilities.ts";
 import { MixedBackend } from "../src/mix/mixed-backend.ts";
 import { type Placement, Routing } from "../src/mix/routing.ts";
 
-/** Every list, watch and snapshot of it is joined from all parts. */
+/** Every list, watch and snapshot of the result has to join all parts. */
 function scatter(parts: readonly StoreBackend[]): StoreBackend {
   const [otherwise, ...others] = parts;
   if (otherwise === undefined) throw new TypeError("there is no part");
-  // For the claims: every kind can lie anywhere.
+  // These routes only derive the capabilities: any kind can be in any part.
   const routing = new Routing(
     others.map((backend, index) => ({ namespaces: [`part-${index}`], backend })),
     otherwise,
@@ -29,11 +29,11 @@ function scatter(parts: readonly StoreBackend[]): StoreBackend {
     partsOf: () => parts,
   };
   const adapters = createAdapterRegistry();
-  const capabilities = claimsOf(routing, adapters.formats);
+  const capabilities = capabilitiesOf(routing, adapters.formats);
   return new MixedBackend({ name: "scattered", placement, capabilities, adapters });
 }
 
-/** Over this many in-memory stores. */
+/** Spreads resources over `count` in-memory stores. */
 export async function scatterInMemory(count: number): Promise<StoreBackend> {
   return scatter(await Promise.all(Array.from({ length: count }, () => createInMemoryBackend())));
 }

@@ -12,7 +12,7 @@ import { altered, eventsOf, failureOf, manifest, memory, scheduler } from "./sup
 const mixOf = async (backend: StoreBackend) =>
   mix({ routes: [{ namespaces: ["b"], backend }], otherwise: await memory("rest") });
 
-test("pages and selectors answer as in a single store, whatever lies in the wrong part", async () => {
+test("pages and selectors match a single store's, even with misplaced resources", async () => {
   const part = await memory("part");
   await using store = await mixOf(part);
   await using single = await memory("single");
@@ -36,7 +36,7 @@ test("pages and selectors answer as in a single store, whatever lies in the wron
       expect(await pages(store, options)).toEqual(await pages(single, options));
 });
 
-test("where a part cannot select, the mix refuses to", async () => {
+test("a mix rejects list options if one part does not support them", async () => {
   const part = await memory("part");
   await using store = await mixOf(
     altered(part, { capabilities: { ...part.capabilities, selection: false } }),
@@ -57,7 +57,7 @@ test("kinds are joined in order, also through a face", async () => {
   expect(await face.kinds?.()).toEqual(["Job", "Pod", "Secret"]);
 });
 
-test("a part without conditional deletes takes them from its own kind only", async () => {
+test("a part without conditional deletes disables them only for its own kinds", async () => {
   await using store = await mix({
     routes: [{ kinds: ["Job"], backend: await scheduler() }],
     otherwise: await memory("rest"),
@@ -71,7 +71,7 @@ test("a part without conditional deletes takes them from its own kind only", asy
   expect(store.capabilities.preconditions).toEqual(["create", "replace"]);
 });
 
-test("a part's positions do not show", async () => {
+test("a part's positions are removed from results", async () => {
   const root = await mkdtemp(join(tmpdir(), "engenho-mix-"));
   onTestFinished(() => rm(root, { recursive: true }));
   const part = await createFsBackend({ root });

@@ -1,4 +1,4 @@
-/** Manifests, and stores that can be looked at while they are parts. */
+/** Test manifests, and stores that tests can inspect while they are parts of a mix. */
 
 import {
   BackendError,
@@ -17,7 +17,7 @@ export function manifest(kind: string, name: string, namespace?: string, value =
   return encoder.encode(JSON.stringify({ apiVersion: "v1", kind, metadata, data: { value } }));
 }
 
-/** An in-memory store with these claims. */
+/** An in-memory store with these capabilities. */
 export function memory(
   name: string,
   capabilities: Partial<Omit<Capabilities, "contract">> = {},
@@ -25,13 +25,13 @@ export function memory(
   return createInMemoryBackend({ name, capabilities });
 }
 
-/** Jobs only, as a scheduler takes them. */
+/** A store that accepts only Jobs, like Nomad. */
 export function scheduler(): Promise<StoreBackend> {
   const job = { kind: "Job", scope: "namespaced", defaultNamespace: "default" } as const;
   return memory("scheduler", { kinds: [job], preconditions: ["create", "replace"] });
 }
 
-/** The same store with other members. */
+/** Wraps a store and replaces some of its members. */
 export function altered(store: StoreBackend, members: Partial<StoreBackend>): StoreBackend {
   return new Proxy(store, {
     get(target, key) {
@@ -41,26 +41,26 @@ export function altered(store: StoreBackend, members: Partial<StoreBackend>): St
   });
 }
 
-/** What a rejected promise rejects with. */
+/** Returns the BackendError with which the promise rejects. */
 export async function failureOf(promise: Promise<unknown>): Promise<BackendError> {
   const failure = await promise.then(
     () => undefined,
     (error: unknown) => error,
   );
   if (BackendError.is(failure)) return failure;
-  throw new Error("there is no BackendError", { cause: failure });
+  throw new Error("expected a BackendError", { cause: failure });
 }
 
-/** The events of a watch up to and with its next bookmark. */
+/** Reads a watch up to and including its next bookmark. */
 export async function upToBookmark(
   events: AsyncIterator<WatchEvent, undefined>,
 ): Promise<readonly string[]> {
-  const told: string[] = [];
+  const seen: string[] = [];
   for (;;) {
     const { value } = await events.next();
-    if (value === undefined) return [...told, "end"];
-    told.push("resource" in value ? `${value.type} ${value.resource.ref.name}` : value.type);
-    if (value.type === "bookmark") return told;
+    if (value === undefined) return [...seen, "end"];
+    seen.push("resource" in value ? `${value.type} ${value.resource.ref.name}` : value.type);
+    if (value.type === "bookmark") return seen;
   }
 }
 

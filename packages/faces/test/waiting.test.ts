@@ -1,4 +1,4 @@
-/** Parts that do not answer, and calls that overlap: what waits for what, and for how long. */
+/** Locking and time limits in a mix: unresponsive parts and overlapping calls. */
 
 import { nextTurn, type StoreBackend } from "@engenho/sdk";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
@@ -8,7 +8,7 @@ import { altered, eventsOf, failureOf, manifest, memory, upToBookmark } from "./
 beforeEach(() => void vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] }));
 afterEach(() => void vi.useRealTimers());
 
-/** A mix whose namespace `a` lies in this part, and everything else in memory. */
+/** A mix that routes namespace `a` to this part, and everything else to memory. */
 async function mixOf(part: StoreBackend): Promise<StoreBackend> {
   return mix({
     routes: [{ namespaces: ["a"], backend: part }],
@@ -16,7 +16,7 @@ async function mixOf(part: StoreBackend): Promise<StoreBackend> {
   });
 }
 
-test("a write that never ends holds up a list for a time, and no other write for longer", async () => {
+test("a hung write makes a list time out, which unblocks later writes", async () => {
   const part = await memory("part");
   const { promise: answered, resolve: answer } = Promise.withResolvers<void>();
   const apply: StoreBackend["apply"] = (...args) => answered.then(() => part.apply(...args));
@@ -32,7 +32,7 @@ test("a write that never ends holds up a list for a time, and no other write for
   expect((await store.list("Pod", undefined, "json")).items).toHaveLength(2);
 });
 
-test("a part that does not answer a list is named, and no write waits for it any longer", async () => {
+test("a list that times out names the unresponsive part and unblocks writes", async () => {
   const list: StoreBackend["list"] = () => new Promise(() => {});
   await using store = await mixOf(altered(await memory("silent"), { list }));
   const listing = failureOf(store.list("Pod", undefined, "json"));
@@ -43,7 +43,7 @@ test("a part that does not answer a list is named, and no write waits for it any
   await write;
 });
 
-test("close does not wait for ever for a part that does not answer", async () => {
+test("close does not wait forever for an unresponsive part", async () => {
   const list: StoreBackend["list"] = () => new Promise(() => {});
   const store = await mixOf(altered(await memory("silent"), { list }));
   const listing = failureOf(store.list("Pod", undefined, "json"));
@@ -55,7 +55,7 @@ test("close does not wait for ever for a part that does not answer", async () =>
   expect(await listing).toMatchObject({ code: "timeout" });
 });
 
-test("a restore that was accepted before close is done", async () => {
+test("a restore that was accepted before close completes", async () => {
   const part = await memory("part");
   await part.apply("json", manifest("Pod", "one", "a"));
   const snapshot = await part.snapshot();
@@ -67,7 +67,7 @@ test("a restore that was accepted before close is done", async () => {
   expect(store.resourceCount()).toBe(1);
 });
 
-test("restores that overlap are one reset for a reader, and the last one counts", async () => {
+test("overlapping restores cause one reset, and the last one wins", async () => {
   const part = await memory("part");
   const steps = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   let count = 0;
@@ -87,19 +87,19 @@ test("restores that overlap are one reset for a reader, and the last one counts"
   expect(await upToBookmark(events)).toEqual(["added one", "bookmark"]);
 
   const restored = [store.restore(empty), store.restore(full)];
-  const told = upToBookmark(events);
+  const seen = upToBookmark(events);
   steps[0]?.resolve();
   await restored[0];
-  // Enough for a reader that begins anew between the two.
+  // Enough time for a faulty watch to reopen between the two restores.
   for (let turn = 0; turn < 10; turn++) await nextTurn();
   steps[1]?.resolve();
   await restored[1];
-  expect(await told).toEqual(["reset", "added one", "bookmark"]);
+  expect(await seen).toEqual(["reset", "added one", "bookmark"]);
   await store.apply("json", manifest("Pod", "two", "a"));
   expect((await events.next()).value).toMatchObject({ type: "added" });
 });
 
-test("a part that throws at once keeps no list waiting", async () => {
+test("a part that throws synchronously does not block later lists", async () => {
   const apply = (): never => {
     throw new Error("broken");
   };

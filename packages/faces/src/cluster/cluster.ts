@@ -1,4 +1,4 @@
-/** A face with a coherent declaration, and the builder of one. */
+/** A cluster is a face with a validated strategy and topology. */
 
 import { createInMemoryBackend, type StoreBackend } from "@engenho/sdk";
 import { type ClusterDeclaration, declareCluster, type Topology } from "./declaration.ts";
@@ -38,11 +38,11 @@ export interface ClusterHealth {
  *   .start();
  */
 export class Cluster extends Face {
-  /** What it was built from. */
+  /** The strategy, face and topology that it was built from. */
   readonly declaration: ClusterDeclaration;
 
   /**
-   * A stopped cluster, which owns the backend from now on.
+   * Creates a stopped cluster that owns the backend.
    *
    * @throws BackendError as {@link ClusterBuilder.build} does.
    */
@@ -52,12 +52,12 @@ export class Cluster extends Face {
     this.declaration = declaration;
   }
 
-  /** An empty builder. */
+  /** Returns an empty builder. */
   static builder(): ClusterBuilder {
     return new ClusterBuilder();
   }
 
-  /** Its state, without I/O. */
+  /** Returns the current state without any I/O. */
   health(): ClusterHealth {
     return {
       name: this.name,
@@ -72,7 +72,7 @@ export class Cluster extends Face {
   }
 }
 
-/** Takes the parts of a cluster in any order; a later call replaces an earlier one. */
+/** Builds a cluster. Call the setters in any order. Calling one again replaces its value. */
 export class ClusterBuilder {
   readonly #parts: { strategy?: Strategy; face?: FaceDeclaration; topology?: Topology } = {};
   #backend: StoreBackend | undefined;
@@ -95,14 +95,14 @@ export class ClusterBuilder {
     return this;
   }
 
-  /** Sets where the face keeps its resources. Default: in memory. */
+  /** Sets the backend that stores the face's resources. Default: in memory. */
   withFaceBackend(backend: StoreBackend): this {
     this.#backend = backend;
     return this;
   }
 
   /**
-   * Checks the parts and starts nothing.
+   * Validates the settings without starting anything.
    *
    * @throws BackendError `missing_part`, or the code of the first coherence check that fails.
    */
@@ -112,7 +112,7 @@ export class ClusterBuilder {
     return declaration;
   }
 
-  /** A running cluster. Rejects as {@link build} throws, and closes the backend then. */
+  /** Returns a running cluster. If validation fails, it closes the backend and rejects with the error of {@link build}. */
   async start(): Promise<Cluster> {
     const backend = this.#backend ?? (await createInMemoryBackend());
     try {

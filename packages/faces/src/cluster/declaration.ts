@@ -1,14 +1,14 @@
-/** A strategy, a face and a topology that fit together. */
+/** Checks that a strategy, a face and a topology are compatible. */
 
 import { faceError } from "../face-error.ts";
 import type { FaceDeclaration } from "./face-kinds.ts";
 import { checkStrategy, type Strategy, wholeNumber } from "./strategy.ts";
 
-/** The shape of a cluster. Any such object is one: `{ name: "five", minNodes: 5 }`. */
+/** The shape of a cluster. You can define your own: `{ name: "five", minNodes: 5 }`. */
 export interface Topology {
   /** Appears in ids and health. */
   readonly name: string;
-  /** The fewest nodes that a cluster of this shape has. */
+  /** The minimum number of nodes. */
   readonly minNodes: number;
 }
 
@@ -26,17 +26,17 @@ export const topologies: Readonly<
 
 /** A cluster as plain data. */
 export interface ClusterDeclaration {
-  /** The three names: `k8s-v1.34/homelab-3node/quorum_3m`. */
+  /** The names of the face, the strategy and the topology: `k8s-v1.34/homelab-3node/quorum_3m`. */
   readonly id: string;
-  /** How it converges. */
+  /** The consensus and timing settings. */
   readonly strategy: Strategy;
-  /** What it is for. */
+  /** The face's name and protocol. */
   readonly face: FaceDeclaration;
-  /** Its shape. */
+  /** The cluster's shape. */
   readonly topology: Topology;
 }
 
-/** @throws BackendError for the first part that is missing, or else the first rule that is broken. */
+/** @throws BackendError for the first missing setting, or else for the first check that fails. */
 export function declareCluster(parts: Partial<ClusterDeclaration>): ClusterDeclaration {
   const strategy = required("strategy", parts.strategy);
   const face = required("face", parts.face);

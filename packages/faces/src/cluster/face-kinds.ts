@@ -1,29 +1,29 @@
-/** The five kinds of faces, and what each needs of its backend. */
+/** The five kinds of faces, and what each requires of its backend. */
 
 import type { ResourceFormat, StoreBackend } from "@engenho/sdk";
 import { faceError } from "../face-error.ts";
-import { entryOf } from "../mix/kinds.ts";
+import { entryOf, formatsOf } from "../mix/kinds.ts";
 
 /** The system whose resources a face is for, with the field names of the Rust implementation. */
 export type FaceKind =
   | {
       /** Kubernetes objects. */
       readonly protocol: "kubernetes";
-      /** A label: `1.34`. */
+      /** Informational only, such as `1.34`. */
       readonly version: string;
-      /** A label; this package certifies nothing. */
+      /** Informational only. This package does not certify anything. */
       readonly certified_cncf: boolean;
     }
   | {
       /** Nomad jobs. */
       readonly protocol: "nomad";
-      /** A label: `1.7`. */
+      /** Informational only, such as `1.7`. */
       readonly version: string;
     }
   | {
       /** systemd units. */
       readonly protocol: "systemd";
-      /** A label; the backend's `userUnits` decides. */
+      /** Informational only. The backend's `userUnits` option controls the behaviour. */
       readonly user_units: boolean;
     }
   | {
@@ -35,7 +35,7 @@ export type FaceKind =
 export interface FaceDeclaration {
   /** Appears in ids, health and errors. */
   readonly name: string;
-  /** What it is for. */
+  /** The face's protocol. */
   readonly kind: FaceKind;
 }
 
@@ -65,7 +65,7 @@ export const faces = {
   }),
 };
 
-/** A typical resource of each face. Claims decide and names do not, so mixes and third-party backends qualify. */
+/** A typical resource of each face. The check uses capabilities rather than backend names, so mixes and third-party backends qualify. */
 const typical: Readonly<Record<FaceKind["protocol"], readonly [kind: string, ResourceFormat]>> = {
   kubernetes: ["ConfigMap", "json"],
   nomad: ["Job", "hcl"],
@@ -74,7 +74,7 @@ const typical: Readonly<Record<FaceKind["protocol"], readonly [kind: string, Res
   "bare-metal-supervisor": ["Pod", "yaml"],
 };
 
-/** @throws BackendError `face_backend_mismatch` if the backend cannot hold what the face is for. */
+/** @throws BackendError `face_backend_mismatch` if the backend cannot hold the face's typical resource. */
 export function checkBackend(
   { name, kind: { protocol } }: FaceDeclaration,
   backend: StoreBackend,
@@ -82,10 +82,8 @@ export function checkBackend(
   if (!Object.hasOwn(typical, protocol))
     throw new TypeError(`protocol must be one of ${Object.keys(typical).join(", ")}`);
   const [kind, format] = typical[protocol];
-  const entry = entryOf(backend, kind);
-  if (entry !== undefined && (entry.formats ?? backend.capabilities.formats).includes(format))
-    return;
+  if (entryOf(backend, kind) !== undefined && formatsOf(backend, kind).includes(format)) return;
   const needed = kind === "*" ? "every kind" : `${kind} in ${format}`;
-  const reason = `the ${protocol} face ${name} needs a backend that holds ${needed}, and ${backend.name} does not: use another one, or a mix`;
+  const reason = `the ${protocol} face ${name} needs a backend that holds ${needed}, and ${backend.name} does not: use another backend or a mix`;
   throw faceError("face_backend_mismatch", reason, { backend: backend.name });
 }

@@ -1,4 +1,4 @@
-/** A named way into a backend, which can be started and shut down. */
+/** A named wrapper around a backend that can be started and shut down. */
 
 import {
   BackendError,
@@ -10,29 +10,31 @@ import { faceError } from "../face-error.ts";
 import { checkBackend, type FaceDeclaration, type FaceKind } from "./face-kinds.ts";
 
 /**
- * Passes every verb to its backend while it runs, and rejects with `not_started` while it does not.
+ * Passes every operation to its backend while running. When stopped, it rejects them with `not_started`.
  *
  * @example
  * await using face = new Face(faces.nomad("jobs"), await createNomadBackend({ address })).start();
  * await face.apply("hcl", job);
  */
 export class Face implements StoreBackend {
-  /** As declared. Errors and diagnostics of the backend carry the backend's name. */
+  /** The declared name. The backend's errors and diagnostics still carry the backend's name. */
   readonly name: string;
-  /** As declared. */
+  /** The declared protocol. */
   readonly kind: FaceKind;
   readonly capabilities: Capabilities;
   declare readonly live?: NonNullable<StoreBackend["live"]>;
   declare readonly kinds?: NonNullable<StoreBackend["kinds"]>;
+  declare readonly apiResources?: NonNullable<StoreBackend["apiResources"]>;
+  declare readonly wouldKeep?: NonNullable<StoreBackend["wouldKeep"]>;
   readonly #backend: StoreBackend;
   /** Exists while the face runs; aborting it ends the watches. */
   #run: AbortController | undefined;
   #isClosed = false;
 
   /**
-   * A stopped face, which owns the backend from now on.
+   * Creates a stopped face that owns the backend.
    *
-   * @throws BackendError `face_backend_mismatch`; the backend stays the caller's then.
+   * @throws BackendError `face_backend_mismatch`. The caller must then close the backend.
    */
   constructor(declaration: FaceDeclaration, backend: StoreBackend) {
     checkBackend(declaration, backend);
@@ -42,15 +44,19 @@ export class Face implements StoreBackend {
     this.#backend = backend;
     if (backend.live !== undefined) this.live = this.#guarded(backend.live.bind(backend));
     if (backend.kinds !== undefined) this.kinds = this.#guarded(backend.kinds.bind(backend));
+    if (backend.apiResources !== undefined)
+      this.apiResources = this.#guarded(backend.apiResources.bind(backend));
+    if (backend.wouldKeep !== undefined)
+      this.wouldKeep = this.#guarded(backend.wouldKeep.bind(backend));
   }
 
-  /** Whether it takes verbs. */
+  /** Whether the face is started and accepts operations. */
   get isRunning(): boolean {
     return this.#run !== undefined;
   }
 
   /**
-   * Starts it, also after a shutdown.
+   * Starts the face. It can be started again after a shutdown.
    *
    * @throws BackendError `already_started`, `closed`.
    */
@@ -63,7 +69,7 @@ export class Face implements StoreBackend {
   }
 
   /**
-   * Ends its watches and refuses further verbs. The backend stays open and keeps the resources.
+   * Ends the face's watches and rejects further operations. The backend stays open and keeps its resources.
    *
    * @throws BackendError `not_started`, `closed`.
    */
@@ -96,14 +102,14 @@ export class Face implements StoreBackend {
   readonly subscriberCount: StoreBackend["subscriberCount"] = () => this.#backend.subscriberCount();
   readonly diagnostics: StoreBackend["diagnostics"] = () => this.#backend.diagnostics();
 
-  /** Stops it for good and closes the backend. Idempotent. */
+  /** Stops the face permanently and closes the backend. Idempotent. */
   close(): Promise<void> {
     this.#isClosed = true;
     this.#run = undefined;
     return this.#backend.close();
   }
 
-  /** Closes it. */
+  /** Calls {@link close}. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }

@@ -1,14 +1,14 @@
-/** How a cluster is declared to converge, and the checks of those numbers. */
+/** A cluster's declared consensus and timing settings, and their validation. */
 
 import { faceError } from "../face-error.ts";
 
 /**
- * Plain data with the field names of the Rust implementation. It is checked and reported; consensus itself is the backend's.
+ * Plain data with the field names of the Rust implementation. It is only validated and reported. The backend does the actual replication.
  */
 export interface Strategy {
   /** Appears in ids and health. */
   readonly name: string;
-  /** How voters agree. */
+  /** The consensus settings. */
   readonly consensus: {
     /** The algorithm's settings. */
     readonly kind: {
@@ -17,18 +17,18 @@ export interface Strategy {
       readonly [unchecked: string]: unknown;
     };
   };
-  /** How lost nodes are noticed. */
+  /** The failure detection settings. */
   readonly membership: {
-    /** Less than `reconciliation.millis`. */
+    /** Must be less than `reconciliation.millis`. */
     readonly failure_detector_timeout_ms: number;
     readonly [unchecked: string]: unknown;
   };
   /** How often the cluster reconciles. */
   readonly reconciliation: {
-    /** More than 0. */
+    /** The interval in milliseconds. Must be greater than 0. */
     readonly millis: number;
   };
-  /** `content`, `attestation` and `placement` are carried along unchanged. */
+  /** `content`, `attestation` and `placement` are kept but not validated. */
   readonly [unchecked: string]: unknown;
 }
 
@@ -50,7 +50,7 @@ export const prescribedHomelab: Strategy = {
   reconciliation: { millis: 500 },
 };
 
-/** @throws BackendError for the first rule that is broken; TypeError for a number that is not a whole one. */
+/** @throws BackendError for the first check that fails, or TypeError for a value that is not a whole number. */
 export function checkStrategy({ consensus, membership, reconciliation }: Strategy): void {
   const cadence = wholeNumber("reconciliation.millis", reconciliation.millis);
   const detector = wholeNumber(
@@ -67,13 +67,13 @@ export function checkStrategy({ consensus, membership, reconciliation }: Strateg
   if (voters < 3)
     throw faceError(
       "quorum_too_small",
-      `quorum_size is ${voters}: surviving a loss takes 3 voters`,
+      `quorum_size is ${voters}: use at least 3, so that the cluster survives the loss of a node`,
     );
   if (voters % 2 === 0)
     throw faceError("even_quorum", `quorum_size is ${voters}: use ${voters - 1} or ${voters + 1}`);
 }
 
-/** NaN and undefined would pass every comparison. */
+/** Rejects NaN and undefined, which would get through every range check. */
 export function wholeNumber(field: string, value: number): number {
   if (Number.isInteger(value) && value >= 0) return value;
   throw new TypeError(`${field} must be a whole number`);

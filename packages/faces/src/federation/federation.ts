@@ -23,31 +23,31 @@ import {
 import { faceError } from "../face-error.ts";
 import { draftFor } from "../mix/draft.ts";
 import { joinWatches } from "../mix/join-watches.ts";
-import { askMember, type FederatedWatch, type FromMember, markWatch } from "./member.ts";
+import { fromMember, type FederatedWatch, type FromMember, markWatch } from "./member.ts";
 import { type Router, routerOf, type RoutingPolicy } from "./routing-policy.ts";
 
-/** What a federation is made of. */
+/** The options of {@link Federation}. */
 export interface FederationOptions {
-  /** Clusters, faces or backends. They stay the caller's, who may write to them directly and closes them. */
+  /** Clusters, faces or backends. The caller keeps ownership: it may write to them directly and must close them. */
   readonly members: readonly StoreBackend[];
   /** Which member a resource goes to. */
   readonly routing: RoutingPolicy;
   /** The members' default namespace; it is filled in before routing. Default: none. */
   readonly defaultNamespace?: string;
-  /** The members' formats beside yaml, json, hcl and native. */
+  /** The members' formats in addition to yaml, json, hcl and native. */
   readonly adapters?: readonly FormatAdapter[];
 }
 
 /**
- * Routes calls to members and joins their lists and watches. It never answers with a part of the truth: a call fails if a
- * member that it needs does.
+ * Routes calls to members and joins their lists and watches. It never returns a partial result: a call fails if any
+ * member that it needs fails.
  *
  * @example
  * const all = new Federation({ members: [east, west], routing: { policy: "namespace", map: { shop: 1 }, defaultMember: 0 } });
  * await all.apply("yaml", manifest);
  */
 export class Federation {
-  /** In the order that was given. */
+  /** The members, in the order given. */
   readonly members: readonly StoreBackend[];
   readonly #route: Router;
   readonly #readsAll: boolean;
@@ -55,12 +55,13 @@ export class Federation {
   readonly #domain: Domain;
 
   /**
-   * Checks the routing, without I/O.
+   * Validates the routing without any I/O.
    *
    * @throws BackendError `empty_federation`, `bad_member_index`.
    */
   constructor({ members, routing, defaultNamespace, adapters }: FederationOptions) {
-    if (members.length === 0) throw faceError("empty_federation", "a federation needs a member");
+    if (members.length === 0)
+      throw faceError("empty_federation", "a federation needs at least one member");
     if (new Set(members).size < members.length) throw new TypeError("a member is listed twice");
     this.members = [...members];
     this.#route = routerOf(routing, members.length);
@@ -71,7 +72,7 @@ export class Federation {
     this.#domain = new Domain({ ...defaultCapabilities, formats, maxBodyBytes }, defaultNamespace);
   }
 
-  /** Applies to the member of the namespace that the manifest itself names. */
+  /** Applies a manifest to the member that its namespace is routed to. */
   async apply(
     format: ResourceFormat,
     body: Uint8Array,
@@ -95,7 +96,7 @@ export class Federation {
     return this.#routed(ref, (store, full) => store.delete(full, options));
   }
 
-  /** Lists the member of the namespace, or else all members; sorted by reference, then by member. */
+  /** Lists the member that the namespace is routed to, or else all members. Items are sorted by reference, then by member. */
   async list(
     kind: string,
     namespace: string | undefined,
@@ -105,7 +106,7 @@ export class Federation {
     const lists = this.#covering(namespace).map(async (store) => {
       const member = this.members.indexOf(store);
       const listing = store.list(kind, namespace, format, signal && { signal });
-      return (await askMember(member, listing)).items.map((item) => ({ ...item, member }));
+      return (await fromMember(member, listing)).items.map((item) => ({ ...item, member }));
     });
     return (await Promise.all(lists)).flat().sort((a, b) => compareReferences(a.ref, b.ref));
   }
@@ -126,7 +127,7 @@ export class Federation {
         const member = this.members.indexOf(store);
         return markWatch(
           member,
-          await askMember(member, store.watch(kind, namespace, format, given)),
+          await fromMember(member, store.watch(kind, namespace, format, given)),
         );
       },
       isPlaced: () => true,
@@ -151,8 +152,8 @@ export class Federation {
     const ref = this.#domain.reference(given);
     const member = this.#route(ref.namespace);
     if (member !== undefined)
-      return askMember(member, call(this.members[member] as StoreBackend, ref));
-    const reason = `no member takes ${formatReference(ref)}: map its namespace, or set defaultMember`;
+      return fromMember(member, call(this.members[member] as StoreBackend, ref));
+    const reason = `no route for ${formatReference(ref)}: add its namespace to map, or set defaultMember`;
     throw faceError("no_route", reason, { ref });
   }
 

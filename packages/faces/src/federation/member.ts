@@ -1,8 +1,8 @@
-/** Marks errors and events with the member of a federation that they come from. */
+/** Tags errors and events with the federation member that produced them. */
 
 import { BackendError, type Resource, type Watch, type WatchEvent } from "@engenho/sdk";
 
-/** Tells resources apart that two members have under the same reference. */
+/** Identifies a resource's member. Two members can hold resources with the same reference. */
 export interface FromMember {
   /** The index of the member. */
   readonly member: number;
@@ -17,8 +17,8 @@ export type FederatedWatch = Pick<Watch, "close"> &
     undefined
   >;
 
-/** The member's answer, or its error with the same code and the member named. */
-export async function askMember<T>(member: number, answer: Promise<T>): Promise<T> {
+/** Awaits a member's result. An error keeps its code and gets the member's index as a prefix. */
+export async function fromMember<T>(member: number, answer: Promise<T>): Promise<T> {
   try {
     return await answer;
   } catch (error) {
@@ -33,7 +33,7 @@ export async function askMember<T>(member: number, answer: Promise<T>): Promise<
 export function markWatch(member: number, watch: Watch): Watch {
   const events = watch[Symbol.asyncIterator]();
   const next = async (): Promise<IteratorResult<WatchEvent, undefined>> => {
-    const step = await askMember(member, events.next());
+    const step = await fromMember(member, events.next());
     if (step.done === true || !("resource" in step.value)) return step;
     const resource = { ...step.value.resource, member };
     return { value: { ...step.value, resource } };

@@ -1,23 +1,23 @@
-/** Which member of a federation a namespace belongs to. */
+/** Maps namespaces to the members of a federation. */
 
 import { faceError } from "../face-error.ts";
 
 /** Where `apply`, `get` and `delete` go. Members are named by their index. */
 export type RoutingPolicy =
   | {
-      /** To member 0. Lists and watches cover all members. */
+      /** Everything goes to member 0. Lists and watches cover all members. */
       readonly policy: "first";
     }
   | {
-      /** By the whole namespace, or by the longest key of `map` that the namespace begins with. */
+      /** Match the exact namespace, or the longest key of `map` that is a prefix of it. */
       readonly policy: "namespace" | "namespace-prefix";
       /** The member of each namespace or prefix. */
       readonly map: Readonly<Record<string, number>>;
-      /** The member of everything else, cluster-scoped resources included. Default: those are `no_route`. */
+      /** The member for everything else, including cluster-scoped resources. Without it they are rejected with `no_route`. */
       readonly defaultMember?: number;
     };
 
-/** The member of a namespace, if it has one. */
+/** Returns the index of a namespace's member, or undefined if there is no route. */
 export type Router = (namespace: string | undefined) => number | undefined;
 
 /** @throws BackendError `bad_member_index`; TypeError for an unknown policy. */

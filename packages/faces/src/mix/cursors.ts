@@ -1,19 +1,21 @@
-/** One cursor for several parts. */
+/** Combines the cursors of several parts into one, and splits it again. */
 
 import type { Cursor, StoreBackend } from "@engenho/sdk";
-import type { Cursors } from "./joined-watch.ts";
 import type { Placement } from "./routing.ts";
 
-/** What a cursor is valid for. */
+/** The position of a watch or list in each part. */
+export type Cursors = ReadonlyMap<StoreBackend, Cursor>;
+
+/** The parts and routes for which a cursor is valid. */
 export type CursorScope = Pick<Placement, "parts" | "fingerprint">;
 
-/** Says up to where each part is known, and by which routes. */
+/** Encodes the routes' fingerprint followed by each part's cursor. */
 export function joinCursors({ parts, fingerprint }: CursorScope, cursors: Cursors): Cursor {
   const known = parts.map((part) => cursors.get(part) ?? null);
   return JSON.stringify([fingerprint, ...known]) as Cursor;
 }
 
-/** The cursor of each of these parts; undefined if one is missing, or the cursor comes from other routes. */
+/** Returns the cursors of the needed parts, or undefined if one is missing or the cursor was made with other routes. */
 export function splitCursor(
   { parts, fingerprint }: CursorScope,
   cursor: Cursor,
@@ -30,7 +32,7 @@ export function splitCursor(
   return cursors;
 }
 
-/** Callers may give any text. */
+/** A cursor comes from the caller, so it may be any string. */
 function readList(text: string): readonly unknown[] {
   try {
     const value: unknown = JSON.parse(text);

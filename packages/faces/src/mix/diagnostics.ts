@@ -1,25 +1,25 @@
-/** What several parts know of their own state, as one. */
+/** Combines the diagnostics of a mix's parts. */
 
 import type { Diagnostics, StoreBackend } from "@engenho/sdk";
 
-interface Whole {
+interface MixState {
   readonly backend: string;
-  /** Undefined while the mix is open: its parts decide then. */
+  /** Undefined while the mix is open. The state then depends on the parts. */
   readonly state: "closing" | "closed" | undefined;
   readonly lastError: string | null;
   readonly subscribers: number;
 }
 
-/** With those of each part as `parts`. */
+/** The result includes each part's own diagnostics as `parts`. */
 export function joinDiagnostics(
   backends: readonly StoreBackend[],
-  { backend, state, lastError, subscribers }: Whole,
+  { backend, state, lastError, subscribers }: MixState,
 ): Diagnostics {
   const parts = backends.map((part) => part.diagnostics());
   const damaged = parts.flatMap((part) =>
     part.damaged.map(({ where, reason }) => ({ where: `${part.backend}: ${where}`, reason })),
   );
-  // While one part works, not every verb is unavailable.
+  // `failed` means that no operation works, which is not true while one part is healthy.
   const hasFailed = parts.every((part) => part.state === "failed");
   return {
     contract: 1,
@@ -32,6 +32,17 @@ export function joinDiagnostics(
       damaged: damaged.length,
     },
     damaged,
+    ...joinLines(parts, "unreadable"),
+    ...joinLines(parts, "warnings"),
     parts,
   };
+}
+
+/** Concatenates an optional list of messages. The field is left out if no part has any. */
+function joinLines(parts: readonly Diagnostics[], field: string): Record<string, unknown> {
+  const lines = parts.flatMap((part) => {
+    const value = part[field];
+    return Array.isArray(value) ? value.map((line) => `${part.backend}: ${String(line)}`) : [];
+  });
+  return lines.length === 0 ? {} : { [field]: lines };
 }

@@ -1,4 +1,4 @@
-/** Finds out what an applied body is of, and hands it to a part so that it need not do so again. */
+/** Reads the reference of an applied body. The part receives an envelope where possible, so the body is parsed only once. */
 
 import {
   type AdapterRegistry,
@@ -9,17 +9,17 @@ import {
   type ResourceRef,
   type StoreBackend,
 } from "@engenho/sdk";
-import { entryOf } from "./kinds.ts";
+import { formatsOf } from "./kinds.ts";
 
-/** A body that was checked and copied. */
+/** A validated copy of a body. */
 interface Draft {
-  /** With the default namespace, which may decide where it lies. */
+  /** Includes the default namespace, which can affect routing. */
   readonly ref: ResourceRef;
-  /** What to apply to a part. */
+  /** The format and body to pass to a part's `apply`. */
   bodyFor(part: StoreBackend): { readonly format: ResourceFormat; readonly body: Uint8Array };
 }
 
-/** @throws BackendError for what the store does not take, as core does. */
+/** @throws BackendError for a body that the store does not accept, with the same codes as `createBackend`. */
 export function draftFor(
   format: ResourceFormat,
   body: Uint8Array,
@@ -38,7 +38,7 @@ export function draftFor(
     return {
       ref,
       bodyFor: (part) =>
-        takesEnvelopes(part, ref.kind)
+        acceptsEnvelopes(part, ref.kind)
           ? { format: "native", body: encodeEnvelope({ ref, format, payload: bytes }) }
           : { format, body: bytes },
     };
@@ -47,12 +47,13 @@ export function draftFor(
   if (envelope.format !== undefined) domain.format(envelope.format, ref.kind);
   domain.size(envelope.payload.length, ref.kind);
   domain.envelope(bytes.length, envelope.payload.length);
-  // The spelling of an envelope is the caller's, unless it lacks its namespace.
-  const whole = declared.namespace === ref.namespace ? bytes : encodeEnvelope({ ...envelope, ref });
-  return { ref, bodyFor: () => ({ format: "native", body: whole }) };
+  // The caller's encoding of the envelope is kept, unless the namespace has to be added.
+  const complete =
+    declared.namespace === ref.namespace ? bytes : encodeEnvelope({ ...envelope, ref });
+  return { ref, bodyFor: () => ({ format: "native", body: complete }) };
 }
 
-/** Whether a part takes and gives the native form of a kind. */
-export function takesEnvelopes(part: StoreBackend, kind: string): boolean {
-  return (entryOf(part, kind)?.formats ?? part.capabilities.formats).includes("native");
+/** Whether a part reads and writes a kind in the `native` format. */
+export function acceptsEnvelopes(part: StoreBackend, kind: string): boolean {
+  return formatsOf(part, kind).includes("native");
 }

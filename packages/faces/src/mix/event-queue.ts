@@ -1,19 +1,19 @@
-/** What a watch has for its reader, and the reader's side of it. */
+/** Buffers the events of a watch until its reader takes them. */
 
 import type { WatchEvent } from "@engenho/sdk";
 
 type Step = IteratorResult<WatchEvent, undefined>;
 
-/** Events in order, then perhaps an error, then the end. */
+/** Delivers the events in order, then an error if there is one, and then ends. */
 export class EventQueue {
   readonly #events: WatchEvent[] = [];
   readonly #readers: PromiseWithResolvers<Step>[] = [];
-  #asked: PromiseWithResolvers<void> = Promise.withResolvers();
+  #demand: PromiseWithResolvers<void> = Promise.withResolvers();
   #bookmarks = 0;
   #isEnded = false;
   #error: unknown;
 
-  /** How many events wait for the reader. Bookmarks do not count: they tell of nothing that happened. */
+  /** The number of buffered events. Bookmarks do not count, so they never make a reader fall behind. */
   get length(): number {
     return this.#events.length - this.#bookmarks;
   }
@@ -26,33 +26,33 @@ export class EventQueue {
     if (this.#isEnded) return;
     const reader = this.#readers.shift();
     if (reader !== undefined) return reader.resolve({ done: false, value: event });
-    // The later of two bookmarks says all that the first one does.
+    // A bookmark supersedes one directly before it.
     if (event.type === "bookmark" && this.#events.at(-1)?.type === "bookmark") this.#events.pop();
     else if (event.type === "bookmark") this.#bookmarks += 1;
     this.#events.push(event);
   }
 
-  /** Forgets what the reader has not taken, an error too. */
+  /** Drops the buffered events and any pending error. */
   clear(): void {
     this.#events.length = 0;
     this.#bookmarks = 0;
     this.#error = undefined;
   }
 
-  /** Ends it behind what is there already; an error comes once, before the end. */
+  /** Ends the queue after the buffered events. An error is delivered once, before the end. */
   end(error?: unknown): void {
     if (this.#isEnded) return;
     this.#isEnded = true;
     this.#error = error;
     for (const reader of this.#readers.splice(0)) reader.resolve(this.#last());
-    this.#asked.resolve();
+    this.#demand.resolve();
   }
 
-  /** Resolves when the reader has taken everything and waits for more, or at the end. */
-  async asked(): Promise<void> {
+  /** Resolves when the reader has emptied the queue and is waiting for more, or when the queue ends. */
+  async demanded(): Promise<void> {
     while (this.#readers.length === 0 && !this.#isEnded) {
-      this.#asked = Promise.withResolvers();
-      await this.#asked.promise;
+      this.#demand = Promise.withResolvers();
+      await this.#demand.promise;
     }
   }
 
@@ -63,7 +63,7 @@ export class EventQueue {
     if (this.#isEnded) return this.#last();
     const reader = Promise.withResolvers<Step>();
     this.#readers.push(reader);
-    this.#asked.resolve();
+    this.#demand.resolve();
     return reader.promise;
   }
 

@@ -1,41 +1,43 @@
-/** Keeps writes and reads of several parts apart, so that such a read shows one instant. */
+/** A lock that pauses writes while several parts are read, so that the read shows a single point in time. */
 
 import { BackendError } from "@engenho/sdk";
 
-type Side = "write" | "read" | "restore";
+type Mode = "write" | "read" | "restore";
 
-/** A restore need not wait for earlier writes: the parts have received those, and keep the order themselves. */
-const waitsFor: Readonly<Record<Side, readonly Side[]>> = {
+/** A restore need not wait for earlier writes. The parts have already received them and keep them in order. */
+const waitsFor: Readonly<Record<Mode, readonly Mode[]>> = {
   write: ["read", "restore"],
   read: ["write", "restore"],
   restore: ["read", "restore"],
 };
 
 interface Waiting {
-  readonly side: Side;
-  /** Begins at once: a write that comes later must not overtake it. */
+  readonly mode: Mode;
+  /** Starts the task synchronously, so that a later write cannot overtake it. */
   readonly begin: () => void;
 }
 
-/** Any number of writes at once, any number of reads, or one restore, in the order of arrival. */
+/** Admits any number of writes, any number of reads, or one restore at a time, in order of arrival. */
 export class Gate {
-  readonly #active: Record<Side, number> = { write: 0, read: 0, restore: 0 };
+  readonly #active: Record<Mode, number> = { write: 0, read: 0, restore: 0 };
   readonly #waiting: Waiting[] = [];
 
   /** @throws BackendError `aborted` if the signal is aborted before the task has begun. */
-  run<T>(side: Side, task: () => Promise<T>, signal?: AbortSignal): Promise<T> {
-    if (this.#waiting.length === 0 && this.#isFree(side)) return this.#begin(side, task);
+  run<T>(mode: Mode, task: () => Promise<T>, signal?: AbortSignal): Promise<T> {
+    if (this.#waiting.length === 0 && this.#isFree(mode)) return this.#begin(mode, task);
     const { promise, resolve, reject } = Promise.withResolvers<T>();
     const waiting: Waiting = {
-      side,
+      mode,
       begin: () => {
         signal?.removeEventListener("abort", abort);
-        resolve(this.#begin(side, task));
+        resolve(this.#begin(mode, task));
       },
     };
     const abort = (): void => {
       this.#waiting.splice(this.#waiting.indexOf(waiting), 1);
-      reject(new BackendError("aborted", "the caller gave up", { cause: signal?.reason }));
+      reject(
+        new BackendError("aborted", "the caller aborted the operation", { cause: signal?.reason }),
+      );
       this.#admit();
     };
     signal?.addEventListener("abort", abort, { once: true });
@@ -43,16 +45,16 @@ export class Gate {
     return promise;
   }
 
-  #isFree(side: Side): boolean {
-    return waitsFor[side].every((other) => this.#active[other] === 0);
+  #isFree(mode: Mode): boolean {
+    return waitsFor[mode].every((other) => this.#active[other] === 0);
   }
 
-  #begin<T>(side: Side, task: () => Promise<T>): Promise<T> {
-    this.#active[side] += 1;
-    // A third-party part may throw synchronously, which must not keep the gate shut.
+  #begin<T>(mode: Mode, task: () => Promise<T>): Promise<T> {
+    this.#active[mode] += 1;
+    // A third-party part may throw synchronously, which must still release the lock.
     const running = (async () => task())();
     const leave = (): void => {
-      this.#active[side] -= 1;
+      this.#active[mode] -= 1;
       this.#admit();
     };
     running.then(leave, leave);
@@ -60,7 +62,7 @@ export class Gate {
   }
 
   #admit(): void {
-    while (this.#waiting[0] !== undefined && this.#isFree(this.#waiting[0].side))
+    while (this.#waiting[0] !== undefined && this.#isFree(this.#waiting[0].mode))
       this.#waiting.shift()?.begin();
   }
 }

@@ -1,10 +1,10 @@
-/** Opens the watches of several stores as one, for a mix or a federation. */
+/** Opens a watch on each of several stores and joins them, for a mix or a federation. */
 
 import type { StoreBackend, Watch, WatchOptions } from "@engenho/sdk";
-import { type CursorScope, joinCursors, splitCursor } from "./cursors.ts";
-import { type Cursors, JoinedWatch, type WatchedParts } from "./joined-watch.ts";
+import { type Cursors, type CursorScope, joinCursors, splitCursor } from "./cursors.ts";
+import { JoinedWatch, type WatchedParts } from "./joined-watch.ts";
 
-/** The SDK's default. */
+/** The same default as in the SDK. */
 const defaultBufferLimit = 1_024;
 
 interface Owner extends Pick<WatchedParts, "isPlaced" | "restored" | "ended" | "reported"> {
@@ -41,7 +41,7 @@ export async function joinWatches(
     },
   };
   const isExpired = since !== undefined && known === undefined;
-  const reset = isExpired ? "the changes since that cursor can't be had" : undefined;
+  const reset = isExpired ? "the changes since that cursor are no longer available" : undefined;
   const watch = new JoinedWatch(watched, await open(known), known, reset);
   owner.opened?.(watch);
   signal?.addEventListener("abort", abort);
@@ -49,7 +49,7 @@ export async function joinWatches(
   return watch;
 }
 
-/** All of them or none. */
+/** If one watch fails to open, the others are closed again. */
 async function openAll(
   parts: readonly StoreBackend[],
   open: (part: StoreBackend) => Promise<Watch>,

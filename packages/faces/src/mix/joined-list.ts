@@ -1,6 +1,7 @@
-/** Lists over several parts: resources, page by page if asked, and kinds. */
+/** Lists resources and kinds across several parts. */
 
 import {
+  type ApiResource,
   compareReferences,
   type ListOptions,
   type ReadOptions,
@@ -15,7 +16,7 @@ import type { Placement } from "./routing.ts";
 
 type ListPart = (part: StoreBackend, options: ListOptions) => Promise<ResourceList>;
 
-/** The first `limit` items of the whole are among the first `limit` of each part. */
+/** Merges one page from each part. That is enough: the first `limit` items overall are among the first `limit` of each part. */
 export async function joinLists(
   gate: Gate,
   placement: Placement,
@@ -28,14 +29,14 @@ export async function joinLists(
     const page = await list(part, given);
     const items = page.items.filter(({ ref }) => placement.partOf(ref) === part);
     if (page.more !== true || items.length > (limit ?? 0)) return { ...page, items };
-    // What others wrote to the wrong part has used up the page.
+    // Resources that another client wrote to the wrong part have filled the page, so list without a limit.
     const { limit: _, ...unlimited } = given;
     return listPlaced(part, unlimited);
   };
-  // One item more shows whether others follow.
-  const asked = limit === undefined ? options : { ...options, limit: limit + 1 };
+  // One extra item shows whether there is a next page.
+  const request = limit === undefined ? options : { ...options, limit: limit + 1 };
   const lists = await readParts(gate, parts, options, (part, { signal }) =>
-    listPlaced(part, { ...asked, ...(signal && { signal }) }),
+    listPlaced(part, { ...request, ...(signal && { signal }) }),
   );
   const cursor = joinCursors(placement, new Map(lists.map(([part, one]) => [part, one.cursor])));
   const items = lists.flatMap(([, one]) => one.items.map(withoutPosition));
@@ -44,7 +45,7 @@ export async function joinLists(
   return { items: items.slice(0, limit), cursor, more: items.length > limit };
 }
 
-/** Leaves out what a part has of a kind that is not routed to it. */
+/** Ignores kinds that a part contains but that are not routed to it. */
 export async function joinKinds(
   gate: Gate,
   placement: Placement,
@@ -59,4 +60,24 @@ export async function joinKinds(
   return [...new Set(routed)].sort((a, b) =>
     compareReferences({ kind: a, name: "" }, { kind: b, name: "" }),
   );
+}
+
+/** Returns the kinds that the parts' systems serve, as far as they are routed to those parts. For a duplicate, the first part wins. */
+export async function joinApiResources(
+  placement: Placement,
+  options: ReadOptions,
+): Promise<readonly ApiResource[]> {
+  const answers = placement.parts.map(async (part) => {
+    const served = (await part.apiResources?.(options)) ?? [];
+    return served.filter(({ referenceKind: kind, namespaced }) =>
+      namespaced
+        ? placement.partsOf(kind).includes(part)
+        : placement.partOf({ kind, name: "" }) === part,
+    );
+  });
+  const byKind = Map.groupBy(
+    (await Promise.all(answers)).flat(),
+    ({ group, kind }) => `${group}/${kind}`,
+  );
+  return [...byKind.values()].flatMap((same) => same.slice(0, 1));
 }

@@ -1,4 +1,4 @@
-/** One watch over the watches of several parts. */
+/** Merges the watches of several parts into one. */
 
 import {
   compareReferences,
@@ -8,29 +8,27 @@ import {
   type Watch,
   type WatchEvent,
 } from "@engenho/sdk";
+import type { Cursors } from "./cursors.ts";
 import { EventQueue } from "./event-queue.ts";
 import { withoutPosition } from "./positions.ts";
 
-/** Up to where a reader knows each part. */
-export type Cursors = ReadonlyMap<StoreBackend, Cursor>;
-
-/** What a joined watch asks of the store that it belongs to. */
+/** What a joined watch needs from the mix or federation that owns it. */
 export interface WatchedParts {
-  /** How many live events may wait for the reader. */
+  /** How many live events may be buffered before the reader gets a reset. */
   readonly bufferLimit: number;
-  /** Watches every part, from these cursors on or from the beginning. */
+  /** Opens a watch on every part, from these cursors or else from the current state. */
   open(since?: Cursors): Promise<ReadonlyMap<StoreBackend, Watch>>;
-  /** Whether a resource lies in the part that has told of it. */
+  /** Whether the routes assign a resource to the part that reported it. */
   isPlaced(ref: ResourceRef, part: StoreBackend): boolean;
-  /** One cursor for all parts. */
+  /** Combines the parts' cursors into one. */
   joined(cursors: Cursors): Cursor;
-  /** Resolves when no restore is under way: it resets the parts one after another, and the reader once. */
+  /** Resolves when no restore is running. A restore resets the parts one by one, but the reader must see only one reset. */
   restored(): Promise<unknown>;
-  /** The error for the reader when a part ends its watch; undefined if that is as it should be. */
+  /** The error to report when a part ends its watch, or undefined if the end was expected. */
   ended(part: StoreBackend): Error | undefined;
-  /** An error of a part as the store reports it. */
+  /** Wraps a part's error for the reader. */
   reported(error: unknown): unknown;
-  /** Is called once. */
+  /** Called once, when the watch ends. */
   closed(watch: JoinedWatch): void;
 }
 
@@ -40,13 +38,13 @@ interface Source {
   readonly part: StoreBackend;
   readonly watch: Watch;
   readonly events: AsyncIterator<WatchEvent, undefined>;
-  /** What it has told and the reader has not been given yet. */
+  /** The next event of this part, not yet passed to the reader. */
   head: Change | undefined;
-  /** Whether its first bookmark has come. */
+  /** Whether its first bookmark has arrived. */
   isCaughtUp: boolean;
 }
 
-/** Gives the reader the parts' initial states as one, then what happens in each. */
+/** Emits the parts' initial states merged in list order, then one bookmark, then the changes of all parts. */
 export class JoinedWatch implements Watch {
   readonly #parts: WatchedParts;
   readonly #queue: EventQueue = new EventQueue();
@@ -54,9 +52,9 @@ export class JoinedWatch implements Watch {
   #cursors: Map<StoreBackend, Cursor>;
 
   /**
-   * @param watches What `open` has given.
-   * @param since The cursors that it was given.
-   * @param reset Why the reader must begin anew, if it must.
+   * @param watches The result of `parts.open`.
+   * @param since The cursors that were passed to `parts.open`.
+   * @param reset If given, the watch starts with a reset that has this reason.
    */
   constructor(
     parts: WatchedParts,
@@ -114,12 +112,12 @@ export class JoinedWatch implements Watch {
   }
 
   /**
-   * Hands on what each part tells before its first bookmark, as the reader asks for it: the order of lists, since each part keeps
-   * it. Resolves to false if the watch has ended or begun anew meanwhile.
+   * Merges the events that precede each part's first bookmark, at the reader's pace. Each part emits them in list order, so the
+   * result is in list order too. Resolves to false if the watch ended or restarted in the meantime.
    */
   async #catchUp(sources: readonly Source[]): Promise<boolean> {
     for (;;) {
-      await this.#queue.asked();
+      await this.#queue.demanded();
       for (const source of sources) {
         while (source.head === undefined && !source.isCaughtUp) {
           const event = await this.#next(source);
@@ -139,7 +137,7 @@ export class JoinedWatch implements Watch {
   async #followLive(source: Source): Promise<void> {
     for (;;) {
       const event = await this.#next(source);
-      // Another part may have been reset since `#next` looked: what came before must not follow the reset.
+      // Another part may have been reset since `#next` checked. An event from before the reset must not follow it.
       if (event === undefined || !this.#sources.includes(source)) return;
       const { bufferLimit } = this.#parts;
       if (event.type !== "bookmark" && !this.#parts.isPlaced(event.resource.ref, source.part))
@@ -153,7 +151,7 @@ export class JoinedWatch implements Watch {
     }
   }
 
-  /** The next event of a part; undefined if the watch has ended or begun anew, which a reset of any part makes it do. */
+  /** Returns a part's next event, or undefined if the watch ended or restarted. A reset of any part restarts it. */
   async #next(
     source: Source,
   ): Promise<Exclude<WatchEvent, { readonly type: "reset" }> | undefined> {
@@ -176,7 +174,7 @@ export class JoinedWatch implements Watch {
     else this.#queue.push({ type: event.type, resource: withoutPosition(event.resource), cursor });
   }
 
-  /** A reset is about everything that the reader knows, so that every part is watched anew. */
+  /** A reset makes the reader discard its whole state, so the watches of all parts are reopened. */
   #restart(reason: string): void {
     this.#drop();
     this.#cursors = new Map();
@@ -186,13 +184,13 @@ export class JoinedWatch implements Watch {
   }
 
   async #reopen(): Promise<void> {
-    await this.#queue.asked();
+    await this.#queue.demanded();
     await this.#parts.restored();
     if (!this.#queue.isEnded) await this.#follow(await this.#parts.open());
   }
 }
 
-/** The source whose event comes first in a list. */
+/** Returns the source whose next event comes first in list order. */
 function firstOf(sources: readonly Source[]): Source | undefined {
   let first: Source | undefined;
   for (const source of sources) {

@@ -1,4 +1,4 @@
-/** Finds what lies elsewhere than the routes say, as after a change of the routes. */
+/** Finds and moves resources that are stored in the wrong part, which happens when the routes change. */
 
 import {
   BackendError,
@@ -15,24 +15,24 @@ import {
   type StoreBackend,
   type WriteOptions,
 } from "@engenho/sdk";
-import { takesEnvelopes } from "./draft.ts";
+import { acceptsEnvelopes } from "./draft.ts";
 import { entryOf } from "./kinds.ts";
 import type { Placement } from "./routing.ts";
 
 interface Misplaced {
-  /** As it is stored. */
+  /** The reference under which it is stored. */
   readonly ref: ResourceRef;
   readonly envelope: Uint8Array;
   readonly from: StoreBackend;
-  /** As the mix addresses it: it may have been stored before there was a default namespace. */
+  /** The reference that the mix uses. It differs if the resource was stored before a default namespace was set. */
   readonly full: ResourceRef;
   readonly to: StoreBackend;
 }
 
-/** How many an error names. */
-const mostNamed = 10;
+/** How many resources an error message lists. */
+const maxListed = 10;
 
-/** @throws BackendError `conflict` naming what is misplaced, or what the mix does not hold. */
+/** @throws BackendError `conflict` that lists the misplaced resources, or those that the mix cannot hold. */
 export async function refuseMisplaced(placement: Placement, domain: Domain): Promise<void> {
   const found = await findMisplaced(placement, domain);
   if (found.length === 0) return;
@@ -42,27 +42,29 @@ export async function refuseMisplaced(placement: Placement, domain: Domain): Pro
       return `${formatReference(ref)} is in ${from.name}, not ${place}${to.name}`;
     }),
   );
-  const reason = `the routes lead elsewhere than to what is stored: ${named}`;
-  throw new BackendError("conflict", `${reason}; misplaced: "move" moves it`, { verb: "open" });
+  const reason = `the routes do not match where resources are stored: ${named}`;
+  throw new BackendError("conflict", `${reason}; set misplaced: "move" to move them`, {
+    verb: "open",
+  });
 }
 
 /**
- * Moves it to where the routes say. A move that was interrupted has left a resource in both places, and is finished.
+ * Moves each misplaced resource to its part. An interrupted move leaves a copy in both parts, and the next call completes it.
  *
- * @throws BackendError `conflict` where another resource is in the way, others write to it meanwhile, or the mix does not hold it.
+ * @throws BackendError `conflict` if the target has different content, another client writes the resource, or the mix cannot hold it.
  */
 export async function moveMisplaced(placement: Placement, domain: Domain): Promise<void> {
   const keyOf = ({ from, ref }: Misplaced): string =>
     `${placement.parts.indexOf(from)} ${referenceKey(ref)}`;
   const revisions = new Map<string, Revision>();
   for (const one of await findMisplaced(placement, domain)) {
-    const isNative = takesEnvelopes(one.from, one.ref.kind);
+    const isNative = acceptsEnvelopes(one.from, one.ref.kind);
     const format = isNative ? "native" : (decodeEnvelope(one.envelope).format ?? "yaml");
     const here = await find(one.from, one.ref, format);
     if (here !== undefined) revisions.set(keyOf(one), here.revision);
   }
   if (revisions.size === 0) return;
-  // Read again behind the revisions: what others write after this is not what was moved, and is not deleted.
+  // Read the content after the revisions. A concurrent write then fails the conditional delete instead of being lost.
   for (const one of await findMisplaced(placement, domain)) {
     const revision = revisions.get(keyOf(one));
     if (revision !== undefined) await move(one, revision);
@@ -78,24 +80,25 @@ async function move(
     ? envelope
     : encodeEnvelope({ ...decodeEnvelope(envelope), ref: full });
   const there = await find(to, full, "native");
-  if (there === undefined) await to.apply("native", body, onlyOver(to, ref, "create", "absent"));
+  if (there === undefined)
+    await to.apply("native", body, precondition(to, ref, "create", "absent"));
   else if (!isSame(there.body, body)) {
-    const reason = `${formatReference(ref)} is in ${from.name} and, with other content, in ${to.name}: delete one of them`;
+    const reason = `${formatReference(ref)} exists in both ${from.name} and ${to.name} with different content: delete one of them`;
     throw new BackendError("conflict", reason, { verb: "open", ref });
   } else if (
     to.capabilities.sharing === "shared" &&
     there.revision === revision &&
     isSameReference
   ) {
-    // Two addresses of one server look like an interrupted move, and the delete would take the only copy.
+    // Two addresses of one server look like an interrupted move, and the delete would remove the only copy.
     const reason = `${formatReference(ref)} has the same revision in ${from.name} and ${to.name}: if they are one store, open it once; if not, delete it from the first`;
     throw new BackendError("conflict", reason, { verb: "open", ref });
   }
-  await from.delete(ref, onlyOver(from, ref, "delete", revision));
+  await from.delete(ref, precondition(from, ref, "delete", revision));
 }
 
-/** Keeps a write from going over what others have written, where the part can. */
-function onlyOver(
+/** Makes a write conditional if the part supports that, so that it cannot overwrite a concurrent change. */
+function precondition(
   part: StoreBackend,
   { kind }: ResourceRef,
   write: "create" | "delete",
@@ -105,7 +108,7 @@ function onlyOver(
   return preconditions.includes(write) ? { ifRevision } : {};
 }
 
-/** What a part has under exactly this reference: it may put in a default namespace of its own. */
+/** Gets exactly this reference. The part may fill in its own default namespace, which would be a different resource. */
 async function find(
   part: StoreBackend,
   ref: ResourceRef,
@@ -120,7 +123,7 @@ async function find(
   }
 }
 
-/** @throws BackendError `conflict` for what the mix would not show, and delete in a restore. */
+/** @throws BackendError `conflict` for resources that the mix cannot hold. It would hide them, and a restore would delete them. */
 async function findMisplaced(placement: Placement, domain: Domain): Promise<readonly Misplaced[]> {
   const found: Misplaced[] = [];
   const hidden: string[] = [];
@@ -139,21 +142,23 @@ async function findMisplaced(placement: Placement, domain: Domain): Promise<read
     }
   }
   if (hidden.length === 0) return found;
-  const reason = `the mix does not hold all that is stored, and a restore would delete it: ${list(hidden)}`;
+  const reason = `the parts contain resources that the mix cannot hold, and a restore would delete them; add a route for them: ${list(hidden)}`;
   throw new BackendError("conflict", reason, { verb: "open" });
 }
 
 function list(items: readonly string[]): string {
-  const more = items.length > mostNamed ? `, and ${items.length - mostNamed} more` : "";
-  return `${items.slice(0, mostNamed).join(", ")}${more}`;
+  const more = items.length > maxListed ? `, and ${items.length - maxListed} more` : "";
+  return `${items.slice(0, maxListed).join(", ")}${more}`;
 }
 
-/** A part with a damaged entry gives no snapshot, and has to open, so that the entry can be repaired. */
+/** A part with a corrupt entry or an unreadable kind cannot take a snapshot. The mix must still open, so that it can be repaired. */
 async function contentOf(part: StoreBackend): Promise<ReturnType<typeof decodeSnapshot>> {
   try {
     return decodeSnapshot(await part.snapshot());
   } catch (error) {
-    if (BackendError.is(error, "corrupt")) return [];
+    const { unreadable } = part.diagnostics();
+    const hasUnreadableKinds = Array.isArray(unreadable) && unreadable.length > 0;
+    if (BackendError.is(error, "corrupt") || hasUnreadableKinds) return [];
     throw error;
   }
 }

@@ -1,33 +1,33 @@
-/** Makes one store of several. */
+/** Combines several stores into one. */
 
 import { createAdapterRegistry, Domain, type FormatAdapter, type StoreBackend } from "@engenho/sdk";
-import { claimsOf } from "./claims.ts";
+import { capabilitiesOf } from "./capabilities.ts";
 import { moveMisplaced, refuseMisplaced } from "./misplaced.ts";
 import { MixedBackend } from "./mixed-backend.ts";
 import { type Route, Routing } from "./routing.ts";
 
-/** What `mix` makes a store of. */
+/** The options of {@link mix}. */
 export interface MixOptions {
-  /** Stands first in every error, before the part's. Default: `mix`. */
+  /** Starts every error message, before the name of the part. Default: `mix`. */
   readonly name?: string;
-  /** Which kinds and namespaces go where; the first one that matches decides. */
+  /** Where each kind and namespace is stored. The first matching route wins. */
   readonly routes: readonly Route[];
-  /** Where everything else goes. */
+  /** Stores everything that no route matches. */
   readonly otherwise: StoreBackend;
-  /** What lies in another part than the routes say is refused, or moved. Default: `refuse`. */
+  /** What to do with resources that are in the wrong part when the mix opens: fail, or move them. Default: `refuse`. */
   readonly misplaced?: "refuse" | "move";
-  /** As the parts have it: the namespace of what names none, for Kubernetes' namespaced kinds. Default: none. */
+  /** The namespace for namespaced Kubernetes kinds that name none. Use the same value as for the parts. Default: none. */
   readonly defaultNamespace?: string;
-  /** As the parts have them: formats beside yaml, json, hcl and native. */
+  /** Formats in addition to yaml, json, hcl and native. Use the same adapters as for the parts. */
   readonly adapters?: readonly FormatAdapter[];
 }
 
 /**
- * One store in which each resource lies in the part that its kind and namespace lead to. The parts are the mix's from then on: it
- * closes them, also if it rejects, and the program writes to them through it only.
+ * Returns a store that routes each resource to a backend (a "part") by its kind and namespace. The mix owns the parts: it closes
+ * them, even if it fails to open. Write to them only through the mix.
  *
- * @throws TypeError for routes that lead nowhere and parts that nothing true can be claimed of together; BackendError `conflict`
- * for what lies in another part than the routes say, or is of a kind that the mix does not hold.
+ * @throws TypeError for an unreachable route, or parts whose capabilities contradict each other.
+ * @throws BackendError `conflict` for a stored resource that is in the wrong part, or of a kind that the mix cannot hold.
  *
  * @example
  * const store = await mix({
@@ -40,7 +40,7 @@ export async function mix(options: MixOptions): Promise<StoreBackend> {
   try {
     const adapters = createAdapterRegistry(options.adapters);
     const routing = new Routing(routes, otherwise);
-    const capabilities = claimsOf(routing, adapters.formats, defaultNamespace);
+    const capabilities = capabilitiesOf(routing, adapters.formats, defaultNamespace);
     const store = new MixedBackend({
       name,
       placement: routing,
@@ -49,10 +49,11 @@ export async function mix(options: MixOptions): Promise<StoreBackend> {
       defaultNamespace,
     });
     const domain = new Domain(capabilities, defaultNamespace);
-    await (misplaced === "move" ? moveMisplaced : refuseMisplaced)(routing, domain);
+    if (misplaced === "move") await moveMisplaced(routing, domain);
+    else await refuseMisplaced(routing, domain);
     return store;
   } catch (error) {
-    // What went wrong first is what the caller should learn.
+    // Errors from closing are ignored, so that the caller sees the original error.
     await Promise.allSettled([...routes, { backend: otherwise }].map((one) => one.backend.close()));
     throw error;
   }

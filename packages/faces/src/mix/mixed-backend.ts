@@ -1,4 +1,4 @@
-/** The store that `mix` makes: hands each call to the parts that it concerns, and joins what they answer. */
+/** The store that `mix` returns. It passes each call to the relevant parts and joins their results. */
 
 import {
   type AdapterRegistry,
@@ -13,6 +13,7 @@ import {
   checkWatchOptions,
   checkWriteOptions,
   decodeSnapshot,
+  type DeleteOptions,
   type Diagnostics,
   Domain,
   encodeSnapshot,
@@ -33,19 +34,19 @@ import {
 import { joinDiagnostics } from "./diagnostics.ts";
 import { draftFor } from "./draft.ts";
 import { Gate } from "./gate.ts";
-import { joinKinds, joinLists } from "./joined-list.ts";
+import { joinApiResources, joinKinds, joinLists } from "./joined-list.ts";
 import { readParts } from "./joined-read.ts";
 import { joinWatches } from "./join-watches.ts";
+import { formatsOf } from "./kinds.ts";
 import { withoutPosition } from "./positions.ts";
 import { reportError } from "./report-error.ts";
-import { checkedEntries, restoreParts } from "./restore.ts";
+import { checkedEntries, keptByParts, restoreParts } from "./restore.ts";
 import type { Placement } from "./routing.ts";
 import { settledWithin } from "./waiting.ts";
 
-/** How long close waits for accepted writes before it closes the parts, as core has it. */
+/** How long `close` waits for accepted writes before it closes the parts. The SDK uses the same limit. */
 const closeTimeoutMs = 10_000;
 
-/** What a mixed backend is made of. */
 export interface MixedParts {
   readonly name: string;
   readonly placement: Placement;
@@ -54,14 +55,18 @@ export interface MixedParts {
   readonly defaultNamespace?: string | undefined;
 }
 
-/** Made by `mix`, which looks at the parts first. */
+/** Create it with `mix`, which validates the routes and the parts first. */
 export class MixedBackend implements StoreBackend {
   readonly name: string;
   readonly capabilities: Capabilities;
-  /** Not there where no part has it. */
+  /** Present if any part has it. */
   declare readonly live?: NonNullable<StoreBackend["live"]>;
-  /** Only there where every part has it. */
+  /** Present only if every part has it. */
   declare readonly kinds?: NonNullable<StoreBackend["kinds"]>;
+  /** Present if any part has it. */
+  declare readonly apiResources?: NonNullable<StoreBackend["apiResources"]>;
+  /** Present if any part has it. */
+  declare readonly wouldKeep?: NonNullable<StoreBackend["wouldKeep"]>;
   readonly #placement: Placement;
   readonly #adapters: AdapterRegistry;
   readonly #defaultNamespace: string | undefined;
@@ -83,7 +88,14 @@ export class MixedBackend implements StoreBackend {
     if (placement.parts.some((part) => part.live !== undefined))
       this.live = (ref, options = {}) => this.#live(ref, options);
     if (placement.parts.every((part) => part.kinds !== undefined))
-      this.kinds = (options = {}) => this.#kinds(options);
+      this.kinds = (options = {}) =>
+        this.#inspect(options, () => joinKinds(this.#gate, placement, options));
+    if (placement.parts.some((part) => part.apiResources !== undefined))
+      this.apiResources = (options = {}) =>
+        this.#inspect(options, () => joinApiResources(placement, options));
+    if (placement.parts.some((part) => part.wouldKeep !== undefined))
+      this.wouldKeep = (plan, options = {}) =>
+        this.#inspect(options, () => keptByParts(placement, plan, options));
   }
 
   apply(
@@ -91,13 +103,13 @@ export class MixedBackend implements StoreBackend {
     body: Uint8Array,
     options: WriteOptions = {},
   ): Promise<ApplyResult> {
-    return this.#perform("apply", undefined, (about) => {
+    return this.#perform("apply", undefined, (setRef) => {
       checkFormat(format);
       checkBytes("body", body);
       checkWriteOptions("apply", options);
       this.#admit("apply", options);
       const draft = draftFor(format, body, this.#domain, this.#adapters);
-      about(draft.ref);
+      setRef(draft.ref);
       const write = options.ifRevision === "absent" ? "create" : "replace";
       if (options.ifRevision !== undefined) this.#domain.precondition(write, draft.ref.kind);
       const part = this.#placement.partOf(draft.ref);
@@ -107,12 +119,12 @@ export class MixedBackend implements StoreBackend {
   }
 
   get(ref: ResourceRef, format: ResourceFormat, options: ReadOptions = {}): Promise<Resource> {
-    return this.#perform("get", ref, (about) => {
+    return this.#perform("get", ref, (setRef) => {
       checkFormat(format);
       checkReadOptions(options);
       this.#admit("get", options);
       const full = this.#domain.reference(ref);
-      about(full);
+      setRef(full);
       this.#domain.format(format, full.kind);
       return this.#placement.partOf(full).get(full, format, options).then(withoutPosition);
     });
@@ -133,7 +145,7 @@ export class MixedBackend implements StoreBackend {
       )
         throw new BackendError(
           "unsupported",
-          "not every part takes labelSelector, limit and after",
+          "not every part supports labelSelector, limit and after",
         );
       return joinLists(this.#gate, this.#placement, parts, options, (part, given) =>
         part.list(kind, namespace, format, given),
@@ -141,12 +153,12 @@ export class MixedBackend implements StoreBackend {
     });
   }
 
-  delete(ref: ResourceRef, options: WriteOptions = {}): Promise<void> {
-    return this.#perform("delete", ref, (about) => {
+  delete(ref: ResourceRef, options: DeleteOptions = {}): Promise<void> {
+    return this.#perform("delete", ref, (setRef) => {
       checkWriteOptions("delete", options);
       this.#admit("delete", options);
       const full = this.#domain.reference(ref);
-      about(full);
+      setRef(full);
       if (options.ifRevision !== undefined) this.#domain.precondition("delete", full.kind);
       return this.#write(() => this.#placement.partOf(full).delete(full, options), options);
     });
@@ -197,11 +209,11 @@ export class MixedBackend implements StoreBackend {
       checkBytes("snapshot", snapshot);
       checkReadOptions(options);
       this.#admit("restore", options);
-      // Queued at once, so that no later write, close or reopened watch overtakes it.
+      // Queue it synchronously, so that no later write, close or reopened watch overtakes it.
       const bytes = options.copy === false ? snapshot : new Uint8Array(snapshot);
       const restore = (): Promise<void> => this.#restore(bytes, options);
       const restoring = this.#gate.run("restore", restore, options.signal);
-      // Without a value: each would hold the one before it.
+      // Drop the results. Otherwise each promise would keep all earlier ones in memory.
       this.#restoring = Promise.allSettled([this.#restoring, restoring]).then(() => {});
       await restoring;
     });
@@ -235,10 +247,10 @@ export class MixedBackend implements StoreBackend {
   }
 
   async #close(): Promise<void> {
-    // Verbs are refused as soon as this returns, and not before.
+    // `#closing` is set at the first await. From then on, new calls are rejected.
     const ending = [...this.#watches].map((watch) => watch.close());
     await Promise.all(ending);
-    // Writes that wait for a read of several parts were accepted: they go first, unless that takes too long.
+    // Writes that are queued behind a read were already accepted, so let them finish first.
     const accepted = this.#gate.run("write", async () => {});
     await settledWithin(accepted, closeTimeoutMs);
     const closed = await Promise.allSettled(this.#placement.parts.map((part) => part.close()));
@@ -247,39 +259,42 @@ export class MixedBackend implements StoreBackend {
     if (failed !== undefined) throw this.#reported(failed.reason, "close");
   }
 
-  #kinds(options: ReadOptions): Promise<readonly string[]> {
+  /** Runs an optional read method. Its errors are reported as those of `list`. */
+  #inspect<T>(options: ReadOptions, read: () => Promise<T>): Promise<T> {
     return this.#perform("list", undefined, () => {
       checkReadOptions(options);
       this.#admit("list", options);
-      return joinKinds(this.#gate, this.#placement, options);
+      return read();
     });
   }
 
   #live(ref: ResourceRef, options: ReadOptions): Promise<LiveState> {
-    return this.#perform("live", ref, async (about) => {
+    return this.#perform("live", ref, async (setRef) => {
       checkReadOptions(options);
       this.#admit("get", options);
       const full = this.#domain.reference(ref);
-      about(full);
+      setRef(full);
       const part = this.#placement.partOf(full);
       if (part.live !== undefined) return part.live(full, options);
-      const { ref: found } = await part.get(full, "native", options);
+      const formats = formatsOf(part, full.kind);
+      const format = formats.includes("native") ? "native" : (formats[0] ?? "json");
+      const { ref: found } = await part.get(full, format, options);
       return { ref: found, ready: null, reason: null, object: {} };
     });
   }
 
-  async #restore(snapshot: Uint8Array, options: ReadOptions): Promise<void> {
-    const claims = {
+  async #restore(snapshot: Uint8Array, options: RestoreOptions): Promise<void> {
+    const limits = {
       name: this.name,
       capabilities: this.capabilities,
       adapters: this.#adapters,
       defaultNamespace: this.#defaultNamespace,
     };
-    const entries = await checkedEntries(snapshot, claims, options);
+    const entries = await checkedEntries(snapshot, limits, options);
     await restoreParts(this.#placement, entries, options);
   }
 
-  /** Resolves when no restore is under way, those that have begun meanwhile included. */
+  /** Resolves when no restore is running, including any that start while it waits. */
   async #restored(): Promise<void> {
     let last: Promise<unknown> | undefined;
     while (last !== this.#restoring) {
@@ -293,11 +308,11 @@ export class MixedBackend implements StoreBackend {
     return this.#gate.run("write", task, signal);
   }
 
-  /** Runs a verb; whatever it throws says which verb of which backend failed, and on what. */
+  /** Runs an operation, and adds the backend name, the verb and the reference to any error. */
   async #perform<T>(
     verb: Verb | "live",
     ref: ResourceRef | undefined,
-    task: (about: (ref: ResourceRef) => void) => Promise<T>,
+    task: (setRef: (ref: ResourceRef) => void) => Promise<T>,
   ): Promise<T> {
     let subject = ref;
     try {
@@ -315,7 +330,7 @@ export class MixedBackend implements StoreBackend {
     return reported;
   }
 
-  /** The end of a part's watch is that of the store, or the loss of the part. */
+  /** A part's watch ends when the mix closes, which is expected, or when the part is lost, which is an error. */
   #endedBy(part: StoreBackend): Error | undefined {
     if (this.#closing !== undefined) return undefined;
     const details = {
@@ -327,7 +342,7 @@ export class MixedBackend implements StoreBackend {
     return new BackendError("unavailable", `${part.name} was closed`, details);
   }
 
-  /** Refuses a verb that is not supported, or not now. */
+  /** Rejects a call if the mix is closed, the verb is unsupported or the signal is already aborted. */
   #admit(verb: Verb, { signal }: ReadOptions): void {
     if (this.#closing !== undefined) throw new BackendError("closed", "the backend is closed");
     if (!this.capabilities.verbs.includes(verb))
@@ -337,7 +352,7 @@ export class MixedBackend implements StoreBackend {
     throw new BackendError("aborted", reason, { cause: signal.reason });
   }
 
-  /** The same for the verbs about many resources; gives the parts that they can lie in. */
+  /** Checks the arguments of a list or watch, and returns the parts that it must cover. */
   #admitScope(
     verb: "list" | "watch",
     kind: string,

@@ -1,4 +1,4 @@
-/** Each part counts positions for itself, so those of a joined answer could not be compared. */
+/** Removes `position` from results. Each part counts separately, so positions from different parts are not comparable. */
 
 export function withoutPosition<T extends { readonly position?: string }>(value: T): T {
   if (value.position === undefined) return value;

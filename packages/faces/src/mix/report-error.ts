@@ -1,25 +1,28 @@
-/** Says in an error which store failed, and which part of it. */
+/** Rewrites errors so that they name the mix and the part that failed. */
 
 import { BackendError, formatReference, type ResourceRef, type Verb } from "@engenho/sdk";
 
-interface About {
-  /** The name of the whole. */
+interface ErrorContext {
+  /** The name of the mix. */
   readonly backend: string;
   readonly verb: Verb | "live" | "close";
   readonly ref: ResourceRef | undefined;
-  /** Whether the whole is open: a part that is closed then is one that cannot be reached. */
+  /** Whether the mix is open. If it is, a closed part is reported as `unavailable`. */
   readonly isOpen: boolean;
 }
 
-/** An error of a part, or of the mix itself, as the mix's callers get it. */
-export function reportError(error: unknown, { backend, verb, ref, isOpen }: About): BackendError {
-  // Programs may know all verbs that an error can have.
+/** Converts an error from a part, or from the mix itself, into the error that callers of the mix receive. */
+export function reportError(
+  error: unknown,
+  { backend, verb, ref, isOpen }: ErrorContext,
+): BackendError {
+  // `live` is left out because callers may switch exhaustively over an error's verb.
   const known = BackendError.from(error, { ref, verb: verb === "live" ? undefined : verb });
   const isLost = known.code === "closed" && known.backend !== undefined && isOpen;
   const subject = known.ref === undefined ? "" : ` ${formatReference(known.ref)}`;
-  // A part's reason begins with its own name, and says the rest itself.
+  // A part's message already contains its name, the verb and the reference.
   const reason = known.backend === undefined ? `${verb}${subject}: ${known.reason}` : known.reason;
-  // What a store of the same name has refused for the mix begins with that already.
+  // The temporary store that validates a restore has the mix's name, so its messages already have the prefix.
   const text = known.backend === backend ? reason : `${backend}: ${reason}`;
   return new BackendError(isLost ? "unavailable" : known.code, text, {
     backend,

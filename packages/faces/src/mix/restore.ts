@@ -1,4 +1,4 @@
-/** Restores several parts from one snapshot. */
+/** Restores the parts of a mix from one snapshot. */
 
 import {
   type AdapterRegistry,
@@ -8,23 +8,27 @@ import {
   decodeSnapshot,
   encodeSnapshot,
   type ReadOptions,
+  type ResourceRef,
+  type RestoreOptions,
   type SnapshotEntry,
   type StoreBackend,
 } from "@engenho/sdk";
 import type { Placement } from "./routing.ts";
 
-/** What decides whether the mix takes an entry. */
-interface Claims {
+/** The settings that decide whether the mix accepts an entry. */
+interface MixLimits {
   readonly name: string;
   readonly capabilities: Capabilities;
   readonly adapters: AdapterRegistry;
   readonly defaultNamespace?: string | undefined;
 }
 
-/** Every entry is looked at before any part is written to, by a store with the same claims that keeps nothing. */
+type WouldKeep = NonNullable<StoreBackend["wouldKeep"]>;
+
+/** Validates every entry before any part is written, by restoring into a temporary in-memory store with the same limits. */
 export async function checkedEntries(
   snapshot: Uint8Array,
-  { name, capabilities, adapters, defaultNamespace }: Claims,
+  { name, capabilities, adapters, defaultNamespace }: MixLimits,
   options: ReadOptions,
 ): Promise<readonly SnapshotEntry[]> {
   const { kinds, formats, maxBodyBytes } = capabilities;
@@ -38,29 +42,45 @@ export async function checkedEntries(
   return decodeSnapshot(await scratch.snapshot());
 }
 
-/** Replaces one part after another, so that those behind one that refuses stay as they are. */
+/** Restores one part after another and stops at the first failure, so the later parts stay unchanged. */
 export async function restoreParts(
   placement: Placement,
   entries: readonly SnapshotEntry[],
-  options: ReadOptions,
+  options: RestoreOptions,
 ): Promise<void> {
-  const shares = Map.groupBy(entries, ({ ref }) => placement.partOf(ref));
-  let isUntouched = true;
-  for (const part of inOrder(placement.parts)) {
+  const entriesByPart = Map.groupBy(entries, ({ ref }) => placement.partOf(ref));
+  const parts = inRestoreOrder(placement.parts);
+  for (const [restored, part] of parts.entries()) {
     try {
-      await part.restore(encodeSnapshot(shares.get(part) ?? []), options);
+      await part.restore(encodeSnapshot(entriesByPart.get(part) ?? []), options);
     } catch (error) {
       const failure = BackendError.from(error, { verb: "restore" });
-      if (isUntouched) throw failure;
-      const { code, reason } = failure;
-      throw new BackendError(code, reason, { ...failure, outcome: "unknown", cause: failure });
+      if (restored === 0) throw failure;
+      const reason = `${failure.reason} (${restored} of ${parts.length} parts restored)`;
+      throw new BackendError(failure.code, reason, {
+        ...failure,
+        outcome: "unknown",
+        cause: failure,
+      });
     }
-    isUntouched = false;
   }
 }
 
-/** A part with kinds of its own is likelier to refuse what its system does not take: it goes first. */
-function inOrder(parts: readonly StoreBackend[]): readonly StoreBackend[] {
-  const takesAny = ({ capabilities }: StoreBackend): boolean => capabilities.kinds === "any";
-  return parts.toSorted((a, b) => Number(takesAny(a)) - Number(takesAny(b)));
+/** Asks each part about its own resources. A delete in one part never cascades into another. */
+export async function keptByParts(
+  placement: Placement,
+  ...[{ removing, staying }, options]: Parameters<WouldKeep>
+): ReturnType<WouldKeep> {
+  const answers = placement.parts.map(async (part) => {
+    const isInPart = (ref: ResourceRef): boolean => placement.partOf(ref) === part;
+    const plan = { removing: removing.filter(isInPart), staying: staying.filter(isInPart) };
+    return (await part.wouldKeep?.(plan, options)) ?? [];
+  });
+  return (await Promise.all(answers)).flat();
+}
+
+/** A part with a fixed list of kinds validates manifests and is the most likely to fail, so it goes first. */
+function inRestoreOrder(parts: readonly StoreBackend[]): readonly StoreBackend[] {
+  const acceptsAny = ({ capabilities }: StoreBackend): boolean => capabilities.kinds === "any";
+  return parts.toSorted((a, b) => Number(acceptsAny(a)) - Number(acceptsAny(b)));
 }

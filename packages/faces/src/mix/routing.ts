@@ -1,31 +1,31 @@
-/** Which part of a mixed store a resource lies in. */
+/** Decides which part of a mix stores a resource. */
 
 import { createHash } from "node:crypto";
 import type { ResourceRef, StoreBackend } from "@engenho/sdk";
 
-/** What goes to one backend. */
+/** Sends some kinds or namespaces to one backend. */
 export interface Route {
-  /** Kinds as references have them: `Job`. Default: every kind. */
+  /** Kinds as references spell them: `Job`, or `Widget.example.com` for a custom resource. Default: every kind. */
   readonly kinds?: readonly string[];
-  /** Whole namespaces; cluster-scoped resources are in none. Default: every namespace, and those too. */
+  /** Exact namespace names. Cluster-scoped resources never match them. Default: all namespaces and cluster-scoped resources. */
   readonly namespaces?: readonly string[];
-  /** Where resources of these kinds and namespaces lie. */
+  /** The backend that stores the matching resources. */
   readonly backend: StoreBackend;
 }
 
-/** How resources are spread over the parts of a store. */
+/** How resources are distributed over the parts of a mix. */
 export interface Placement {
-  /** Each once, in the order of the routes. */
+  /** Each backend once, in the order of the routes. */
   readonly parts: readonly StoreBackend[];
-  /** A text that no other placement has: cursors name it. */
+  /** Identifies the routes. Cursors include it, so a cursor from other routes is recognised. */
   readonly fingerprint: string;
-  /** The part that a resource lies in. */
+  /** The part that stores a resource. */
   partOf(ref: ResourceRef): StoreBackend;
-  /** The parts that resources of a kind can lie in, within a namespace if one is given. */
+  /** The parts that can store resources of a kind, in one namespace if it is given. */
   partsOf(kind: string, namespace?: string): readonly StoreBackend[];
 }
 
-/** Stands for the kinds and namespaces that no route names: no reference can have it. */
+/** A placeholder for any kind or namespace that no route names. It is not valid in a reference. */
 const unnamed = "\0";
 
 interface Rule {
@@ -34,16 +34,18 @@ interface Rule {
   readonly backend: StoreBackend;
 }
 
-/** The first route that matches decides, and `otherwise` where none does. */
+/** The first matching route wins. Resources that match none go to `otherwise`. */
 export class Routing implements Placement {
   readonly parts: readonly StoreBackend[];
+  readonly otherwise: StoreBackend;
   readonly fingerprint: string;
   /** Every kind that a route names. */
   readonly namedKinds: readonly string[];
-  readonly #namedNamespaces: readonly string[];
+  /** Every namespace that a route names. */
+  readonly namedNamespaces: readonly string[];
   readonly #rules: readonly Rule[];
 
-  /** @throws TypeError for a route that no resource can take. */
+  /** @throws TypeError for a route that no resource can reach. */
   constructor(routes: readonly Route[], otherwise: StoreBackend) {
     this.#rules = [...routes, { backend: otherwise }].map((route: Route) => ({
       kinds: route.kinds && new Set(route.kinds),
@@ -51,44 +53,54 @@ export class Routing implements Placement {
       backend: route.backend,
     }));
     this.parts = [...new Set(this.#rules.map(({ backend }) => backend))];
+    this.otherwise = otherwise;
     this.namedKinds = [...new Set(routes.flatMap(({ kinds = [] }) => kinds))];
-    this.#namedNamespaces = [...new Set(routes.flatMap(({ namespaces = [] }) => namespaces))];
+    this.namedNamespaces = [...new Set(routes.flatMap(({ namespaces = [] }) => namespaces))];
     for (const [index, rule] of this.#rules.entries()) {
-      if (this.#isReached(rule)) continue;
+      if (this.#isReachable(rule)) continue;
       const subject = index < routes.length ? `routes[${index}]` : "otherwise";
-      throw new TypeError(`${subject} is never reached: the routes before it take everything`);
+      const isEmpty = rule.kinds?.size === 0 || rule.namespaces?.size === 0;
+      const reason = isEmpty
+        ? "its list of kinds or namespaces is empty"
+        : "earlier routes match everything that it would match";
+      throw new TypeError(`${subject} is never reached: ${reason}`);
     }
     this.fingerprint = this.#fingerprint();
   }
 
-  partOf({ kind, namespace }: ResourceRef): StoreBackend {
-    return this.#match(kind, namespace).backend;
+  partOf(ref: { readonly kind: string; readonly namespace?: string | undefined }): StoreBackend {
+    return this.#match(ref.kind, ref.namespace).backend;
   }
 
   partsOf(kind: string, namespace?: string): readonly StoreBackend[] {
     if (namespace !== undefined) return [this.#match(kind, namespace).backend];
-    const places = [undefined, unnamed, ...this.#namedNamespaces];
-    const reached = new Set(places.map((place) => this.#match(kind, place).backend));
+    const namespaces = [undefined, unnamed, ...this.namedNamespaces];
+    const reached = new Set(namespaces.map((one) => this.#match(kind, one).backend));
     return this.parts.filter((part) => reached.has(part));
   }
 
-  /** The parts that a kind which no route names can lie in. */
+  /** The parts that can store resources of any kind in this namespace. */
+  partsInNamespace(namespace: string): readonly StoreBackend[] {
+    return [unnamed, ...this.namedKinds].map((kind) => this.#match(kind, namespace).backend);
+  }
+
+  /** The parts that can store a kind that no route names. */
   get partsOfOtherKinds(): readonly StoreBackend[] {
     return this.partsOf(unnamed);
   }
 
   #match(kind: string, namespace: string | undefined): Rule {
-    const isTaken = ({ kinds, namespaces }: Rule): boolean =>
+    const matches = ({ kinds, namespaces }: Rule): boolean =>
       (kinds === undefined || kinds.has(kind)) &&
       (namespaces === undefined || (namespace !== undefined && namespaces.has(namespace)));
-    // The last rule takes everything.
-    return this.#rules.find(isTaken) as Rule;
+    // The last rule matches everything.
+    return this.#rules.find(matches) as Rule;
   }
 
-  #isReached(rule: Rule): boolean {
+  #isReachable(rule: Rule): boolean {
     const kinds = [...(rule.kinds ?? [unnamed, ...this.namedKinds])];
-    const places = [...(rule.namespaces ?? [undefined, unnamed, ...this.#namedNamespaces])];
-    return kinds.some((kind) => places.some((place) => this.#match(kind, place) === rule));
+    const namespaces = [...(rule.namespaces ?? [undefined, unnamed, ...this.namedNamespaces])];
+    return kinds.some((kind) => namespaces.some((one) => this.#match(kind, one) === rule));
   }
 
   #fingerprint(): string {

@@ -1,11 +1,11 @@
-/** What several claims have in common. */
+/** Helpers that reduce the capabilities of several parts to what they have in common. */
 
-/** The first of these, from the weakest on, that a part claims. */
-export function weakest<const T extends string>(order: readonly T[], claims: readonly T[]): T {
-  return order.find((value) => claims.includes(value)) as T;
+/** Returns the weakest declared value. `order` lists the possible values from weakest to strongest. */
+export function weakest<const T extends string>(order: readonly T[], declared: readonly T[]): T {
+  return order.find((value) => declared.includes(value)) as T;
 }
 
-/** What is in every list. */
+/** Returns the values that are in every list. */
 export function common<T>(lists: readonly (readonly T[])[]): readonly T[] {
   const [first = [], ...others] = lists;
   return first.filter((value) => others.every((list) => list.includes(value)));

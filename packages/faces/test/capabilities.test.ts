@@ -1,18 +1,18 @@
-/** What a mix claims of its parts, and which parts it refuses to be made of. */
+/** The capabilities that a mix derives from its parts, and the combinations that it rejects. */
 
 import type { StoreBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { mix } from "../src/index.ts";
 import { altered, failureOf, manifest, memory, scheduler } from "./support.ts";
 
-/** A store that others write to. */
+/** A shared store with external writers. */
 async function cluster(name: string): Promise<StoreBackend> {
   const store = await memory(name);
   const capabilities = { ...store.capabilities, externalWrites: true, sharing: "shared" } as const;
   return altered(store, { capabilities });
 }
 
-test("it promises what its weakest part promises", async () => {
+test("a mix declares the capabilities of its weakest part", async () => {
   const strong = await memory("strong", { durability: "process", sharing: "exclusive" });
   const weak = await memory("weak", {
     preconditions: ["create"],
@@ -40,7 +40,7 @@ test("it promises what its weakest part promises", async () => {
   ).toMatchObject({ code: "unsupported", field: "ifRevision" });
 });
 
-test("of two parts that others write to there is an instant of each kind, unless a kind is in both", async () => {
+test("with two shared parts, snapshots are per kind, or unsupported if a kind spans both", async () => {
   await using byKind = await mix({
     routes: [{ kinds: ["Job"], backend: await cluster("one") }],
     otherwise: await cluster("two"),
@@ -54,7 +54,7 @@ test("of two parts that others write to there is an instant of each kind, unless
   expect(await failureOf(byNamespace.snapshot())).toMatchObject({ code: "unsupported" });
 });
 
-test("a part with kinds of its own stands beside one that takes every other kind", async () => {
+test("a part with a fixed list of kinds can be mixed with one that accepts any kind", async () => {
   const [jobs, rest] = [await scheduler(), await memory("rest")];
   await using store = await mix({
     defaultNamespace: "default",
@@ -77,7 +77,7 @@ test("a part with kinds of its own stands beside one that takes every other kind
   expect([jobs, rest].map((part) => part.resourceCount())).toEqual([1, 3]);
 });
 
-test("a kind that can lie in a part that does not hold it is not held", async () => {
+test("a kind is rejected if it can be routed to a part that does not hold it", async () => {
   await using store = await mix({
     routes: [{ namespaces: ["a"], backend: await memory("pods", { kinds: [{ kind: "Pod" }] }) }],
     otherwise: await memory("rest"),
@@ -89,12 +89,12 @@ test("a kind that can lie in a part that does not hold it is not held", async ()
 
 test.each([
   [
-    "a route behind one for everything",
+    "a route after a catch-all route",
     /^otherwise is never reached/,
     async () => [{ backend: await memory("all") }],
   ],
   [
-    "a route that others cover",
+    "a route that earlier routes cover",
     /^routes\[1\] is never reached/,
     async () => [
       { kinds: ["Job"], backend: await memory("one") },
@@ -107,11 +107,11 @@ test.each([
     async () => [{ kinds: [], backend: await memory("one") }],
   ],
   [
-    "a part that is shared beside one that is private",
-    /shared beside one that is private/,
+    "a shared part with a private part",
+    /shared part .* cannot be mixed with a private one/,
     async () => [{ kinds: ["Job"], backend: await cluster("one") }],
   ],
-] as const)("%s is refused, and the parts are closed", async (_, message, makeRoutes) => {
+] as const)("%s is rejected, and the parts are closed", async (_, message, makeRoutes) => {
   const routes = await makeRoutes();
   const otherwise = await memory("rest");
   await expect(mix({ routes, otherwise })).rejects.toThrow(message);

@@ -1,0 +1,110 @@
+/** Mixes with a part whose system manages its objects, as a Kubernetes cluster does. */
+
+import { type ApiResource, type KindDomain, managedBy, type StoreBackend } from "@engenho/sdk";
+import { expect, test } from "vitest";
+import { Face, faces, mix } from "../src/index.ts";
+import { altered, failureOf, manifest, memory } from "./support.ts";
+
+const clusterKinds: readonly KindDomain[] = [
+  { kind: "ConfigMap", scope: "namespaced", defaultNamespace: "team", names: "[a-z]+" },
+  { kind: "Namespace", scope: "cluster", names: "[a-z]+" },
+  { kind: "*" },
+];
+
+function apiResource(kind: string, namespaced: boolean): ApiResource {
+  const singular = kind.toLowerCase();
+  const names = { plural: `${singular}s`, singular, shortNames: [], categories: [] };
+  return { group: "", versions: ["v1"], kind, referenceKind: kind, namespaced, ...names };
+}
+
+/** An in-memory store that declares the capabilities of a cluster whose context has the namespace `team`. */
+async function cluster(members: Partial<StoreBackend> = {}): Promise<StoreBackend> {
+  const store = await memory("cluster", {
+    formats: ["yaml", "json"],
+    defaultNamespace: "team",
+    kinds: clusterKinds.map((entry) => ({ ...entry, managed: "objects" })),
+  });
+  const apiResources = async (): Promise<readonly ApiResource[]> => [
+    apiResource("ConfigMap", true),
+    apiResource("Namespace", false),
+  ];
+  return altered(store, { apiResources, ...members });
+}
+
+test("a namespace can be routed to a cluster, which then manages only that namespace", async () => {
+  const managed = await cluster();
+  const plain = await memory("plain");
+  await using store = await mix({
+    defaultNamespace: "default",
+    routes: [{ namespaces: ["other"], backend: managed }],
+    otherwise: plain,
+  });
+  for (const kind of ["ConfigMap", "Widget.example.com"]) {
+    expect(managedBy(store.capabilities, kind, "other")).toBe("objects");
+    expect(managedBy(store.capabilities, kind, "shop")).toBeUndefined();
+  }
+  expect(managedBy(store.capabilities, "Namespace")).toBeUndefined();
+  expect(store.capabilities.defaultNamespace).toBeUndefined();
+  expect(await store.apiResources?.()).toMatchObject([{ kind: "ConfigMap" }]);
+
+  await store.apply("json", manifest("ConfigMap", "one", "other"));
+  await store.apply("json", manifest("Namespace", "name-with-dashes"));
+  expect((await store.apply("json", manifest("ConfigMap", "two"))).ref.namespace).toBe("default");
+  expect([managed.resourceCount(), plain.resourceCount()]).toEqual([1, 2]);
+});
+
+test("a namespace can be routed away from a cluster, also in a nested mix", async () => {
+  const inner = await mix({
+    defaultNamespace: "default",
+    routes: [{ namespaces: ["drafts"], backend: await memory("plain") }],
+    otherwise: await cluster(),
+  });
+  await using store = await mix({
+    routes: [{ kinds: ["Event"], backend: await memory("events") }],
+    otherwise: inner,
+  });
+  const { capabilities } = store;
+  expect(managedBy(capabilities, "ConfigMap", "shop")).toBe("objects");
+  expect(managedBy(capabilities, "ConfigMap", "drafts")).toBeUndefined();
+  expect(managedBy(capabilities, "Event", "shop")).toBeUndefined();
+  expect(capabilities.defaultNamespace).toBe("team");
+  const { ref } = await store.apply("json", manifest("ConfigMap", "one"));
+  expect(ref.namespace).toBe("team");
+  expect((await store.get({ kind: "ConfigMap", name: "one" }, "json")).ref).toEqual(ref);
+});
+
+test("a name must be valid in every part that can store its kind", async () => {
+  const short = await memory("short", { kinds: [{ kind: "ConfigMap", names: ".{1,3}" }] });
+  await using store = await mix({
+    routes: [{ namespaces: ["a"], backend: short }],
+    otherwise: await cluster(),
+  });
+  await store.apply("json", manifest("ConfigMap", "abc", "a"));
+  for (const name of ["abcd", "A"]) {
+    const failure = await failureOf(store.apply("json", manifest("ConfigMap", name, "a")));
+    expect(failure).toMatchObject({ code: "invalid_reference", field: "name" });
+  }
+});
+
+test("parts that disagree on the scope of a kind are rejected", async () => {
+  const backend = await memory("odd", { kinds: [{ kind: "ConfigMap", scope: "cluster" }] });
+  const mixing = mix({ routes: [{ namespaces: ["a"], backend }], otherwise: await cluster() });
+  await expect(mixing).rejects.toThrow("route the kind to a single part");
+});
+
+test("a face passes on what each part keeps in a restore", async () => {
+  const shop = { kind: "Namespace", name: "shop" };
+  const backend = await cluster({
+    restore: async (_, options) => options?.onKept?.(shop, "it holds objects"),
+    wouldKeep: async ({ removing }) => removing.map((ref) => ({ ref, reason: "it holds objects" })),
+  });
+  const routes = [{ kinds: ["Namespace"], backend }];
+  const mixed = await mix({ routes, otherwise: await memory("plain") });
+  await using face = new Face(faces.kubernetes(), mixed).start();
+  const removing = [shop, { kind: "ConfigMap", name: "one", namespace: "shop" }];
+  expect(await face.wouldKeep?.({ removing, staying: [] })).toMatchObject([{ ref: shop }]);
+  expect(await face.apiResources?.()).toMatchObject([{ kind: "Namespace" }]);
+  const kept: unknown[] = [];
+  await face.restore(await face.snapshot(), { onKept: (ref) => void kept.push(ref) });
+  expect(kept).toEqual([shop]);
+});
