@@ -1,52 +1,98 @@
-/** Applies manifests one by one, and continues after one that is refused. */
+/** Applies manifests one by one, and continues after one is rejected. */
 
+import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError } from "@engenho/sdk";
 import type { Client } from "./client.ts";
 import type { Terminal } from "./command.ts";
-import { type Kind, nameOf } from "./kinds/kind.ts";
+import { definitionOf, groupOf, isCustomGroup } from "./kinds/definitions.ts";
+import { isContainer, type Kind, nameOf } from "./kinds/kind.ts";
 import type { ReadManifest } from "./read-files.ts";
 import { visible } from "./visible.ts";
 
-/** Whether other objects lie in such a one, or are declared by it. */
-export function isFoundation({ kind }: { readonly kind: string }): boolean {
-  return kind === "Namespace" || kind === "CustomResourceDefinition";
-}
+/** How often, and how many times, to check whether a cluster serves a newly defined kind. */
+const pollIntervalMs = 100;
+const maxPolls = 100;
 
-/** @returns How many were refused; the terminal has said why. */
+/**
+ * Applies Namespaces and CustomResourceDefinitions first, because other manifests may need them.
+ *
+ * @returns The number of rejected manifests. Each reason has been printed.
+ */
 export async function applyAll(
   client: Client,
   manifests: readonly ReadManifest[],
   namespace: string | undefined,
-  { print, tell }: Terminal,
+  terminal: Terminal,
 ): Promise<number> {
-  let refused = 0;
-  for (const stage of [
-    manifests.filter(isFoundation),
-    manifests.filter((one) => !isFoundation(one)),
-  ]) {
-    const kinds = await client.kinds();
+  const stages = [manifests.filter(isContainer), manifests.filter((one) => !isContainer(one))];
+  const applied: ReadManifest[] = [];
+  for (const stage of stages) {
+    if (stage.length === 0) continue;
+    const kinds = await kindsIncluding(client, applied);
     for (const manifest of stage) {
       try {
         const kind = kindOf(manifest, kinds);
-        print(
-          visible(`${nameOf(kind, manifest.ref.name)} ${await kind.apply(manifest, namespace)}`),
-        );
+        const result = await kind.apply(manifest, namespace);
+        applied.push(manifest);
+        terminal.print(visible(`${nameOf(kind, manifest.ref.name)} ${result}`));
       } catch (error) {
         if (!BackendError.is(error)) throw error;
-        refused++;
-        tell(visible(`${manifest.place}: ${error.reason}`));
+        terminal.tell(visible(`${manifest.place}: ${error.reason}`));
       }
     }
   }
-  return refused;
+  return manifests.length - applied.length;
 }
 
-function kindOf({ kind, apiVersion, format }: ReadManifest, kinds: readonly Kind[]): Kind {
-  const found = kinds.find((one) => one.kind === kind && one.apiVersion === apiVersion);
+/** A real cluster starts serving a kind shortly after its definition is written. Other stores serve it at once. */
+async function kindsIncluding(
+  client: Client,
+  applied: readonly ReadManifest[],
+): Promise<readonly Kind[]> {
+  const defined = applied.flatMap(({ json }) => definitionOf(json) ?? []);
+  for (let polls = 1; ; polls++) {
+    const kinds = await client.kinds();
+    const isComplete = defined.every(({ group, kind }) =>
+      kinds.some((one) => one.group === group && one.kind === kind),
+    );
+    if (isComplete || polls === maxPolls) return kinds;
+    await sleep(pollIntervalMs);
+  }
+}
+
+function kindOf(manifest: ReadManifest, kinds: readonly Kind[]): Kind {
+  const found = kinds.find(
+    ({ kind, apiVersion }) => kind === manifest.kind && apiVersion === manifest.apiVersion,
+  );
   if (found !== undefined) return found;
-  const reason =
-    format === "hcl"
-      ? "this address takes no Nomad jobs"
-      : `there is no kind ${kind} of ${apiVersion}: apply its CustomResourceDefinition first`;
-  throw new BackendError("invalid_manifest", reason);
+  throw new BackendError("invalid_manifest", describeUnknownKind(manifest, kinds));
+}
+
+/** Says that the store does not have the manifest's kind, and suggests the most likely fix. */
+export function describeUnknownKind(
+  { kind, apiVersion }: ReadManifest,
+  kinds: readonly Kind[],
+): string {
+  if (apiVersion === "nomad/v1") return "Nomad jobs cannot be used with this address";
+  const problem = `there is no kind ${kind} of ${apiVersion}`;
+  const group = groupOf(apiVersion);
+  const similar = kinds.filter(
+    (one) => one.names.includes(kind.toLowerCase()) || one.kind === kind,
+  );
+  const inGroup = similar.filter((one) => one.group === group);
+  // Knative's Service is not a misspelt core Service, so a custom group is compared only with itself.
+  const moved = isCustomGroup(group)
+    ? []
+    : similar.filter((one) => !isCustomGroup(one.group) && one.group !== "nomad");
+  const candidates = inGroup.length > 0 ? inGroup : moved;
+  const [first] = candidates;
+  if (first === undefined) {
+    return group.includes(".")
+      ? `${problem}: apply its CustomResourceDefinition first`
+      : `${problem}: check the spelling, and whether Kubernetes has removed the kind`;
+  }
+  const versions = candidates.map((one) => one.apiVersion);
+  if (versions.includes(apiVersion)) return `${problem}: use kind ${first.kind}`;
+  const kindFix = first.kind === kind ? "" : `kind ${first.kind} and `;
+  return `${problem}: use ${kindFix}apiVersion ${versions.join(" or ")}`;
 }

@@ -1,43 +1,53 @@
-/** Gives commands the kinds of a store, or of a running `engenho serve`. */
+/** Gives commands access to the kinds of a store, or of a running `engenho serve`. */
 
-import { createKubeApi, type KubeApi } from "@engenho/kube-face";
+import { createKubeApi, type KubeApiOptions } from "@engenho/kube-face";
 import { BackendError, type StoreBackend } from "@engenho/sdk";
 import type { Terminal } from "./command.ts";
 import type { Kind } from "./kinds/kind.ts";
 import { kubeKinds } from "./kinds/kube-kinds.ts";
 import { withSystemKinds } from "./kinds/system-kinds.ts";
-import { openFor, type OpenMode } from "./open-store.ts";
+import { defaultNamespace as fallbackNamespace, type OpenMode } from "./open-options.ts";
+import { useUrlAdvice, withLockAdvice } from "./open-reader.ts";
+import { openFor } from "./open-store.ts";
+import type { ReadManifest } from "./read-files.ts";
+import { connectToServer, isServerUrl } from "./server/connection.ts";
+import { readServedStore } from "./server/served-store.ts";
 
 export interface Client extends AsyncDisposable {
-  /** Whether it sees what other processes write. */
-  readonly seesOthers: boolean;
-  /** As they are now: a CustomResourceDefinition adds one. */
+  /** Whether the client sees writes from other processes. */
+  readonly seesExternalWrites: boolean;
+  /** The namespace to use if neither a manifest nor `--namespace` names one. */
+  readonly defaultNamespace: string;
+  /** Returns the current kinds. Applying a CustomResourceDefinition changes them. */
   kinds(): Promise<readonly Kind[]>;
 }
 
-/** Disposing of it leaves the store open. */
-export async function clientOf(store: StoreBackend): Promise<Client> {
-  const api = await createKubeApi(store);
+/** Disposing of the client leaves the store open. */
+export async function clientOf(store: StoreBackend, options?: KubeApiOptions): Promise<Client> {
+  const api = await createKubeApi(store, options);
+  const { externalWrites, defaultNamespace = fallbackNamespace } = store.capabilities;
   return {
-    seesOthers: store.capabilities.externalWrites,
-    kinds: async () => withSystemKinds(store, await kubeKinds(api.fetch)),
+    seesExternalWrites: externalWrites,
+    defaultNamespace,
+    kinds: async () => withSystemKinds(store, await kubeKinds(api.fetch, defaultNamespace)),
     [Symbol.asyncDispose]: () => api.close(),
   };
 }
 
+/**
+ * Opens a store or connects to a server. Disposing of the client closes the store.
+ *
+ * @param manifests Manifests that the command is about to apply.
+ */
 export async function connect(
   terminal: Terminal,
   address: string,
   mode: OpenMode,
+  manifests: readonly ReadManifest[] = [],
 ): Promise<Client> {
-  if (address.startsWith("http://")) return serverClient(new URL(address).origin);
-  const store = await openFor(terminal, address, mode).catch((cause: unknown) => {
-    if (!BackendError.is(cause, "locked")) throw cause;
-    throw new BackendError(
-      "locked",
-      `${cause.reason}; if it is being served, give the server's URL as --store`,
-      { cause },
-    );
+  if (isServerUrl(address)) return serverClient(address, terminal);
+  const store = await openFor(terminal, address, mode, manifests).catch((error: unknown) => {
+    throw withLockAdvice(error, useUrlAdvice);
   });
   try {
     const client = await clientOf(store);
@@ -52,14 +62,17 @@ export async function connect(
   }
 }
 
-function serverClient(origin: string): Client {
-  const send: KubeApi["fetch"] = (path, request) =>
-    fetch(origin + path, request as RequestInit).catch((cause: unknown) => {
-      throw new BackendError(
-        "unavailable",
-        `${origin} does not answer: is engenho serve running?`,
-        { cause },
-      );
-    });
-  return { seesOthers: true, kinds: () => kubeKinds(send), [Symbol.asyncDispose]: async () => {} };
+async function serverClient(address: string, terminal: Terminal): Promise<Client> {
+  const fetch = await connectToServer(address, terminal.environment);
+  const served = await readServedStore(fetch).catch((error: unknown) => {
+    // An older server has only the Kubernetes API, which is enough here.
+    if (!BackendError.is(error, "unsupported")) throw error;
+  });
+  const defaultNamespace = served?.capabilities.defaultNamespace ?? fallbackNamespace;
+  return {
+    seesExternalWrites: true,
+    defaultNamespace,
+    kinds: () => kubeKinds(fetch, defaultNamespace),
+    [Symbol.asyncDispose]: async () => {},
+  };
 }

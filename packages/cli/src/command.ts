@@ -1,95 +1,87 @@
-/** What a command of `engenho` is. */
+/** The types and options that all commands share. */
 
 import type { ParseArgsOptionDescriptor } from "node:util";
+import { UsageError } from "@engenho/sdk/internal";
 
-/** Where a command writes, and what it is told from outside. */
+/** A command's connection to its process: output, environment and signals. */
 export interface Terminal {
-  /** Writes a line of the answer. */
+  /** Writes a line of the result to standard output. */
   readonly print: (line: string) => void;
-  /** Writes a line for people beside the answer. */
+  /** Writes a message to standard error. */
   readonly tell: (line: string) => void;
-  /** Replaces the line of progress; an empty one removes it. Missing where the output is a log. */
+  /** Replaces the progress line, or clears it if `line` is empty. Missing if standard error is not a terminal. */
   readonly status?: (line: string) => void;
   readonly environment: NodeJS.ProcessEnv;
   /** The values of `--backend`. */
   readonly backends?: readonly string[];
-  /** Resolves when the process is told to end. A command that does not call it is ended at once, as every program is. */
+  /** Resolves on the first Ctrl-C or termination signal. Until a command calls it, a signal terminates the process at once. */
   readonly untilEnded: () => Promise<void>;
 }
 
-/** The options that were given, by their long names. */
+/** The parsed options, by long name. */
 export type Options = Readonly<
   Record<string, string | boolean | readonly (string | boolean)[] | undefined>
 >;
 
 export interface Option extends ParseArgsOptionDescriptor {
-  /** What stands for its value in the help. */
+  /** The placeholder for its value in the help text. */
   readonly value?: string;
-  /** The only values that it takes. */
+  /** The allowed values. */
   readonly choices?: readonly string[];
   readonly help: string;
 }
 
 export interface Command {
   readonly name: string;
-  /** What follows the name: `KIND [NAME...]` */
+  /** The arguments, for the help text: `KIND [NAME...]`. */
   readonly usage: string;
   readonly help: string;
   readonly options: Readonly<Record<string, Option>>;
-  /** Whether `run` gets all arguments unparsed, for another program. */
+  /** Whether `run` receives all arguments unparsed, to pass to another program. */
   readonly passesArguments?: true;
   readonly run: (values: readonly string[], options: Options, terminal: Terminal) => Promise<void>;
 }
 
-/** A check ran to its end and found something. */
+/** A check completed and found differences or problems. The exit code is 3. */
 export class Findings extends Error {}
 
-/** The command line is wrong. */
-export class UsageError extends Error {}
+export { UsageError };
 
-/** The value of an option that takes one. */
+/** Returns the value of a string option. */
 export function textOption(options: Options, name: string): string | undefined {
   const value = options[name];
   return typeof value === "string" ? value : undefined;
 }
 
-/** The values of an option that may be given several times. */
+/** Returns the values of a repeatable option. */
 export function listOption(options: Options, name: string): readonly string[] {
   const value = options[name];
   return Array.isArray(value) ? value.filter((one) => typeof one === "string") : [];
 }
 
-/** So many values, and no others. */
+/** @throws UsageError unless there is exactly one value for each name. */
 export function exactly(values: readonly string[], ...names: readonly string[]): readonly string[] {
   if (values.length === names.length) return values;
-  throw new UsageError(`it takes ${names.join(" and ")}`);
+  throw new UsageError(`expected ${names.join(" and ")}`);
 }
-
-export const filesOption: Option = {
-  type: "string",
-  short: "f",
-  multiple: true,
-  value: "FILE",
-  help: "a file with manifests, a directory of such files, or - for the input; may be given several times",
-};
 
 export const namespaceOption: Option = {
   type: "string",
   short: "n",
   value: "NAME",
-  help: "the namespace; default: default",
+  help: "default: the namespace of a kube: context, or else default",
 };
 
 export const storeOption: Option = {
   type: "string",
   short: "s",
   value: "ADDRESS",
-  help: "the store, or the http:// URL of engenho serve; default: the variable ENGENHO_STORE",
+  help: "the store, or the URL of engenho serve; default: $ENGENHO_STORE",
 };
 
-/** @throws UsageError If nothing says which store. */
+/** @throws UsageError if neither the option nor the variable names a store. */
 export function addressOf(options: Options, { environment }: Terminal): string {
   const address = textOption(options, "store") ?? environment["ENGENHO_STORE"];
   if (address !== undefined && address !== "") return address;
-  throw new UsageError("say which store: --store ./data, or ENGENHO_STORE=./data for all commands");
+  throw new UsageError("no store given: use --store ./data, or set ENGENHO_STORE");
 }

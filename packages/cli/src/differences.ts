@@ -1,4 +1,4 @@
-/** Compares two snapshots. Names fields and never their values, which may be secrets. */
+/** Compares two snapshots. Reports field names but never values, which may be secrets. */
 
 import { isDeepStrictEqual } from "node:util";
 import {
@@ -9,44 +9,63 @@ import {
   readJson,
   readYaml,
   referenceKey,
+  type ResourceRef,
   type SnapshotEntry,
 } from "@engenho/sdk";
 
-/** These differ between two stores to which the same file was applied. */
-const bookkeeping = new Set(
-  ["uid", "creationTimestamp", "generation", "resourceVersion", "managedFields"].map(
-    (field) => `metadata.${field}`,
-  ),
-);
+export interface Difference {
+  /** `removed` is only in the first snapshot, and `added` only in the second. */
+  readonly type: "removed" | "added" | "changed";
+  readonly ref: ResourceRef;
+  /** The paths of the changed fields. Empty if only formatting or comments differ. */
+  readonly fields: readonly string[];
+}
 
-const mostFields = 8;
+/** Fields that differ between two stores even if the same file was applied to both. */
+const generatedFields = new Set([
+  "metadata.uid",
+  "metadata.creationTimestamp",
+  "metadata.generation",
+  "metadata.resourceVersion",
+  "metadata.managedFields",
+]);
 
-/** A line for each resource: `-` only in the first, `+` only in the second, `~` different. */
+const maxFieldsShown = 8;
+
+/** Returns the differences in snapshot order. Generated fields and formatting count only with `exact`. */
 export function differences(
   from: readonly SnapshotEntry[],
   to: readonly SnapshotEntry[],
-  isExact: boolean,
-): readonly string[] {
-  const byKey = (entries: readonly SnapshotEntry[]) =>
-    new Map(entries.map((entry) => [referenceKey(entry.ref), entry]));
-  const [first, second] = [byKey(from), byKey(to)];
-  const all = [...new Map([...first, ...second])].sort(([, a], [, b]) =>
-    compareReferences(a.ref, b.ref),
-  );
-  return all.flatMap(([key, { ref }]) => {
-    const [a, b] = [first.get(key)?.envelope, second.get(key)?.envelope];
-    if (a === undefined || b === undefined) return `${a ? "-" : "+"} ${formatReference(ref)}`;
-    if (Buffer.compare(a, b) === 0) return [];
-    const fields = [...changedFields(valueOf(a), valueOf(b), "")].filter(
-      (field) => isExact || !bookkeeping.has(field.replace(/\[.*/, "")),
-    );
-    if (fields.length === 0 && !isExact) return [];
-    const more = fields.length > mostFields ? `, and ${fields.length - mostFields} more` : "";
-    return `~ ${formatReference(ref)}: ${fields.slice(0, mostFields).join(", ") || "the text"}${more}`;
-  });
+  { exact }: { readonly exact: boolean },
+): readonly Difference[] {
+  const unmatched = new Map(from.map((entry) => [referenceKey(entry.ref), entry]));
+  const found: Difference[] = [];
+  for (const { ref, envelope } of to) {
+    const key = referenceKey(ref);
+    const before = unmatched.get(key)?.envelope;
+    unmatched.delete(key);
+    if (before === undefined) {
+      found.push({ type: "added", ref, fields: [] });
+    } else if (Buffer.compare(before, envelope) !== 0) {
+      const fields = [...changedFields(valueOf(before), valueOf(envelope), "")].filter(
+        (field) => exact || !generatedFields.has(field.replace(/\[.*/, "")),
+      );
+      if (exact || fields.length > 0) found.push({ type: "changed", ref, fields });
+    }
+  }
+  for (const { ref } of unmatched.values()) found.push({ type: "removed", ref, fields: [] });
+  return found.sort((a, b) => compareReferences(a.ref, b.ref));
 }
 
-/** What has no fields to read, as HCL, is compared by its bytes. */
+/** `Deployment shop/web: spec.replicas` */
+export function summaryOf({ type, ref, fields }: Difference): string {
+  if (type !== "changed") return formatReference(ref);
+  const shown = fields.slice(0, maxFieldsShown).join(", ") || "the text";
+  const hidden = fields.length - maxFieldsShown;
+  return `${formatReference(ref)}: ${shown}${hidden > 0 ? `, and ${hidden} more` : ""}`;
+}
+
+/** A payload that cannot be parsed into fields, such as HCL, is compared as one string. */
 function valueOf(envelope: Uint8Array): ManifestValue {
   const { format = "yaml", payload } = decodeEnvelope(envelope);
   try {

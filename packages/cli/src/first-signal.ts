@@ -1,20 +1,20 @@
-/** The signal that asks a command to end. */
+/** Handles the first signal that asks the process to stop. */
 
 import type { EventEmitter } from "node:events";
 
 const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
-/** One Ctrl-C comes twice within so many milliseconds under `npm run` or `npx`: from the terminal, and handed on by them. */
+/** Under `npm run` and `npx`, one Ctrl-C arrives twice: from the terminal and forwarded by npm. Signals this close count as one. */
 const repeatMs = 1_000;
 
-/** Calls `end` at a signal to this process. A later one is left to its default, which ends the process whatever it waits for. */
+/** Calls `end` on the first signal. A later signal gets the default behaviour, which terminates the process at once. */
 export function onFirstSignal(process: EventEmitter, end: () => void): void {
   const stopListening = (): void => {
-    for (const signal of signals) process.off(signal, heard);
+    for (const signal of signals) process.off(signal, onSignal);
   };
-  const heard = (): void => {
+  const onSignal = (): void => {
     end();
     setTimeout(stopListening, repeatMs).unref();
   };
-  for (const signal of signals) process.on(signal, heard);
+  for (const signal of signals) process.on(signal, onSignal);
 }

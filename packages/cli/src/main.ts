@@ -1,7 +1,7 @@
-/** The command `engenho`, apart from the process that it runs in. */
+/** Parses the command line and runs a command. `bin.ts` connects it to the process. */
 
 import { parseArgs } from "node:util";
-import { BackendError } from "@engenho/sdk";
+import { BackendError, redactAddress } from "@engenho/sdk";
 import {
   type Command,
   Findings,
@@ -31,14 +31,15 @@ const commands: readonly Command[] = [...working, completionOf(working)];
 const exitCodes = {
   0: "success",
   1: "the command failed",
-  2: "the command line is wrong",
-  3: "diff found differences, doctor problems, or test failures",
+  2: "the command line is invalid",
+  3: "diff found differences, doctor found problems, or test found failures",
 } as const;
 
 export type ExitStatus = keyof typeof exitCodes;
 
-/** Runs the command to its exit status. */
-export async function main(args: readonly string[], terminal: Terminal): Promise<ExitStatus> {
+/** Runs the command and returns its exit code. */
+export async function main(args: readonly string[], output: Terminal): Promise<ExitStatus> {
+  const terminal = withoutSecrets(output, args);
   const [name = "--help", ...rest] = withCommandFirst(args);
   const command = commands.find((one) => one.name === name);
   try {
@@ -47,12 +48,12 @@ export async function main(args: readonly string[], terminal: Terminal): Promise
       terminal.print(await overview(withBackends(terminal, values)));
       return 0;
     }
-    if (command === undefined) throw new UsageError(`there is no command ${name}`);
+    if (command === undefined) throw new UsageError(`unknown command ${name}`);
     if (command.passesArguments) {
       await command.run(rest, {}, terminal);
       return 0;
     }
-    const help = { type: "boolean", short: "h", help: "shows this" } as const;
+    const help = { type: "boolean", short: "h", help: "show this help" } as const;
     const options = { ...command.options, backend: backendOption, help };
     const parsed = parse(rest, options);
     if (parsed.values["help"] === true) {
@@ -62,7 +63,7 @@ export async function main(args: readonly string[], terminal: Terminal): Promise
     for (const [long, { choices }] of Object.entries(command.options)) {
       const value = textOption(parsed.values, long);
       if (value !== undefined && choices?.includes(value) === false)
-        throw new UsageError(`--${long} takes ${choices.join(", ")}`);
+        throw new UsageError(`--${long} must be one of ${choices.join(", ")}`);
     }
     await command.run(parsed.positionals, parsed.values, withBackends(terminal, parsed.values));
     return 0;
@@ -76,6 +77,21 @@ export async function main(args: readonly string[], terminal: Terminal): Promise
     terminal.tell(`${start}: ${visible(message)}`);
     return error instanceof Findings ? 3 : 1;
   }
+}
+
+/** Messages quote addresses, and a plugin's address may contain a password. */
+function withoutSecrets(terminal: Terminal, args: readonly string[]): Terminal {
+  const addresses = [...args, terminal.environment["ENGENHO_STORE"] ?? ""]
+    .map((arg) => arg.replace(/^(?:--store=|-s)/, ""))
+    .filter((address) => redactAddress(address) !== address);
+  const redact = (line: string): string =>
+    addresses.reduce((text, one) => text.replaceAll(one, () => redactAddress(one)), line);
+  const { tell, status } = terminal;
+  return {
+    ...terminal,
+    tell: (line) => tell(redact(line)),
+    ...(status !== undefined && { status: (line: string) => status(redact(line)) }),
+  };
 }
 
 /** Lets `--backend` come before the command's name too. */
@@ -112,11 +128,15 @@ async function overview(terminal: Terminal): Promise<string> {
   const addresses = [
     ...(await addressHelp(terminal)),
     ["cluster.yaml#face", "the store of a face in a cluster file"],
+    [
+      "http://127.0.0.1:8001",
+      "a running engenho serve; https:// has the parameters ca, token-file",
+    ],
   ].map(([address, meaning]) => [`  ${visible(address)}`, visible(meaning)]);
   return [
-    "Works on stores of Kubernetes-like resources.\n",
+    "Serve, edit, copy and compare stores of Kubernetes-style resources.\n",
     ...alignedRows(list),
-    "\nStores have addresses:\n",
+    "\nStore addresses:\n",
     ...alignedRows(addresses),
     "\nAdd a scheme with --backend SCHEME=MODULE, or install the package engenho-backend-SCHEME.",
     "\nExit codes:\n",

@@ -1,6 +1,11 @@
 /** How the command opens a single store. */
 
-import type { StoreBackend, StoreLocation } from "@engenho/sdk";
+import {
+  BackendError,
+  createInMemoryBackend,
+  type StoreBackend,
+  type StoreLocation,
+} from "@engenho/sdk";
 import type { PluginSources } from "./plugins.ts";
 
 /** How a store is opened. */
@@ -14,9 +19,22 @@ export interface OpenOptions extends PluginSources {
 /** The same default as kubectl's. */
 export const defaultNamespace = "default";
 
-export function openLocation(
+/**
+ * `create` is for commands that add resources. With `existing`, a mistyped path is an error and does not become a new store.
+ * `preview` creates nothing either, but treats a missing store as empty.
+ */
+export type OpenMode = "create" | "existing" | "preview";
+
+export async function openLocation(
   location: StoreLocation,
-  { create = true, onProgress }: OpenOptions,
+  mode: OpenMode,
+  onProgress: OpenOptions["onProgress"],
 ): Promise<StoreBackend> {
-  return location.open({ create, defaultNamespace, onProgress });
+  try {
+    return await location.open({ create: mode === "create", defaultNamespace, onProgress });
+  } catch (error) {
+    if (mode !== "preview" || !BackendError.is(error, "not_found")) throw error;
+    // Declared exclusive, like a directory, so that it can be mixed with a shared store.
+    return createInMemoryBackend({ defaultNamespace, capabilities: { sharing: "exclusive" } });
+  }
 }

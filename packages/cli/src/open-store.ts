@@ -1,12 +1,15 @@
 /** Opens a single store or a face of a cluster file. */
 
 import { BackendError, redactAddress, type StoreBackend } from "@engenho/sdk";
+import { checkRoutes } from "./cluster-file/check-routes.ts";
 import { openFace } from "./cluster-file/open-face.ts";
-import { isClusterFile, readClusterFile } from "./cluster-file/read-cluster-file.ts";
+import { type FacePlan, isClusterFile, readClusterFile } from "./cluster-file/read-cluster-file.ts";
 import type { Terminal } from "./command.ts";
-import { openLocation, type OpenOptions } from "./open-options.ts";
-import { pluginsOf } from "./plugins.ts";
+import { openLocation, type OpenMode, type OpenOptions } from "./open-options.ts";
+import { pluginsOf, type PluginSources } from "./plugins.ts";
 import { withProgress } from "./progress.ts";
+import type { ReadManifest } from "./read-files.ts";
+import { visible } from "./visible.ts";
 
 /**
  * Opens the store at an address: a path, `memory:`, `etcd://host:2379/prefix`, `kube:context`, `nomad://host:4646`, `systemd:`,
@@ -18,29 +21,57 @@ import { withProgress } from "./progress.ts";
  * await using store = await openStore("./data");
  */
 export async function openStore(address: string, options: OpenOptions = {}): Promise<StoreBackend> {
-  if (!isClusterFile(address)) {
-    const { location } = await pluginsOf(options).resolve(address);
-    return await openLocation(location, options);
-  }
-  const [face, ...others] = await readClusterFile(address, options);
-  if (face !== undefined && others.length === 0) return openFace(face, options);
-  throw new BackendError(
-    "invalid_reference",
-    `${address} has several faces: name one, as in ${address}#${face?.declaration.name}`,
-  );
+  const mode = options.create === false ? "existing" : "create";
+  if (isClusterFile(address))
+    return openFace(await onlyFace(address, options), mode, options.onProgress);
+  const { location } = await pluginsOf(options).resolve(address);
+  return openLocation(location, mode, options.onProgress);
 }
 
-/** Only commands that add resources say `create`: a mistyped path must not become a store. */
-export type OpenMode = "create" | "existing";
-
-/** The same for a command, with progress. */
-export function openFor(
+/**
+ * Opens a store for a command, and shows progress and warnings.
+ *
+ * @param manifests Manifests that the command is about to apply.
+ */
+export async function openFor(
   terminal: Terminal,
   address: string,
   mode: OpenMode,
+  manifests: readonly ReadManifest[] = [],
 ): Promise<StoreBackend> {
-  const { environment, backends } = terminal;
+  if (isClusterFile(address))
+    return openFaceFor(terminal, await onlyFace(address, terminal), mode, manifests);
+  const { location } = await pluginsOf(terminal).resolve(address);
   return withProgress(terminal, `opening ${redactAddress(address)}`, (onProgress) =>
-    openStore(address, { create: mode === "create", environment, backends, onProgress }),
+    openLocation(location, mode, onProgress),
+  );
+}
+
+/** Like {@link openFor}, for a face that has already been read. */
+export async function openFaceFor(
+  terminal: Terminal,
+  plan: FacePlan,
+  mode: OpenMode,
+  manifests: readonly ReadManifest[],
+): Promise<StoreBackend> {
+  const store = await withProgress(terminal, `opening ${plan.declaration.name}`, (onProgress) =>
+    openFace(plan, mode, onProgress),
+  );
+  try {
+    for (const problem of await checkRoutes(plan, store, manifests))
+      terminal.tell(visible(`warning: ${problem}`));
+    return store;
+  } catch (error) {
+    await store.close();
+    throw error;
+  }
+}
+
+async function onlyFace(address: string, sources: PluginSources): Promise<FacePlan> {
+  const [face, ...others] = await readClusterFile(address, sources);
+  if (face !== undefined && others.length === 0) return face;
+  throw new BackendError(
+    "invalid_reference",
+    `${address} has several faces: name one, as in ${address}#${face?.declaration.name}`,
   );
 }

@@ -1,9 +1,9 @@
-/** Says what a command is doing once it takes longer than a second. */
+/** Shows progress for work that takes longer than a second. */
 
 import type { Terminal } from "./command.ts";
 import { visible } from "./visible.ts";
 
-/** A log cannot rewrite its last line, so it gets fewer. */
+/** Seconds between progress lines in a log, where a line cannot be overwritten. */
 const logSeconds = 10;
 
 export async function withProgress<T>(

@@ -1,9 +1,8 @@
 /** Reads the manifests that `-f` names. */
 
-import { globSync, statSync } from "node:fs";
-import { join } from "node:path";
 import {
   BackendError,
+  type FileManifest,
   manifestReference,
   nomadHcl,
   readJson,
@@ -13,71 +12,98 @@ import {
   type ResourceRef,
   writeJson,
 } from "@engenho/sdk";
+import { findFiles, type FindOptions } from "./find-files.ts";
 import { at, readText } from "./read-input.ts";
 
-/** A manifest, and where it stands. */
+/** A manifest and the place it was read from. */
 export interface ReadManifest {
-  /** `shop.yaml:12` */
+  /** File and line: `shop.yaml:12`. */
   readonly place: string;
   readonly ref: ResourceRef;
   readonly format: ResourceFormat;
   readonly body: Uint8Array;
-  /** What the Kubernetes API is sent; a Nomad job has none. */
+  /** The request body for the Kubernetes API. Missing for a Nomad job. */
   readonly json?: string;
   readonly apiVersion: string;
   readonly kind: string;
 }
 
-/** All manifests, in the order of the files; those of a directory by name. @throws BackendError Which says where. */
-export async function readFiles(names: readonly string[]): Promise<readonly ReadManifest[]> {
+/**
+ * Returns all manifests in the order of their files.
+ *
+ * @throws BackendError with the name of the file at fault.
+ */
+export async function readFiles(
+  names: readonly string[],
+  options: FindOptions = {},
+): Promise<readonly ReadManifest[]> {
   const files: (readonly ReadManifest[])[] = [];
-  for (const file of names.flatMap(filesOf)) {
+  for (const file of findFiles(names, options)) {
     const text = await readText(file);
-    files.push(await at(file, () => readOne(file, text)));
+    files.push(await at(file, () => parseFile(file, text)));
   }
   const manifests = files.flat();
   if (names.length === 0 || manifests.length > 0) return manifests;
-  throw new BackendError("not_found", `there are no manifests in ${names.join(", ")}`);
+  throw new BackendError("not_found", `no manifests found in ${names.join(", ")}`);
 }
 
-/** As with kubectl: `delete -f production.yaml -n staging` must not delete in production. */
-export function checkNamespace(
-  manifests: readonly ReadManifest[],
-  namespace: string | undefined,
-): void {
-  if (namespace === undefined) return;
-  const other = manifests.find(({ ref }) => (ref.namespace ?? namespace) !== namespace);
-  if (other === undefined) return;
-  const reason = `${other.place}: the namespace is ${other.ref.namespace}, not ${namespace}: change it, or leave out --namespace`;
-  throw new BackendError("invalid_manifest", reason);
-}
-
-function filesOf(name: string): readonly string[] {
-  if (statSync(name, { throwIfNoEntry: false })?.isDirectory() !== true) return [name];
-  return globSync("*.{yaml,yml,json,nomad,nomad.hcl}", { cwd: name })
-    .toSorted()
-    .map((file) => join(name, file));
-}
-
-function readOne(file: string, text: string): readonly ReadManifest[] {
+/** @throws BackendError if the text contains anything other than manifests. */
+export function parseFile(file: string, text: string): readonly ReadManifest[] {
   const bytes = new TextEncoder().encode(text);
-  if (/\.(?:hcl|nomad)$/i.test(file)) {
-    const ref = nomadHcl.reference(bytes);
-    return [{ place: file, ref, format: "hcl", body: bytes, apiVersion: "nomad/v1", kind: "Job" }];
-  }
-  const format = file.endsWith(".json") || /^\s*\{\s*"/.test(text) ? "json" : "yaml";
-  return readManifests(bytes, format).map(({ body, line }) => {
+  if (/\.(?:hcl|nomad)$/i.test(file))
+    return [nomadJob(file, nomadHcl.reference(bytes), "hcl", bytes)];
+  const job = nomadJsonReference(text);
+  if (job !== undefined) return [nomadJob(file, job, "json", bytes)];
+  const { format, manifests } = splitManifests(text, bytes);
+  return manifests.map(({ body, line }) => {
     const value = format === "json" ? readJson(body) : readYaml(body);
     const json = Buffer.from(writeJson(value)).toString();
     const { apiVersion, kind } = JSON.parse(json) as Pick<ReadManifest, "apiVersion" | "kind">;
-    return {
-      place: `${file}:${line}`,
-      ref: manifestReference(value),
-      format,
-      body,
-      json,
-      apiVersion,
-      kind,
-    };
+    const ref = manifestReference(value);
+    return { place: `${file}:${line}`, ref, format, body, json, apiVersion, kind };
   });
+}
+
+function nomadJob(
+  place: string,
+  ref: ResourceRef,
+  format: ResourceFormat,
+  body: Uint8Array,
+): ReadManifest {
+  return { place, ref, format, body, apiVersion: "nomad/v1", kind: "Job" };
+}
+
+/** Recognises the output of `nomad job run -output`, which is `{"Job": {"ID": …}}`. */
+function nomadJsonReference(text: string): ResourceRef | undefined {
+  if (!/^\s*\{\s*"Job"\s*:/.test(text)) return undefined;
+  try {
+    const { ID: name, Namespace: namespace } = JSON.parse(text).Job as Record<string, unknown>;
+    if (typeof name !== "string") return undefined;
+    const hasNamespace = typeof namespace === "string" && namespace !== "";
+    return hasNamespace ? { kind: "Job", name, namespace } : { kind: "Job", name };
+  } catch {
+    // The manifest reader reports the error with its line.
+    return undefined;
+  }
+}
+
+/** As in kubectl, the content decides and the extension does not: text that is not JSON is read as YAML. */
+function splitManifests(
+  text: string,
+  bytes: Uint8Array,
+): { readonly format: "json" | "yaml"; readonly manifests: readonly FileManifest[] } {
+  let jsonError: unknown;
+  if (/^\s*\{\s*"/.test(text)) {
+    try {
+      return { format: "json", manifests: readManifests(bytes, "json") };
+    } catch (error) {
+      jsonError = error;
+    }
+  }
+  try {
+    return { format: "yaml", manifests: readManifests(bytes, "yaml") };
+  } catch (yamlError) {
+    // Without a document separator the author meant JSON, so that parser's message is the useful one.
+    throw /^---/m.test(text) ? yamlError : (jsonError ?? yamlError);
+  }
 }

@@ -1,4 +1,4 @@
-/** Finds out what `pods`, `deploy/web`, `pods,svc` and `all` mean. */
+/** Resolves arguments such as `pods`, `deploy/web`, `pods,svc` and `all`. */
 
 import { type Command, namespaceOption, type Options, textOption, UsageError } from "./command.ts";
 import type { Kind, Query } from "./kinds/kind.ts";
@@ -11,12 +11,12 @@ export interface Selected {
 
 export const queryOptions: Command["options"] = {
   namespace: namespaceOption,
-  "all-namespaces": { type: "boolean", short: "A", help: "of all namespaces" },
+  "all-namespaces": { type: "boolean", short: "A", help: "include all namespaces" },
   selector: {
     type: "string",
     short: "l",
     value: "LABELS",
-    help: "those with these labels: app=web",
+    help: "filter by labels, as in app=web",
   },
 };
 
@@ -27,31 +27,33 @@ export function selectObjects(
   kinds: readonly Kind[],
 ): readonly Selected[] {
   const allNamespaces = options["all-namespaces"] === true;
-  const [namespace, labels] = [textOption(options, "namespace"), textOption(options, "selector")];
-  return namedBy(values, kinds).map(({ kind, name }) => {
-    // An unset shell variable must not stand for the whole collection.
+  const namespace = textOption(options, "namespace");
+  const labels = textOption(options, "selector");
+  return parseTargets(values, kinds).map(({ kind, name }) => {
+    // An unset shell variable must not select every object.
     if (name === "") throw new UsageError("a name is empty");
     if (name !== undefined && allNamespaces && kind.isNamespaced)
-      throw new UsageError("a name is in one namespace: leave out --all-namespaces");
+      throw new UsageError("a name cannot be combined with --all-namespaces: use --namespace");
     return { kind, query: { namespace, allNamespaces, labels, name } };
   });
 }
 
-function namedBy(
+function parseTargets(
   values: readonly string[],
   kinds: readonly Kind[],
 ): readonly { readonly kind: Kind; readonly name: string | undefined }[] {
   const [first = "", ...names] = values;
-  if (first === "") throw new UsageError("say what: pods, deploy/web, all");
+  if (first === "")
+    throw new UsageError("no kind given: use, for example, pods, deploy/web or all");
   if (first.includes("/")) {
     return values.map((value) => {
-      // The name of a Nomad job may have slashes.
+      // The name of a Nomad job may contain slashes.
       const [kind = "", ...rest] = value.split("/");
       const name = rest.join("/");
       if (kind === "" || name === "") {
         throw new UsageError(`${value} is not KIND/NAME`);
       }
-      return { kind: kindCalled(kind, kinds), name };
+      return { kind: findKind(kind, kinds), name };
     });
   }
   const found = first
@@ -59,24 +61,24 @@ function namedBy(
     .flatMap((word) =>
       word === "all"
         ? kinds.filter(({ categories }) => categories.includes(word))
-        : [kindCalled(word, kinds)],
+        : [findKind(word, kinds)],
     );
-  // Of kinds in two versions, the first is the one that counts.
-  const once = found.filter(
+  // A kind can be served in several versions. The first is the preferred one.
+  const unique = found.filter(
     (kind, index) => found.findIndex((one) => isSameKind(one, kind)) === index,
   );
   return names.length === 0
-    ? once.map((kind) => ({ kind, name: undefined }))
-    : once.flatMap((kind) => names.map((name) => ({ kind, name })));
+    ? unique.map((kind) => ({ kind, name: undefined }))
+    : unique.flatMap((kind) => names.map((name) => ({ kind, name })));
 }
 
 function isSameKind(a: Kind, b: Kind): boolean {
   return a.group === b.group && a.kind === b.kind;
 }
 
-function kindCalled(word: string, kinds: readonly Kind[]): Kind {
+function findKind(word: string, kinds: readonly Kind[]): Kind {
   const [name = "", ...parts] = word.toLowerCase().split(".");
-  // As with kubectl, the beginning of a group is enough: `services.systemd`.
+  // As in kubectl, a prefix of the group is enough: `services.systemd`.
   const found = kinds.find(
     ({ names, group }) =>
       names.includes(name) && parts.every((part, index) => group.split(".")[index] === part),

@@ -1,23 +1,23 @@
-/** Writes tables as kubectl does. */
+/** Formats tables as kubectl does. */
 
 import { visible } from "./visible.ts";
 
-/** What the API answers to those who want to print it. */
+export interface RowMetadata {
+  readonly name: string;
+  readonly namespace?: string;
+  readonly deletionTimestamp?: string;
+}
+
+/** The `Table` response of the Kubernetes API. */
 export interface Table {
   readonly columnDefinitions: readonly { readonly name: string; readonly priority: number }[];
   readonly rows: readonly {
     readonly cells: readonly unknown[];
-    readonly object: {
-      readonly metadata: {
-        readonly name: string;
-        readonly namespace?: string;
-        readonly deletionTimestamp?: string;
-      };
-    };
+    readonly object: { readonly metadata: RowMetadata };
   }[];
 }
 
-/** Lines of cells under a line of headings, each column as wide as it must be. */
+/** Pads each column to the width of its widest cell. */
 export function alignedRows(rows: readonly (readonly string[])[]): readonly string[] {
   const widths = (rows[0] ?? []).map((_, column) =>
     rows.reduce((width, row) => Math.max(width, row[column]?.length ?? 0), 0),
@@ -38,9 +38,9 @@ export function counted(count: number, noun: string): string {
 }
 
 /**
- * The headings and rows of a table; nothing where it has no rows.
+ * Returns the headings followed by the rows, or nothing for an empty table.
  *
- * @param prefix Stands before each name: `service/`.
+ * @param show `prefix` is put before each name, as in `service/web`.
  */
 export function tableCells(
   { columnDefinitions, rows }: Table,

@@ -1,9 +1,10 @@
-/** Makes text of others fit for a terminal. */
+/** Escapes untrusted text before it is written to a terminal. */
 
-/** What breaks a line, moves the cursor, paints or turns the direction of writing. */
-const unfit = /[\p{Cc}\p{Zl}\p{Zp}\u202a-\u202e\u2066-\u2069]/gu;
+import { visible } from "@engenho/sdk/internal";
 
-/** The text with such characters as escapes: what others named must not write on the terminal. */
-export function visible(text: string): string {
-  return text.replace(unfit, (c) => `\\u${c.charCodeAt(0).toString(16).padStart(4, "0")}`);
+export { visible };
+
+/** Like {@link visible}, but keeps tabs and line breaks. */
+export function visibleLines(text: string): string {
+  return text.replace(/[^\t\r\n]+|\r(?!\n)/g, visible);
 }

@@ -1,4 +1,4 @@
-/** Cluster files: faces on their stores, and each mistake with its line. */
+/** Cluster files: starting their faces, and errors that name the line. */
 
 import { cp, readdir, readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
@@ -64,7 +64,7 @@ test("jobs go to Nomad, and the rest to a directory", async () => {
   );
 });
 
-test("nomad: takes its server and token from the environment", async () => {
+test("nomad: reads its server and token from the environment", async () => {
   await using nomad = await startNomad({ token: "right" });
   const get = (token: string) =>
     start(["get", "jobs", "-s", "nomad:shop"], { NOMAD_ADDR: nomad.address, NOMAD_TOKEN: token })
@@ -82,7 +82,7 @@ test("new routes move resources only when the file says so", async () => {
   expect(await names("cm", join(dirname(file), "other"))).toBe("configmap/settings");
 });
 
-test("with nothing to listen for, serve ends, and fails if a manifest was refused", async () => {
+test("without a Kubernetes face, serve exits, and fails if a manifest was refused", async () => {
   const manifests = await fileWith("wrong.yaml", configMap("Wrong"));
   const faces = [{ name: "plain", protocol: "pure-raft", store: "memory:", manifests }];
   const file = await fileWith("cluster.yaml", JSON.stringify({ faces }));
@@ -98,26 +98,28 @@ test("a face that cannot start is named, and the others are closed again", async
 
 test.each([
   ["1: the file is empty", "# nothing\n"],
-  ["1: apiVersion is unknown: a cluster file takes faces", configMap("settings")],
+  ["1: this is a manifest, not a cluster file: pass it with -f", configMap("a") + configMap("b")],
+  ["1: face is unknown: a cluster file accepts faces", plain.replace("faces", "face")],
+  ["6: secure must be one of true, false", `${plain}    secure: maybe\n`],
   ["2: an item of faces needs protocol", "faces:\n  - name: a\n"],
   ["2: .*ordinary space", plain.replace("name: ", "name:\u00a0")],
   ["3: protocol must be one of", plain.replace("kubernetes", "k8s")],
   ["4: prot is unknown", plain.replace("port", "prot")],
   ["4: port must be a number", plain.replace("0", "80000")],
-  ["4: port is for kubernetes faces only", plain.replace("kubernetes", "nomad")],
-  ["4: tls-cert and tls-key go together", `${plain}    tls-cert: cert.pem\n`],
+  ["4: port applies only to kubernetes faces", plain.replace("kubernetes", "nomad")],
+  ["4: tls-cert and tls-key must be given together", `${plain}    tls-cert: cert.pem\n`],
   ["5: .*quote a value that ends in a colon", plain.replace("./data", "memory:")],
   ["5: store is ambiguous", plain.replace("./data", "memory")],
   ["6: duplicate key .port.", `${plain}    port: 1\n`],
   ["6: .*missing does not exist", `${plain}    manifests: missing\n`],
   ["6: name is already used", plain + face("./other")],
   ["6: this is not UTF-8", Buffer.from(`${plain}# café\n`, "latin1")],
-  ["7: a cluster file has one document", `${plain}---\n${plain}`],
+  ["7: a cluster file must have one document", `${plain}---\n${plain}`],
   ["8: an item of kinds must be a kind", routed("{ kinds: [jobs], store: ./jobs }")],
   ["8: an item of routes needs kinds or namespaces", routed("store: ./jobs")],
   ["9: store is already used", plain + face("data/", "two")],
   ["9: unknown scheme ftp:", plain + face("ftp:x", "two")],
-])("line %s, and nothing is created", async (message, text) => {
+])("reports line %s, and creates nothing", async (message, text) => {
   const file = await fileWith("cluster.yaml", text);
   const told = expect.stringMatching(`cluster.yaml:${message}`);
   expect(await engenho("serve", file)).toMatchObject({ status: 1, told });
@@ -128,7 +130,7 @@ test.each([
   ["a byte order mark and CRLF", `\ufeff${plain.replaceAll("\n", "\r\n")}`],
   ["UTF-16", Buffer.from(`\ufeff${plain}`, "utf16le")],
   ["empty documents", `---\n---\n${plain}---\n# end\n`],
-])("a file with %s reads as a clean one", async (_, content) => {
+])("a file with %s is accepted", async (_, content) => {
   const file = await fileWith("cluster.yaml", content);
   expect((await engenho("serve", file)).status).toBe(0);
   expect((await readdir(dirname(file))).sort()).toEqual(["cluster.yaml", "data"]);

@@ -1,4 +1,4 @@
-/** What each command does to a store in a directory, and how it says that it could not. */
+/** Each command on a directory store, and its error messages. */
 
 import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
@@ -30,7 +30,7 @@ beforeEach(async () => {
 
 const apply = () => engenho("apply", "-f", join(place, "shop.yaml"), "--store", store);
 
-test("apply says what it has done, and changes nothing twice", async () => {
+test("apply reports created, unchanged and configured", async () => {
   expect(await apply()).toMatchObject({
     status: 0,
     printed: "configmap/settings created\nservice/web created",
@@ -40,7 +40,7 @@ test("apply says what it has done, and changes nothing twice", async () => {
   expect((await apply()).printed).toBe("configmap/settings configured\nservice/web unchanged");
 });
 
-test("apply goes on behind what is refused, and fails in the end", async () => {
+test("apply continues after a rejected manifest, and then fails", async () => {
   const wrong = "apiVersion: v1\nkind: ConfigMap\nmetadata: { name: Wrong }\n---\n";
   await writeFile(join(place, "shop.yaml"), wrong + shop);
   const { status, printed, told } = await apply();
@@ -78,7 +78,7 @@ describe("get", () => {
   });
 });
 
-test("delete takes names and files, and says what was not there", async () => {
+test("delete accepts names and files, and reports missing objects", async () => {
   await apply();
   expect(await engenho("delete", "cm", "settings", "-s", store)).toMatchObject({ status: 0 });
   const again = await engenho("delete", "-f", join(place, "shop.yaml"), "-s", store);
@@ -88,7 +88,7 @@ test("delete takes names and files, and says what was not there", async () => {
   expect(opened.resourceCount()).toBe(0);
 });
 
-test("delete takes nothing for a kind of the same name, and says that the other is missing", async () => {
+test("delete does not confuse kinds of the same name in different groups", async () => {
   await apply();
   const file = join(place, "other.yaml");
   const object =
@@ -100,7 +100,7 @@ test("delete takes nothing for a kind of the same name, and says that the other 
   expect((await engenho("get", "svc/web", "-n", "shop", "-s", store)).status).toBe(0);
 });
 
-test("delete takes a definition with its objects, in the file or not", async () => {
+test("deleting a definition deletes its objects, including those not in the file", async () => {
   const cache = (name: string) =>
     `---\n{ apiVersion: example.com/v1, kind: Cache, metadata: { name: ${name} } }\n`;
   const declared = `
@@ -120,7 +120,7 @@ ${cache("one")}`;
   expect(opened.resourceCount()).toBe(0);
 });
 
-test("units of systemd are applied, shown and deleted beside Kubernetes' Services", async () => {
+test("systemd units and Kubernetes Services coexist in one store", async () => {
   await filled(
     store,
     `${shop}---\napiVersion: systemd.engenho.dev/v1\nkind: Service\nmetadata: { name: web }`,
@@ -133,7 +133,7 @@ test("units of systemd are applied, shown and deleted beside Kubernetes' Service
   expect((await names()).printed).toMatch(/service\/web$/);
 });
 
-test("a typing error in the address of a store empties no other one, and makes no directory", async () => {
+test("a mistyped address empties no store and creates no directory", async () => {
   await apply();
   const wrong = join(place, "dta");
   const result = await engenho("copy", wrong, store, "--replace");
@@ -148,7 +148,7 @@ test("a typing error in the address of a store empties no other one, and makes n
   expect(opened.resourceCount()).toBe(2);
 });
 
-test("snapshot, restore and copy keep everything, and replace nothing unasked", async () => {
+test("snapshot, restore and copy keep everything, and overwrite nothing without --replace", async () => {
   await apply();
   const [file, other] = [join(place, "backup"), join(place, "other")];
   expect(await engenho("snapshot", store, file)).toMatchObject({ status: 0 });
@@ -161,22 +161,22 @@ test("snapshot, restore and copy keep everything, and replace nothing unasked", 
 });
 
 test.each([
-  [["get"], 2, "say which store"],
+  [["get"], 2, "no store given"],
   [["get", "pods", "-s", "memory:", "--what"], 2, "--what"],
   [["get", "nothing", "-s", "memory:"], 2, "there is no kind nothing"],
-  [["get", "pods", "-o", "xml"], 2, "--output takes wide"],
+  [["get", "pods", "-o", "xml"], 2, "--output must be one of wide"],
   [["delete", "pods", "", "-s", "memory:"], 2, "a name is empty"],
   [["get", "jobs", "-s", "nomad:"], 1, "with NOMAD_ADDR set"],
   [["watch", "pods", "-s", "memory:"], 1, "serve it"],
-  [["serve", "cluster.yaml", "--port", "0"], 2, "does not go with a cluster file"],
+  [["serve", "cluster.yaml", "--port", "0"], 2, "cannot be used with a cluster file"],
   [["serve", "clutser.yaml"], 1, "clutser.yaml does not exist"],
   [["completion", "csh"], 2, "bash, zsh or fish"],
   [["get", "job.nomad/a/b", "-s", "memory:"], 1, '"a/b" not found'],
-  [["nothing"], 2, "there is no command nothing"],
+  [["nothing"], 2, "unknown command nothing"],
   [["get", "pods", "-s", "ftp:x"], 1, "unknown scheme ftp:"],
   [["get", "pods", "-s", "etcd://host:2379"], 1, "etcd://host:2379/prefix"],
   [["apply", "-f", "no\u001b[31m.yaml", "-s", "memory:"], 1, String.raw`no\u001b[31m.yaml`],
-])("%j ends with %i", async (args, status, message) => {
+])("%j exits with %i", async (args, status, message) => {
   const result = await engenho(...args);
   expect(result.status).toBe(status);
   expect(result.told).toContain(message);

@@ -1,17 +1,15 @@
-/** The commands that look at stores: watch, diff and doctor. */
+/** The read-only commands: watch, diff and doctor. */
 
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { configMap, engenho, filled, start, temporaryDirectory } from "./support.ts";
-
-const storeWith = async (manifests: string) => filled(await temporaryDirectory(), manifests);
+import { configMap, engenho, filled, start, storeWith, temporaryDirectory } from "./support.ts";
 
 test("watch follows a served directory, and fails when the server goes away", async () => {
   const store = await storeWith(configMap("one"));
   const server = start(["serve", store, "--port", "0"]);
   const url = await server.shows(/is at (\S+),/);
-  expect((await engenho("get", "cm", "-s", store)).told).toContain("give the server's URL");
+  expect((await engenho("get", "cm", "-s", store)).told).toContain("use the server's URL");
   const table = start(["watch", "cm", "-s", url]);
   const named = start(["watch", "cm/one", "-o", "json", "-s", url]);
   await Promise.all([table.shows(/ADDED/), named.shows(/ADDED/)]);
@@ -32,7 +30,7 @@ test("watch follows a served directory, and fails when the server goes away", as
   ]);
 });
 
-test("diff names resources and fields, and no values", async () => {
+test("diff names resources and fields, but no values", async () => {
   const from = await storeWith(configMap("a") + configMap("b") + configMap("same"));
   const to = await storeWith(configMap("b", "red") + configMap("c") + configMap("same"));
   expect(await engenho("diff", from, to)).toMatchObject({

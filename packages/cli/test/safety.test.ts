@@ -1,4 +1,4 @@
-/** Commands change all that they were asked to, and nothing else. */
+/** Commands change everything that the user asked for, and nothing else. */
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -6,19 +6,19 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import {
+  bin,
   configMap,
   engenho,
   example,
   fileWith,
   filled,
+  names,
   start,
+  storeWith,
   temporaryDirectory,
 } from "./support.ts";
 
-const storeWith = async (manifests: string) => filled(await temporaryDirectory(), manifests);
 const served = () => start(["serve", "memory:", "--port", "0"]).shows(/is at (\S+),/);
-const names = async (kind: string, store: string) =>
-  (await engenho("get", kind, "-A", "-o", "name", "-s", store)).printed;
 const inShop = configMap("one, namespace: shop");
 
 test.each([".", ".."])("delete refuses the name %s", async (name) => {
@@ -29,22 +29,25 @@ test.each([".", ".."])("delete refuses the name %s", async (name) => {
   expect(await names("cm", url)).toBe("configmap/one");
 });
 
-test.each(["apply", "delete"])("%s refuses a file of another namespace than -n", async (verb) => {
-  const [store, file] = [await storeWith(inShop), await fileWith("shop.yaml", inShop)];
-  expect(await engenho(verb, "-f", file, "-n", "staging", "-s", store)).toMatchObject({
-    status: 1,
-    printed: "",
-  });
-  expect((await engenho(verb, "-f", file, "-n", "shop", "-s", store)).status).toBe(0);
-});
+test.each(["apply", "delete"])(
+  "%s rejects a file whose namespace differs from -n",
+  async (verb) => {
+    const [store, file] = [await storeWith(inShop), await fileWith("shop.yaml", inShop)];
+    expect(await engenho(verb, "-f", file, "-n", "staging", "-s", store)).toMatchObject({
+      status: 1,
+      printed: "",
+    });
+    expect((await engenho(verb, "-f", file, "-n", "shop", "-s", store)).status).toBe(0);
+  },
+);
 
-test("copy does not take a store with only damaged files for empty", async () => {
+test("copy does not treat a store with only damaged files as empty", async () => {
   const [from, to] = [await storeWith(inShop), await storeWith(configMap("two"))];
   await writeFile(join(to, "ConfigMap/default/two.envelope"), "torn");
-  expect((await engenho("copy", from, to)).told).toContain("has 1 resource, which would be gone");
+  expect((await engenho("copy", from, to)).told).toContain("already has 1 resource: add --replace");
 });
 
-test("delete waits for finalizers, but not for an object that is made again", async () => {
+test("delete waits for finalizers, but not for an object that is recreated", async () => {
   const url = await filled(await served(), configMap("one, finalizers: [example.com/keep]"));
   expect((await engenho("delete", "svc/kubernetes", "-s", url)).status).toBe(0);
   const deleting = start(["delete", "cm/one", "-s", url]);
@@ -54,7 +57,7 @@ test("delete waits for finalizers, but not for an object that is made again", as
   expect((await deleting.ended).status).toBe(0);
 });
 
-test("a Nomad job does not replace a Kubernetes Job of its name", async () => {
+test("a Nomad job does not replace a Kubernetes Job of the same name", async () => {
   const store = await storeWith(`
 apiVersion: batch/v1
 kind: Job
@@ -85,9 +88,31 @@ test("get hides managedFields in metadata only", async () => {
   expect(printed.match(/managedFields.*/g)).toEqual(["managedFields: blue"]);
 });
 
-test("apply goes on when its output is no longer read", async () => {
+test.each([
+  [["snapshot", "ADDRESS", "unused"], "has no resources"],
+  [["diff", "ADDRESS", "STORE"], "only in"],
+  [["copy", "STORE", "ADDRESS"], "1 resource in"],
+  [["watch", "cm", "--store=ADDRESS"], "cannot change"],
+  [["serve", "ADDRESS", "--port", "0"], "is at"],
+])("%j does not print the password in an address", async (args, message) => {
+  const sdk = new URL("../../sdk/src/index.ts", import.meta.url);
+  const plugin = await fileWith(
+    "plugin.mjs",
+    `import { createInMemoryBackend as open } from ${JSON.stringify(sdk)};
+    export const plugin = { version: 1, parse: () => ({ key: "mine", open: () => open() }) };`,
+  );
+  const store = args.includes("STORE") ? await storeWith(inShop) : "";
+  const { told } = await engenho(
+    ...args.map((arg) => arg.replace("ADDRESS", "mine://app:hunter2@host").replace("STORE", store)),
+    `--backend=mine=${plugin}`,
+  );
+  expect(told).toContain(message);
+  expect(told).toContain("mine://***@host");
+  expect(told).not.toContain("hunter2");
+});
+
+test("apply continues after its output pipe is closed", async () => {
   const store = await temporaryDirectory();
-  const bin = join(import.meta.dirname, "../src/bin.ts");
   const child = spawn(process.execPath, [bin, "apply", "-f", "-", "-s", store]);
   child.stdout.destroy();
   child.stdin.end(configMap("a") + configMap("b") + configMap("c"));

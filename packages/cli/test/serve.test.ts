@@ -1,4 +1,4 @@
-/** `engenho serve` as people start it: the line to paste, the real kubectl, Ctrl-C. */
+/** The command as a real process: with kubectl, with Ctrl-C, and with etcd. */
 
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -10,40 +10,43 @@ import { promisify } from "node:util";
 import { createRaftBackend } from "@engenho/backend-raft";
 import { etcd, kubectl, serverForTests, startEtcd } from "@engenho/testbed";
 import { expect, onTestFinished, test } from "vitest";
-import { engenho, temporaryDirectory } from "./support.ts";
+import { bin, engenho, temporaryDirectory } from "./support.ts";
 
-const [client, server] = [await serverForTests(kubectl), await serverForTests(etcd)];
-const command = join(import.meta.dirname, "../src/bin.ts");
+const client = await serverForTests(kubectl);
+const server = await serverForTests(etcd);
 const manifest = "apiVersion: v1\nkind: ConfigMap\nmetadata: { name: settings }\n";
 
-test.skipIf(client === undefined)("kubectl works on a directory after one line", async () => {
-  const place = await temporaryDirectory();
-  await writeFile(join(place, "settings.yaml"), manifest);
-  const child = spawn(
-    process.execPath,
-    [command, "serve", "./data", "--port", "0", "-f", "settings.yaml"],
-    { cwd: place, stdio: ["ignore", "pipe", "inherit"], env: { ...process.env, TMPDIR: place } },
-  );
-  onTestFinished(() => void child.kill("SIGKILL"));
-  const ended = new Promise((resolve) => child.once("exit", resolve));
-  const line = await createInterface(child.stdout)[Symbol.asyncIterator]().next();
-  const [, kubeconfig = ""] = /^export KUBECONFIG=(.*)$/.exec(line.value ?? "") ?? [];
-  const env = { PATH: process.env["PATH"], HOME: place, KUBECONFIG: kubeconfig };
-  const run = promisify(execFile);
-  const { stdout } = await run(client?.path ?? "", ["get", "configmaps", "-o", "name"], { env });
-  expect(stdout).toBe("configmap/settings\n");
-  child.kill("SIGINT");
-  expect(await ended).toBe(0);
-  expect(existsSync(kubeconfig)).toBe(false);
-});
+test.skipIf(client === undefined).each(["--host=127.0.0.1", "--secure"])(
+  "kubectl works on a directory served with %s",
+  async (flag) => {
+    const place = await temporaryDirectory();
+    await writeFile(join(place, "settings.yaml"), manifest);
+    const child = spawn(
+      process.execPath,
+      [bin, "serve", "./data", "--port", "0", "-f", "settings.yaml", flag],
+      { cwd: place, stdio: ["ignore", "pipe", "inherit"], env: { ...process.env, TMPDIR: place } },
+    );
+    onTestFinished(() => void child.kill("SIGKILL"));
+    const ended = new Promise((resolve) => child.once("exit", resolve));
+    const line = await createInterface(child.stdout)[Symbol.asyncIterator]().next();
+    const [, kubeconfig = ""] = /^export KUBECONFIG=(.*)$/.exec(line.value ?? "") ?? [];
+    const env = { PATH: process.env["PATH"], HOME: place, KUBECONFIG: kubeconfig };
+    const run = promisify(execFile);
+    const { stdout } = await run(client?.path ?? "", ["get", "configmaps", "-o", "name"], { env });
+    expect(stdout).toBe("configmap/settings\n");
+    child.kill("SIGINT");
+    expect(await ended).toBe(0);
+    expect(existsSync(kubeconfig)).toBe(false);
+  },
+);
 
-test("Ctrl-C ends a command that waits, and that is no success", async () => {
+test("Ctrl-C terminates a waiting delete without reporting success", async () => {
   const place = await temporaryDirectory();
   const held = manifest.replace("settings", "settings, finalizers: [example.com/hold]");
   await writeFile(join(place, "settings.yaml"), held);
   const store = join(place, "data");
   await engenho("apply", "-f", join(place, "settings.yaml"), "-s", store);
-  const args = [command, "delete", "configmap", "settings", "-s", store];
+  const args = [bin, "delete", "configmap", "settings", "-s", store];
   const child = spawn(process.execPath, args, { stdio: ["ignore", "pipe", "inherit"] });
   onTestFinished(() => void child.kill("SIGKILL"));
   const ended = once(child, "exit");

@@ -1,4 +1,4 @@
-/** What the command does for a shell: completion, progress, and the suite's exit codes. */
+/** Shell integration: completion, progress, and the suite's exit codes. */
 
 import { execFileSync, spawnSync } from "node:child_process";
 import { join } from "node:path";
@@ -47,9 +47,9 @@ test.each([
 });
 
 test.each([
-  ["a sound backend", "{}", 0],
+  ["a correct backend", "{}", 0],
   ["one that deletes nothing", "{ delete: async () => {} }", 3],
-])("engenho test judges %s", async (_, changes, expected) => {
+])("engenho test exits with the right code for %s", async (_, changes, expected) => {
   const sdk = new URL("../../sdk/src/index.ts", import.meta.url);
   const subject = await fileWith(
     "subject.mjs",

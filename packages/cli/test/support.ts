@@ -1,8 +1,8 @@
-/** Runs the command within the test. */
+/** Runs the command inside the test process, and builds stores and files for it. */
 
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { expect, onTestFinished } from "vitest";
 import { main } from "../src/main.ts";
 
@@ -12,7 +12,7 @@ export interface Result {
   readonly told: string;
 }
 
-/** A command that runs until `stop`, or the end of the test. */
+/** Starts a command. `stop`, or the end of the test, sends it a Ctrl-C. */
 export function start(args: readonly string[], environment: NodeJS.ProcessEnv = {}) {
   const printed: string[] = [];
   const told: string[] = [];
@@ -29,7 +29,7 @@ export function start(args: readonly string[], environment: NodeJS.ProcessEnv = 
   };
   onTestFinished(async () => void (await stop()));
   const output = (): string => [...printed, ...told].join("\n");
-  /** Waits for this output, and gives the pattern's first group. */
+  /** Waits until the output matches, and returns the pattern's first group. */
   const shows = async (pattern: RegExp): Promise<string> => {
     await expect.poll(output, { timeout: 60_000 }).toMatch(pattern);
     return pattern.exec(output())?.[1] ?? "";
@@ -37,11 +37,13 @@ export function start(args: readonly string[], environment: NodeJS.ProcessEnv = 
   return { ended, stop, shows };
 }
 
+/** Runs a command to its end. `serve` and `watch` are stopped as soon as they have started. */
 export function engenho(...args: readonly string[]): Promise<Result> {
-  return start(args).stop();
+  const command = start(args);
+  return args.includes("serve") || args.includes("watch") ? command.stop() : command.ended;
 }
 
-/** The path of a new file in a directory of its own. */
+/** Writes a file into a new temporary directory, and returns its path. */
 export async function fileWith(name: string, content: string | Uint8Array): Promise<string> {
   const file = join(await temporaryDirectory(), name);
   await writeFile(file, content);
@@ -52,17 +54,55 @@ export function configMap(name: string, colour = "blue"): string {
   return `apiVersion: v1\nkind: ConfigMap\nmetadata: { name: ${name} }\ndata: { colour: "${colour}" }\n---\n`;
 }
 
-/** Applies these manifests, and gives the address back. */
+/** Applies the manifests to a store, and returns its address. */
 export async function filled(store: string, manifests: string): Promise<string> {
   const file = await fileWith("manifests.yaml", manifests);
   expect(await engenho("apply", "-f", file, "-s", store)).toMatchObject({ status: 0, told: "" });
   return store;
 }
 
+/** Creates a store in a temporary directory and applies the manifests to it. */
+export async function storeWith(manifests: string): Promise<string> {
+  return filled(await temporaryDirectory(), manifests);
+}
+
+/** Creates a temporary directory with these files, keyed by relative path. */
+export async function directoryWith(files: Readonly<Record<string, string>>): Promise<string> {
+  const root = await temporaryDirectory();
+  for (const [path, content] of Object.entries(files)) {
+    await mkdir(dirname(join(root, path)), { recursive: true });
+    await writeFile(join(root, path), content);
+  }
+  return root;
+}
+
+/** The output of `get -o name` in all namespaces. */
+export async function names(kinds: string, store: string): Promise<string> {
+  return (await engenho("get", kinds, "-A", "-o", "name", "-s", store)).printed;
+}
+
+/** A CustomResourceDefinition for a namespaced kind in example.com/v1. */
+export function definition(kind: string): string {
+  const plural = `${kind.toLowerCase()}s`;
+  return `apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: { name: ${plural}.example.com }
+spec:
+  group: example.com
+  scope: Namespaced
+  names: { kind: ${kind}, plural: ${plural} }
+  versions: [{ name: v1, served: true, storage: true, schema: { openAPIV3Schema: { type: object } } }]
+---
+`;
+}
+
+/** The command's entry point, for tests that need a real process. */
+export const bin = join(import.meta.dirname, "../src/bin.ts");
+
 /** The directory of examples/cluster. */
 export const example = join(import.meta.dirname, "../../../examples/cluster");
 
-/** Gone when the test ends. */
+/** Creates a directory that is removed when the test ends. */
 export async function temporaryDirectory(): Promise<string> {
   const directory = await mkdtemp(join(tmpdir(), "engenho-cli-"));
   onTestFinished(() => rm(directory, { recursive: true, force: true }));

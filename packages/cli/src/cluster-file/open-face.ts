@@ -1,46 +1,49 @@
-/** Starts one face of a cluster file on its store. */
+/** Opens the stores of one face in a cluster file, and starts the face. */
 
 import { Face, mix, type Route } from "@engenho/faces";
 import { BackendError, type StoreBackend, type StoreLocation } from "@engenho/sdk";
-import { defaultNamespace, openLocation, type OpenOptions } from "../open-options.ts";
+import {
+  defaultNamespace,
+  openLocation,
+  type OpenMode,
+  type OpenOptions,
+} from "../open-options.ts";
 import { at } from "../read-input.ts";
 import type { FacePlan, Placed } from "./read-cluster-file.ts";
 
-/** @throws BackendError With the line of the store at fault; nothing stays open. */
+/** @throws BackendError with the line of the store at fault. Stores that were already opened are closed. */
 export async function openFace(
   { declaration, store }: FacePlan,
-  options: OpenOptions,
+  mode: OpenMode,
+  onProgress: OpenOptions["onProgress"],
 ): Promise<Face> {
-  // Routes to the same address share a handle: with two, each resource would be listed twice.
+  // Routes to the same address share a handle. With two handles, each resource would be listed twice.
   const parts = new Map<StoreLocation, StoreBackend>();
   const open = async ({ place, value }: Placed<StoreLocation>): Promise<StoreBackend> => {
-    const part = parts.get(value) ?? (await at(place, () => openLocation(value, options)));
+    const part = parts.get(value) ?? (await at(place, () => openLocation(value, mode, onProgress)));
     parts.set(value, part);
     return part;
   };
+  // A command that only reads must not move anything. The new place might be this process's memory.
+  const misplaced = mode === "create" ? store.value.misplaced : "refuse";
   try {
     const routes: Route[] = [];
-    for (const { store: part, ...match } of store.value.routes)
-      routes.push({ ...match, backend: await open(part) });
+    for (const { kinds, namespaces, store: part } of store.value.routes) {
+      routes.push({
+        ...(kinds && { kinds: kinds.map(({ value }) => value) }),
+        ...(namespaces && { namespaces }),
+        backend: await open(part),
+      });
+    }
     const otherwise = await open(store.value.otherwise);
-    // A command that only looks must not move anything: the new place may be this process's memory.
-    const misplaced = options.create === false ? "refuse" : store.value.misplaced;
-    const whole = { name: declaration.name, routes, otherwise, misplaced, defaultNamespace };
+    const options = { name: declaration.name, routes, otherwise, misplaced, defaultNamespace };
     return await at(store.place, async () =>
-      new Face(declaration, routes.length === 0 ? otherwise : await mix(whole)).start(),
+      new Face(declaration, routes.length === 0 ? otherwise : await mix(options)).start(),
     );
   } catch (error) {
     await Promise.allSettled([...parts.values()].map((part) => part.close()));
-    if (
-      options.create === false &&
-      store.value.misplaced === "move" &&
-      BackendError.is(error, "conflict")
-    )
-      throw new BackendError(
-        "conflict",
-        `${error.reason} (this command moves nothing: run engenho serve first)`,
-        { cause: error },
-      );
-    throw error;
+    if (misplaced === store.value.misplaced || !BackendError.is(error, "conflict")) throw error;
+    const reason = `${error.reason} (this command moves nothing: run engenho serve first)`;
+    throw new BackendError("conflict", reason, { cause: error });
   }
 }

@@ -1,12 +1,13 @@
-/** Reads and checks a whole cluster file, and opens no store. */
+/** Reads and validates a cluster file without opening any store. */
 
 import { existsSync } from "node:fs";
 import { dirname, isAbsolute, join } from "node:path";
-import { type FaceDeclaration, faces, type Route } from "@engenho/faces";
+import { type FaceDeclaration, faces } from "@engenho/faces";
 import { BackendError, type StoreLocation } from "@engenho/sdk";
 import { hasScheme, type PluginRegistry } from "@engenho/sdk/plugins";
-import { defaultPort, isPort, type Listener, listenerKeys } from "../listener.ts";
+import { defaultPort, isPort, type Listener, listenerKeys, listenerSwitches } from "../listener.ts";
 import { pluginsOf, type PluginSources } from "../plugins.ts";
+import { readFiles, type ReadManifest } from "../read-files.ts";
 import { at, readText } from "../read-input.ts";
 import { Setting } from "./setting.ts";
 import { StoreTable } from "./store-table.ts";
@@ -26,9 +27,15 @@ export interface FacePlan {
   readonly listener: Placed<Listener> | undefined;
 }
 
-/** A single store has no routes. */
+interface RoutePlan {
+  readonly kinds?: readonly Placed<string>[];
+  readonly namespaces?: readonly string[];
+  readonly store: Placed<StoreLocation>;
+}
+
+/** A mix, or a single store if there are no routes. */
 interface StorePlan {
-  readonly routes: readonly (Omit<Route, "backend"> & { readonly store: Placed<StoreLocation> })[];
+  readonly routes: readonly RoutePlan[];
   readonly otherwise: Placed<StoreLocation>;
   readonly misplaced: "refuse" | "move";
 }
@@ -50,14 +57,23 @@ export function isClusterFile(address: string): boolean {
   return file !== undefined && (!hasScheme(file) || existsSync(file));
 }
 
-/** All faces of `cluster.yaml`, or the one of `cluster.yaml#name`. @throws BackendError With file and line. */
+/**
+ * Returns all faces of `cluster.yaml`, or the named face of `cluster.yaml#name`.
+ *
+ * @throws BackendError with the file and line.
+ */
 export async function readClusterFile(
   address: string,
   sources: PluginSources,
 ): Promise<readonly FacePlan[]> {
   const [, file = address, wanted] = fileAndFace.exec(address) ?? [];
   const reader = new FaceReader(dirname(file), pluginsOf(sources));
-  const root = Setting.parse(file, await readText(file)).fields(["faces"]);
+  const document = Setting.parse(file, await readText(file));
+  if (document.has("kind") && !document.has("faces")) {
+    const reason = `${document.place}: this is a manifest, not a cluster file: pass it with -f, as in engenho serve ./data -f ${file}`;
+    throw new BackendError("invalid_manifest", reason);
+  }
+  const root = document.fields(["faces"]);
   const plans: FacePlan[] = [];
   for (const face of root.faces.items()) plans.push(await reader.read(face));
   if (wanted === undefined) return plans;
@@ -65,6 +81,12 @@ export async function readClusterFile(
   if (plan !== undefined) return [plan];
   const names = plans.map(({ declaration }) => declaration.name).join(", ");
   throw new BackendError("not_found", `${file} has no face ${wanted}; it has ${names}`);
+}
+
+/** Reads the files in a face's `manifests` setting. */
+export async function readFaceManifests(plan: FacePlan): Promise<readonly ReadManifest[]> {
+  const files = plan.manifests.map(({ place, value }) => at(place, () => readFiles([value])));
+  return (await Promise.all(files)).flat();
 }
 
 class FaceReader {
@@ -83,15 +105,15 @@ class FaceReader {
   async read(face: Setting): Promise<FacePlan> {
     const { name, protocol, store, manifests, ...listening } = face.fields(
       ["name", "protocol", "store"],
-      ["manifests", ...listenerKeys],
+      ["manifests", ...listenerKeys, ...listenerSwitches],
     );
     if (!/^[\p{L}\p{N}_-]+$/u.test(name.text()))
-      throw name.wrong("may have letters, digits, _ and -");
+      throw name.error("may contain only letters, digits, _ and -");
     this.#reserve(name.text(), name, face);
     const declaration = declarers[protocol.oneOf(protocols)](name.text());
     const listens = declaration.kind.protocol === "kubernetes";
     const [given] = Object.values(listening);
-    if (!listens && given !== undefined) throw given.wrong("is for kubernetes faces only");
+    if (!listens && given !== undefined) throw given.error("applies only to kubernetes faces");
     return {
       declaration,
       store: { place: store.place, value: await this.#store(store, face) },
@@ -103,33 +125,44 @@ class FaceReader {
     };
   }
 
-  #listener({ port, host, ...files }: Partial<Record<keyof Listener, Setting>>): Listener {
+  #listener(settings: Partial<Record<keyof Listener, Setting>>): Listener {
+    const { port, host, secure, "require-namespaces": requireNamespaces, ...files } = settings;
     if (port !== undefined && !isPort(port.text()))
-      throw port.wrong("must be a number from 0 to 65535");
+      throw port.error("must be a number from 0 to 65535");
     const number = Number(port?.text() ?? this.#nextPort);
     if (number > 0) this.#nextPort = number + 1;
     const paths = Object.entries(files).map(([key, file]) => [key, this.#path(file)] as const);
-    return { ...Object.fromEntries(paths), port: `${number}`, host: host?.text() };
+    return {
+      ...Object.fromEntries(paths),
+      port: `${number}`,
+      host: host?.text(),
+      secure: secure?.boolean(),
+      "require-namespaces": requireNamespaces?.boolean(),
+    };
   }
 
   async #store(store: Setting, face: Setting): Promise<StorePlan> {
     if (!store.isMapping)
       return { routes: [], otherwise: await this.#address(store, face), misplaced: "refuse" };
     const mix = store.fields(["routes", "otherwise"], ["misplaced"]);
-    const routes: StorePlan["routes"][number][] = [];
+    const routes: RoutePlan[] = [];
     for (const route of mix.routes.items()) {
       const { kinds, namespaces, store: part } = route.fields(["store"], ["kinds", "namespaces"]);
-      if (!kinds && !namespaces) throw route.wrong("needs kinds or namespaces");
+      if (!kinds && !namespaces) throw route.error("needs kinds or namespaces");
       routes.push({
         ...(kinds && {
           kinds: words(
             kinds,
             /^[A-Z][\w.-]*$/,
-            "a kind as manifests spell it, as in [Job, ConfigMap]",
+            "a kind, as in [Job, ConfigMap, Widget.example.com]",
           ),
         }),
         ...(namespaces && {
-          namespaces: words(namespaces, /^[^\s,*]+$/, "a whole namespace, as in [shop, team-a]"),
+          namespaces: words(
+            namespaces,
+            /^[^\s,*]+$/,
+            "an exact namespace, as in [shop, team-a]",
+          ).map(({ value }) => value),
         }),
         store: await this.#address(part, face),
       });
@@ -140,10 +173,10 @@ class FaceReader {
 
   async #address(setting: Setting, face: Setting): Promise<Placed<StoreLocation>> {
     const text = setting.text();
-    if (isClusterFile(text)) throw setting.wrong("cannot be another cluster file");
-    // `store: memory` would quietly make a directory of that name.
+    if (isClusterFile(text)) throw setting.error("cannot be another cluster file");
+    // `store: memory` would silently create a directory of that name.
     if (!/[:/\\]/.test(text))
-      throw setting.wrong(
+      throw setting.error(
         `is ambiguous: write ./${text} for a directory, or an address with its colon`,
       );
     const resolved = await at(setting.place, () => this.#plugins.resolve(text, this.#base));
@@ -156,16 +189,16 @@ class FaceReader {
 
   #reserve(key: string, setting: Setting, face: Setting): void {
     const owner = this.#owners.get(key) ?? face;
-    if (owner !== face) throw setting.wrong(`is already used by the face at ${owner.place}`);
+    if (owner !== face) throw setting.error(`is already used by the face at ${owner.place}`);
     this.#owners.set(key, face);
   }
 }
 
-/** A route for `jobs` or `team-*` would match nothing, and resources would quietly go elsewhere. */
-function words(list: Setting, pattern: RegExp, expected: string): readonly string[] {
+/** Rejects items such as `jobs` or `team-*`. They would match nothing, and resources would silently go to another store. */
+function words(list: Setting, pattern: RegExp, expected: string): readonly Placed<string>[] {
   return list.items().map((item) => {
     if (!pattern.test(item.text()))
-      throw item.wrong(`must be ${expected}, not ${JSON.stringify(item.text())}`);
-    return item.text();
+      throw item.error(`must be ${expected}, not ${JSON.stringify(item.text())}`);
+    return { place: item.place, value: item.text() };
   });
 }

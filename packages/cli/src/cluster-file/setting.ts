@@ -1,4 +1,4 @@
-/** A value of a YAML file that knows its line, so that every refusal can name it. */
+/** A value in a YAML file together with its line number, so that every error can name the line. */
 
 import { BackendError, type ManifestValue, readSettings, type Settings } from "@engenho/sdk";
 
@@ -14,7 +14,7 @@ export class Setting {
   readonly #node: ManifestValue;
   readonly #line: number;
 
-  /** @param line That of the nearest key. */
+  /** @param line The line of the nearest key. */
   private constructor(source: Source, name: string, node: ManifestValue, line: number) {
     this.place = `${source.file}:${line}`;
     this.#source = source;
@@ -23,15 +23,20 @@ export class Setting {
     this.#line = line;
   }
 
-  /** The one document of a file; empty ones do not count. */
+  /** Parses a file with exactly one document. Empty documents are ignored. */
   static parse(file: string, text: string): Setting {
     const source = readSource(file, text);
     const [first, second] = source.documents.map(
       (node) => new Setting(source, "a cluster file", node, source.lineOf(node) ?? 1),
     );
     if (first === undefined) throw invalid(`${file}:1`, "the file is empty: it needs faces");
-    if (second !== undefined) throw second.wrong("has one document, and a second begins here");
+    if (second !== undefined && !first.has("kind"))
+      throw second.error("must have one document, but a second begins here");
     return first;
+  }
+
+  has(key: string): boolean {
+    return this.#node instanceof Map && this.#node.has(key);
   }
 
   get isMapping(): boolean {
@@ -39,27 +44,31 @@ export class Setting {
   }
 
   /** @param problem Continues a sentence that begins with the setting's name. */
-  wrong(problem: string): BackendError {
+  error(problem: string): BackendError {
     return invalid(this.place, `${this.#name} ${problem}`);
   }
 
   text(): string {
     const value = this.#node;
-    if (typeof value !== "string") throw this.wrong("must be a single value");
-    if (value === "") throw this.wrong("is empty");
+    if (typeof value !== "string") throw this.error("must be a single value");
+    if (value === "") throw this.error("is empty");
     return value;
+  }
+
+  boolean(): boolean {
+    return this.oneOf(["true", "false"]) === "true";
   }
 
   oneOf<const T extends string>(choices: readonly T[]): T {
     const choice = choices.find((one) => one === this.text());
-    if (choice === undefined) throw this.wrong(`must be one of ${choices.join(", ")}`);
+    if (choice === undefined) throw this.error(`must be one of ${choices.join(", ")}`);
     return choice;
   }
 
-  /** At least one; a single value is a list of one. */
+  /** Returns the items of a list, which must not be empty. A single value counts as a list of one. */
   items(): readonly Setting[] {
     if (!Array.isArray(this.#node)) return [this];
-    if (this.#node.length === 0) throw this.wrong("is empty");
+    if (this.#node.length === 0) throw this.error("is empty");
     return this.#node.map(
       (item: ManifestValue) =>
         new Setting(
@@ -76,18 +85,18 @@ export class Setting {
     optional: readonly O[] = [],
   ): Record<R, Setting> & Partial<Record<O, Setting>> {
     if (!(this.#node instanceof Map))
-      throw this.wrong(`must be a mapping with ${required.join(", ")}`);
+      throw this.error(`must be a mapping with ${required.join(", ")}`);
     const known: readonly string[] = [...required, ...optional];
     const fields: Record<string, Setting> = {};
     for (const [name, value] of this.#node as ReadonlyMap<string, ManifestValue>) {
       const line = this.#source.lineOf(this.#node, name) ?? this.#line;
       const field = new Setting(this.#source, name, value, line);
       if (!known.includes(name))
-        throw field.wrong(`is unknown: ${this.#name} takes ${known.join(", ")}`);
+        throw field.error(`is unknown: ${this.#name} accepts ${known.join(", ")}`);
       fields[name] = field;
     }
     const missing = required.find((name) => fields[name] === undefined);
-    if (missing !== undefined) throw this.wrong(`needs ${missing}`);
+    if (missing !== undefined) throw this.error(`needs ${missing}`);
     return fields as Record<R, Setting> & Partial<Record<O, Setting>>;
   }
 }
@@ -98,7 +107,7 @@ function invalid(place: string, problem: string): BackendError {
 
 function readSource(file: string, text: string): Source {
   const lines = text.split(/\r\n?|\n/);
-  // Copied from a web page, it looks right, and the parser complains of another line.
+  // Text copied from a web page can have a no-break space after the colon. The parser would blame a different line.
   const copied = lines.findIndex((line) => /^[\s\w-]+:\u00a0/.test(line));
   if (copied !== -1)
     throw invalid(

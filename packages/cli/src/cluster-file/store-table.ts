@@ -31,10 +31,10 @@ export class StoreTable {
       return location;
     }
     if (earlier.face !== face) {
-      throw setting.wrong(`is already used by the face at ${earlier.face.place}`);
+      throw setting.error(`is already used by the face at ${earlier.face.place}`);
     }
     if (!isDeepStrictEqual(earlier.location.settings, location.settings)) {
-      throw setting.wrong(
+      throw setting.error(
         `names the same store as ${earlier.setting.place} with different parameters: make them equal`,
       );
     }

@@ -1,36 +1,41 @@
-/** `engenho apply`: puts manifests into a store. */
+/** `engenho apply`: writes manifests to a store. */
 
 import { BackendError } from "@engenho/sdk";
+import { applyAll } from "../apply-all.ts";
+import { checkNamespace } from "../check-namespace.ts";
+import { connect } from "../client.ts";
 import {
   addressOf,
   type Command,
-  filesOption,
   listOption,
   namespaceOption,
   storeOption,
   textOption,
   UsageError,
 } from "../command.ts";
-import { applyAll } from "../apply-all.ts";
-import { connect } from "../client.ts";
-import { checkNamespace, readFiles } from "../read-files.ts";
+import { fileOptions, readFileOptions } from "../file-options.ts";
 
 export const apply: Command = {
   name: "apply",
   usage: "-f FILE",
-  help: "creates or changes what files declare",
-  options: { filename: filesOption, namespace: namespaceOption, store: storeOption },
+  help: "create or update the resources in manifest files",
+  options: { ...fileOptions, namespace: namespaceOption, store: storeOption },
   async run(values, options, terminal) {
-    const files = listOption(options, "filename");
-    if (files.length === 0 || values.length > 0) throw new UsageError("say which files: -f FILE");
+    if (listOption(options, "filename").length === 0)
+      throw new UsageError("no manifests given: use -f FILE");
+    if (values.length > 0)
+      throw new UsageError(`unexpected argument ${values[0]}: put -f before each file`);
     const address = addressOf(options, terminal);
     const namespace = textOption(options, "namespace");
-    const manifests = await readFiles(files);
+    const manifests = await readFileOptions(options, terminal);
+    // The first check comes before opening, so that the common mistake creates no directory.
     checkNamespace(manifests, namespace);
-    await using client = await connect(terminal, address, "create");
-    const refused = await applyAll(client, manifests, namespace, terminal);
-    if (refused > 0) {
-      throw new BackendError("invalid_manifest", `${refused} of ${manifests.length} were refused`);
+    await using client = await connect(terminal, address, "create", manifests);
+    if (namespace !== undefined) checkNamespace(manifests, namespace, await client.kinds());
+    const rejected = await applyAll(client, manifests, namespace, terminal);
+    if (rejected > 0) {
+      const reason = `${rejected} of ${manifests.length} manifests could not be applied`;
+      throw new BackendError("invalid_manifest", reason);
     }
   },
 };

@@ -1,4 +1,4 @@
-/** `engenho completion`: scripts for shells, generated from the commands and their options. */
+/** `engenho completion`: generates shell completion scripts from the commands and their options. */
 
 import { type Command, exactly, type Option, UsageError } from "../command.ts";
 
@@ -8,7 +8,7 @@ const scripts = new Map([
   ["fish", fish],
 ]);
 
-/** Offered without opening a store, which could be slow or locked. */
+/** A fixed list, because opening a store to read its kinds could be slow or blocked by a lock. */
 const usualKinds =
   "configmaps cronjobs daemonsets deployments events ingresses jobs namespaces nodes pods secrets services statefulsets";
 
@@ -17,19 +17,19 @@ export function completionOf(others: readonly Command[]): Command {
   const completion: Command = {
     name: "completion",
     usage: "SHELL",
-    help: "prints a completion script for bash, zsh or fish",
+    help: "print a completion script for bash, zsh or fish",
     options: {},
     async run(values, _, terminal) {
       const [shell = ""] = exactly(values, "SHELL");
       const script = scripts.get(shell);
-      if (script === undefined) throw new UsageError("SHELL is bash, zsh or fish");
+      if (script === undefined) throw new UsageError("SHELL must be bash, zsh or fish");
       terminal.print(script([...others, completion]).join("\n"));
     },
   };
   return completion;
 }
 
-/** Empty where file names fit. */
+/** The completions for a command's arguments. Empty means that the shell completes file names. */
 function wordsOf({ usage }: Command): string {
   if (usage === "SHELL") return [...scripts.keys()].join(" ");
   return usage.startsWith("KIND") ? usualKinds : "";
@@ -40,7 +40,7 @@ function flagsOf([long, { short }]: readonly [string, Option]): readonly string[
 }
 
 function bash(commands: readonly Command[]): readonly string[] {
-  // Patterns of "command,previous word,current word".
+  // Each case pattern matches "command,previous word,current word".
   const cases = commands.flatMap((command) => {
     const options = Object.entries(command.options);
     const values = options

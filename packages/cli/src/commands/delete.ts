@@ -1,11 +1,13 @@
-/** `engenho delete`: takes resources out of a store. */
+/** `engenho delete`: removes resources from a store. */
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError } from "@engenho/sdk";
+import { describeUnknownKind } from "../apply-all.ts";
+import { checkNamespace } from "../check-namespace.ts";
+import { connect } from "../client.ts";
 import {
   addressOf,
   type Command,
-  filesOption,
   listOption,
   namespaceOption,
   storeOption,
@@ -13,65 +15,58 @@ import {
   textOption,
   UsageError,
 } from "../command.ts";
-import { isFoundation } from "../apply-all.ts";
-import { connect } from "../client.ts";
-import { type Kind, nameOf } from "../kinds/kind.ts";
+import { fileOptions, readFileOptions } from "../file-options.ts";
+import { groupOf } from "../kinds/definitions.ts";
+import { isContainer, type Kind, nameOf } from "../kinds/kind.ts";
 import { withProgress } from "../progress.ts";
-import { checkNamespace, type ReadManifest, readFiles } from "../read-files.ts";
 import { type Selected, selectObjects } from "../select-objects.ts";
+import type { RowMetadata } from "../table-text.ts";
 import { visible } from "../visible.ts";
 
-const lookMs = 100;
+const pollIntervalMs = 100;
 
 export const remove: Command = {
   name: "delete",
   usage: "KIND NAME... | -f FILE",
-  help: "deletes resources by name, or what files declare",
-  options: { filename: filesOption, namespace: namespaceOption, store: storeOption },
+  help: "delete resources by name, or those in manifest files",
+  options: { ...fileOptions, namespace: namespaceOption, store: storeOption },
   async run(values, options, terminal) {
-    const files = listOption(options, "filename");
-    if ((files.length === 0) === (values.length === 0)) {
-      throw new UsageError("say what: KIND NAME, or -f FILE");
-    }
+    const hasFiles = listOption(options, "filename").length > 0;
+    const hasNames = values.length > 0;
+    if (hasFiles === hasNames) throw new UsageError("give either KIND NAME or -f FILE");
     const address = addressOf(options, terminal);
     const namespace = textOption(options, "namespace");
-    const manifests = await readFiles(files);
-    checkNamespace(manifests, namespace);
+    const manifests = await readFileOptions(options, terminal);
     await using client = await connect(terminal, address, "existing");
     const kinds = await client.kinds();
-    const targets = values.length === 0 ? [] : [...selectObjects(values, options, kinds)];
+    checkNamespace(manifests, namespace, kinds);
+
+    const targets = hasNames ? [...selectObjects(values, options, kinds)] : [];
     const nameless = targets.find(({ query }) => query.name === undefined);
     if (nameless !== undefined)
-      throw new UsageError(`say which ${nameless.kind.names[0]}: by their names`);
-    const all = targets.length + manifests.length;
+      throw new UsageError(`name the ${nameless.kind.names[0]} to delete`);
+    const total = targets.length + manifests.length;
     for (const manifest of manifests) {
-      const kind = kindOf(manifest, kinds);
-      if (kind !== undefined) targets.push({ kind, query: { namespace, ...manifest.ref } });
-      else
-        terminal.tell(
-          visible(`${manifest.place}: there is no kind ${manifest.kind} of ${manifest.apiVersion}`),
-        );
+      // The version does not matter for a delete. The group does: two groups can have a kind of the same name.
+      const group = groupOf(manifest.apiVersion);
+      const kind = kinds.find((one) => one.kind === manifest.kind && one.group === group);
+      if (kind === undefined)
+        terminal.tell(visible(`${manifest.place}: ${describeUnknownKind(manifest, kinds)}`));
+      else targets.push({ kind, query: { namespace, ...manifest.ref } });
     }
-    // Objects go before their definition, without which they cannot be reached.
-    const last = targets.filter(({ kind }) => isFoundation(kind));
-    let deleted = await deleteAll(
-      targets.filter(({ kind }) => !isFoundation(kind)),
-      terminal,
-    );
-    for (const target of last) await deleteAll(await definedBy(target, kinds), terminal);
-    deleted += await deleteAll(last, terminal);
-    if (deleted < all)
-      throw new BackendError("not_found", `${all - deleted} of ${all} were not there`);
+
+    // Custom resources go first, because they cannot be reached once their definition is gone.
+    const containers = targets.filter(({ kind }) => isContainer(kind));
+    const others = targets.filter(({ kind }) => !isContainer(kind));
+    let deleted = await deleteAll(others, terminal);
+    for (const target of containers) await deleteAll(await definedBy(target, kinds), terminal);
+    deleted += await deleteAll(containers, terminal);
+    if (deleted < total)
+      throw new BackendError("not_found", `${total - deleted} of ${total} were not found`);
   },
 };
 
-/** The kind of a manifest, whatever its version: groups can have kinds of the same name. */
-function kindOf({ apiVersion, kind }: ReadManifest, kinds: readonly Kind[]): Kind | undefined {
-  const group = apiVersion.includes("/") ? apiVersion.slice(0, apiVersion.indexOf("/")) : "";
-  return kinds.find((one) => one.kind === kind && one.group === group);
-}
-
-/** The objects of a CustomResourceDefinition. A server deletes them later, but this process has ended by then. */
+/** Lists the objects of a CustomResourceDefinition. A server would delete them in the background, but this process exits. */
 async function definedBy(target: Selected, kinds: readonly Kind[]): Promise<readonly Selected[]> {
   if (target.kind.kind !== "CustomResourceDefinition" || !(await metadataOf(target))) return [];
   const kind = kinds.find(({ names, group }) => `${names[0]}.${group}` === target.query.name);
@@ -83,7 +78,11 @@ async function definedBy(target: Selected, kinds: readonly Kind[]): Promise<read
   }));
 }
 
-/** Waits until they are gone. @returns How many were there. */
+/**
+ * Deletes the targets and waits until they are gone.
+ *
+ * @returns The number of targets that existed.
+ */
 async function deleteAll(targets: readonly Selected[], terminal: Terminal): Promise<number> {
   const label = ({ kind, query }: Selected): string => visible(nameOf(kind, query.name ?? ""));
   const deleted: Selected[] = [];
@@ -99,15 +98,15 @@ async function deleteAll(targets: readonly Selected[], terminal: Terminal): Prom
   }
   for (const target of deleted) {
     await withProgress(terminal, `waiting for the finalizers of ${label(target)}`, async () => {
-      // An object without the mark is a new one, which a controller has made in its place.
-      while ((await metadataOf(target))?.deletionTimestamp) await sleep(lookMs);
+      // An object without a deletionTimestamp is a new one that a controller created under the same name.
+      while ((await metadataOf(target))?.deletionTimestamp) await sleep(pollIntervalMs);
     });
   }
   return deleted.length;
 }
 
-/** Undefined for an object that is missing. */
-async function metadataOf({ kind, query }: Selected) {
+/** Returns undefined if the object does not exist. */
+async function metadataOf({ kind, query }: Selected): Promise<RowMetadata | undefined> {
   try {
     return (await kind.table(query)).rows[0]?.object.metadata;
   } catch (error) {

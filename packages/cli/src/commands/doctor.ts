@@ -1,21 +1,22 @@
-/** `engenho doctor`: what is installed, and whether stores are healthy. */
+/** `engenho doctor`: reports what is installed and whether stores are healthy. */
 
 import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
-import {
-  BackendError,
-  decodeSnapshot,
-  formatReference,
-  redactAddress,
-  type StoreBackend,
-} from "@engenho/sdk";
+import { BackendError, decodeSnapshot, formatReference, redactAddress } from "@engenho/sdk";
 import type { SchemeStatus } from "@engenho/sdk/plugins";
-import { isClusterFile, readClusterFile } from "../cluster-file/read-cluster-file.ts";
+import { checkRoutes } from "../cluster-file/check-routes.ts";
+import { openFace } from "../cluster-file/open-face.ts";
+import {
+  type FacePlan,
+  isClusterFile,
+  readClusterFile,
+  readFaceManifests,
+} from "../cluster-file/read-cluster-file.ts";
 import { type Command, Findings, type Terminal } from "../command.ts";
-import { liveState } from "../kinds/system-kinds.ts";
-import { openFor } from "../open-store.ts";
+import { openReader, useUrlAdvice, withLockAdvice } from "../open-reader.ts";
 import { pluginsOf } from "../plugins.ts";
 import { withProgress } from "../progress.ts";
+import { diagnosticLines, readinessOf, type StoreReader } from "../store-reader.ts";
 import { isSuiteInstalled, suitePackage } from "../suite-package.ts";
 import { counted } from "../table-text.ts";
 import { visible } from "../visible.ts";
@@ -25,10 +26,10 @@ type Check = readonly [result: "ok" | "note" | "problem", text: string];
 export const doctor: Command = {
   name: "doctor",
   usage: "[ADDRESS...]",
-  help: "checks the installation, and stores or cluster files",
+  help: "check the installation, and the given stores or cluster files",
   options: {},
   async run(values, _, terminal) {
-    const usual = terminal.environment["ENGENHO_STORE"];
+    const defaultAddress = terminal.environment["ENGENHO_STORE"];
     let problems = 0;
     const show = ([result, text]: Check): void => {
       if (result === "problem") problems++;
@@ -36,7 +37,7 @@ export const doctor: Command = {
     };
     for (const check of installation(terminal)) show(check);
     for (const status of await pluginsOf(terminal).schemes()) show(checkOfScheme(status));
-    for (const address of values.length === 0 && usual ? [usual] : values)
+    for (const address of values.length === 0 && defaultAddress ? [defaultAddress] : values)
       for await (const check of examine(address, terminal)) show(check);
     if (problems > 0) throw new Findings(counted(problems, "problem"));
   },
@@ -66,46 +67,86 @@ function checkOfScheme({ scheme, origin, plugin, error }: SchemeStatus): Check {
 }
 
 async function* examine(address: string, terminal: Terminal): AsyncGenerator<Check> {
-  const name = redactAddress(address);
   try {
-    const faces = isClusterFile(address) ? await readClusterFile(address, terminal) : [];
-    if (faces.length > 1) {
-      for (const { declaration } of faces)
-        yield* examine(`${address}#${declaration.name}`, terminal);
+    if (!isClusterFile(address)) {
+      await using store = await openReader(terminal, address);
+      yield* examineStore(redactAddress(address), store, terminal);
       return;
     }
-    await using store = await openFor(terminal, address, "existing");
-    const { durability, sharing } = store.capabilities;
-    yield [
-      "ok",
-      `${name}: ${counted(store.resourceCount(), "resource")}, durability ${durability}, ${sharing}`,
-    ];
-    const problems = await withProgress(terminal, `checking ${name}`, (report) =>
-      problemsOf(store, report),
-    );
-    for (const problem of problems) yield ["problem", `${name}: ${problem}`];
+    const plans = await readClusterFile(address, terminal);
+    for (const plan of plans) {
+      const name = plans.length > 1 ? `${address}#${plan.declaration.name}` : address;
+      yield* examineFace(name, plan, terminal);
+    }
   } catch (error) {
-    yield ["problem", BackendError.from(error).reason];
+    yield problemOf(error);
   }
 }
 
-async function problemsOf(
-  store: StoreBackend,
-  report: (detail: string) => void,
-): Promise<readonly string[]> {
-  const problems = store
-    .diagnostics()
-    .damaged.map(
+/** The manifests and routes are checked even if the store does not open. */
+async function* examineFace(
+  name: string,
+  plan: FacePlan,
+  terminal: Terminal,
+): AsyncGenerator<Check> {
+  const errors: unknown[] = [];
+  const record = (error: unknown): undefined =>
+    void errors.push(withLockAdvice(error, useUrlAdvice));
+  const manifests = await readFaceManifests(plan).catch(record);
+  await using store = await withProgress(terminal, `opening ${name}`, (onProgress) =>
+    openFace(plan, "existing", onProgress),
+  ).catch(record);
+  yield* errors.map(problemOf);
+  for (const problem of await checkRoutes(plan, store, manifests ?? [])) yield ["problem", problem];
+  if (store !== undefined) yield* examineStore(name, store, terminal);
+}
+
+function problemOf(error: unknown): Check {
+  return ["problem", BackendError.from(error).reason];
+}
+
+async function* examineStore(
+  name: string,
+  store: StoreReader,
+  terminal: Terminal,
+): AsyncGenerator<Check> {
+  const { durability, sharing, snapshot } = store.capabilities;
+  const diagnostics = store.diagnostics();
+  const resources = counted(diagnostics.counts.resources, "resource");
+  yield ["ok", `${name}: ${resources}, durability ${durability}, ${sharing}`];
+  for (const line of diagnosticLines(diagnostics, "warnings")) yield ["note", `${name}: ${line}`];
+  const problems = [
+    ...diagnostics.damaged.map(
       ({ where, reason }) =>
         `${where} is damaged (${reason}): restore a snapshot, or remove it and apply it again`,
+    ),
+    ...diagnosticLines(diagnostics, "unreadable"),
+  ];
+  if (diagnostics.state === "failed")
+    problems.push(`the store has failed (${diagnostics.lastError}): restart the server`);
+  for (const problem of problems) yield ["problem", `${name}: ${problem}`];
+
+  // Finding the resources requires a snapshot, which a store with one of these problems cannot take.
+  if (problems.length > 0 || store.live === undefined || snapshot === "none") return;
+  try {
+    const unready = await withProgress(terminal, `checking ${name}`, (report) =>
+      findUnready(store, report),
     );
-  // A store with a damaged entry gives no snapshot.
-  if (problems.length > 0 || store.live === undefined || store.capabilities.snapshot === "none")
-    return problems;
+    for (const problem of unready) yield ["problem", `${name}: ${problem}`];
+  } catch (error) {
+    yield problemOf(error);
+  }
+}
+
+async function findUnready(
+  store: StoreReader,
+  report: (detail: string) => void,
+): Promise<readonly string[]> {
+  const problems: string[] = [];
   const entries = decodeSnapshot(await store.snapshot());
   for (const [index, { ref }] of entries.entries()) {
     report(`${index} of ${entries.length}`);
-    const state = await liveState(store, ref);
+    const state = await readinessOf(store, ref);
     if (state?.ready === false)
       problems.push(`${formatReference(ref)} is not ready: ${state.reason}`);
   }

@@ -1,4 +1,4 @@
-/** `engenho get`: shows what is in a store, as kubectl does. */
+/** `engenho get`: shows the resources in a store, as kubectl does. */
 
 import { readJson, writeJson, writeYaml } from "@engenho/sdk";
 import { connect } from "../client.ts";
@@ -6,14 +6,14 @@ import { addressOf, type Command, storeOption, textOption } from "../command.ts"
 import { nameOf } from "../kinds/kind.ts";
 import { queryOptions, type Selected, selectObjects } from "../select-objects.ts";
 import { alignedRows, tableCells } from "../table-text.ts";
-import { visible } from "../visible.ts";
+import { visible, visibleLines } from "../visible.ts";
 
 const choices = ["wide", "yaml", "json", "hcl", "name"];
 
 export const get: Command = {
   name: "get",
   usage: "KIND [NAME...]",
-  help: "shows resources: pods, deploy/web, pods,services, all",
+  help: "show resources: pods, deploy/web, pods,services, all",
   options: {
     ...queryOptions,
     output: { type: "string", short: "o", value: "FORMAT", choices, help: "default: a table" },
@@ -29,14 +29,14 @@ export const get: Command = {
         : await tablesOf(selected, format);
     for (const line of lines) terminal.print(line);
     if (lines.length > 0) return;
-    const namespace = textOption(options, "namespace") ?? "default";
+    const namespace = textOption(options, "namespace") ?? client.defaultNamespace;
     terminal.tell(
       `No resources found${options["all-namespaces"] ? "" : ` in ${namespace} namespace`}.`,
     );
   },
 };
 
-/** One object as it is, several as a list. */
+/** Prints a single named object as it is, and anything else as a `List`. */
 async function documentOf(
   selected: readonly Selected[],
   format: "yaml" | "json" | "hcl",
@@ -44,29 +44,36 @@ async function documentOf(
   const texts = await Promise.all(
     selected.map(({ kind, query }) => kind.text(query, format === "hcl" ? "hcl" : "json")),
   );
-  if (format === "hcl") return texts.join("\n").trimEnd();
+  if (format === "hcl") {
+    // An escape would change the content of a heredoc, so output to a file or a pipe stays exact.
+    const source = texts.join("\n").trimEnd();
+    return process.stdout.isTTY ? visibleLines(source) : source;
+  }
   const encoder = new TextEncoder();
   const values = texts.map((text) => readJson(encoder.encode(text)));
   const lists = selected.map(({ query }) => query.name === undefined);
   const [only = null] = values;
-  const value = inOrder(values.length === 1 && lists[0] === false ? only : listOf(values, lists));
+  const value = forDisplay(
+    values.length === 1 && lists[0] === false ? only : listOf(values, lists),
+  );
   const bytes = format === "yaml" ? writeYaml(value) : writeJson(value);
-  return new TextDecoder().decode(bytes).trimEnd();
+  // Both writers put unsafe characters in double-quoted strings, where the escape means the same character.
+  return visibleLines(new TextDecoder().decode(bytes)).replace(/\n$/, "");
 }
 
 type ManifestValue = ReturnType<typeof readJson>;
 
-/** Fields by name, without those that say which program has written which. */
-function inOrder(value: ManifestValue, field?: string): ManifestValue {
-  if (Array.isArray(value)) return value.map((item) => inOrder(item));
+/** Sorts fields by name and drops `metadata.managedFields`, as kubectl does. */
+function forDisplay(value: ManifestValue, field?: string): ManifestValue {
+  if (Array.isArray(value)) return value.map((item) => forDisplay(item));
   if (!(value instanceof Map)) return value;
   const fields = [...(value as ReadonlyMap<string, ManifestValue>)]
     .filter(([name]) => field !== "metadata" || name !== "managedFields")
     .toSorted(([a], [b]) => (a < b ? -1 : 1));
-  return new Map(fields.map(([name, child]) => [name, inOrder(child, name)]));
+  return new Map(fields.map(([name, child]) => [name, forDisplay(child, name)]));
 }
 
-/** Lists name their kind once; their items have it each here. */
+/** Merges single objects and the items of lists into one `List`. */
 function listOf(values: readonly ManifestValue[], lists: readonly boolean[]): ManifestValue {
   const items = values.flatMap((value, index) => {
     if (lists[index] !== true || !(value instanceof Map)) return [value];

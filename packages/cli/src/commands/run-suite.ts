@@ -1,4 +1,4 @@
-/** `engenho test`: the `conformance` command, with this command's exit codes. */
+/** `engenho test`: runs the `conformance` command and translates its exit code. */
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -11,19 +11,19 @@ import { isSuiteInstalled, suitePackage } from "../suite-package.ts";
 export const runSuite: Command = {
   name: "test",
   usage: "SUBJECT.ts...",
-  help: "runs the conformance suite on a backend of yours",
+  help: "run the conformance suite on your backend",
   options: {},
   passesArguments: true,
   async run(values, _, { environment, untilEnded }) {
     if (values.length === 0)
-      throw new UsageError("it takes a subject file; engenho test init makes one");
+      throw new UsageError("no subject file given: create one with engenho test init");
     if (!isSuiteInstalled()) {
       const reason = `engenho test needs the package ${suitePackage}: install it where this command is installed`;
       throw new BackendError("unsupported", reason);
     }
     const main = fileURLToPath(import.meta.resolve(suitePackage));
     const program = join(dirname(main), `cli/bin${extname(main)}`);
-    // In its own process: the suite takes over signals, uncaught errors and the exit.
+    // The suite needs its own process, because it handles signals and uncaught errors and calls exit.
     const child = spawn(process.execPath, [...process.execArgv, program, ...values], {
       stdio: "inherit",
       env: environment,
@@ -31,6 +31,6 @@ export const runSuite: Command = {
     void untilEnded().then(() => child.kill());
     const [status] = await once(child, "exit");
     if (status === 1) throw new Findings("the suite found failures");
-    if (status !== 0) throw new Error("the suite reached no verdict");
+    if (status !== 0) throw new Error("the suite did not finish");
   },
 };

@@ -1,39 +1,43 @@
-/** `engenho serve`: makes kubectl work on a store, or starts the faces of a cluster file. */
+/** `engenho serve`: serves a store to kubectl, or starts the faces of a cluster file. */
 
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { createKubeFace, type KubeFace } from "@engenho/kube-face";
-import type { StoreBackend } from "@engenho/sdk";
+import { dirname, join } from "node:path";
+import { createKubeFace, type KubeFace, type KubeFaceOptions } from "@engenho/kube-face";
+import { BackendError, type StoreBackend } from "@engenho/sdk";
 import { applyAll } from "../apply-all.ts";
 import { clientOf } from "../client.ts";
-import { openFace } from "../cluster-file/open-face.ts";
 import {
   type FacePlan,
   isClusterFile,
   readClusterFile,
+  readFaceManifests,
 } from "../cluster-file/read-cluster-file.ts";
 import {
   type Command,
   exactly,
-  filesOption,
-  listOption,
   type Options,
   type Terminal,
   textOption,
   UsageError,
 } from "../command.ts";
-import { faceOptionsOf, listenerKeys } from "../listener.ts";
-import { openFor } from "../open-store.ts";
-import { withProgress } from "../progress.ts";
-import { readFiles, type ReadManifest } from "../read-files.ts";
+import { fileOptions, readFileOptions } from "../file-options.ts";
+import { faceOptionsOf, listenerKeys, listenerSwitches } from "../listener.ts";
+import { openFaceFor, openFor } from "../open-store.ts";
+import { containsStore, findPlainManifest } from "../plain-manifests.ts";
+import type { ReadManifest } from "../read-files.ts";
 import { at } from "../read-input.ts";
 import { counted } from "../table-text.ts";
+import { visible } from "../visible.ts";
 
-/** Something to serve. All its files have been read, so a mistake in one opens no store. */
+/** A store to serve. Its files have already been read, so a mistake in one of them opens no store. */
 interface Service {
   readonly name: string;
   readonly manifests: readonly ReadManifest[];
+  /** How to turn on TLS and a token, for the start-up message. */
+  readonly secureSetting: string;
+  /** Undefined for a face that does not listen. */
+  readonly faceOptions: KubeFaceOptions | undefined;
   readonly open: () => Promise<StoreBackend>;
   readonly listen: (store: StoreBackend) => Promise<KubeFace | undefined>;
 }
@@ -41,63 +45,97 @@ interface Service {
 interface Started extends Service {
   readonly store: StoreBackend;
   readonly server: KubeFace | undefined;
-  /** How many manifests the store refused. */
-  readonly refused: number;
+  /** The number of manifests that the store rejected. */
+  readonly rejected: number;
 }
 
 export const serve: Command = {
   name: "serve",
   usage: "ADDRESS | cluster.yaml",
-  help: "makes kubectl work on a store, or starts a file's faces",
+  help: "serve a store to kubectl, or start the faces of a cluster file",
   options: {
-    port: { type: "string", short: "p", value: "PORT", help: "default: 8001" },
-    filename: { ...filesOption, help: "manifests to apply before: a file, a directory or -" },
-    host: { type: "string", value: "HOST", help: "default: 127.0.0.1; others take the next three" },
-    "tls-cert": { type: "string", value: "FILE", help: "a certificate for the host, in PEM" },
-    "tls-key": { type: "string", value: "FILE", help: "its key" },
-    "token-file": { type: "string", value: "FILE", help: "a file with what clients must show" },
+    ...fileOptions,
+    port: { type: "string", short: "p", value: "PORT", help: "default: 8001; 0 picks a free port" },
+    host: {
+      type: "string",
+      value: "HOST",
+      help: "default: 127.0.0.1; any address but loopback requires TLS and a token",
+    },
+    secure: { type: "boolean", help: "generate a certificate and a token for this run" },
+    "tls-cert": { type: "string", value: "FILE", help: "the server's certificate, in PEM" },
+    "tls-key": { type: "string", value: "FILE", help: "the certificate's private key, in PEM" },
+    "token-file": { type: "string", value: "FILE", help: "the token that clients must send" },
+    "require-namespaces": {
+      type: "boolean",
+      help: "reject objects whose Namespace does not exist, as a cluster does",
+    },
   },
   async run(values, options, terminal) {
     const [address = ""] = exactly(values, "one ADDRESS");
     if (!isClusterFile(address))
-      return start([await ofAddress(address, options, terminal)], [], terminal);
-    const [flag] = Object.keys(options);
+      return start([await addressService(address, options, terminal)], [], terminal);
+    const flag = Object.keys(options).find((name) => Object.hasOwn(serve.options, name));
     if (flag !== undefined)
-      throw new UsageError(
-        `--${flag} does not go with a cluster file: each face has its settings there`,
-      );
+      throw new UsageError(`--${flag} cannot be used with a cluster file: set it in the file`);
     const plans = await readClusterFile(address, terminal);
-    return start(await Promise.all(plans.map((plan) => ofPlan(plan, terminal))), [], terminal);
+    const services = await Promise.all(plans.map((plan) => faceService(plan, terminal)));
+    return start(services, [], terminal);
   },
 };
 
-async function ofAddress(address: string, options: Options, terminal: Terminal): Promise<Service> {
-  const listener = Object.fromEntries(listenerKeys.map((key) => [key, textOption(options, key)]));
-  const faceOptions = await faceOptionsOf(listener);
+async function addressService(
+  address: string,
+  options: Options,
+  terminal: Terminal,
+): Promise<Service> {
+  const faceOptions = await faceOptionsOf({
+    ...Object.fromEntries(listenerKeys.map((key) => [key, textOption(options, key)])),
+    ...Object.fromEntries(listenerSwitches.map((key) => [key, options[key] === true])),
+  });
+  const manifests = await readFileOptions(options, terminal);
+  if (manifests.length === 0) await checkForPlainManifests(address, terminal);
   return {
     name: address,
-    manifests: await readFiles(listOption(options, "filename")),
+    manifests,
+    secureSetting: "--secure",
+    faceOptions,
     open: () => openFor(terminal, address, "create"),
     listen: (store) => createKubeFace(store, faceOptions),
   };
 }
 
-async function ofPlan(plan: FacePlan, terminal: Terminal): Promise<Service> {
+/** A store does not read manifest files in its directory, so kubectl would show nothing. An existing store still opens. */
+async function checkForPlainManifests(address: string, terminal: Terminal): Promise<void> {
+  const directory = address.startsWith("dir:") ? address.replace(/^dir:|\?.*/g, "") : address;
+  const file = await findPlainManifest(directory);
+  if (file === undefined) return;
+  if (containsStore(directory)) {
+    terminal.tell(visible(`warning: ${file} is not part of the store: apply it with -f`));
+    return;
+  }
+  const recursive = join(dirname(file), ".") === join(directory, ".") ? "" : " -R";
+  const command = `engenho serve ./data -f ${shellWord(directory)}${recursive}`;
+  const reason = `${directory} contains manifest files, not a store. To serve them, run: ${command}`;
+  throw new BackendError("conflict", reason);
+}
+
+async function faceService(plan: FacePlan, terminal: Terminal): Promise<Service> {
   const { declaration, listener } = plan;
   const name = `${declaration.name} (${declaration.kind.protocol})`;
   const faceOptions = listener && (await at(listener.place, () => faceOptionsOf(listener.value)));
-  const files = plan.manifests.map(({ place, value }) => at(place, () => readFiles([value])));
+  const manifests = await readFaceManifests(plan);
   return {
     name,
-    manifests: (await Promise.all(files)).flat(),
-    open: () =>
-      withProgress(terminal, `opening ${name}`, (onProgress) => openFace(plan, { onProgress })),
+    manifests,
+    secureSetting: '"secure: true"',
+    faceOptions,
+    open: () => openFaceFor(terminal, plan, "create", manifests),
     listen: async (store) =>
       listener && at(listener.place, () => createKubeFace(store, faceOptions)),
   };
 }
 
-/** Recursive, so that all close in reverse order: Node 22 has no AsyncDisposableStack. */
+/** Recursion closes everything in reverse order. Node 22 has no AsyncDisposableStack. */
 async function start(
   [service, ...rest]: readonly Service[],
   started: readonly Started[],
@@ -105,16 +143,15 @@ async function start(
 ): Promise<void> {
   if (service === undefined) return announceAndWait(started, terminal);
   await using store = await service.open();
-  let refused = 0;
+  let rejected = 0;
   if (service.manifests.length > 0) {
-    await using client = await clientOf(store);
-    refused = await applyAll(client, service.manifests, undefined, {
-      ...terminal,
-      print: terminal.tell,
-    });
+    await using client = await clientOf(store, service.faceOptions);
+    // Standard output is kept for the `export` line, so that a script can evaluate it.
+    const toStderr = { ...terminal, print: terminal.tell };
+    rejected = await applyAll(client, service.manifests, undefined, toStderr);
   }
   await using server = await service.listen(store);
-  await start(rest, [...started, { ...service, store, server, refused }], terminal);
+  await start(rest, [...started, { ...service, store, server, rejected }], terminal);
 }
 
 async function announceAndWait(started: readonly Started[], terminal: Terminal): Promise<void> {
@@ -122,28 +159,32 @@ async function announceAndWait(started: readonly Started[], terminal: Terminal):
     if (server === undefined)
       terminal.tell(`${name} has ${counted(store.resourceCount(), "resource")}`);
   if (started.every(({ server }) => server === undefined)) {
-    const refused = started.reduce((sum, one) => sum + one.refused, 0);
-    if (refused > 0) throw new Error(`${counted(refused, "manifest")} could not be applied`);
+    const rejected = started.reduce((sum, one) => sum + one.rejected, 0);
+    if (rejected > 0) throw new Error(`${counted(rejected, "manifest")} could not be applied`);
     return;
   }
-  const ended = terminal.untilEnded();
+  const interrupted = terminal.untilEnded();
   const directory = await mkdtemp(join(tmpdir(), "engenho-"));
   try {
-    for (const [index, { name, server }] of started.entries()) {
+    for (const [index, { name, server, faceOptions, secureSetting }] of started.entries()) {
       if (server === undefined) continue;
       const kubeconfig = join(directory, index === 0 ? "kubeconfig" : `kubeconfig-${index + 1}`);
       await writeFile(kubeconfig, server.kubeconfig, { mode: 0o600 });
+      if (faceOptions?.token === undefined)
+        terminal.tell(
+          `Every user of this machine has full access. Add ${secureSetting} to require a token.`,
+        );
       terminal.tell(`${name} is at ${server.url}, until Ctrl-C. In another terminal:\n`);
-      terminal.print(`export KUBECONFIG=${quoted(kubeconfig)}`);
+      terminal.print(`export KUBECONFIG=${shellWord(kubeconfig)}`);
       terminal.tell("kubectl get all --all-namespaces");
     }
-    await ended;
+    await interrupted;
   } finally {
     await rm(directory, { recursive: true, force: true });
   }
 }
 
-/** As one word of a shell. */
-function quoted(text: string): string {
+/** Quotes text for a POSIX shell if it needs quoting. */
+function shellWord(text: string): string {
   return /^[\w./-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
 }

@@ -1,99 +1,130 @@
-/** `engenho snapshot`, `restore` and `copy`: everything of a store at once. */
+/** `engenho snapshot`, `restore` and `copy`: commands that read or replace a whole store. */
 
-import { writeFile } from "node:fs/promises";
-import { BackendError, decodeSnapshot, type StoreBackend } from "@engenho/sdk";
-import { type Command, exactly, type Option, type Options, type Terminal } from "../command.ts";
+import { BackendError, decodeSnapshot } from "@engenho/sdk";
+import { type Command, exactly, type Options, type Terminal, UsageError } from "../command.ts";
+import { openReader, withLockAdvice } from "../open-reader.ts";
 import { openFor } from "../open-store.ts";
 import { withProgress } from "../progress.ts";
 import { at, readInput } from "../read-input.ts";
+import { previewRestore } from "../restore/preview-restore.ts";
+import { runRestore, type Snapshot } from "../restore/run-restore.ts";
+import { isServerUrl } from "../server/connection.ts";
 import { counted } from "../table-text.ts";
+import { checkNewFile, writeNewFile } from "../write-new-file.ts";
 
-interface Content {
-  readonly bytes: Uint8Array;
-  /** `3 resources` */
-  readonly size: string;
-}
-
-const replace: Option = {
-  type: "boolean",
-  help: "even if the store has resources: they are gone then",
+const restoreOptions: Command["options"] = {
+  replace: {
+    type: "boolean",
+    help: "allow a target that is not empty, and delete the resources that the source lacks",
+  },
+  "dry-run": {
+    type: "boolean",
+    help: "list what would be created, changed, deleted and kept, and write nothing",
+  },
 };
 
 export const snapshot: Command = {
   name: "snapshot",
   usage: "ADDRESS FILE",
-  help: "writes everything into a file, which any store can restore",
+  help: "write all resources to a new file, or to standard output with -",
   options: {},
   async run(values, _, terminal) {
     const [address = "", file = ""] = exactly(values, "ADDRESS", "FILE");
-    const { bytes, size } = await snapshotOf(address, terminal);
-    // Not over another file: it may be the only snapshot that there is.
-    await writeFile(file, bytes, { flag: "wx", mode: 0o600 }).catch(
-      (error: NodeJS.ErrnoException) => {
-        if (error.code !== "EEXIST") throw error;
-        throw new BackendError("conflict", `${file} is there already: take another name`);
-      },
+    if (file === "") throw new UsageError("FILE is empty");
+    if (file !== "-") checkNewFile(file);
+    else if (process.stdout.isTTY)
+      throw new UsageError("a snapshot is binary: redirect standard output, or name a file");
+    const { bytes, entries } = await readSnapshot(address, terminal);
+    if (file === "-") {
+      await writeToStdout(bytes);
+    } else {
+      // Let the write finish after a Ctrl-C, so that no temporary file is left behind.
+      void terminal.untilEnded();
+      await writeNewFile(file, bytes);
+    }
+    terminal.tell(
+      `${counted(entries.length, "resource")} in ${file === "-" ? "standard output" : file}`,
     );
-    terminal.tell(`${size} in ${file}`);
   },
 };
 
 export const restore: Command = {
   name: "restore",
   usage: "ADDRESS FILE",
-  help: "fills a store with what a snapshot has",
-  options: { replace },
+  help: "fill a store from a snapshot file, or from standard input with -",
+  options: restoreOptions,
   async run(values, options, terminal) {
     const [address = "", file = ""] = exactly(values, "ADDRESS", "FILE");
+    checkTarget(address);
     const bytes = await readInput(file);
-    // Before the store is opened, so that a wrong file creates no directory.
-    const { length } = await at(file, () => decodeSnapshot(bytes));
-    await fill(address, { bytes, size: counted(length, "resource") }, options, terminal);
+    // Decode before opening the store, so that a wrong file creates no directory.
+    const entries = await at(file, () => decodeSnapshot(bytes));
+    await fill(address, { bytes, entries }, options, terminal);
   },
 };
 
 export const copy: Command = {
   name: "copy",
   usage: "FROM TO",
-  help: "fills a store with what another one has",
-  options: { replace },
+  help: "fill a store with the resources of another",
+  options: restoreOptions,
   async run(values, options, terminal) {
     const [from = "", to = ""] = exactly(values, "FROM", "TO");
-    const content = await snapshotOf(from, terminal);
-    await fill(to, content, options, terminal);
+    checkTarget(to);
+    await fill(to, await readSnapshot(from, terminal), options, terminal);
   },
 };
 
 /**
- * Everything of a store, which is closed behind it, so that one can be copied onto itself.
+ * Closes the store before returning, so that a store can be copied onto itself.
  *
- * @throws BackendError `not_found` for an empty one: a mistyped etcd prefix looks like that, and would empty what is filled with it.
+ * @throws BackendError `not_found` for an empty store. A mistyped etcd prefix looks like one, and a copy of it would empty the target.
  */
-async function snapshotOf(address: string, terminal: Terminal): Promise<Content> {
-  await using store = await openFor(terminal, address, "existing");
-  if (store.resourceCount() === 0) {
-    throw new BackendError("not_found", `${address} has no resources: is it another store?`);
-  }
+async function readSnapshot(address: string, terminal: Terminal): Promise<Snapshot> {
+  await using store = await openReader(terminal, address);
   const bytes = await withProgress(terminal, `reading ${address}`, () => store.snapshot());
-  return { bytes, size: count(store) };
+  const entries = decodeSnapshot(bytes);
+  if (entries.length > 0) return { bytes, entries };
+  throw new BackendError("not_found", `${address} has no resources: check the address`);
+}
+
+function writeToStdout(bytes: Uint8Array): Promise<void> {
+  return new Promise((resolve, reject) => {
+    process.stdout.write(bytes, (error) => {
+      if (error) reject(new Error(`cannot write to standard output: ${error.message}`));
+      else resolve();
+    });
+  });
+}
+
+function checkTarget(address: string): void {
+  if (!isServerUrl(address)) return;
+  const fix = "stop the server and use the store's own address";
+  throw new BackendError("unsupported", `a store cannot be restored through its URL: ${fix}`);
 }
 
 async function fill(
   address: string,
-  { bytes, size }: Content,
+  source: Snapshot,
   options: Options,
   terminal: Terminal,
 ): Promise<void> {
-  await using store = await openFor(terminal, address, "create");
+  const isDryRun = options["dry-run"] === true;
+  await using store = await openFor(terminal, address, isDryRun ? "preview" : "create").catch(
+    (error: unknown) => {
+      throw withLockAdvice(error, "stop the server first");
+    },
+  );
   const { resources, damaged } = store.diagnostics().counts;
-  if (resources + damaged > 0 && options["replace"] !== true) {
-    const reason = `${address} has ${counted(resources + damaged, "resource")}, which would be gone: say --replace if they may be`;
-    throw new BackendError("conflict", reason);
+  const needsReplace = resources + damaged > 0 && options["replace"] !== true;
+  const content = `${address} already has ${counted(resources + damaged, "resource")}`;
+  if (isDryRun) {
+    await previewRestore(store, source.entries, terminal);
+    if (needsReplace) terminal.tell(`${content}, so the real run requires --replace`);
+  } else if (needsReplace) {
+    const fix = "add --replace to overwrite or delete them, or --dry-run to list the changes";
+    throw new BackendError("conflict", `${content}: ${fix}`);
+  } else {
+    await runRestore(store, address, source, terminal);
   }
-  await withProgress(terminal, `writing ${size} to ${address}`, () => store.restore(bytes));
-  terminal.tell(`${count(store)} in ${address}`);
-}
-
-function count(store: StoreBackend): string {
-  return counted(store.resourceCount(), "resource");
 }

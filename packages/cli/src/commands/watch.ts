@@ -1,4 +1,4 @@
-/** `engenho watch`: shows resources, then every change of them. */
+/** `engenho watch`: shows resources and then streams their changes. */
 
 import { BackendError } from "@engenho/sdk";
 import { connect } from "../client.ts";
@@ -11,7 +11,7 @@ import { visible } from "../visible.ts";
 export const watch: Command = {
   name: "watch",
   usage: "KIND [NAME]",
-  help: "shows resources and then their changes, until Ctrl-C",
+  help: "show resources and then their changes, until Ctrl-C",
   options: {
     ...queryOptions,
     output: {
@@ -28,9 +28,9 @@ export const watch: Command = {
     await using client = await connect(terminal, address, "existing");
     const [selected, ...others] = selectObjects(values, options, await client.kinds());
     if (selected === undefined || others.length > 0)
-      throw new UsageError("it takes one kind, and at most one name");
-    if (!client.seesOthers) {
-      const reason = `no other process can write to ${address} while it is open here: serve it, and give the server's URL as --store`;
+      throw new UsageError("expected one kind and at most one name");
+    if (!client.seesExternalWrites) {
+      const reason = `${address} cannot change while this command has it open: serve it, and use the server's URL as --store`;
       throw new BackendError("unsupported", reason);
     }
     const stop = new AbortController();
@@ -43,12 +43,11 @@ export const watch: Command = {
       stop.signal,
     ))
       for (const line of linesOf(event)) terminal.print(line);
-    if (!stop.signal.aborted)
-      throw new BackendError("unavailable", `${address} has ended the watch`);
+    if (!stop.signal.aborted) throw new BackendError("unavailable", `${address} closed the watch`);
   },
 };
 
-/** Later rows are unknown, so columns start with some room and only grow. */
+/** The width of future rows is unknown, so columns start with spare room and never shrink. */
 function printerOf(
   { kind, query }: Selected,
   format: string | undefined,

@@ -1,11 +1,11 @@
-/** What `apply`, `get`, `watch` and `delete` need of a kind, whichever system it belongs to. */
+/** The operations that `apply`, `get`, `watch` and `delete` need, for Kubernetes, Nomad and systemd kinds alike. */
 
 import type { ReadManifest } from "../read-files.ts";
 import type { Table } from "../table-text.ts";
 
-/** Some objects of a kind. */
+/** Selects objects of one kind. */
 export interface Query {
-  /** Undefined where the user named none; each kind has its default. */
+  /** Undefined if the user gave none. The kind's default namespace applies then. */
   readonly namespace?: string | undefined;
   readonly allNamespaces?: boolean;
   readonly name?: string | undefined;
@@ -17,7 +17,7 @@ export interface KindEvent {
   readonly type: string;
   /** A {@link Table} of one row, or the object. */
   readonly object: unknown;
-  /** The whole event in JSON, with numbers that JavaScript cannot hold. */
+  /** The whole event as JSON text, which preserves numbers that JavaScript would round. */
   readonly text: string;
 }
 
@@ -33,17 +33,22 @@ export interface Kind {
     manifest: ReadManifest,
     namespace: string | undefined,
   ): Promise<"created" | "configured" | "unchanged">;
-  /** @throws BackendError `not_found` for a name that is missing. */
+  /** @throws BackendError `not_found` if the query names an object that does not exist. */
   table(query: Query): Promise<Table>;
-  /** An object or a list of `items` in JSON, or jobs in HCL. */
+  /** Returns one object or a list with `items` as JSON, or Nomad jobs as HCL. */
   text(query: Query, format: "json" | "hcl"): Promise<string>;
   /** Ends when the signal is aborted. */
   watch(query: Query, form: "table" | "object", signal: AbortSignal): AsyncIterable<KindEvent>;
-  /** Finalizers may keep the object for longer. */
+  /** Does not wait for finalizers, so the object may still exist afterwards. */
   delete(query: Query): Promise<void>;
 }
 
-/** `deployment.apps/web` */
+/** Whether this is a Namespace or a CustomResourceDefinition. Deleting one deletes the objects that it contains or defines. */
+export function isContainer({ kind }: { readonly kind: string }): boolean {
+  return kind === "Namespace" || kind === "CustomResourceDefinition";
+}
+
+/** Names an object as kubectl does: `deployment.apps/web`. */
 export function nameOf({ group, names }: Kind, name: string): string {
   return `${names[1]}${group === "" ? "" : `.${group}`}/${name}`;
 }

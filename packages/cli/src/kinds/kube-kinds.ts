@@ -1,11 +1,10 @@
-/** Kubernetes' kinds, reached through a store's Kubernetes API so that everything is as with kubectl. */
+/** Kubernetes kinds. They go through the store's Kubernetes API, so the command behaves like kubectl. */
 
 import { Readable } from "node:stream";
 import type { ReadableStream } from "node:stream/web";
 import type { KubeApi, KubeRequest } from "@engenho/kube-face";
-import { BackendError } from "@engenho/sdk";
+import { BackendError, type ManifestValue, readJson, writeJson } from "@engenho/sdk";
 import { UsageError } from "../command.ts";
-import { defaultNamespace } from "../open-options.ts";
 import type { Kind, KindEvent, Query } from "./kind.ts";
 
 type Fetch = KubeApi["fetch"];
@@ -35,9 +34,10 @@ const asDiscovery = {
 };
 const asTable = { headers: { accept: "application/json;as=Table;v=v1;g=meta.k8s.io" } };
 
-export async function kubeKinds(fetch: Fetch): Promise<readonly Kind[]> {
+/** @param defaultNamespace The namespace for queries and manifests that name none. */
+export async function kubeKinds(fetch: Fetch, defaultNamespace: string): Promise<readonly Kind[]> {
   const documents = await Promise.all(
-    ["/api", "/apis"].map((path) => askJson<Discovery>(fetch, path, asDiscovery)),
+    ["/api", "/apis"].map((path) => requestJson<Discovery>(fetch, path, asDiscovery)),
   );
   return documents
     .flatMap(({ items }) => items)
@@ -45,12 +45,22 @@ export async function kubeKinds(fetch: Fetch): Promise<readonly Kind[]> {
       versions.flatMap(({ version, resources }) =>
         resources
           .filter(({ verbs }) => verbs.includes("update"))
-          .map((one) => kubeKind(fetch, group, version, one)),
+          .map((one) => kubeKind(fetch, { group, version, defaultNamespace }, one)),
       ),
     );
 }
 
-function kubeKind(fetch: Fetch, group: string, version: string, found: Discovered): Kind {
+interface KindContext {
+  readonly group: string;
+  readonly version: string;
+  readonly defaultNamespace: string;
+}
+
+function kubeKind(
+  fetch: Fetch,
+  { group, version, defaultNamespace }: KindContext,
+  found: Discovered,
+): Kind {
   const apiVersion = group === "" ? version : `${group}/${version}`;
   const isNamespaced = found.scope === "Namespaced";
   const pathOf = (query: Query, parameters: Record<string, string> = {}): string => {
@@ -61,7 +71,7 @@ function kubeKind(fetch: Fetch, group: string, version: string, found: Discovere
     return `/${group === "" ? "api" : "apis"}/${apiVersion}/${place}${found.resource}${end}?${search.toString()}`;
   };
   const versionAt = async (path: string, request?: KubeRequest): Promise<string> =>
-    (await askJson<{ metadata: { resourceVersion: string } }>(fetch, path, request)).metadata
+    (await requestJson<{ metadata: { resourceVersion: string } }>(fetch, path, request)).metadata
       .resourceVersion;
   return {
     group,
@@ -70,8 +80,9 @@ function kubeKind(fetch: Fetch, group: string, version: string, found: Discovere
     kind: found.responseKind.kind,
     names: [found.resource, found.singularResource, ...(found.shortNames ?? [])],
     categories: found.categories ?? [],
-    // Server-side apply: fields that others have set stay.
-    async apply({ ref, json: body = "" }, namespace) {
+    // Server-side apply keeps the fields that other clients have set.
+    async apply({ ref, json = "" }, namespace) {
+      const body = !isNamespaced && ref.namespace !== undefined ? withoutNamespace(json) : json;
       const query = { namespace, ...ref };
       const before = await versionAt(pathOf(query)).catch((error: unknown) => {
         if (!BackendError.is(error, "not_found")) throw error;
@@ -85,10 +96,10 @@ function kubeKind(fetch: Fetch, group: string, version: string, found: Discovere
       const after = await versionAt(path, { method: "PATCH", headers, body });
       return before === undefined ? "created" : before === after ? "unchanged" : "configured";
     },
-    table: (query) => askJson(fetch, pathOf(query), asTable),
+    table: (query) => requestJson(fetch, pathOf(query), asTable),
     async text(query, format) {
-      if (format === "hcl") throw new UsageError("--output hcl is for jobs.nomad");
-      return (await ask(fetch, pathOf(query))).text();
+      if (format === "hcl") throw new UsageError("--output hcl works only for jobs.nomad");
+      return (await send(fetch, pathOf(query))).text();
     },
     async *watch({ name, ...query }, form, signal) {
       const path = pathOf(query, {
@@ -97,13 +108,21 @@ function kubeKind(fetch: Fetch, group: string, version: string, found: Discovere
         allowWatchBookmarks: "true",
         ...(name && { fieldSelector: `metadata.name=${name}` }),
       });
-      yield* eventsOf(await ask(fetch, path, form === "table" ? asTable : {}), signal);
+      yield* eventsOf(await send(fetch, path, form === "table" ? asTable : {}), signal);
     },
-    delete: async (query) => void (await askJson(fetch, pathOf(query), { method: "DELETE" })),
+    delete: async (query) => void (await requestJson(fetch, pathOf(query), { method: "DELETE" })),
   };
 }
 
-/** URLs resolve dots, even escaped ones: `configmaps/.` would be all ConfigMaps, and `configmaps/..` their namespace. */
+/** Charts often give a namespace to a cluster-scoped object. kubectl drops it. */
+function withoutNamespace(json: string): Uint8Array {
+  const manifest = new Map(readJson(Buffer.from(json)) as ReadonlyMap<string, ManifestValue>);
+  const metadata = new Map(manifest.get("metadata") as ReadonlyMap<string, ManifestValue>);
+  metadata.delete("namespace");
+  return writeJson(manifest.set("metadata", metadata));
+}
+
+/** URLs resolve dots, even escaped ones: `configmaps/.` would mean all ConfigMaps, and `configmaps/..` their namespace. */
 function segment(name: string): string {
   if (!/^\.{0,2}$/.test(name)) return encodeURIComponent(name);
   throw new BackendError("invalid_reference", `"${name}" is not a valid name or namespace`);
@@ -116,12 +135,12 @@ async function* eventsOf({ body }: Response, signal: AbortSignal): AsyncIterable
   });
   let rest = "";
   try {
-    // Not by readline, which also breaks lines at U+2028.
+    // readline is not used because it also splits lines at U+2028.
     for await (const chunk of chunks) {
       const lines = (rest + chunk).split("\n");
       rest = lines.pop() ?? "";
       const events = lines.map((text) => ({ ...(JSON.parse(text) as KindEvent), text }));
-      // Bookmarks only keep a quiet connection from timing out.
+      // Bookmarks only keep an idle connection from timing out.
       yield* events.filter(({ type }) => type !== "BOOKMARK");
     }
   } catch (cause) {
@@ -130,8 +149,8 @@ async function* eventsOf({ body }: Response, signal: AbortSignal): AsyncIterable
   }
 }
 
-/** @throws BackendError With the reason of a refusal. */
-async function ask(fetch: Fetch, path: string, request?: KubeRequest): Promise<Response> {
+/** @throws BackendError with the server's message if the request fails. */
+async function send(fetch: Fetch, path: string, request?: KubeRequest): Promise<Response> {
   const response = await fetch(path, request);
   if (response.ok) return response;
   const text = await response.text();
@@ -141,6 +160,6 @@ async function ask(fetch: Fetch, path: string, request?: KubeRequest): Promise<R
   throw new BackendError(response.status === 404 ? "not_found" : "invalid_manifest", message);
 }
 
-async function askJson<T>(fetch: Fetch, path: string, request?: KubeRequest): Promise<T> {
-  return (await (await ask(fetch, path, request)).json()) as T;
+async function requestJson<T>(fetch: Fetch, path: string, request?: KubeRequest): Promise<T> {
+  return (await (await send(fetch, path, request)).json()) as T;
 }

@@ -1,20 +1,15 @@
-/** Nomad's jobs and systemd's units, which the Kubernetes API does not know: they go to the store as they are written. */
+/** Nomad jobs and systemd units. The Kubernetes API does not serve them, so they go directly to the store. */
 
-import {
-  BackendError,
-  type LiveState,
-  type Resource,
-  type ResourceRef,
-  type StoreBackend,
-} from "@engenho/sdk";
+import { BackendError, type Resource, type ResourceRef, type StoreBackend } from "@engenho/sdk";
 import { UsageError } from "../command.ts";
+import { readinessOf } from "../store-reader.ts";
 import type { Table } from "../table-text.ts";
 import type { Kind, Query } from "./kind.ts";
 
 const unitGroup = "systemd.engenho.dev";
 const unitKinds = ["Service", "Timer", "Socket", "Path", "Target"];
 
-/** Puts them first where the store cannot hold Kubernetes' kind of the same name: on Nomad, `jobs` means Nomad's. */
+/** Adds these kinds to `others`. They come first if the store cannot hold the Kubernetes kind of that name: on Nomad, `jobs` means Nomad jobs. */
 export function withSystemKinds(store: StoreBackend, others: readonly Kind[]): readonly Kind[] {
   const own = [
     systemKind(store, "nomad", "Job"),
@@ -35,19 +30,19 @@ function holds(
   return entry !== undefined && (entry.formats ?? formats).includes(format);
 }
 
-/** Empty if the store does not hold it. */
+/** Returns an empty list if the store cannot hold the kind. */
 function systemKind(store: StoreBackend, group: string, kind: string): readonly Kind[] {
   const isJob = group === "nomad";
   const stored = isJob ? kind : `${kind}.${group}`;
   const format = isJob ? "hcl" : "json";
   if (!holds(store, stored, format)) return [];
   const singular = kind.toLowerCase();
-  // A directory keeps Kubernetes' Jobs under the same kind.
+  // Nomad jobs and Kubernetes Jobs are both stored as `Job`. Only the format distinguishes them.
   const isOwn = (one: Resource): boolean => one.format === format || !holds(store, stored, "yaml");
   const isWanted = (one: Resource, { name }: Query): boolean =>
     isOwn(one) && (name ?? one.ref.name) === one.ref.name;
   const scopeOf = ({ labels, allNamespaces, namespace }: Query): string | undefined => {
-    if (labels !== undefined) throw new UsageError("--selector is for Kubernetes' kinds");
+    if (labels !== undefined) throw new UsageError("--selector works only for Kubernetes kinds");
     return allNamespaces ? undefined : namespace;
   };
   const find = async (query: Query): Promise<readonly Resource[]> => {
@@ -66,7 +61,7 @@ function systemKind(store: StoreBackend, group: string, kind: string): readonly 
     if (items.some((one) => one.ref.name === name && !isOwn(one)))
       throw new BackendError(
         "conflict",
-        `it would replace the Kubernetes Job ${name}: rename one of them`,
+        `this Nomad job would replace the Kubernetes Job ${name}: rename one of them`,
       );
   };
   const described: Kind = {
@@ -80,20 +75,25 @@ function systemKind(store: StoreBackend, group: string, kind: string): readonly 
       if (namespace !== undefined && manifest.ref.namespace === undefined)
         throw new BackendError(
           "invalid_manifest",
-          `write the namespace into the ${singular}: --namespace is for Kubernetes' kinds`,
+          `--namespace works only for Kubernetes kinds: set the namespace in the ${singular} itself`,
         );
+      if (isJob && manifest.format === "json" && holds(store, stored, "yaml"))
+        throw new BackendError("invalid_manifest", "only Nomad accepts a job in JSON: use HCL");
       if (isJob) await refuseKubernetesJob(manifest.ref);
       const { operation } = await store.apply(manifest.format, manifest.body);
       return operation === "replaced" ? "configured" : operation;
     },
     table: async (query) => tableOf(store, await find(query)),
     async text(query, wanted) {
-      if (wanted !== format)
-        throw new UsageError(
-          `${singular}s.${group} take --output ${isJob ? "hcl" : "yaml or json"}`,
-        );
-      const texts = (await find(query)).map(textOf);
-      return isJob || query.name !== undefined
+      const found = await find(query);
+      // A Nomad job is stored as HCL or as Nomad's JSON, and neither is translated to the other.
+      const other = found.find((one) => one.format !== wanted);
+      if (other !== undefined) {
+        const output = other.format === "hcl" ? "hcl" : "yaml or json";
+        throw new UsageError(`${singular}.${group}/${other.ref.name} requires --output ${output}`);
+      }
+      const texts = found.map(textOf);
+      return wanted === "hcl" || query.name !== undefined
         ? texts.join("\n")
         : `{"items":[${texts.join(",")}]}`;
     },
@@ -118,7 +118,7 @@ function systemKind(store: StoreBackend, group: string, kind: string): readonly 
   return [described];
 }
 
-/** Of jobs that name none; `NOMAD_NAMESPACE` changes it. */
+/** The namespace of jobs that do not name one. `NOMAD_NAMESPACE` changes it. */
 function jobNamespace({ capabilities: { kinds } }: StoreBackend): string {
   const entry = kinds === "any" ? undefined : kinds.find(({ kind }) => kind === "Job");
   return entry?.defaultNamespace ?? "default";
@@ -131,22 +131,11 @@ function textOf({ body }: Resource): string {
 async function tableOf(store: StoreBackend, resources: readonly Resource[]): Promise<Table> {
   const rows: Table["rows"][number][] = [];
   for (const { ref } of resources) {
-    const state = await liveState(store, ref);
+    const state = await readinessOf(store, ref);
     rows.push({ cells: [ref.name, state?.ready, state?.reason], object: { metadata: ref } });
   }
   return {
     columnDefinitions: ["Name", "Ready", "Status"].map((name) => ({ name, priority: 0 })),
     rows,
   };
-}
-
-/** Undefined if the store's system shows none, or the resource has been deleted meanwhile. */
-export async function liveState(
-  store: StoreBackend,
-  ref: ResourceRef,
-): Promise<LiveState | undefined> {
-  return store.live?.(ref).catch((error: unknown) => {
-    if (BackendError.is(error, "not_found")) return undefined;
-    throw error;
-  });
 }

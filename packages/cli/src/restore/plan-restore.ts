@@ -1,0 +1,107 @@
+/** Works out what a restore will write, delete and keep. */
+
+import {
+  BackendError,
+  decodeEnvelope,
+  Domain,
+  formatReference,
+  type KeptResource,
+  readJson,
+  readYaml,
+  referenceKey,
+  type ResourceRef,
+  type SnapshotEntry,
+  type StoreBackend,
+  writeJson,
+} from "@engenho/sdk";
+import { definitionOf, referenceKind } from "../kinds/definitions.ts";
+import { defaultNamespace } from "../open-options.ts";
+import { readTarget, type TargetContent } from "./read-target.ts";
+
+export interface RestorePlan {
+  /** What the store holds now. */
+  readonly current: TargetContent;
+  /** The snapshot's entries, under the references that the store will give them. */
+  readonly wanted: readonly SnapshotEntry[];
+  /** Resources that the snapshot lacks and that will stay in the store. */
+  readonly kept: readonly KeptResource[];
+  /** The kept resources that the store would delete unless they are added to the snapshot. */
+  readonly carriedOver: readonly SnapshotEntry[];
+}
+
+/**
+ * A Namespace or CustomResourceDefinition stays if it still holds objects. A cluster checks that itself, because it also knows
+ * other people's objects. For every other store, and for objects in another part of a mix, it is checked here.
+ *
+ * @throws BackendError if the store does not accept the kind, name or namespace of an entry.
+ */
+export async function planRestore(
+  store: StoreBackend,
+  entries: readonly SnapshotEntry[],
+): Promise<RestorePlan> {
+  const wanted = withFullReferences(store, entries);
+  const staying = wanted.map(({ ref }) => ref);
+  const stayingKeys = new Set(staying.map(referenceKey));
+  const kinds = new Set([
+    "Namespace",
+    "CustomResourceDefinition",
+    ...staying.map(({ kind }) => kind),
+  ]);
+  const current = await readTarget(store, [...kinds]);
+  const missing = current.entries.filter(({ ref }) => !stayingKeys.has(referenceKey(ref)));
+
+  const removing = missing.map(({ ref }) => ref);
+  const kept = [...((await store.wouldKeep?.({ removing, staying })) ?? [])];
+  const keptKeys = new Set(kept.map(({ ref }) => referenceKey(ref)));
+  const findContent = contentFinder([...staying, ...kept.map(({ ref }) => ref)]);
+  const carriedOver: SnapshotEntry[] = [];
+  for (const entry of missing) {
+    const content = keptKeys.has(referenceKey(entry.ref)) ? undefined : findContent(entry);
+    if (content === undefined) continue;
+    kept.push({ ref: entry.ref, reason: `it still holds ${formatReference(content)}` });
+    carriedOver.push(entry);
+  }
+  return { current, wanted, kept, carriedOver };
+}
+
+function withFullReferences(
+  { capabilities }: StoreBackend,
+  entries: readonly SnapshotEntry[],
+): readonly SnapshotEntry[] {
+  const domain = new Domain(capabilities, defaultNamespace);
+  return entries.map(({ ref, envelope }) => {
+    try {
+      return { ref: domain.reference(ref), envelope };
+    } catch (cause) {
+      const { code, reason } = BackendError.from(cause);
+      throw new BackendError(code, `${formatReference(ref)} cannot be restored: ${reason}`, {
+        cause,
+      });
+    }
+  });
+}
+
+/** Returns a function that finds one of `refs` inside a Namespace, or of the kind that a definition declares. */
+function contentFinder(
+  refs: readonly ResourceRef[],
+): (container: SnapshotEntry) => ResourceRef | undefined {
+  const byNamespace = Map.groupBy(refs, ({ namespace }) => namespace);
+  const byKind = Map.groupBy(refs, ({ kind }) => kind);
+  return ({ ref, envelope }) => {
+    if (ref.kind === "Namespace") return byNamespace.get(ref.name)?.[0];
+    if (ref.kind !== "CustomResourceDefinition") return undefined;
+    const definition = definitionOf(jsonOf(envelope));
+    return definition && byKind.get(referenceKind(definition))?.[0];
+  };
+}
+
+function jsonOf(envelope: Uint8Array): string | undefined {
+  const { format, payload } = decodeEnvelope(envelope);
+  try {
+    const value = format === "json" ? readJson(payload) : readYaml(payload);
+    return Buffer.from(writeJson(value)).toString();
+  } catch {
+    // An opaque payload defines no kind.
+    return undefined;
+  }
+}

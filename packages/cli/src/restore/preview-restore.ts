@@ -1,0 +1,36 @@
+/** Prints what a restore would do, for `--dry-run`. */
+
+import { formatReference, referenceKey, type SnapshotEntry, type StoreBackend } from "@engenho/sdk";
+import type { Terminal } from "../command.ts";
+import { type Difference, differences, summaryOf } from "../differences.ts";
+import { visible } from "../visible.ts";
+import { planRestore } from "./plan-restore.ts";
+
+const actions: Readonly<Record<Difference["type"], string>> = {
+  added: "create",
+  changed: "change",
+  removed: "delete",
+};
+
+export async function previewRestore(
+  store: StoreBackend,
+  entries: readonly SnapshotEntry[],
+  terminal: Terminal,
+): Promise<void> {
+  const { current, wanted, kept } = await planRestore(store, entries);
+  const keptKeys = new Set(kept.map(({ ref }) => referenceKey(ref)));
+  const changes = differences(current.entries, wanted, { exact: current.isExact }).filter(
+    ({ ref }) => !keptKeys.has(referenceKey(ref)),
+  );
+  for (const change of changes)
+    terminal.print(visible(`${actions[change.type]} ${summaryOf(change)}`));
+  for (const { ref, reason } of kept)
+    terminal.print(visible(`keep   ${formatReference(ref)}: ${reason}`));
+  for (const problem of current.unreadable)
+    terminal.tell(visible(`warning: this list is incomplete: ${problem}`));
+  const count = (type: Difference["type"]): number =>
+    changes.filter((change) => change.type === type).length;
+  terminal.tell(
+    `dry run: ${count("added")} to create, ${count("changed")} to change, ${count("removed")} to delete, ${kept.length} to keep`,
+  );
+}

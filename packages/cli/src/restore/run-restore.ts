@@ -1,0 +1,74 @@
+/** Replaces the content of a store, and reports the state that it is left in. */
+
+import {
+  BackendError,
+  encodeSnapshot,
+  formatReference,
+  type ResourceRef,
+  type SnapshotEntry,
+  type StoreBackend,
+} from "@engenho/sdk";
+import type { Terminal } from "../command.ts";
+import { withProgress } from "../progress.ts";
+import { diagnosticLines } from "../store-reader.ts";
+import { counted } from "../table-text.ts";
+import { visible } from "../visible.ts";
+import { planRestore } from "./plan-restore.ts";
+
+export interface Snapshot {
+  readonly bytes: Uint8Array;
+  readonly entries: readonly SnapshotEntry[];
+}
+
+const repeatAdvice = "run the command again with --replace";
+
+export async function runRestore(
+  store: StoreBackend,
+  address: string,
+  { bytes, entries }: Snapshot,
+  terminal: Terminal,
+): Promise<void> {
+  const plan = store.resourceCount() === 0 ? undefined : await planRestore(store, entries);
+  const carriedOver = plan?.carriedOver ?? [];
+  const snapshot = carriedOver.length === 0 ? bytes : encodeSnapshot([...entries, ...carriedOver]);
+  const onKept = (ref: ResourceRef, reason: string): void =>
+    terminal.tell(visible(`kept ${formatReference(ref)}: ${reason}`));
+
+  const activity = `writing ${counted(entries.length, "resource")} to ${address}`;
+  await withProgress(terminal, activity, () =>
+    finishDespiteSignal(store, address, terminal, () => store.restore(snapshot, { onKept })),
+  );
+  // The store has reported the resources that it kept by itself.
+  for (const { ref, reason } of plan?.kept ?? [])
+    if (carriedOver.some((entry) => entry.ref === ref)) onKept(ref, reason);
+  for (const line of diagnosticLines(store.diagnostics(), "unreadable"))
+    terminal.tell(visible(`warning: old resources may remain: ${line}`));
+  terminal.tell(`${counted(store.resourceCount(), "resource")} in ${address}`);
+}
+
+/** A restore that is not atomic would be left half done, so the first Ctrl-C only prints a warning. */
+async function finishDespiteSignal(
+  store: StoreBackend,
+  address: string,
+  terminal: Terminal,
+  restore: () => Promise<void>,
+): Promise<void> {
+  const isAtomic = store.capabilities.restore === "atomic";
+  let isRunning = true;
+  const warn = (): void => {
+    if (!isRunning) return;
+    terminal.tell(
+      `finishing the restore. Another Ctrl-C stops it and leaves ${address} partly restored: then ${repeatAdvice}`,
+    );
+  };
+  if (!isAtomic) void terminal.untilEnded().then(warn);
+  try {
+    await restore();
+  } catch (cause) {
+    if (isAtomic || !BackendError.is(cause) || cause.outcome === "none") throw cause;
+    const reason = `${cause.reason}; ${address} may be partly restored: fix the cause and ${repeatAdvice}`;
+    throw new BackendError(cause.code, reason, { cause });
+  } finally {
+    isRunning = false;
+  }
+}

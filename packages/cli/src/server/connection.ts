@@ -1,0 +1,71 @@
+/** Sends requests to a running `engenho serve`. */
+
+import { request as httpRequest, type IncomingMessage } from "node:http";
+import { request as httpsRequest } from "node:https";
+import { Readable } from "node:stream";
+import type { KubeApi } from "@engenho/kube-face";
+import { BackendError } from "@engenho/sdk";
+import { credentialsFor } from "./credentials.ts";
+
+/** A server that sends nothing for this long is treated as gone. Idle watches send bookmarks more often. */
+const idleTimeoutMs = 300_000;
+
+const credentialsHint = "set KUBECONFIG as engenho serve printed it, or add";
+
+export function isServerUrl(address: string): boolean {
+  return /^https?:\/\//.test(address);
+}
+
+/**
+ * Returns a function that sends requests to the server. The global `fetch` is not used because it cannot be given a certificate.
+ *
+ * @throws BackendError `invalid_reference` for a malformed URL.
+ */
+export async function connectToServer(
+  address: string,
+  environment: NodeJS.ProcessEnv,
+): Promise<KubeApi["fetch"]> {
+  const url = URL.parse(address);
+  if (url === null)
+    throw new BackendError("invalid_reference", "invalid server URL: use http://127.0.0.1:8001");
+  const { ca, token } = await credentialsFor(url, environment);
+  const send = url.protocol === "https:" ? httpsRequest : httpRequest;
+  const authorization = token === undefined ? {} : { authorization: `Bearer ${token}` };
+  // The kubeconfig of `engenho serve` holds the server's own certificate, which need not be a root.
+  const trust = ca === undefined ? {} : { ca, allowPartialTrustChain: true };
+
+  return async (path, { method = "GET", headers, body } = {}) => {
+    const options = { ...trust, method, headers: { ...headers, ...authorization } };
+    const message = await new Promise<IncomingMessage>((resolve, reject) => {
+      const request = send(url.origin + path, options, resolve);
+      request.setTimeout(idleTimeoutMs, () => request.destroy(new Error("timed out")));
+      request.on("error", (error) => reject(connectionError(url, error)));
+      request.end(body);
+    });
+    if (message.statusCode === 401) {
+      message.resume();
+      const problem = token === undefined ? "requires a token" : "rejected the token";
+      const reason = `${url.origin} ${problem}: ${credentialsHint} ?token-file=FILE to the URL`;
+      throw new BackendError("permission_denied", reason);
+    }
+    const stream = Readable.toWeb(message) as unknown as ConstructorParameters<typeof Response>[0];
+    return new Response(stream, { status: message.statusCode ?? 500 });
+  };
+}
+
+function connectionError({ origin, protocol }: URL, cause: NodeJS.ErrnoException): BackendError {
+  return new BackendError("unavailable", `${origin} ${describe(protocol, cause)}`, { cause });
+}
+
+function describe(protocol: string, { code = "", message }: NodeJS.ErrnoException): string {
+  if (code === "ERR_TLS_CERT_ALTNAME_INVALID")
+    return "has a certificate for another host name: use that name in the URL";
+  if (code === "CERT_HAS_EXPIRED") return "has an expired certificate: renew it";
+  if (/CERT|SIGNATURE/.test(code))
+    return `has a certificate that is not trusted: ${credentialsHint} ?ca=FILE to the URL`;
+  if (code === "EPROTO" || code === "ERR_SSL_WRONG_VERSION_NUMBER")
+    return "does not use TLS: use http://";
+  if (code === "ECONNRESET" && protocol === "http:")
+    return "closed the connection: if the server uses TLS, use https://";
+  return `does not answer (${code || message}): is engenho serve running?`;
+}

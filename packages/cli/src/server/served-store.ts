@@ -1,0 +1,58 @@
+/** Reads a whole store through the `/engenho/v1` routes of a running `engenho serve`. */
+
+import type { KubeApi } from "@engenho/kube-face";
+import { BackendError, type Capabilities, type Diagnostics } from "@engenho/sdk";
+import type { Readiness, StoreReader } from "../store-reader.ts";
+
+interface Description {
+  readonly capabilities: Capabilities;
+  readonly diagnostics: Diagnostics;
+  readonly hasLive: boolean;
+}
+
+interface Status {
+  readonly message?: string;
+  readonly details?: { readonly storeCode?: string };
+}
+
+/** @throws BackendError `unsupported` if the server does not have these routes. */
+export async function readServedStore(fetch: KubeApi["fetch"]): Promise<StoreReader> {
+  const get = async (route: string): Promise<Buffer> => {
+    const response = await fetch(`/engenho/v1/${route}`);
+    const body = await response.arrayBuffer().catch((cause: unknown) => {
+      throw new BackendError("unavailable", "the connection to the server was lost", { cause });
+    });
+    if (response.ok) return Buffer.from(body);
+    const { message, details } = (parseJson(Buffer.from(body)) ?? {}) as Status;
+    const code = details?.storeCode ?? (response.status === 404 ? "not_found" : "unavailable");
+    throw new BackendError(code, message ?? `the server answered with HTTP ${response.status}`);
+  };
+
+  const answer = await get("diagnostics").then(parseJson, (error: unknown) => {
+    if (!BackendError.is(error, "not_found")) throw error;
+  });
+  const description = answer as Description | undefined;
+  if (description?.diagnostics === undefined) {
+    const reason = "the server is not engenho serve, or is too old to be read through its URL";
+    throw new BackendError("unsupported", reason);
+  }
+  const live: StoreReader["live"] = async ({ kind, name, namespace }) => {
+    const query = new URLSearchParams({ kind, name, ...(namespace && { namespace }) });
+    return JSON.parse((await get(`live?${query.toString()}`)).toString()) as Readiness;
+  };
+  return {
+    capabilities: description.capabilities,
+    diagnostics: () => description.diagnostics,
+    snapshot: () => get("snapshot"),
+    ...(description.hasLive && { live }),
+    [Symbol.asyncDispose]: async () => {},
+  };
+}
+
+function parseJson(body: Buffer): unknown {
+  try {
+    return JSON.parse(body.toString());
+  } catch {
+    return undefined;
+  }
+}

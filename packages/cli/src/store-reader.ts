@@ -1,0 +1,36 @@
+/** The part of a store that `snapshot`, `copy`, `diff` and `doctor` read. A served store offers it too. */
+
+import {
+  BackendError,
+  type Diagnostics,
+  type LiveState,
+  type ResourceRef,
+  type StoreBackend,
+} from "@engenho/sdk";
+
+export type Readiness = Pick<LiveState, "ready" | "reason">;
+
+export interface StoreReader
+  extends Pick<StoreBackend, "capabilities" | "diagnostics" | "snapshot">, AsyncDisposable {
+  live?(ref: ResourceRef): Promise<Readiness>;
+}
+
+/** Returns undefined if the store reports no live state, or the resource was deleted in the meantime. */
+export async function readinessOf(
+  store: StoreReader,
+  ref: ResourceRef,
+): Promise<Readiness | undefined> {
+  return store.live?.(ref).catch((error: unknown) => {
+    if (BackendError.is(error, "not_found")) return undefined;
+    throw error;
+  });
+}
+
+/** Reads one of the optional lists of messages that a backend may add to its diagnostics. */
+export function diagnosticLines(
+  diagnostics: Diagnostics,
+  field: "unreadable" | "warnings",
+): readonly string[] {
+  const lines = diagnostics[field];
+  return Array.isArray(lines) ? lines.map(String) : [];
+}
