@@ -1,4 +1,4 @@
-/** The SQLite backend under judgement: `conformance ./conformance.ts`. */
+/** Describes the SQLite backend to the conformance suite: `conformance ./conformance.ts`. */
 
 import { copyFileSync } from "node:fs";
 import { join } from "node:path";
@@ -10,7 +10,7 @@ const subject: Subject = defineSubject({
   name: "sqlite",
   open: ({ directory }) => openSqliteBackend(join(directory, "store.db")),
   reopen: ({ directory }) => openSqliteBackend(join(directory, "store.db")),
-  // node:sqlite is synchronous, so that between two turns of the event loop the file is whole.
+  // node:sqlite is synchronous, so no write is in progress while this copy is made.
   crash: async ({ directory }, survivor) => {
     copyFileSync(join(directory, "store.db"), join(survivor.directory, "store.db"));
     return openSqliteBackend(join(survivor.directory, "store.db"));

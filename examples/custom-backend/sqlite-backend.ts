@@ -1,4 +1,4 @@
-/** A backend over one SQLite file: what the system must be able to do, and nothing else. */
+/** A backend on one SQLite file. The driver only stores entries; `createBackend` does the rest. */
 
 import { DatabaseSync } from "node:sqlite";
 import {
@@ -10,7 +10,7 @@ import {
   type StoredEntry,
 } from "@engenho/sdk";
 
-/** Opens or creates the store in this file. What it acknowledges survives the end of the process. */
+/** Opens or creates the store in this file. Acknowledged writes survive a process crash. */
 export async function openSqliteBackend(path: string): Promise<StoreBackend> {
   const db = openExclusively(path);
   const select = db.prepare("SELECT kind, namespace, name, envelope, revision FROM resources");
@@ -30,7 +30,7 @@ export async function openSqliteBackend(path: string): Promise<StoreBackend> {
   return createBackend(driver, { name: "sqlite", capabilities });
 }
 
-/** A namespace is never empty, so the empty text can stand for none. */
+/** A valid namespace is never empty, so an empty string can mean cluster-scoped. */
 const keyOf = ({ kind, namespace = "", name }: ResourceRef) => [kind, namespace, name] as const;
 
 type Row = Record<"kind" | "namespace" | "name", string> & Omit<StoredEntry, "ref">;
@@ -50,6 +50,9 @@ function openExclusively(path: string): DatabaseSync {
   } catch (cause) {
     db.close();
     if ((cause as { errcode?: number }).errcode !== 5) throw cause; // 5 is SQLITE_BUSY
-    throw new BackendError("locked", `${path} is open elsewhere`, { verb: "open", cause });
+    throw new BackendError("locked", `${path} is locked by another handle: close that one first`, {
+      verb: "open",
+      cause,
+    });
   }
 }

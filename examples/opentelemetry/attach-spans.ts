@@ -1,4 +1,4 @@
-/** Makes a span of every verb of every traced backend, and one of every watch's life. */
+/** Creates a span for every call to a traced backend, and one for the lifetime of every watch. */
 
 import type { AsyncLocalStorage } from "node:async_hooks";
 import {
@@ -20,17 +20,22 @@ import {
   type WatchEndMessage,
 } from "@engenho/sdk/tracing";
 
-/** Those that have spans: a channel knows each storage once, so that a second tracer would take it from the first. */
+/**
+ * The storages in use. A channel has one binding per storage, so a second tracer would replace the
+ * first.
+ */
 const attached = new WeakSet<AsyncLocalStorage<Context>>();
 
 /**
- * Until the returned function is called. A verb's span is the child of the span that is active where the verb is
- * called, and is active itself (in `storage`, the context manager's) while the backend works.
+ * Creates spans until the returned function is called. A call's span is a child of the caller's
+ * active span, and is itself active while the backend runs.
  *
- * @throws Error while spans are attached to this storage already
+ * @param storage The context manager's storage.
+ * @throws Error if a tracer is already attached to this storage.
  */
 export function attachSpans(tracer: Tracer, storage: AsyncLocalStorage<Context>): () => void {
-  if (attached.has(storage)) throw new Error("spans are attached to this storage already");
+  if (attached.has(storage))
+    throw new Error("a tracer is already attached to this storage: detach it first");
   attached.add(storage);
   const spans = new WeakMap<VerbContext, Span>();
   const watches = new WeakMap<VerbContext, { readonly span: Span; readonly openedAt: number }>();
@@ -43,14 +48,14 @@ export function attachSpans(tracer: Tracer, storage: AsyncLocalStorage<Context>)
 
   const end = (call: VerbContext): void => {
     const span = spans.get(call);
-    if (span === undefined) return; // began before we listened
+    if (span === undefined) return; // the call started before we subscribed
     span.setAttributes(callAttributes(call));
     if (call.error !== undefined) recordError(span, call.error);
     if (call.verb === "watch") watches.set(call, { span, openedAt: Date.now() });
     span.end();
   };
 
-  /** A watch may live for days: its life is a trace of its own, which links to where it was opened. */
+  /** A watch can last for days, so it gets its own trace with a link to the call that opened it. */
   const endWatch = (watch: WatchEndMessage): void => {
     const opening = watches.get(watch.opened);
     if (opening === undefined) return;
@@ -77,12 +82,12 @@ export function attachSpans(tracer: Tracer, storage: AsyncLocalStorage<Context>)
   };
 }
 
-/** As the conventions for databases have it: the operation, and what it is about. */
+/** Follows OpenTelemetry's convention for database spans: the operation, then its target. */
 function spanName({ verb, kind }: VerbContext): string {
   return kind === undefined ? verb : `${verb} ${kind}`;
 }
 
-/** The conventions' names where there are any; undefined is left out. */
+/** Uses OpenTelemetry's standard attribute names where they exist. Undefined values are omitted. */
 function callAttributes(call: VerbContext): Attributes {
   return {
     "db.system.name": `engenho.${call.backend}`,

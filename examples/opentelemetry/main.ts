@@ -1,4 +1,4 @@
-/** A few calls of a backend as spans on the console: `npm start`. */
+/** Prints the spans of a few backend calls: `npm start`. */
 
 import { createInMemoryBackend } from "@engenho/sdk";
 import { traceBackend } from "@engenho/sdk/tracing";
@@ -11,7 +11,7 @@ import { attachSpans } from "./attach-spans.ts";
 import { StorageContextManager } from "./storage-context-manager.ts";
 
 const contextManager = new StorageContextManager();
-// An OTLP exporter and a BatchSpanProcessor take these two places in production.
+// In production, use an OTLP exporter and a BatchSpanProcessor instead.
 const provider = new NodeTracerProvider({
   spanProcessors: [new SimpleSpanProcessor(new ConsoleSpanExporter())],
 });
@@ -25,7 +25,7 @@ const manifest = "apiVersion: v1\nkind: ConfigMap\nmetadata: { name: prices, nam
 await tracer.startActiveSpan("roll out prices", async (span) => {
   const { ref } = await store.apply("yaml", new TextEncoder().encode(manifest));
   await store.get(ref, "json");
-  await store.delete({ ...ref, name: "discounts" }).catch(() => {}); // there are none: a span with an error
+  await store.delete({ ...ref, name: "discounts" }).catch(() => {}); // not found, so this span has an error
   span.end();
 });
 

@@ -4,9 +4,10 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import { type Context, type ContextManager, ROOT_CONTEXT } from "@opentelemetry/api";
 
 /**
- * Does what OpenTelemetry's own AsyncLocalStorageContextManager does, but shows its storage: a channel that is bound
- * to it makes a verb's span the active one while the backend works, so that whatever is traced in there is its child.
- * Only functions are bound; an EventEmitter is handed back as it is, and its listeners can be bound one by one.
+ * Like OpenTelemetry's AsyncLocalStorageContextManager, but exposes its storage. Binding a channel
+ * to that storage makes a call's span active while the backend runs.
+ *
+ * `bind` supports only functions. For an EventEmitter, bind each listener separately.
  */
 export class StorageContextManager implements ContextManager {
   readonly storage: AsyncLocalStorage<Context> = new AsyncLocalStorage();

@@ -1,4 +1,4 @@
-/** The plain backend under judgement: `conformance ./conformance.ts`. */
+/** Describes the plain backend to the conformance suite: `conformance ./conformance.ts`. */
 
 import { cpSync } from "node:fs";
 import { join } from "node:path";
@@ -10,7 +10,7 @@ const subject: Subject = defineSubject({
   name: "plain",
   open: ({ directory }) => openPlainBackend(join(directory, "store.db")),
   reopen: ({ directory }) => openPlainBackend(join(directory, "store.db")),
-  // node:sqlite is synchronous, so that between two turns of the event loop the files are whole.
+  // node:sqlite is synchronous, so no write is in progress while this copy is made.
   crash: async ({ directory }, survivor) => {
     cpSync(directory, survivor.directory, { recursive: true });
     return openPlainBackend(join(survivor.directory, "store.db"));

@@ -1,4 +1,4 @@
-/** From a caller's bytes to what is kept: every check comes before any change. */
+/** Validates the input of apply and restore. Every check runs before anything is written. */
 
 import { BackendError, type ResourceRef } from "@engenho/sdk";
 import { checkReference, manifestReference } from "./manifest.ts";
@@ -13,11 +13,11 @@ export type Draft = { ref: ResourceRef; envelope: Uint8Array };
 export function checkFormat(format: string): void {
   if (typeof format !== "string") throw new TypeError("the format must be a string");
   if (formats.includes(format)) return;
-  const reason = `there is no format ${JSON.stringify(format)} here, only ${formats.join(", ")}`;
+  const reason = `unknown format ${JSON.stringify(format)}: use one of ${formats.join(", ")}`;
   throw new BackendError("unsupported_format", reason);
 }
 
-/** What an apply asks for, with bytes that are nobody else's. */
+/** Validates the body of an apply and copies it into an envelope. */
 export function draftOf(format: string, body: Uint8Array): Draft {
   checkFormat(format);
   checkBytes("body", body);
@@ -28,7 +28,7 @@ export function draftOf(format: string, body: Uint8Array): Draft {
   return { ref, envelope: encodeEnvelope(ref, format, bytes) };
 }
 
-/** What a restore asks for. A refusal names the entries at fault, up to ten. */
+/** Validates a snapshot and returns its entries. The error lists up to ten invalid entries. */
 export function draftsOf(snapshot: Uint8Array): readonly Draft[] {
   checkBytes("snapshot", snapshot);
   const drafts = decodeSnapshot(new Uint8Array(snapshot));
@@ -37,10 +37,10 @@ export function draftsOf(snapshot: Uint8Array): readonly Draft[] {
     const label = labelOf(ref);
     try {
       checkReference(ref);
-      if (seen.has(label)) throw new BackendError("corrupt", "it is there twice");
+      if (seen.has(label)) throw new BackendError("corrupt", "duplicate entry");
       seen.add(label);
       if (labelOf(checkEnvelope(envelope, "corrupt").ref) === label) return [];
-      throw new BackendError("corrupt", "its envelope is that of another resource");
+      throw new BackendError("corrupt", "the envelope belongs to a different resource");
     } catch (error) {
       if (!BackendError.is(error)) throw error;
       const reason = `${label.slice(0, 300)}: ${error.reason}`;
@@ -61,7 +61,10 @@ function checkEnvelope(envelope: Uint8Array, code: "corrupt" | "invalid_manifest
   return { ref: checkReference(ref), envelope };
 }
 
-/** A payload as an array of integers takes two bytes for one; the rest is for keys that are kept. */
+/**
+ * A payload encoded as an integer array needs up to two bytes per byte. The rest allows for unknown
+ * keys.
+ */
 const maxEnvelopeBytes = (payloadBytes: number) => 2 * payloadBytes + 64 * 1024;
 
 function checkBytes(what: string, bytes: unknown): void {

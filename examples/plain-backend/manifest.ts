@@ -1,10 +1,12 @@
-/** What a reference must be, and which one a JSON manifest declares. */
+/** Validates references, and extracts one from a JSON manifest. */
 
 import { BackendError, type ResourceRef } from "@engenho/sdk";
 import { decode } from "cborg/json";
 import { checkParts } from "./wire.ts";
 
-/** @throws BackendError `invalid_reference` naming the field; TypeError for a field that is no text */
+/**
+ * @throws BackendError `invalid_reference` naming the field; TypeError if a field is not a string.
+ */
 export function checkReference({ kind, name, namespace }: ResourceRef): ResourceRef {
   checkField("kind", kind);
   checkField("name", name);
@@ -15,21 +17,26 @@ export function checkReference({ kind, name, namespace }: ResourceRef): Resource
 
 export function checkField(field: keyof ResourceRef, text: string): void {
   if (typeof text !== "string") throw new TypeError(`the ${field} must be a string`);
-  const problem =
-    (text === "" && "is empty") ||
-    ((text.length > 506 || [...text].length > 253) && "is longer than 253 characters") ||
-    (!text.isWellFormed() && "is not well-formed Unicode") ||
-    (text.includes("\0") && "contains NUL") ||
-    (text.split(/[/\\]/).includes("..") && 'is a path traversal: it has a ".." segment');
-  if (problem !== false)
-    throw new BackendError("invalid_reference", `the ${field} ${problem}`, { field });
+  const problem = fieldProblem(text);
+  if (problem === undefined) return;
+  throw new BackendError("invalid_reference", `the ${field} ${problem}`, { field });
+}
+
+function fieldProblem(text: string): string | undefined {
+  if (text === "") return "is empty";
+  // A code point is at most two UTF-16 units, so a huge string is rejected without spreading it.
+  if (text.length > 2 * 253 || [...text].length > 253) return "is longer than 253 characters";
+  if (!text.isWellFormed()) return "is not well-formed Unicode";
+  if (text.includes("\0")) return "contains NUL";
+  if (text.split(/[/\\]/).includes("..")) return 'is a path traversal: it has a ".." segment';
+  return undefined;
 }
 
 /**
- * The reference that a manifest declares: its kind has the API group behind it if that is not one of
- * Kubernetes' own.
+ * Returns the reference that a manifest declares. A third-party API group is appended to the kind.
  *
- * @throws BackendError `invalid_manifest`; `invalid_reference` for a field that no reference can have
+ * @throws BackendError `invalid_manifest`, or `invalid_reference` for an invalid kind, name or
+ *   namespace.
  */
 export function manifestReference(body: Uint8Array): ResourceRef {
   const manifest = readJson(body);
@@ -38,10 +45,10 @@ export function manifestReference(body: Uint8Array): ResourceRef {
   const [, group = ""] = /^(?:([^/]+)\/)?[^/]+$/.exec(apiVersion) ?? refuse("apiVersion");
   if (apiVersion === "v1" && kind === "List") refuse("kind");
   checkField("kind", kind);
-  const fullKind = isForeign(group) ? `${kind}.${group}` : kind;
+  const fullKind = isThirdParty(group) ? `${kind}.${group}` : kind;
   const suffix = fullKind.slice(fullKind.indexOf(".") + 1);
-  // Whoever writes a group into the kind could take the place of that group's resource.
-  if (isForeign(suffix) && suffix !== group) refuse("kind");
+  // A group written into the kind could collide with a real resource of that group.
+  if (isThirdParty(suffix) && suffix !== group) refuse("kind");
 
   const metadata = manifest.get("metadata");
   if (!(metadata instanceof Map)) return refuse("metadata");
@@ -51,7 +58,7 @@ export function manifestReference(body: Uint8Array): ResourceRef {
   return checkReference({ kind: fullKind, name, ...(namespace === "" ? {} : { namespace }) });
 }
 
-const isForeign = (group: string) => group.includes(".") && !group.endsWith(".k8s.io");
+const isThirdParty = (group: string) => group.includes(".") && !group.endsWith(".k8s.io");
 
 function textAt(object: ReadonlyMap<string, unknown>, key: string, field = key): string {
   const text = object.get(key);
@@ -60,13 +67,13 @@ function textAt(object: ReadonlyMap<string, unknown>, key: string, field = key):
 
 function readJson(body: Uint8Array): ReadonlyMap<string, unknown> {
   try {
-    // JSON.parse is strict in grammar and lenient with equal names, cborg the other way round.
+    // Use both parsers: JSON.parse checks the grammar strictly, and cborg rejects duplicate keys.
     JSON.parse(new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(body));
     const manifest: unknown = decode(body, { useMaps: true, rejectDuplicateMapKeys: true });
     checkParts(manifest, 128);
     return manifest instanceof Map ? manifest : refuse();
   } catch {
-    // Their messages quote the body, which may hold secrets.
+    // Drop the parser's message: it quotes the body, which may contain secrets.
     return refuse();
   }
 }

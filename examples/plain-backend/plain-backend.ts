@@ -1,4 +1,4 @@
-/** A whole backend over one SQLite file: what it claims it keeps by hand, the rest it denies. */
+/** A complete StoreBackend on one SQLite file, written without `createBackend`. */
 
 import { randomUUID } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
@@ -29,17 +29,19 @@ const capabilities: Capabilities = {
   kinds: "any",
 };
 
-/** Opens or creates the store in this file. What it acknowledges survives the end of the process. */
+/** Opens or creates the store in this file. Acknowledged writes survive a process crash. */
 export async function openPlainBackend(path: string): Promise<StoreBackend> {
   let lastError: string | null = null;
   const rows = attempt("open", () => new Rows(path));
   const watches = new Map<StoreWatch, (row: Row) => boolean>();
   let isOpen = true;
 
-  /** Nothing but a BackendError leaves the backend, and a TypeError for what TypeScript would refuse. */
-  function attempt<T>(verb: Verb | "open", act: () => T): T {
+  /**
+   * Converts every error to a BackendError, except a TypeError for an argument of the wrong type.
+   */
+  function attempt<T>(verb: Verb | "open", action: () => T): T {
     try {
-      return act();
+      return action();
     } catch (error) {
       if (error instanceof TypeError) throw error;
       const known = BackendError.from(sqliteFailure(error), { verb, backend: name });
@@ -48,12 +50,15 @@ export async function openPlainBackend(path: string): Promise<StoreBackend> {
     }
   }
 
-  /** SQLite answers at once: each verb runs in one turn of the event loop, and no two overlap. */
-  function perform<T>(verb: Verb, options: WriteOptions & WatchOptions, act: () => T): T {
+  /**
+   * Runs an operation. SQLite is synchronous, so operations never overlap and need no queue or
+   * lock.
+   */
+  function perform<T>(verb: Verb, options: WriteOptions & WatchOptions, action: () => T): T {
     return attempt(verb, () => {
       checkOptions(verb, options);
       if (!isOpen) throw new BackendError("closed", "the backend is closed");
-      if (options.signal?.aborted !== true) return act();
+      if (options.signal?.aborted !== true) return action();
       throw new BackendError("aborted", "the signal was aborted; nothing was done");
     });
   }
@@ -62,7 +67,7 @@ export async function openPlainBackend(path: string): Promise<StoreBackend> {
     const { kind, namespace = "", name: last } = checkReference(ref);
     const [row] = rows.find(kind, namespace, last);
     if (row !== undefined) return row;
-    throw new BackendError("not_found", "there is no such resource", { ref });
+    throw new BackendError("not_found", "the resource does not exist", { ref });
   }
 
   function list(kind: string, namespace: string | undefined, format: string): Resource[] {
@@ -73,12 +78,12 @@ export async function openPlainBackend(path: string): Promise<StoreBackend> {
     return found.map((row) => render(readable(row), format));
   }
 
-  /** What could not be read when the store was opened is in nobody's answer. */
+  /** Throws for a row that was found to be corrupt when the store was opened. */
   function readable(row: Row): Row {
     const { ref } = row;
     const label = labelOf(ref);
     if (!rows.damaged.has(label)) return row;
-    throw new BackendError("corrupt", `the row of ${label} is no envelope`, { ref });
+    throw new BackendError("corrupt", `the row of ${label} is not a valid envelope`, { ref });
   }
 
   function announce(type: ChangeType, row: Row): void {
@@ -116,7 +121,9 @@ export async function openPlainBackend(path: string): Promise<StoreBackend> {
         checkFormat(format);
         const resource = render(readable(find(ref)), format);
         if (resource.format === format) return resource;
-        throw new BackendError("unsupported_format", `it cannot be said in ${format}`, { ref });
+        throw new BackendError("unsupported_format", `the resource cannot be read as ${format}`, {
+          ref,
+        });
       }),
 
     list: async (kind, namespace, format, options = {}) =>
@@ -127,7 +134,7 @@ export async function openPlainBackend(path: string): Promise<StoreBackend> {
         const row = find(ref);
         checkRevision(row.ref, options.ifRevision, row);
         rows.remove(row.ref);
-        if (rows.damaged.delete(labelOf(row.ref))) return; // nobody watches what cannot be read
+        if (rows.damaged.delete(labelOf(row.ref))) return; // no watch has seen a corrupt row
         rows.count--;
         announce("deleted", row);
       }),
@@ -145,7 +152,7 @@ export async function openPlainBackend(path: string): Promise<StoreBackend> {
         watches.set(watch, ({ ref }) => {
           return ref.kind === kind && (namespace === undefined || ref.namespace === namespace);
         });
-        if (since !== undefined) watch.reset("this store keeps no changes to go on from");
+        if (since !== undefined) watch.reset("this store cannot resume watches");
         return watch;
       }),
 
@@ -167,7 +174,7 @@ export async function openPlainBackend(path: string): Promise<StoreBackend> {
       state: isOpen ? "open" : "closed",
       lastError,
       counts: { resources: rows.count, subscribers: watches.size, damaged: rows.damaged.size },
-      damaged: [...rows.damaged].map((where) => ({ where, reason: "it is no envelope" })),
+      damaged: [...rows.damaged].map((where) => ({ where, reason: "it is not a valid envelope" })),
     }),
     close,
     [Symbol.asyncDispose]: close,
@@ -189,19 +196,21 @@ function checkOptions(verb: Verb, options: WriteOptions & WatchOptions): void {
 
 function checkRevision(ref: ResourceRef, wanted: Revision | "absent" | undefined, old?: Row): void {
   if (wanted === undefined || wanted === (old?.revision ?? "absent")) return;
-  throw new BackendError("conflict", "another revision is there, or none", { ref });
+  throw new BackendError("conflict", "revision mismatch: read the resource again and retry", {
+    ref,
+  });
 }
 
-/** The resource in this format, or as its envelope if it cannot be said in it. */
+/** Returns the resource in this format if it is stored in it, and otherwise its envelope. */
 function render({ ref, envelope, revision }: Row, format: string): Resource {
-  const { format: said, payload } = decodeEnvelope(envelope);
-  const own = said ?? (isManifestOf(ref, payload) ? "json" : "native");
+  const { format: label, payload } = decodeEnvelope(envelope);
+  const own = label ?? (isManifestOf(ref, payload) ? "json" : "native");
   if (format === "native" || format !== own)
     return { ref, body: new Uint8Array(envelope), format: "native", revision };
   return { ref, body: new Uint8Array(payload), format, revision };
 }
 
-/** Whether a payload that nobody has labelled is JSON, and declares the resource that it belongs to. */
+/** Whether an unlabelled payload is a JSON manifest for this reference. */
 function isManifestOf(ref: ResourceRef, payload: Uint8Array): boolean {
   try {
     return isDeepStrictEqual(manifestReference(payload), ref);

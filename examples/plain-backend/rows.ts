@@ -1,4 +1,4 @@
-/** What is kept: a row of SQLite for each resource, in the order of lists and snapshots. */
+/** The storage: one SQLite row per resource. */
 
 import { DatabaseSync } from "node:sqlite";
 import { BackendError, type ErrorCode, type ResourceRef, type Revision } from "@engenho/sdk";
@@ -7,16 +7,17 @@ import { decodeEnvelope } from "./wire.ts";
 export type Row = { ref: ResourceRef; envelope: Uint8Array; revision: Revision };
 
 export class Rows {
-  /** How many can be read, without I/O; who puts a new one or removes one counts it. */
+  /** The number of readable rows. Callers of `put` and `remove` keep it up to date. */
   count: number;
-  /** What stands in messages for those that cannot; who replaces or removes one takes it out. */
+  /** The labels of corrupt rows. Callers of `put` and `remove` keep it up to date. */
   readonly damaged: Set<string>;
   readonly #db: DatabaseSync;
 
   constructor(path: string) {
     this.#db = new DatabaseSync(path);
     try {
-      // With a WAL, NORMAL is what "process" claims: a commit is in the file, and not yet fsynced.
+      // WAL with synchronous = NORMAL gives "process" durability: a commit is written but not
+      // fsynced.
       this.#db.exec(`PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL;
         PRAGMA synchronous = NORMAL; BEGIN EXCLUSIVE;
         CREATE TABLE IF NOT EXISTS resources (kind TEXT, namespace TEXT, name TEXT,
@@ -32,10 +33,13 @@ export class Rows {
     }
   }
 
-  /** All rows, or those of a kind, of a namespace there ("" for none), of a name there. */
+  /**
+   * Returns rows in list order, filtered by kind, namespace ("" for none) and name, as far as they
+   * are given.
+   */
   find(...fields: readonly string[]): Row[] {
     const columns = ["kind = ?", "namespace = ?", "name = ?"].slice(0, fields.length);
-    // SQLite compares text by its UTF-8 bytes, as the contract does.
+    // SQLite compares text by its UTF-8 bytes, which is the order that lists require.
     const query = `SELECT * FROM resources WHERE ${["TRUE", ...columns].join(" AND ")}
       ORDER BY kind, namespace, name`;
     const found = this.#db.prepare(query).all(...fields) as (Omit<Row, "ref"> & Fields)[];
@@ -63,7 +67,7 @@ export class Rows {
       this.count = rows.length;
       this.damaged.clear();
     } catch (error) {
-      // SQLite rolls back by itself where it finds no space.
+      // SQLite has already rolled back if the disk is full.
       if (this.#db.isTransaction) this.#db.exec("ROLLBACK");
       throw error;
     }
@@ -74,7 +78,7 @@ export class Rows {
   }
 }
 
-/** What stands for a reference in messages; no two have the same. */
+/** A unique label for a reference, used as a key and in messages. */
 export const labelOf = ({ kind, namespace, name }: ResourceRef) =>
   JSON.stringify([kind, namespace, name]);
 
@@ -88,20 +92,20 @@ function isReadable({ envelope }: Row): boolean {
 
 type Fields = Record<"kind" | "namespace" | "name", string>;
 
-/** SQLite's primary result codes that are nobody's bug; a statement that fails has changed nothing. */
+/** SQLite's primary result codes that describe the environment rather than a bug. */
 const codes = new Map<number, ErrorCode>([
   [5, "locked"], // by another handle, in this process or another
   [8, "permission_denied"],
-  [10, "unavailable"], // the disk does not read or write
+  [10, "unavailable"], // disk I/O error
   [11, "corrupt"],
   [13, "no_space"],
   [14, "unavailable"],
   [26, "corrupt"],
 ]);
 
-/** What SQLite has thrown, in the contract's words. */
+/** Converts a SQLite error to a BackendError. */
 export function sqliteFailure(error: unknown): unknown {
   if (!(error instanceof Error) || !("errcode" in error)) return error;
-  const code = codes.get(Number(error.errcode) & 255); // the bits above say where it went wrong
+  const code = codes.get(Number(error.errcode) & 255); // the higher bits are the extended result code
   return code === undefined ? error : new BackendError(code, error.message, { cause: error });
 }

@@ -1,20 +1,20 @@
-/** One watch: the present state, then changes, for a reader who may be slow. */
+/** One watch: it replays the current state, then buffers changes for its consumer. */
 
 import type { Cursor, Resource, Watch, WatchEvent } from "@engenho/sdk";
 import type { Row } from "./rows.ts";
 
-/** With `resume: false` a cursor names a point that nobody can go back to. */
+/** With `resume: false`, cursors are never used, so one constant is enough. */
 export const cursor = "not-resumable" as Cursor;
 
 export type ChangeType = "added" | "modified" | "deleted";
 
-/** What a watch needs of its store. */
+/** What a watch needs from its store. */
 export interface WatchSource {
   readonly bufferLimit: number;
   readonly signal: AbortSignal | undefined;
-  /** What there is now, in list order. */
+  /** Returns the current resources in list order. */
   readonly present: () => readonly Resource[];
-  /** A row as its reader wants it, with bytes of the reader's own. */
+  /** Converts a row to the requested format, with a copy of its bytes. */
   readonly render: (row: Row) => Resource;
   readonly closed: () => void;
 }
@@ -25,7 +25,7 @@ export class StoreWatch implements Watch {
   #live: { type: ChangeType; row: Row }[] = [];
   #isClosed = false;
   #wake = (): void => {};
-  /** Calls of `next` are answered one behind the other. */
+  /** Chains calls of `next`, so that they resolve in order. */
   #last: Promise<unknown> = Promise.resolve();
   readonly #abort = (): void => void this.close();
 
@@ -47,7 +47,7 @@ export class StoreWatch implements Watch {
     this.#wake();
   }
 
-  /** Runs when the reset is read, and shows the state of that moment. */
+  /** A generator runs lazily, so this replays the state at the time when the reset is read. */
   *#restart(reason: string): Generator<WatchEvent> {
     this.#live = [];
     const state = this.#source.present();
@@ -55,7 +55,7 @@ export class StoreWatch implements Watch {
     yield* replay(state);
   }
 
-  /** No async generator: its `return` would queue behind a `next` that waits. */
+  /** Not an async generator, whose `return` would wait for a pending `next`. */
   [Symbol.asyncIterator](): AsyncIterator<WatchEvent, undefined> {
     return {
       next: () => {

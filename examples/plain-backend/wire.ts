@@ -15,7 +15,7 @@ export function encodeSnapshot(entries: { ref: ResourceRef; envelope: Uint8Array
 
 const wireReference = (ref: ResourceRef) => ({ ...ref, namespace: ref.namespace ?? null });
 
-/** @throws BackendError `corrupt`, or with the code that is given */
+/** @throws BackendError with the given code, by default `corrupt`. */
 export function decodeEnvelope(bytes: Uint8Array, code = "corrupt") {
   return read(bytes, code, (item) => {
     const { ref, format, payload } = fieldsOf(item);
@@ -48,15 +48,15 @@ function fieldsOf(item: unknown): Record<string, unknown> {
 
 function textOf(item: unknown): string | undefined {
   if (item === undefined || item === null) return undefined;
-  assert(typeof item === "string", "a text is something else");
+  assert(typeof item === "string", "expected a text string");
   return item;
 }
 
-/** Bytes may be spelled as an array of integers: so serde writes a `Vec<u8>`. */
+/** Bytes may be encoded as an array of integers, which is how serde writes a `Vec<u8>`. */
 function bytesOf(item: unknown): Uint8Array {
   if (item instanceof Uint8Array) return item;
   const isByte = (part: unknown) => part === (Number(part) & 255);
-  assert(Array.isArray(item) && item.every(isByte), "bytes are something else");
+  assert(Array.isArray(item) && item.every(isByte), "expected bytes");
   return Uint8Array.from(item);
 }
 
@@ -68,31 +68,35 @@ function read<T>(bytes: Uint8Array, code: string, shape: (item: unknown) => T): 
     checkParts(item, 66);
     return shape(item);
   } catch (cause) {
-    // Nesting that exhausts the stack is among the causes.
-    throw new BackendError(code, "the CBOR is not what it should be", { cause });
+    // This also catches a stack overflow from deeply nested input.
+    throw new BackendError(code, "the CBOR is malformed or has the wrong structure", { cause });
   }
 }
 
-/** Tag 64 says of a byte string that its items are bytes (RFC 8746). cborg refuses every other tag. */
+/** Tag 64 marks a byte string as a uint8 array (RFC 8746). cborg rejects all other tags. */
 function taggedBytes(content: () => unknown): Uint8Array {
   const bytes = content();
   assert(bytes instanceof Uint8Array, "tag 64 is not on a byte string");
   return bytes;
 }
 
-/** Refuses what cborg lets pass: depth, half characters, keys that it cannot compare, a map that ends behind a key. */
+/**
+ * Rejects what cborg accepts: excessive depth, lone surrogates, duplicate or unsupported keys, and
+ * a key without a value.
+ */
 export function checkParts(item: unknown, levels: number): void {
   assert(typeof item !== "symbol", "a value is missing");
   assert(typeof item !== "string" || item.isWellFormed(), "a text is not well-formed Unicode");
   if (item instanceof Map) {
-    // A lone surrogate stands in no text, so that bytes and texts are kept apart.
+    // Valid text never contains a lone surrogate, so this prefix keeps byte keys distinct from text
+    // keys.
     const keys = [...item.keys()].map((key) =>
       key instanceof Uint8Array ? `\ud800${key.join()}` : key,
     );
-    assert(new Set(keys).size === keys.length, "a key is there twice");
+    assert(new Set(keys).size === keys.length, "duplicate map key");
     assert(
       keys.every((key) => /string|number|bigint/.test(typeof key)),
-      "a key is no key",
+      "a map key must be text, an integer or bytes",
     );
     for (const key of item.keys()) checkParts(key, 0);
   }
@@ -103,12 +107,12 @@ export function checkParts(item: unknown, levels: number): void {
 
 const utf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
-/** Reads what cborg does not, strings in chunks, and refuses what it mends, text that is not UTF-8. */
+/** Extends cborg to read chunked strings, and to reject invalid UTF-8 instead of replacing it. */
 class StrictTokenizer extends Tokenizer {
   override next(): Token {
     const head = this.data[this.pos()];
     if (head !== 0x5f && head !== 0x7f) return this.#nextWhole();
-    this._pos++; // oxlint-disable-line no-underscore-dangle -- cborg has no other way to step on
+    this._pos++; // oxlint-disable-line no-underscore-dangle -- cborg has no other way to advance
     const chunks = [];
     for (let chunk = this.#nextWhole(); chunk.type !== Type.break; chunk = this.#nextWhole()) {
       assert(chunk.type.major === head >> 5, "a chunk is not of its string's type");

@@ -1,4 +1,4 @@
-/** What an OpenTelemetry exporter gets of real calls. */
+/** Checks the spans that an OpenTelemetry exporter receives for real calls. */
 
 import { execFile } from "node:child_process";
 import { readFileSync } from "node:fs";
@@ -52,14 +52,15 @@ async function spansOf(calls: () => Promise<unknown>): Promise<readonly Readable
 
 function named(spans: readonly ReadableSpan[], name: string): ReadableSpan {
   const [found, ...others] = spans.filter((span) => span.name === name);
-  if (found === undefined || others.length > 0) throw new Error(`not one span is named ${name}`);
+  if (found === undefined || others.length > 0)
+    throw new Error(`expected exactly one span named ${name}`);
   return found;
 }
 
 const parentOf = (span: ReadableSpan): string | undefined => span.parentSpanContext?.spanId;
 const idOf = (span: ReadableSpan): string => span.spanContext().spanId;
 
-test("each verb is a span below its caller's, with what it was about", async () => {
+test("each call is a child span of its caller, with the call's attributes", async () => {
   const store = traceBackend(await createInMemoryBackend());
   const spans = await spansOf(async () => {
     await store.apply("yaml", body);
@@ -71,15 +72,21 @@ test("each verb is a span below its caller's, with what it was about", async () 
   const caller = named(spans, "caller");
   const verbs = spans.filter((span) => span !== caller);
   expect(verbs.map(({ name }) => name).sort()).toEqual([
-    ...["apply", "close", "delete ConfigMap", "get ConfigMap", "list ConfigMap"],
-    ...["restore", "snapshot"],
+    "apply",
+    "close",
+    "delete ConfigMap",
+    "get ConfigMap",
+    "list ConfigMap",
+    "restore",
+    "snapshot",
   ]);
   for (const span of verbs) {
     expect(parentOf(span), span.name).toBe(idOf(caller));
     expect(span.kind).toBe(SpanKind.CLIENT);
     expect(span.status.code).toBe(SpanStatusCode.UNSET);
   }
-  // Its reference is known when the body has been read: it is no part of the name, but an attribute.
+  // An apply's reference is known only after the body is parsed, so the kind is an attribute and
+  // not part of the name.
   expect(named(spans, "apply").attributes).toEqual({
     "db.system.name": "engenho.in-memory",
     "db.operation.name": "apply",
@@ -116,7 +123,7 @@ test("a failure is a span with its code, outcome and exception", async () => {
   ]);
 });
 
-test("what a backend does within a verb is below the verb's span, across what it awaits", async () => {
+test("calls made inside a backend are child spans, also across an await", async () => {
   await using inner = await createInMemoryBackend({ name: "inner" });
   await using outer = traceBackend(forwardingTo(traceBackend(inner)));
   await inner.apply("yaml", body);
@@ -129,7 +136,7 @@ test("what a backend does within a verb is below the verb's span, across what it
   expect(parentOf(outerGet)).toBe(idOf(named(spans, "caller")));
 });
 
-test("a watch's life is a trace of its own, with a link to the span that opened it", async () => {
+test("a watch gets its own trace, linked to the span that opened it", async () => {
   await using store = traceBackend(await createInMemoryBackend());
   await store.apply("yaml", body);
   const spans = await spansOf(async () => {
@@ -137,11 +144,11 @@ test("a watch's life is a trace of its own, with a link to the span that opened 
       if (type === "bookmark") break;
   });
   const opening = named(spans, "watch ConfigMap");
-  const life = named(spans, "watched ConfigMap");
+  const lifetime = named(spans, "watched ConfigMap");
   expect(parentOf(opening)).toBe(idOf(named(spans, "caller")));
-  expect(parentOf(life)).toBeUndefined();
-  expect(life.links).toMatchObject([{ context: { spanId: idOf(opening) } }]);
-  expect(life.attributes).toMatchObject({
+  expect(parentOf(lifetime)).toBeUndefined();
+  expect(lifetime.links).toMatchObject([{ context: { spanId: idOf(opening) } }]);
+  expect(lifetime.attributes).toMatchObject({
     "engenho.watch.end": "closed",
     "engenho.watch.added": 1,
     "engenho.watch.bookmark": 1,
@@ -158,18 +165,18 @@ test("nothing is exported once detached", async () => {
   detach = attachSpans(tracer, contextManager.storage);
 });
 
-test("a second tracer on one storage is refused, and the first goes on", async () => {
+test("a second tracer on one storage is rejected, and the first keeps working", async () => {
   expect(() => attachSpans(tracer, contextManager.storage)).toThrow(/attached to this storage/);
   const detachFirst = detach;
   detachFirst();
   detach = attachSpans(tracer, contextManager.storage);
-  detachFirst(); // once more, which is not the second one's business
+  detachFirst(); // a repeated call must not detach the second tracer
   await using store = traceBackend(await createInMemoryBackend());
   const spans = await spansOf(() => store.apply("yaml", body));
   expect(parentOf(named(spans, "apply"))).toBe(idOf(named(spans, "caller")));
 });
 
-test("a function that is bound to a context keeps the object that it is called on", () => {
+test("a function bound to a context keeps its this value", () => {
   const bound = ROOT_CONTEXT.setValue(Symbol("mark"), true);
   const object = {
     read: contextManager.bind(bound, function (this: unknown, ...args: unknown[]) {
@@ -179,18 +186,20 @@ test("a function that is bound to a context keeps the object that it is called o
   expect(object.read(1, 2)).toEqual([object, bound, [1, 2]]);
 });
 
-test("README's store registers the context manager, so that what a backend traces is below its verb", async () => {
+test("the README example registers the context manager", async () => {
   const readme = readFileSync(new URL("../README.md", import.meta.url), "utf8");
   const [, block = ""] = /^```ts\n(.+?)^```$/ms.exec(readme) ?? [];
-  const look = `
+  const probe = `
     const { context, ROOT_CONTEXT } = await import("@opentelemetry/api");
     const mark = ROOT_CONTEXT.setValue(Symbol("mark"), true);
     contextManager.storage.run(mark, () => console.log(context.active() === mark));`;
   const { stdout } = await promisify(execFile)(
     process.execPath,
     [
-      ...["--conditions=@engenho/source", "--input-type=module-typescript"],
-      ...["--eval", `${block}${look}`],
+      "--conditions=@engenho/source",
+      "--input-type=module-typescript",
+      "--eval",
+      `${block}${probe}`,
     ],
     { cwd: `${import.meta.dirname}/..` },
   );
@@ -204,13 +213,11 @@ test("the program shows a span for each of its calls", async () => {
     { cwd: `${import.meta.dirname}/..` },
   );
   const names = [...stdout.matchAll(/^ {2}name: '(.+)',$/gm)].map(([, name]) => name);
-  expect(names).toEqual([
-    ...["apply", "get ConfigMap", "delete ConfigMap", "roll out prices", "close"],
-  ]);
+  expect(names).toEqual(["apply", "get ConfigMap", "delete ConfigMap", "roll out prices", "close"]);
   expect(stdout).toContain("not_found");
 });
 
-/** A backend over another one, as a cache or a proxy would be. */
+/** A backend that forwards to another, like a cache or a proxy. */
 function forwardingTo(inner: StoreBackend): StoreBackend {
   const get: StoreBackend["get"] = async (...args) => {
     await new Promise((resolve) => setImmediate(resolve));

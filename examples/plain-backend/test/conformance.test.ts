@@ -1,5 +1,5 @@
 import { conformance } from "@engenho/conformance/vitest";
 import subject from "../conformance.ts";
 
-// A quick look. Without the option, large stores are judged too.
+// Quick mode. Without this option, the suite also tests large stores.
 conformance(subject, { thoroughSeconds: 1 });

@@ -1,4 +1,4 @@
-/** What the suite cannot bring about: a full disk, and bodies at the limits of JSON. */
+/** Cases that the conformance suite cannot trigger: a full disk, and JSON at its limits. */
 
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -9,7 +9,7 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { openPlainBackend } from "../plain-backend.ts";
 import { sqliteFailure } from "../rows.ts";
 
-/** A store in a directory of its own, and the database that it has opened. */
+/** Opens a store in a scratch directory, and returns it with its database handle. */
 async function open(): Promise<{ readonly store: StoreBackend; readonly db: DatabaseSync }> {
   const directory = mkdtempSync(join(tmpdir(), "plain-"));
   const exec = vi.spyOn(DatabaseSync.prototype, "exec");
@@ -29,8 +29,8 @@ const manifest = (name: string, rest = "") =>
     `{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"${name}"}${rest}}`,
   );
 
-describe("what SQLite refuses", () => {
-  test("a restore that finds no space says so, and the store goes on as it was", async () => {
+describe("SQLite errors", () => {
+  test("a restore on a full disk is no_space and leaves the store unchanged", async () => {
     const { store, db } = await open();
     const large = await createInMemoryBackend();
     await large.apply("json", manifest("large", `,"data":{"a":"${"x".repeat(500_000)}"}`));
@@ -47,7 +47,7 @@ describe("what SQLite refuses", () => {
     expect(store.resourceCount()).toBe(2);
   });
 
-  test("a store that may only be read says so", async () => {
+  test("a write to a read-only database is permission_denied", async () => {
     const { store, db } = await open();
     db.exec("PRAGMA query_only = ON");
     await expect(store.apply("json", manifest("a"))).rejects.toMatchObject({
@@ -65,16 +65,16 @@ describe("what SQLite refuses", () => {
   });
 });
 
-describe("what in-memory refuses of JSON is refused", () => {
+describe("JSON is accepted and rejected as by the in-memory backend", () => {
   const nested = (levels: number, within: string) =>
     `,"data":${"[".repeat(levels)}${within}${"]".repeat(levels)}`;
   test.each([
     ["127 levels in the object", nested(127, ""), "created"],
     ["127 levels with something in them", nested(127, "1"), "created"],
     ["128 levels in the object", nested(128, ""), "invalid_manifest"],
-    ["half a character in a text", String.raw`,"data":{"a":"\ud83d"}`, "invalid_manifest"],
-    ["half a character in a name", String.raw`,"data":{"\ude00":"a"}`, "invalid_manifest"],
-    ["a whole character in halves", String.raw`,"data":{"\ud83d\ude00":"\ud83d\ude00"}`, "created"],
+    ["a lone surrogate in a string", String.raw`,"data":{"a":"\ud83d"}`, "invalid_manifest"],
+    ["a lone surrogate in a key", String.raw`,"data":{"\ude00":"a"}`, "invalid_manifest"],
+    ["an escaped surrogate pair", String.raw`,"data":{"\ud83d\ude00":"\ud83d\ude00"}`, "created"],
   ])("%s", async (_, rest, expected) => {
     const { store } = await open();
     await using inMemory = await createInMemoryBackend();

@@ -35,7 +35,7 @@ export class StubBackend implements StoreBackend {
   #isClosed = false;
   #lastError: string | null = null;
 
-  /** @param name The backend's name in messages and `diagnostics()`, such as `my-raft`. */
+  /** Creates a stub with this name in messages and `diagnostics()`, such as `my-raft`. */
   constructor(name: string) {
     this.name = name;
   }
