@@ -9,6 +9,9 @@ catalogs:
     '@arethetypeswrong/cli':
       specifier: 0.18.5
       version: 0.18.5
+    '@bufbuild/cel':
+      specifier: ~0.6.2
+      version: 0.6.2
     '@bufbuild/protobuf':
       specifier: ^2.17.0
       version: 2.17.0
@@ -105,6 +108,9 @@ catalogs:
     publint:
       specifier: 0.3.25
       version: 0.3.25
+    re2js:
+      specifier: ^2.10.0
+      version: 2.10.0
     redos-detector:
       specifier: 6.1.4
       version: 6.1.4
@@ -484,13 +490,22 @@ importers:
 
   packages/kube-face:
     dependencies:
+      '@bufbuild/cel':
+        specifier: 'catalog:'
+        version: 0.6.2(@bufbuild/protobuf@2.17.0)
       '@engenho/sdk':
         specifier: workspace:^
         version: link:../sdk
+      re2js:
+        specifier: 'catalog:'
+        version: 2.10.0
     devDependencies:
       '@engenho/backend-fs':
         specifier: workspace:^
         version: link:../backend-fs
+      '@engenho/backend-kube':
+        specifier: workspace:^
+        version: link:../backend-kube
       '@engenho/backend-raft':
         specifier: workspace:^
         version: link:../backend-raft
@@ -503,6 +518,9 @@ importers:
       '@kubernetes/client-node':
         specifier: 'catalog:'
         version: 2.0.2(bare-buffer@3.7.4)(supports-color@7.2.0)
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
 
   packages/sdk:
     dependencies:
@@ -604,8 +622,21 @@ packages:
   '@braidai/lang@1.1.2':
     resolution: {integrity: sha512-qBcknbBufNHlui137Hft8xauQMTZDKdophmLFv05r2eNmdIv/MlPuP4TdUknHG68UdWLgVZwgxVe735HzJNIwA==}
 
+  '@bufbuild/cel-spec@0.6.2':
+    resolution: {integrity: sha512-Zgs67gtVTIzva36INEeTWbk/UgMRWKwNk4kISaV3BuEH+Qv+HDBmfgGXRwSH99XC1WKx4CGfrjXnPdH92nM4Ow==}
+    peerDependencies:
+      '@bufbuild/protobuf': ^2.6.2
+
+  '@bufbuild/cel@0.6.2':
+    resolution: {integrity: sha512-AcZd2OnTqtiViJw2U+UQdUxjKQn3MqK1i1QyJtG5+wUKRPS5LzdkXLV3bWbKysuuUlZGJECm6wl3uLp1Cy+eQA==}
+    peerDependencies:
+      '@bufbuild/protobuf': ^2.6.2
+
   '@bufbuild/protobuf@2.17.0':
     resolution: {integrity: sha512-hcPkSz6D7MiTU/5VBBhK+kxaYDoOdQ6yJRFJ3kS8Nydp+VZXfg1vrpABKPNod8bXMufsVCmiUJVIKFzCzta4uw==}
+
+  '@bufbuild/re2@0.6.2':
+    resolution: {integrity: sha512-/J0aKLB8jZSRe8P5h988GGA15pX/QTBcYvmUzvSdqSJlandchxDxbvykJf1RUpR4bgAEM3eobH8rarINw74bCQ==}
 
   '@cdktf/hcl2json@0.21.0':
     resolution: {integrity: sha512-cwX3i/mSJI/cRrtqwEPRfawB7pXgNioriSlkvou8LWiCrrcDe9ZtTbAbu8W1tEJQpe1pnX9VEgpzf/BbM7xF8Q==}
@@ -2684,6 +2715,10 @@ packages:
   radix3@1.1.2:
     resolution: {integrity: sha512-b484I/7b8rDEdSDKckSSBA8knMpcdsXudlE/LNL639wFoHKwLbEkQFZHWEYwDC0wa0FKUcCY+GAF73Z7wxNVFA==}
 
+  re2js@2.10.0:
+    resolution: {integrity: sha512-/P6FNnLbHjXJMRF1dPoZoVTyHvFcuVhbDpzml9DPMlbeErYlZ18GueAaG9GhYhAm/9AN7i7Y6crmDrLX0DeJ4Q==}
+    engines: {node: '>=20.0.0'}
+
   readdirp@5.1.1:
     resolution: {integrity: sha512-Kko+Y5XQ6fM+Ce3dq3m9YGxnacYZYl9cA1wZjaF3Vbry2L3i1qVg8+CAgNPsXRArPMUMCaOR7oa9Nqntc43JKA==}
     engines: {node: '>= 20.19.0'}
@@ -3134,7 +3169,19 @@ snapshots:
 
   '@braidai/lang@1.1.2': {}
 
+  '@bufbuild/cel-spec@0.6.2(@bufbuild/protobuf@2.17.0)':
+    dependencies:
+      '@bufbuild/protobuf': 2.17.0
+
+  '@bufbuild/cel@0.6.2(@bufbuild/protobuf@2.17.0)':
+    dependencies:
+      '@bufbuild/cel-spec': 0.6.2(@bufbuild/protobuf@2.17.0)
+      '@bufbuild/protobuf': 2.17.0
+      '@bufbuild/re2': 0.6.2
+
   '@bufbuild/protobuf@2.17.0': {}
+
+  '@bufbuild/re2@0.6.2': {}
 
   '@cdktf/hcl2json@0.21.0':
     dependencies:
@@ -5000,6 +5047,8 @@ snapshots:
   pure-rand@8.4.2: {}
 
   radix3@1.1.2: {}
+
+  re2js@2.10.0: {}
 
   readdirp@5.1.1: {}
 

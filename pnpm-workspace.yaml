@@ -10,6 +10,7 @@ packages:
 # versions reach them without a release: patches only (~) where we rely on more than is documented.
 catalog:
   "@arethetypeswrong/cli": 0.18.5
+  "@bufbuild/cel": ~0.6.2
   "@bufbuild/protobuf": ^2.17.0
   "@cdktf/hcl2json": 0.21.0
   "@changesets/cli": 3.0.3
@@ -42,6 +43,7 @@ catalog:
   playwright-core: 1.65.1
   pnpm: 12.21.0
   publint: 0.3.25
+  re2js: ^2.10.0
   redos-detector: 6.1.4
   tsx: ^4.23.15
   typedoc: 0.28.20

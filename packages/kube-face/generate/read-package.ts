@@ -3,15 +3,15 @@
 import { globSync, readFileSync } from "node:fs";
 
 export interface GoType {
-  /** `number:name:type`, with `*` before the type of a pointer, `?` before one that is left out when empty, and how it merges behind. */
+  /** `number:name:type`, followed by the merge rules. `*` before the type marks a pointer, and `?` an `omitempty` field. */
   readonly fields: readonly string[];
   /** The types of its fields. */
-  readonly leadsTo: readonly string[];
-  /** Whether server-side apply takes an object of it as one value. */
+  readonly references: readonly string[];
+  /** Whether server-side apply treats the struct as a single value. */
   readonly isAtomic: boolean;
 }
 
-/** Types that have a form of their own in JSON. */
+/** Types with their own JSON encoding. */
 const special: Readonly<Record<string, string>> = {
   "resource.Quantity": "quantity",
   "intstr.IntOrString": "intOrString",
@@ -46,15 +46,15 @@ export function readPackage(directory: string, name: string): ReadonlyMap<string
   return found;
 }
 
-/** What `type ServiceType string` says, for types of every package that was read. */
+/** The named types of every package that was read, such as `type ServiceType string`. */
 const aliases = new Map<string, string>();
 
-/** The type that a name stands for, where it is an alias in another package. */
+/** Resolves the named types from other packages in a field's description. */
 export function followAliases(field: string): string {
   return field.replaceAll(/[\w.]+/g, (type) => aliases.get(type) ?? type);
 }
 
-/** Follows aliases within the package and names of imports. */
+/** Returns a function that resolves the package's named types and import aliases. */
 function resolver(source: string, name: string): (type: string) => string {
   const own = new Map(
     [...source.matchAll(/^type (\w+) ((?:\[\]|map\[\w+\])?[\w.]+)$/gm)].map(
@@ -91,9 +91,9 @@ function resolver(source: string, name: string): (type: string) => string {
 function readStruct(
   body: string,
   resolve: (type: string) => string,
-): Pick<GoType, "fields" | "leadsTo"> {
+): Pick<GoType, "fields" | "references"> {
   const fields: string[] = [];
-  const leadsTo: string[] = [];
+  const references: string[] = [];
   let comments: string[] = [];
   for (const line of body.split("\n")) {
     if (line.trimStart().startsWith("//")) {
@@ -109,14 +109,14 @@ function readStruct(
       const pointer = goType.startsWith("*") ? "*" : isOmitted ? "?" : "";
       const merging = mergingOf(comments, tags);
       fields.push(`${number}:${field}:${pointer}${type}${merging}`);
-      leadsTo.push(type.replaceAll(/[[\]{}]/g, ""));
+      references.push(type.replaceAll(/[[\]{}]/g, ""));
     }
     if (line.trim() !== "") comments = [];
   }
-  return { fields, leadsTo };
+  return { fields, references };
 }
 
-/** `:how a strategic patch merges:how server-side apply does`. */
+/** The merge rules of a field, as `:mergeKey:ownedBy`. */
 function mergingOf(comments: readonly string[], tags: string): string {
   const marks = (name: string): readonly string[] =>
     comments

@@ -1,36 +1,32 @@
 /** Serves a store as a Kubernetes API. */
 
-import { createHash, timingSafeEqual } from "node:crypto";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import { createServer as createTlsServer } from "node:https";
 import type { AddressInfo, Socket } from "node:net";
 import { BackendError, type StoreBackend } from "@engenho/sdk";
 import { createKubeApi } from "./create-kube-api.ts";
-import { ApiError } from "./http/api-error.ts";
-import { sendError } from "./http/handle-request.ts";
-import { refuseWebPages } from "./http/refuse-strangers.ts";
+import { checkToken, refuseWebPages } from "./http/authenticate.ts";
+import { errorResponse } from "./http/route.ts";
+import { sendHttp } from "./http/transport.ts";
 import { checkOptions, isLoopback, type KubeFaceOptions } from "./kube-face-options.ts";
 import { kubeconfigOf } from "./kubeconfig.ts";
 
-/** A Kubernetes API that listens. */
+/** A Kubernetes API server that is listening on a port. */
 export interface KubeFace extends AsyncDisposable {
-  /** What `kubectl --server` takes: `http://127.0.0.1:8001` */
+  /** The value for `kubectl --server`, such as `http://127.0.0.1:8001`. */
   readonly url: string;
-  /**
-   * A kubeconfig with everything that a client needs, the token too. Where `host` stands for all addresses, as `0.0.0.0` does,
-   * clients elsewhere need the machine's own name in its `server`.
-   */
+  /** A complete kubeconfig, including the token. If `host` is a wildcard such as `0.0.0.0`, replace it in `server` with a name that remote clients can reach. */
   readonly kubeconfig: string;
-  /** Ends every connection. The store stays open. Idempotent. */
+  /** Closes every connection. The store stays open. Safe to call more than once. */
   close(): Promise<void>;
 }
 
 /**
- * Serves the store to kubectl and every other client of Kubernetes, and resolves when it listens. What others write to the
- * store shows too.
+ * Serves the store to kubectl and other Kubernetes clients, and resolves once the server is listening. Clients also see
+ * what is written to the store directly.
  *
- * @throws TypeError For options that do not go together.
- * @throws BackendError `conflict` if the port is taken, `permission_denied`, `unavailable`.
+ * @throws TypeError If the options are invalid or unsafe.
+ * @throws BackendError `conflict` if the port is in use, `permission_denied`, `unavailable`.
  * @example
  * const face = await createKubeFace(store, { port: 8001 });
  * console.log(`kubectl --server ${face.url} get pods`);
@@ -47,16 +43,16 @@ export async function createKubeFace(
       refuseWebPages(request, isLoopback(host));
       if (token !== undefined) checkToken(request, token);
     } catch (error) {
-      sendError(error, request, response);
+      sendHttp(errorResponse(error), request, response);
       return;
     }
     api.handle(request, response);
   };
   const server: Server =
     tls === undefined ? createServer(listener) : createTlsServer(tls, listener);
-  // Clients keep connections for longer than Node does, and would write into closed ones.
+  // Clients keep idle connections longer than Node's default, and would send requests on closed ones.
   server.keepAliveTimeout = 120_000;
-  // The server itself knows a connection only when TLS stands.
+  // Node tracks a TLS connection only after its handshake, so close() needs its own list.
   const sockets = new Set<Socket>();
   server.on("connection", (socket: Socket) => {
     sockets.add(socket);
@@ -73,12 +69,17 @@ export async function createKubeFace(
     await close();
     throw error;
   }
-  const { port: taken } = server.address() as AddressInfo;
+  const { port: boundPort } = server.address() as AddressInfo;
   const name = host.includes(":") ? `[${host}]` : host;
-  const url = `${tls === undefined ? "http" : "https"}://${name}:${taken}`;
+  const url = `${tls === undefined ? "http" : "https"}://${name}:${boundPort}`;
   return {
     url,
-    kubeconfig: kubeconfigOf(url, tls?.cert, token),
+    kubeconfig: kubeconfigOf({
+      url,
+      cert: tls?.cert,
+      token,
+      namespace: backend.capabilities.defaultNamespace,
+    }),
     close,
     [Symbol.asyncDispose]: close,
   };
@@ -98,19 +99,16 @@ function listen(server: Server, port: number, host: string): Promise<void> {
 function listenError(cause: NodeJS.ErrnoException, port: number, host: string): BackendError {
   const details = { verb: "open", outcome: "none", cause } as const;
   if (cause.code === "EADDRINUSE") {
-    return new BackendError("conflict", `port ${port} is taken: choose another one`, details);
+    return new BackendError(
+      "conflict",
+      `port ${port} is already in use; choose another port`,
+      details,
+    );
   }
   const code = cause.code === "EACCES" ? "permission_denied" : "unavailable";
   return new BackendError(
     code,
-    `cannot listen at ${host}, port ${port}: ${cause.message}`,
+    `cannot listen on ${host}, port ${port}: ${cause.message}`,
     details,
   );
-}
-
-/** Compares hashes, which are of one length, so that the time that it takes says nothing. */
-function checkToken({ headers }: IncomingMessage, token: string): void {
-  const hash = (text: string): Buffer => createHash("sha256").update(text).digest();
-  if (timingSafeEqual(hash(headers.authorization ?? ""), hash(`Bearer ${token}`))) return;
-  throw new ApiError(401, "Unauthorized", "Unauthorized");
 }

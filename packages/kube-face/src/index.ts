@@ -1,10 +1,6 @@
-/** The Kubernetes API over any store: kubectl works on a directory, in memory, on etcd. */
+/** The Kubernetes API over any store, so that kubectl works on a directory, in memory or on etcd. */
 
-export {
-  createKubeApi,
-  type KubeApi,
-  type KubeApiOptions,
-  type KubeRequest,
-} from "./create-kube-api.ts";
+export { createKubeApi, type KubeApi, type KubeApiOptions } from "./create-kube-api.ts";
 export { createKubeFace, type KubeFace } from "./create-kube-face.ts";
+export type { KubeRequest } from "./http/transport.ts";
 export type { KubeFaceOptions } from "./kube-face-options.ts";

@@ -1,36 +1,39 @@
-/** How a face is reached. */
+/** Where the server listens, and how it authenticates clients. */
 
 import type { KubeApiOptions } from "./create-kube-api.ts";
 
+/** Options of `createKubeFace`. */
 export interface KubeFaceOptions extends KubeApiOptions {
-  /** Default: one that is free. `kubectl proxy` has 8001. */
+  /** Default: a free port. */
   readonly port?: number;
-  /** The address to listen at. Default `127.0.0.1`; any other than a loopback address takes `tls` and `token`. */
+  /** The address to listen on. Default: `127.0.0.1`. An address other than loopback requires `tls` and `token`. */
   readonly host?: string;
-  /** A certificate and its key, in PEM. Default: plain HTTP. */
+  /** The server's certificate and key, in PEM format. Default: plain HTTP. */
   readonly tls?: {
-    /** Good for `host`; clients are given it as their authority. */
+    /** Must be valid for `host`. The kubeconfig makes clients trust it. */
     readonly cert: string;
-    /** Without a passphrase. */
+    /** Must not be encrypted. */
     readonly key: string;
   };
-  /** What clients must show. It takes `tls`: kubectl sends no token over plain HTTP. Default: every client that reaches the port may do everything. */
+  /** The bearer token that clients must send. Requires `tls`. Default: any client that can reach the port may do everything. */
   readonly token?: string;
 }
 
 const loopback = new Set(["127.0.0.1", "::1", "localhost"]);
 
-/** @throws TypeError For options that would open the store to every client, or to none. */
+/** @throws TypeError If the options would expose the store to the network, or lock out every client. */
 export function checkOptions({ host = "127.0.0.1", tls, token }: KubeFaceOptions): void {
   if (token !== undefined && tls === undefined) {
-    throw new TypeError("token needs tls: kubectl sends no token over plain HTTP");
+    throw new TypeError(
+      "token requires tls, because kubectl does not send a token over plain HTTP",
+    );
   }
-  if (token === "") throw new TypeError("token is empty");
+  if (token === "") throw new TypeError("token must not be empty");
   if (!isLoopback(host) && (tls === undefined || token === undefined)) {
-    throw new TypeError(`host is no loopback address: that takes tls and token`);
+    throw new TypeError("tls and token are required when host is not a loopback address");
   }
 }
 
 export function isLoopback(host: string): boolean {
-  return loopback.has(host);
+  return loopback.has(host.toLowerCase());
 }

@@ -1,8 +1,16 @@
-/** The file that tells kubectl and client libraries how to reach a face. */
+/** Builds the kubeconfig for a running server. */
 
-/** As JSON, which is YAML too. It has the token, so keep it from others. */
-export function kubeconfigOf(url: string, cert?: string, token?: string): string {
-  // @kubernetes/client-node refuses plain HTTP without that flag.
+export interface Connection {
+  readonly url: string;
+  readonly cert: string | undefined;
+  readonly token: string | undefined;
+  /** The namespace that clients use when a command names none. */
+  readonly namespace: string | undefined;
+}
+
+/** Returns JSON, which is also valid YAML. It contains the token, so store it privately. */
+export function kubeconfigOf({ url, cert, token, namespace }: Connection): string {
+  // @kubernetes/client-node refuses plain HTTP without insecure-skip-tls-verify.
   const authority =
     cert === undefined
       ? { "insecure-skip-tls-verify": true }
@@ -14,7 +22,7 @@ export function kubeconfigOf(url: string, cert?: string, token?: string): string
     "current-context": name,
     clusters: [{ name, cluster: { server: url, ...authority } }],
     users: [{ name, user: token === undefined ? {} : { token } }],
-    contexts: [{ name, context: { cluster: name, user: name } }],
+    contexts: [{ name, context: { cluster: name, user: name, namespace } }],
   };
   return `${JSON.stringify(config, null, 2)}\n`;
 }

@@ -1,11 +1,11 @@
-/** Nothing waits for a store or an API that is closed. */
+/** Requests do not hang after the store or the API is closed. */
 
 import { createInMemoryBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { createKubeApi } from "../src/index.ts";
 import { configMaps } from "./support.ts";
 
-test("requests for a kind that was not read before its store was closed are refused", async () => {
+test("a kind that is first requested after the store was closed gives 503", async () => {
   const store = await createInMemoryBackend();
   await using api = await createKubeApi(store);
   await store.close();
@@ -13,7 +13,7 @@ test("requests for a kind that was not read before its store was closed are refu
   expect((await api.fetch(configMaps)).status).toBe(503);
 });
 
-test("watches within the process end with the API", async () => {
+test("closing the API ends in-process watches", async () => {
   await using store = await createInMemoryBackend();
   const api = await createKubeApi(store);
   const watch = await api.fetch(`${configMaps}?watch=true`);

@@ -1,4 +1,4 @@
-/** Who gets nothing: web pages of others, clients without the token, bodies that are none. */
+/** Refused requests: from web pages, without the token, or with a malformed body. */
 
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
@@ -13,7 +13,7 @@ import { createInMemoryBackend } from "@engenho/sdk";
 import { createKubeFace } from "../src/index.ts";
 import { configMap, configMaps, serve } from "./support.ts";
 
-/** The status of a request with headers that `fetch` does not let one set. */
+/** Sends headers that `fetch` does not allow, and returns the status. */
 function statusOf(
   url: string,
   headers: Readonly<Record<string, string>>,
@@ -40,8 +40,20 @@ test.each([
   expect(await statusOf(`${face.url}${configMaps}`, {})).toBe(200);
 });
 
+test("the Host header is compared without regard to case", async () => {
+  const { face } = await serve();
+  expect(await statusOf(`${face.url}${configMaps}`, { host: "LOCALHOST:8001" })).toBe(200);
+});
+
 describe("bodies", () => {
-  async function send(body: BodyInit, type: string): Promise<[number, string]> {
+  test("__proto__ is accepted as a value, and refused as a key however it is escaped", async () => {
+    const json = JSON.stringify(configMap("a", { lint: "__proto__" }));
+    expect((await post(json, "application/json"))[0]).toBe(201);
+    const asKey = json.replace('"lint"', String.raw`"\u005f_proto__"`);
+    expect((await post(asKey, "application/json"))[0]).toBe(400);
+  });
+
+  async function post(body: BodyInit, type: string): Promise<[number, string]> {
     const { face } = await serve();
     const headers = { "content-type": type };
     const response = await fetch(`${face.url}${configMaps}`, { method: "POST", body, headers });
@@ -58,21 +70,21 @@ describe("bodies", () => {
     ["a=b", "application/x-www-form-urlencoded", 415],
     ["x".repeat(4 * 1024 * 1024), "application/json", 413],
   ])("%# is refused", async (body, type, status) => {
-    expect((await send(body, type))[0]).toBe(status);
+    expect((await post(body, type))[0]).toBe(status);
   });
 
-  test("a field that a type does not have, and one of another type", async () => {
-    const { ask } = await serve();
+  test("an unknown field and a value of the wrong type are refused", async () => {
+    const { send } = await serve();
     const path = `${configMaps}?fieldValidation=Strict`;
-    expect(await ask("POST", path, { ...configMap("a"), dat: {} })).toMatchObject({
+    expect(await send("POST", path, { ...configMap("a"), dat: {} })).toMatchObject({
       status: 400,
       body: { message: expect.stringContaining('unknown field "dat"') },
     });
-    expect((await ask("POST", configMaps, { ...configMap("a"), data: "text" })).status).toBe(400);
+    expect((await send("POST", configMaps, { ...configMap("a"), data: "text" })).status).toBe(400);
   });
 });
 
-/** Good for the loopback address. */
+/** A self-signed certificate for 127.0.0.1. */
 function certificate(): { readonly cert: string; readonly key: string } {
   const directory = mkdtempSync(join(tmpdir(), "engenho-face-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
@@ -86,23 +98,28 @@ function certificate(): { readonly cert: string; readonly key: string } {
   };
 }
 
-test("TLS with a token", async () => {
+test("over TLS, the API and the snapshot route require the token", async () => {
   const tls = certificate();
   const { face } = await serve({ tls, token: "secret" });
   const url = `${face.url}/version`;
   expect(await statusOf(url, {}, tls.cert)).toBe(401);
   expect(await statusOf(url, { authorization: "Bearer other" }, tls.cert)).toBe(401);
   expect(await statusOf(url, { authorization: "Bearer secret" }, tls.cert)).toBe(200);
+  expect(await statusOf(url, { authorization: "bearer secret" }, tls.cert)).toBe(200);
+  expect(await statusOf(url, { authorization: "Bearer SECRET" }, tls.cert)).toBe(401);
+  const snapshot = `${face.url}/engenho/v1/snapshot`;
+  expect(await statusOf(snapshot, {}, tls.cert)).toBe(401);
+  expect(await statusOf(snapshot, { authorization: "Bearer secret" }, tls.cert)).toBe(200);
   expect(JSON.parse(face.kubeconfig).users[0].user).toEqual({ token: "secret" });
 });
 
-test("a connection that never begins TLS does not hold up the end of a face", async () => {
+test("close() does not wait for a connection that never starts its TLS handshake", async () => {
   const tls = certificate();
   const { face } = await serve({ tls });
   const socket = connect(Number(new URL(face.url).port), "127.0.0.1");
   const closed = once(socket, "close");
   await once(socket, "connect");
-  // The server takes connections in their order.
+  // The server accepts connections in order, so it has the first one once this request is answered.
   await statusOf(`${face.url}/version`, {}, tls.cert);
   await Promise.all([closed, face.close()]);
   expect(socket.closed).toBe(true);
@@ -114,10 +131,10 @@ test.each([{ token: "secret" }, { host: "0.0.0.0" }])("refused options: %o", asy
   await expect(createKubeFace(store, options)).rejects.toThrow(TypeError);
 });
 
-test("a port that is taken is a conflict, and the store stays open", async () => {
-  const { face, store, ask } = await serve();
+test("a port that is in use gives a conflict, and the store stays open", async () => {
+  const { face, store, send } = await serve();
   const port = Number(new URL(face.url).port);
   const second = createKubeFace(store, { port });
   await expect(second).rejects.toMatchObject({ code: "conflict", outcome: "none" });
-  expect((await ask("GET", configMaps)).status).toBe(200);
+  expect((await send("GET", configMaps)).status).toBe(200);
 });

@@ -1,4 +1,4 @@
-/** The real kubectl on a face: what takes time, and so has no place in a comparison of outputs. */
+/** kubectl commands whose output cannot be compared with a real server's. */
 
 import { spawn } from "node:child_process";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
@@ -20,7 +20,7 @@ async function openShell(kubeconfig: string): Promise<Shell> {
 }
 
 describe.skipIf(client === undefined)("kubectl", () => {
-  test("get --watch shows what the program applies to its store", async () => {
+  test("get --watch shows writes made directly to the store", async () => {
     const { store, face } = await serve();
     const shell = await openShell(face.kubeconfig);
     await store.apply("json", manifest(configMap("a")));
@@ -42,7 +42,7 @@ describe.skipIf(client === undefined)("kubectl", () => {
     expect(await shell.run("kubectl explain deployment.spec")).toContain("replicas\t<integer>");
   });
 
-  test("delete --filename ends well where a namespace goes with its content", async () => {
+  test("delete --filename succeeds for a namespace together with its objects", async () => {
     const root = await mkdtemp(join(tmpdir(), "engenho-face-"));
     onTestFinished(() => rm(root, { recursive: true }));
     const store = await createFsBackend({ root });

@@ -1,12 +1,21 @@
-/** Namespaces need not exist; one that is deleted takes with it what is in it. */
+/** Deleting a namespace or a definition deletes the objects in it. */
 
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { configMap, definition, definitions, manifest, serve } from "./support.ts";
+import { BackendError } from "@engenho/sdk";
+import {
+  configMap,
+  definition,
+  definitions,
+  manifest,
+  mergePatch,
+  serve,
+  withOverride,
+} from "./support.ts";
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] }));
 afterEach(() => void vi.useRealTimers());
 
-/** Until what is deleted is emptied: `kubectl delete -f` has the time to name what is in it. */
+/** Lets the cleaner run once. */
 const pause = () => vi.advanceTimersByTimeAsync(1_500);
 
 const namespace = (name: string): object => ({
@@ -15,34 +24,34 @@ const namespace = (name: string): object => ({
   metadata: { name },
 });
 
-test("a deleted namespace takes its content with it, and nothing else", async () => {
-  const { ask, store } = await serve();
-  await ask("POST", "/api/v1/namespaces", namespace("shop"));
-  await ask("POST", "/api/v1/namespaces/shop/configmaps", configMap("a"));
-  await ask("POST", "/api/v1/namespaces/other/configmaps", configMap("a"));
-  expect(await ask("DELETE", "/api/v1/namespaces/shop")).toMatchObject({
+test("deleting a namespace deletes its objects and no others", async () => {
+  const { send, store } = await serve();
+  await send("POST", "/api/v1/namespaces", namespace("shop"));
+  await send("POST", "/api/v1/namespaces/shop/configmaps", configMap("a"));
+  await send("POST", "/api/v1/namespaces/other/configmaps", configMap("a"));
+  expect(await send("DELETE", "/api/v1/namespaces/shop")).toMatchObject({
     status: 200,
     body: { status: { phase: "Terminating" } },
   });
-  // What `kubectl delete -f` names later is still there.
-  expect((await ask("GET", "/api/v1/namespaces/shop/configmaps/a")).status).toBe(200);
-  expect((await ask("POST", "/api/v1/namespaces/shop/configmaps", configMap("b"))).status).toBe(
+  // `kubectl delete -f` deletes this object after the namespace, and must still find it.
+  expect((await send("GET", "/api/v1/namespaces/shop/configmaps/a")).status).toBe(200);
+  expect((await send("POST", "/api/v1/namespaces/shop/configmaps", configMap("b"))).status).toBe(
     403,
   );
   await pause();
   await expect.poll(() => store.resourceCount()).toBe(1);
-  expect((await ask("GET", "/api/v1/namespaces/shop")).status).toBe(404);
-  expect((await ask("GET", "/api/v1/namespaces/other/configmaps/a")).status).toBe(200);
+  expect((await send("GET", "/api/v1/namespaces/shop")).status).toBe(404);
+  expect((await send("GET", "/api/v1/namespaces/other/configmaps/a")).status).toBe(200);
 });
 
-test("a deletion that an earlier face has not ended goes on", async () => {
-  const { store, face, ask } = await serve();
-  await ask("POST", "/api/v1/namespaces", namespace("shop"));
+test("an interrupted namespace deletion finishes at the next start", async () => {
+  const { store, face, send } = await serve();
+  await send("POST", "/api/v1/namespaces", namespace("shop"));
   await store.apply(
     "json",
     manifest({ ...configMap("a"), metadata: { name: "a", namespace: "shop" } }),
   );
-  await ask("DELETE", "/api/v1/namespaces/shop");
+  await send("DELETE", "/api/v1/namespaces/shop");
   await face.close();
   expect(store.resourceCount()).toBe(2);
   await serve({}, store);
@@ -50,58 +59,126 @@ test("a deletion that an earlier face has not ended goes on", async () => {
   await expect.poll(() => store.resourceCount()).toBe(0);
 });
 
-test("a namespace that is made anew keeps what is in it", async () => {
-  const { ask, store } = await serve();
+test("a namespace that is created again keeps its new objects", async () => {
+  const { send, store } = await serve();
   for (const name of ["shop", "other"]) {
-    await ask("POST", "/api/v1/namespaces", namespace(name));
-    await ask("DELETE", `/api/v1/namespaces/${name}`);
+    await send("POST", "/api/v1/namespaces", namespace(name));
+    await send("DELETE", `/api/v1/namespaces/${name}`);
   }
   await store.delete({ kind: "Namespace", name: "shop" });
   await store.apply("json", manifest(namespace("shop")));
-  const create = () => ask("POST", "/api/v1/namespaces/shop/configmaps", configMap("a"));
+  const create = () => send("POST", "/api/v1/namespaces/shop/configmaps", configMap("a"));
   await expect.poll(async () => (await create()).status).toBe(201);
   await pause();
-  // Its turn is after the other's.
-  const other = async () => (await ask("GET", "/api/v1/namespaces/other")).status;
+  // The cleaner handles `other` after `shop`.
+  const other = async () => (await send("GET", "/api/v1/namespaces/other")).status;
   await expect.poll(other).toBe(404);
-  expect((await ask("GET", "/api/v1/namespaces/shop/configmaps/a")).status).toBe(200);
+  expect((await send("GET", "/api/v1/namespaces/shop/configmaps/a")).status).toBe(200);
 });
 
-test("a deleted definition takes its objects with it, unless it is made anew", async () => {
-  const { ask, store } = await serve();
-  const path = (kind: string) => `/apis/example.com/v1/namespaces/default/${kind.toLowerCase()}s`;
-  const create = async (kind: string): Promise<void> => {
-    await ask("POST", definitions, definition(kind));
-    const object = { apiVersion: "example.com/v1", kind, metadata: { name: "a" } };
-    await ask("POST", path(kind), object);
-  };
-  for (const kind of ["Recipe", "Menu"]) {
-    await create(kind);
-    await ask("DELETE", `${definitions}/${kind.toLowerCase()}s.example.com`);
-  }
-  await create("Recipe");
+test("a namespace stays until its own finalizers are removed", async () => {
+  const { send, store } = await serve();
+  const metadata = { name: "shop", finalizers: ["example.com/hold"] };
+  await send("POST", "/api/v1/namespaces", { metadata });
+  await send("POST", "/api/v1/namespaces/shop/configmaps", configMap("a"));
+  await send("DELETE", "/api/v1/namespaces/shop");
   await pause();
-  await expect.poll(() => store.resourceCount()).toBe(2);
-  expect((await ask("GET", `${path("Recipe")}/a`)).status).toBe(200);
+  await expect.poll(() => store.resourceCount()).toBe(1);
+  await pause();
+  const release = { metadata: { finalizers: null } };
+  expect((await send("PATCH", "/api/v1/namespaces/shop", release, mergePatch)).status).toBe(200);
+  await pause();
+  await expect.poll(() => store.resourceCount()).toBe(0);
 });
 
-test("what every cluster has is there, and stays", async () => {
-  const { ask, store } = await serve();
-  const { body } = await ask("GET", "/api/v1/namespaces/default");
+const recipes = "/apis/example.com/v1/namespaces/default/recipes";
+const recipeDefinition = `${definitions}/recipes.example.com`;
+const custom = (kind: string): object => ({
+  apiVersion: "example.com/v1",
+  kind,
+  metadata: { name: "a" },
+});
+
+test("an interrupted deletion of a definition finishes at the next start", async () => {
+  const { store, face } = await serve();
+  await face.close();
+  const failing = withOverride(store, "delete", () =>
+    Promise.reject(new BackendError("unavailable", "the system is down")),
+  );
+  const first = await serve({}, failing);
+  await first.send("POST", definitions, definition("Recipe"));
+  await first.send("POST", recipes, custom("Recipe"));
+  await store.apply("json", manifest(custom("Undefined")));
+  expect((await first.send("DELETE", recipeDefinition)).status).toBe(503);
+  await first.face.close();
+
+  await serve({}, store);
+  await pause();
+  await expect.poll(() => store.kinds?.()).toEqual(["Undefined.example.com"]);
+});
+
+test("a definition waits for the finalizers of its objects, and accepts no new ones", async () => {
+  const { send, store } = await serve();
+  await send("POST", definitions, definition("Recipe"));
+  await send("POST", recipes, { metadata: { name: "held", finalizers: ["example.com/hold"] } });
+  await send("DELETE", recipeDefinition);
+  expect((await send("POST", recipes, custom("Recipe"))).status).toBe(405);
+  await send("PATCH", `${recipes}/held`, { metadata: { finalizers: null } }, mergePatch);
+  await pause();
+  await expect.poll(() => store.resourceCount()).toBe(0);
+});
+
+test("objects stay when their definition is removed from the store directly", async () => {
+  const { send, store } = await serve();
+  await send("POST", definitions, definition("Recipe"));
+  await send("POST", recipes, custom("Recipe"));
+  await store.delete({ kind: "CustomResourceDefinition", name: "recipes.example.com" });
+  await pause();
+  await pause();
+  await send("POST", definitions, definition("Recipe"));
+  expect((await send("GET", `${recipes}/a`)).status).toBe(200);
+});
+
+test("a foreground deletion removes the dependents, then their owner", async () => {
+  const { send, store } = await serve();
+  const path = "/api/v1/namespaces/default/configmaps";
+  const { body } = await send("POST", path, configMap("owner"));
+  const { uid } = body["metadata"] as { uid: string };
+  const owner = {
+    apiVersion: "v1",
+    kind: "ConfigMap",
+    name: "owner",
+    uid,
+    blockOwnerDeletion: true,
+  };
+  const other = { ...owner, name: "other", uid: "other" };
+  await send("POST", path, { metadata: { name: "owned", ownerReferences: [owner] } });
+  await send("POST", path, { metadata: { name: "shared", ownerReferences: [owner, other] } });
+  await send("DELETE", `${path}/owner`, { propagationPolicy: "Foreground" });
+  for (let round = 0; round < 4; round++) await pause();
+  await expect.poll(() => store.resourceCount()).toBe(1);
+  expect((await send("GET", `${path}/shared`)).body["metadata"]).toMatchObject({
+    ownerReferences: [other],
+  });
+});
+
+test("the default namespace exists and cannot be deleted", async () => {
+  const { send, store } = await serve();
+  const { body } = await send("GET", "/api/v1/namespaces/default");
   expect(body).toMatchObject({ status: { phase: "Active" } });
-  expect((await ask("DELETE", "/api/v1/namespaces/default")).status).toBe(403);
+  expect((await send("DELETE", "/api/v1/namespaces/default")).status).toBe(403);
   const change = { metadata: { labels: { a: "b" } } };
-  await ask("PATCH", "/api/v1/namespaces/default", change, "application/merge-patch+json");
+  await send("PATCH", "/api/v1/namespaces/default", change, "application/merge-patch+json");
   expect(store.resourceCount()).toBe(1);
 });
 
-test("a missing namespace is an error where that is wanted", async () => {
-  const { ask } = await serve({ requireNamespaces: true });
+test("requireNamespaces refuses objects in a missing namespace", async () => {
+  const { send } = await serve({ requireNamespaces: true });
   const path = "/api/v1/namespaces/shop/configmaps";
-  expect(await ask("POST", path, configMap("a"))).toMatchObject({
+  expect(await send("POST", path, configMap("a"))).toMatchObject({
     status: 404,
     body: { message: 'namespaces "shop" not found' },
   });
-  await ask("POST", "/api/v1/namespaces", namespace("shop"));
-  expect((await ask("POST", path, configMap("a"))).status).toBe(201);
+  await send("POST", "/api/v1/namespaces", namespace("shop"));
+  expect((await send("POST", path, configMap("a"))).status).toBe(201);
 });

@@ -1,4 +1,4 @@
-/** Objects are written over exactly what a client has seen, and kept as they were applied. */
+/** Writes are conditional on what the client saw, and the store keeps manifests as they were applied. */
 
 import { createInMemoryBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
@@ -11,7 +11,7 @@ import {
   definitions,
   manifest,
   serve,
-  withMethod,
+  withOverride,
 } from "./support.ts";
 
 const deployment = {
@@ -28,36 +28,37 @@ const deployment = {
 };
 const deployments = "/apis/apps/v1/namespaces/default/deployments";
 
-test("a write over an old version is a conflict", async () => {
-  const { ask } = await serve();
-  const { body: created } = await ask("POST", configMaps, configMap("a", { n: "1" }));
-  expect(await ask("PUT", `${configMaps}/a`, { ...created, data: { n: "2" } })).toMatchObject({
+test("an update with a stale resourceVersion is a conflict", async () => {
+  const { send } = await serve();
+  const { body: created } = await send("POST", configMaps, configMap("a", { n: "1" }));
+  expect(await send("PUT", `${configMaps}/a`, { ...created, data: { n: "2" } })).toMatchObject({
     status: 200,
   });
-  expect(await ask("PUT", `${configMaps}/a`, { ...created, data: { n: "3" } })).toMatchObject({
+  expect(await send("PUT", `${configMaps}/a`, { ...created, data: { n: "3" } })).toMatchObject({
     status: 409,
     body: { reason: "Conflict" },
   });
-  expect((await ask("GET", `${configMaps}/a`)).body["data"]).toEqual({ n: "2" });
+  expect((await send("GET", `${configMaps}/a`)).body["data"]).toEqual({ n: "2" });
 });
 
-test("a store that claims one kind by itself has the others too", async () => {
+test("a store that declares one kind and a wildcard serves all kinds", async () => {
   const kinds = [{ kind: "Job", scope: "namespaced" }, { kind: "*" }] as const;
-  const { ask } = await serve({}, await createInMemoryBackend({ capabilities: { kinds } }));
-  await ask("POST", configMaps, configMap("a"));
-  expect((await ask("GET", configMaps)).body["items"]).toHaveLength(1);
-  const { body } = await ask("GET", "/api/v1");
+  const { send } = await serve({}, await createInMemoryBackend({ capabilities: { kinds } }));
+  await send("POST", configMaps, configMap("a"));
+  expect((await send("GET", configMaps)).body["items"]).toHaveLength(1);
+  const { body } = await send("GET", "/api/v1");
   expect(body["resources"]).toContainEqual(expect.objectContaining({ name: "configmaps" }));
 });
 
-test("of patches at once through two faces none is lost", async () => {
+test("concurrent patches through two servers are all kept", async () => {
   const store = await createInMemoryBackend({ defaultNamespace: "default" });
-  const [one, two] = [await serve({}, store), await serve({}, store)];
-  await one.ask("POST", configMaps, configMap("a"));
+  const one = await serve({}, store);
+  const two = await serve({}, store);
+  await one.send("POST", configMaps, configMap("a"));
   const keys = Array.from({ length: 20 }, (_, index) => `key-${index}`);
   const replies = await Promise.all(
     keys.map((key, index) =>
-      (index % 2 === 0 ? one : two).ask(
+      (index % 2 === 0 ? one : two).send(
         "PATCH",
         `${configMaps}/a`,
         { data: { [key]: "set" } },
@@ -71,9 +72,9 @@ test("of patches at once through two faces none is lost", async () => {
   expect(Object.keys(stored.data).toSorted()).toEqual(keys.toSorted());
 });
 
-test("defaults are shown and not stored, also after a client has sent them back", async () => {
-  const { ask, store } = await serve();
-  const { body: created } = await ask("POST", deployments, deployment);
+test("defaults are shown and not stored, even after a client sends them back", async () => {
+  const { send, store } = await serve();
+  const { body: created } = await send("POST", deployments, deployment);
   expect(created["spec"]).toMatchObject({
     replicas: 1,
     strategy: { type: "RollingUpdate" },
@@ -85,7 +86,7 @@ test("defaults are shown and not stored, also after a client has sent them back"
     ...created,
     metadata: { ...(created["metadata"] as object), labels: { a: "b" } },
   };
-  const { body: replaced } = await ask("PUT", `${deployments}/web`, changed);
+  const { body: replaced } = await send("PUT", `${deployments}/web`, changed);
   expect(at(replaced, "metadata", "generation")).toBe(1);
   const { body } = await store.get({ kind: "Deployment", name: "web" }, "json");
   const stored = JSON.parse(new TextDecoder().decode(body));
@@ -93,36 +94,36 @@ test("defaults are shown and not stored, also after a client has sent them back"
   expect(stored.metadata.labels).toEqual({ a: "b" });
 });
 
-test("a default that follows from a changed field stays as the client has seen it", async () => {
-  const { ask, store } = await serve();
-  await ask("POST", deployments, deployment);
+test("a derived default does not change when its source field does", async () => {
+  const { send, store } = await serve();
+  await send("POST", deployments, deployment);
   const image = { spec: { template: { spec: { containers: [{ name: "web", image: "nginx" }] } } } };
   const type = "application/strategic-merge-patch+json";
-  await ask("PATCH", `${deployments}/web`, image, type);
+  await send("PATCH", `${deployments}/web`, image, type);
   const { body } = await store.get({ kind: "Deployment", name: "web" }, "json");
   expect(JSON.parse(new TextDecoder().decode(body)).spec.template.spec).toEqual({
     containers: [{ name: "web", image: "nginx", imagePullPolicy: "IfNotPresent" }],
   });
   for (const serviceAccountName of ["robot", "other"]) {
     const account = { spec: { template: { spec: { serviceAccountName } } } };
-    const { body: shown } = await ask("PATCH", `${deployments}/web`, account, type);
+    const { body: shown } = await send("PATCH", `${deployments}/web`, account, type);
     expect(at(shown, "spec", "template", "spec", "serviceAccount")).toBe(serviceAccountName);
   }
 });
 
-test("a Job has as many completions as before when more of its Pods run at once", async () => {
-  const { ask } = await serve();
+test("changing a Job's parallelism keeps its default completions", async () => {
+  const { send } = await serve();
   const jobs = "/apis/batch/v1/namespaces/default/jobs";
   const { template } = deployment.spec;
   const spec = { template: { ...template, spec: { ...template.spec, restartPolicy: "Never" } } };
-  await ask("POST", jobs, { apiVersion: "batch/v1", kind: "Job", metadata: { name: "a" }, spec });
+  await send("POST", jobs, { apiVersion: "batch/v1", kind: "Job", metadata: { name: "a" }, spec });
   const change = { spec: { parallelism: 2 } };
-  const { body } = await ask("PATCH", `${jobs}/a`, change, "application/merge-patch+json");
+  const { body } = await send("PATCH", `${jobs}/a`, change, "application/merge-patch+json");
   expect(body["spec"]).toMatchObject({ parallelism: 2, completions: 1 });
 });
 
-test("a write through autoscaling/v1 keeps what only v2 can say", async () => {
-  const { ask } = await serve();
+test("a write through autoscaling/v1 keeps the fields that only v2 has", async () => {
+  const { send } = await serve();
   const resource = (name: string, averageUtilization: number): object => ({
     type: "Resource",
     resource: { name, target: { type: "Utilization", averageUtilization } },
@@ -137,26 +138,26 @@ test("a write through autoscaling/v1 keeps what only v2 can say", async () => {
     `/apis/autoscaling/${version}/namespaces/default/horizontalpodautoscalers`;
   const metadata = { name: "web" };
   const object = { apiVersion: "autoscaling/v2", kind: "HorizontalPodAutoscaler", metadata, spec };
-  expect((await ask("POST", path("v2"), object)).status).toBe(201);
+  expect((await send("POST", path("v2"), object)).status).toBe(201);
   for (const change of [{ maxReplicas: 6 }, { targetCPUUtilizationPercentage: 60 }]) {
     const type = "application/merge-patch+json";
-    expect((await ask("PATCH", `${path("v1")}/web`, { spec: change }, type)).status).toBe(200);
+    expect((await send("PATCH", `${path("v1")}/web`, { spec: change }, type)).status).toBe(200);
   }
-  expect((await ask("GET", `${path("v2")}/web`)).body["spec"]).toMatchObject({
+  expect((await send("GET", `${path("v2")}/web`)).body["spec"]).toMatchObject({
     maxReplicas: 6,
     metrics: [resource("cpu", 60), resource("memory", 80)],
     behavior: { scaleDown: { stabilizationWindowSeconds: 60 } },
   });
 });
 
-test("numbers of 64 bits stay as they are", async () => {
-  const { ask, store } = await serve();
-  await ask("POST", definitions, definition("Recipe"));
+test("64-bit integers survive a patch", async () => {
+  const { send, store } = await serve();
+  await send("POST", definitions, definition("Recipe"));
   const recipe = `{"apiVersion":"example.com/v1","kind":"Recipe","metadata":{"name":"a","namespace":"default"},"spec":{"n":9223372036854775807}}`;
   await store.apply("json", new TextEncoder().encode(recipe));
   const path = "/apis/example.com/v1/namespaces/default/recipes/a";
   const change = { metadata: { labels: { a: "b" } } };
-  expect(await ask("PATCH", path, change, "application/merge-patch+json")).toMatchObject({
+  expect(await send("PATCH", path, change, "application/merge-patch+json")).toMatchObject({
     status: 200,
   });
   const { body } = await store.get(
@@ -166,59 +167,59 @@ test("numbers of 64 bits stay as they are", async () => {
   expect(new TextDecoder().decode(body)).toContain("9223372036854775807");
 });
 
-test("what names no namespace is in default, also in a store without a default", async () => {
+test("an object stored without a namespace appears in default", async () => {
   const store = await createInMemoryBackend();
-  const { ask } = await serve({}, store);
+  const { send } = await serve({}, store);
   await store.apply("json", manifest(configMap("a")));
-  expect(await ask("GET", `${configMaps}/a`)).toMatchObject({
+  expect(await send("GET", `${configMaps}/a`)).toMatchObject({
     status: 200,
     body: { metadata: { namespace: "default" } },
   });
-  await ask("PATCH", `${configMaps}/a`, { data: { n: "1" } }, "application/merge-patch+json");
+  await send("PATCH", `${configMaps}/a`, { data: { n: "1" } }, "application/merge-patch+json");
   expect(store.resourceCount()).toBe(1);
-  await ask("DELETE", `${configMaps}/a`);
+  await send("DELETE", `${configMaps}/a`);
   expect(store.resourceCount()).toBe(0);
 });
 
-test("an object with a finalizer goes when that is taken out", async () => {
-  const { ask, store } = await serve();
+test("a terminating object is removed with its last finalizer", async () => {
+  const { send, store } = await serve();
   const held = { ...configMap("a"), metadata: { name: "a", finalizers: ["example.com/hold"] } };
-  await ask("POST", configMaps, held);
-  await ask("DELETE", `${configMaps}/a`);
-  const { body } = await ask("GET", `${configMaps}/a`);
+  await send("POST", configMaps, held);
+  await send("DELETE", `${configMaps}/a`);
+  const { body } = await send("GET", `${configMaps}/a`);
   expect(at(body, "metadata", "deletionTimestamp")).toMatch(/Z$/);
   const change = { metadata: { finalizers: null } };
-  await ask("PATCH", `${configMaps}/a`, change, "application/merge-patch+json");
+  await send("PATCH", `${configMaps}/a`, change, "application/merge-patch+json");
   expect(store.resourceCount()).toBe(0);
 });
 
-test("only a deletion begins a deletion, and no write takes it back", async () => {
-  const { ask } = await serve();
+test("a write can neither set nor clear deletionTimestamp", async () => {
+  const { send } = await serve();
   const merge = "application/merge-patch+json";
-  await ask("POST", configMaps, configMap("a"));
+  await send("POST", configMaps, configMap("a"));
   const change = { metadata: { deletionTimestamp: "2026-01-02T03:04:05Z" } };
-  await ask("PATCH", `${configMaps}/a`, change, merge);
-  const { body: kept } = await ask("GET", `${configMaps}/a`);
+  await send("PATCH", `${configMaps}/a`, change, merge);
+  const { body: kept } = await send("GET", `${configMaps}/a`);
   expect(kept).toMatchObject({ metadata: { name: "a" } });
   expect(at(kept, "metadata", "deletionTimestamp")).toBeUndefined();
 
   const held = { ...configMap("b"), metadata: { name: "b", finalizers: ["example.com/hold"] } };
-  await ask("POST", configMaps, held);
-  await ask("DELETE", `${configMaps}/b`);
-  const { body } = await ask("PUT", `${configMaps}/b`, held);
+  await send("POST", configMaps, held);
+  await send("DELETE", `${configMaps}/b`);
+  const { body } = await send("PUT", `${configMaps}/b`, held);
   expect(at(body, "metadata", "deletionTimestamp")).toMatch(/Z$/);
 });
 
-test("a write of the status changes the status and nothing else", async () => {
-  const { ask } = await serve();
-  await ask("POST", deployments, deployment);
+test("a status update does not change a Deployment's spec or labels", async () => {
+  const { send } = await serve();
+  await send("POST", deployments, deployment);
   const change = {
     metadata: { labels: { app: "api" } },
     spec: { replicas: 9 },
     status: { replicas: 1 },
   };
   const type = "application/merge-patch+json";
-  const { body } = await ask("PATCH", `${deployments}/web/status`, change, type);
+  const { body } = await send("PATCH", `${deployments}/web/status`, change, type);
   expect(body).toMatchObject({
     metadata: { labels: { app: "web" } },
     spec: { replicas: 1 },
@@ -226,63 +227,63 @@ test("a write of the status changes the status and nothing else", async () => {
   });
 });
 
-test("a deletion's precondition holds when another write is faster", async () => {
+test("a delete precondition is checked against a concurrent write", async () => {
   const store = await createInMemoryBackend({ defaultNamespace: "default" });
-  const racing = withMethod(store, "delete", async (...args) => {
+  const racing = withOverride(store, "delete", async (...args) => {
     await store.apply("json", manifest(configMap("a", { n: "2" })));
     return store.delete(...args);
   });
-  const { ask } = await serve({}, racing);
-  const { body } = await ask("POST", configMaps, configMap("a", { n: "1" }));
+  const { send } = await serve({}, racing);
+  const { body } = await send("POST", configMaps, configMap("a", { n: "1" }));
   const resourceVersion = at(body, "metadata", "resourceVersion");
   const options = { preconditions: { resourceVersion } };
-  expect((await ask("DELETE", `${configMaps}/a`, options)).status).toBe(409);
-  expect((await ask("GET", `${configMaps}/a`)).body["data"]).toEqual({ n: "2" });
+  expect((await send("DELETE", `${configMaps}/a`, options)).status).toBe(409);
+  expect((await send("GET", `${configMaps}/a`)).body["data"]).toEqual({ n: "2" });
 });
 
 test("collections are deleted in one namespace only, and not in a dry run", async () => {
-  const { ask, store } = await serve();
-  await ask("POST", configMaps, configMap("a"));
-  await ask("POST", "/api/v1/namespaces/shop/configmaps", configMap("a"));
-  expect((await ask("DELETE", "/api/v1/configmaps")).status).toBe(405);
-  expect((await ask("DELETE", "/api/v1/namespaces")).status).toBe(405);
-  expect((await ask("DELETE", configMaps, { dryRun: ["All"] })).status).toBe(200);
+  const { send, store } = await serve();
+  await send("POST", configMaps, configMap("a"));
+  await send("POST", "/api/v1/namespaces/shop/configmaps", configMap("a"));
+  expect((await send("DELETE", "/api/v1/configmaps")).status).toBe(405);
+  expect((await send("DELETE", "/api/v1/namespaces")).status).toBe(405);
+  expect((await send("DELETE", configMaps, { dryRun: ["All"] })).status).toBe(200);
   expect(store.resourceCount()).toBe(2);
-  expect((await ask("DELETE", configMaps)).status).toBe(200);
-  expect((await ask("GET", "/api/v1/configmaps")).body["items"]).toHaveLength(1);
+  expect((await send("DELETE", configMaps)).status).toBe(200);
+  expect((await send("GET", "/api/v1/configmaps")).body["items"]).toHaveLength(1);
 });
 
-test("a path without a namespace, or with a part, writes no whole object", async () => {
-  const { ask, store } = await serve();
-  expect((await ask("POST", "/api/v1/configmaps", configMap("a"))).status).toBe(405);
+test("a path without a namespace, or with a subresource, cannot create or delete an object", async () => {
+  const { send, store } = await serve();
+  expect((await send("POST", "/api/v1/configmaps", configMap("a"))).status).toBe(405);
   const apply = "application/apply-patch+yaml";
   const query = "?fieldManager=test";
-  expect((await ask("PATCH", `/api/v1/configmaps/a${query}`, configMap("a"), apply)).status).toBe(
+  expect((await send("PATCH", `/api/v1/configmaps/a${query}`, configMap("a"), apply)).status).toBe(
     405,
   );
-  const status = await ask("PATCH", `${deployments}/web/status${query}`, deployment, apply);
+  const status = await send("PATCH", `${deployments}/web/status${query}`, deployment, apply);
   expect(status.status).toBe(404);
   expect(store.resourceCount()).toBe(0);
-  await ask("POST", deployments, deployment);
-  expect((await ask("DELETE", `${deployments}/web/status`)).status).toBe(405);
+  await send("POST", deployments, deployment);
+  expect((await send("DELETE", `${deployments}/web/status`)).status).toBe(405);
   expect(store.resourceCount()).toBe(1);
 });
 
-test("orphans lose their owner and stay", async () => {
-  const { ask } = await serve();
-  const { body: owner } = await ask("POST", configMaps, configMap("owner"));
+test("an orphaning delete removes owner references and keeps the dependents", async () => {
+  const { send } = await serve();
+  const { body: owner } = await send("POST", configMaps, configMap("owner"));
   const uid = at(owner, "metadata", "uid");
   const ownerReferences = [{ apiVersion: "v1", kind: "ConfigMap", name: "owner", uid }];
-  await ask("POST", configMaps, {
+  await send("POST", configMaps, {
     ...configMap("owned"),
     metadata: { name: "owned", ownerReferences },
   });
-  await ask("DELETE", `${configMaps}/owner`, { propagationPolicy: "Orphan" });
-  const { body } = await ask("GET", `${configMaps}/owned`);
+  await send("DELETE", `${configMaps}/owner`, { propagationPolicy: "Orphan" });
+  const { body } = await send("GET", `${configMaps}/owned`);
   expect(at(body, "metadata", "ownerReferences")).toBeUndefined();
 });
 
-test("a program asks the API of its store without a port", async () => {
+test("createKubeApi serves requests without a port", async () => {
   await using store = await createInMemoryBackend();
   await using api = await createKubeApi(store);
   const body = JSON.stringify(configMap("a"));
@@ -292,8 +293,8 @@ test("a program asks the API of its store without a port", async () => {
   expect(await response.json()).toMatchObject({ kind: "ConfigMap", metadata: { name: "a" } });
 });
 
-test("a label leaves quantities and empty values as they were applied", async () => {
-  const { ask, store } = await serve();
+test("adding a label keeps the stored notation of quantities and empty values", async () => {
+  const { send, store } = await serve();
   const containers = [
     { name: "web", image: "nginx", args: [], resources: { limits: { cpu: 0.5 } } },
   ];
@@ -301,9 +302,9 @@ test("a label leaves quantities and empty values as they were applied", async ()
     ...deployment.spec,
     template: { ...deployment.spec.template, spec: { containers } },
   };
-  await ask("POST", deployments, { ...deployment, spec });
+  await send("POST", deployments, { ...deployment, spec });
   const change = { metadata: { labels: { a: "b" } } };
-  const { body: shown } = await ask(
+  const { body: shown } = await send(
     "PATCH",
     `${deployments}/web`,
     change,
@@ -314,19 +315,19 @@ test("a label leaves quantities and empty values as they were applied", async ()
   expect(JSON.parse(new TextDecoder().decode(body)).spec).toEqual(spec);
 });
 
-test("a scale from before a change is a conflict", async () => {
-  const { ask } = await serve();
-  await ask("POST", deployments, deployment);
+test("a Scale with a stale resourceVersion is a conflict", async () => {
+  const { send } = await serve();
+  await send("POST", deployments, deployment);
   const scale = `${deployments}/web/scale`;
-  const { body } = await ask("GET", scale);
-  expect((await ask("PUT", scale, { ...body, spec: { replicas: 2 } })).status).toBe(200);
-  expect((await ask("PUT", scale, { ...body, spec: { replicas: 3 } })).status).toBe(409);
+  const { body } = await send("GET", scale);
+  expect((await send("PUT", scale, { ...body, spec: { replicas: 2 } })).status).toBe(200);
+  expect((await send("PUT", scale, { ...body, spec: { replicas: 3 } })).status).toBe(409);
 });
 
-test("a field that was taken by force is no longer its first manager's", async () => {
-  const { ask } = await serve();
+test("a forced apply takes a field away from its previous manager", async () => {
+  const { send } = await serve();
   const apply = (manager: string, n: string) =>
-    ask(
+    send(
       "PATCH",
       `${configMaps}/a?fieldManager=${manager}`,
       configMap("a", { n }),
@@ -338,27 +339,28 @@ test("a field that was taken by force is no longer its first manager's", async (
   expect((await apply("one", "1")).status).toBe(409);
 });
 
-test("preconditions are used where only the kind claims them", async () => {
+test("preconditions that are declared only for the kind are used", async () => {
   await using store = await createInMemoryBackend();
   const kinds = [{ kind: "*", preconditions: store.capabilities.preconditions }];
-  const claiming = withMethod(store, "capabilities", {
+  const declaring = withOverride(store, "capabilities", {
     ...store.capabilities,
     preconditions: [],
     kinds,
   });
-  const racing = withMethod(claiming, "apply", async (format, body, options) => {
+  const racing = withOverride(declaring, "apply", async (format, body, options) => {
     await store.apply(format, body);
     return store.apply(format, body, options);
   });
-  const { ask } = await serve({}, racing);
-  expect((await ask("POST", configMaps, configMap("a"))).status).toBe(409);
+  const { send } = await serve({}, racing);
+  expect((await send("POST", configMaps, configMap("a"))).status).toBe(409);
 });
 
 test("a Service that is replaced without its address keeps it", async () => {
-  const { ask } = await serve();
+  const { send } = await serve();
   const services = "/api/v1/namespaces/default/services";
-  const [metadata, ports] = [{ name: "a" }, [{ port: 80 }]];
-  await ask("POST", services, { metadata, spec: { ports, clusterIP: "10.96.0.9" } });
-  const { body } = await ask("PUT", `${services}/a`, { metadata, spec: { ports } });
+  const metadata = { name: "a" };
+  const ports = [{ port: 80 }];
+  await send("POST", services, { metadata, spec: { ports, clusterIP: "10.96.0.9" } });
+  const { body } = await send("PUT", `${services}/a`, { metadata, spec: { ports } });
   expect(at(body, "spec", "clusterIP")).toBe("10.96.0.9");
 });

@@ -1,13 +1,11 @@
-/** The four ways to patch. */
+/** Merge patch, JSON patch and strategic merge patch. */
 
 import { describe, expect, test } from "vitest";
 import { jsonPatch } from "../src/patches/json-patch.ts";
 import { mergePatch } from "../src/patches/merge-patch.ts";
-import { serverSideApply } from "../src/patches/server-side-apply.ts";
 import { strategicMergePatch } from "../src/patches/strategic-merge-patch.ts";
-import type { JsonObject } from "../src/values/json.ts";
 
-test("a merge patch takes out what is null", () => {
+test("a merge patch removes fields that are set to null", () => {
   const value = { a: 1, b: { c: 2, d: [1, 2] } };
   expect(mergePatch(value, { a: null, b: { d: [3] } })).toEqual({ b: { c: 2, d: [3] } });
 });
@@ -46,7 +44,7 @@ describe("a strategic merge patch", () => {
     { name: "b", image: "two" },
   ];
 
-  test("merges items by their key, and lists of another kind not at all", () => {
+  test("merges lists that have a merge key, and replaces other lists", () => {
     const patch = {
       containers: [
         { name: "a", args: ["y"] },
@@ -62,7 +60,7 @@ describe("a strategic merge patch", () => {
     });
   });
 
-  test("deletes, and orders what is left", () => {
+  test("deletes items and reorders the rest", () => {
     const patch = {
       "$setElementOrder/containers": [{ name: "c" }, { name: "b" }],
       containers: [{ name: "a", $patch: "delete" }, { name: "c" }],
@@ -72,7 +70,7 @@ describe("a strategic merge patch", () => {
     });
   });
 
-  test("keeps of a union only what is named", () => {
+  test("keeps only the fields named in $retainKeys", () => {
     const volumes = [{ name: "v", emptyDir: {} }];
     const patch = {
       volumes: [{ name: "v", $retainKeys: ["name", "configMap"], configMap: { name: "c" } }],
@@ -82,37 +80,9 @@ describe("a strategic merge patch", () => {
     });
   });
 
-  test("has lists that are sets", () => {
+  test("merges sets of scalars", () => {
     const patch = { finalizers: ["b"], "$deleteFromPrimitiveList/finalizers": ["a"] };
     const merged = strategicMergePatch({ finalizers: ["a", "c"] }, patch, "meta.ObjectMeta");
     expect(merged).toEqual({ finalizers: ["c", "b"] });
-  });
-});
-
-describe("server-side apply", () => {
-  const apply = (live: JsonObject | undefined, data: JsonObject, manager: string, force = false) =>
-    serverSideApply(
-      live,
-      { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "a" }, data },
-      "core.v1.ConfigMap",
-      { manager, force, apiVersion: "v1", time: "2026-01-01T00:00:00Z" },
-    );
-  const objectOf = (result: ReturnType<typeof apply>): JsonObject => {
-    if (!("object" in result)) throw new Error("there are conflicts");
-    return result.object;
-  };
-
-  test("takes out what its manager no longer applies, unless others do", () => {
-    const first = objectOf(apply(undefined, { a: "1", b: "1" }, "one"));
-    const second = objectOf(apply(first, { b: "1", c: "1" }, "two"));
-    expect(objectOf(apply(second, {}, "one"))["data"]).toEqual({ b: "1", c: "1" });
-  });
-
-  test("names the fields of others, and takes them by force", () => {
-    const first = objectOf(apply(undefined, { a: "1" }, "one"));
-    expect(apply(first, { a: "2" }, "two")).toEqual({
-      conflicts: [{ manager: "one", field: ".data.a" }],
-    });
-    expect(objectOf(apply(first, { a: "2" }, "two", true))["data"]).toEqual({ a: "2" });
   });
 });

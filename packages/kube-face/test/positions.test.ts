@@ -1,10 +1,10 @@
-/** Where a store has positions they are the resourceVersions, so that they mean the same to every face. */
+/** If a store has positions, they are the resourceVersions, so they are valid on every server of that store. */
 
 import { createRaftBackend } from "@engenho/backend-raft";
 import { etcd, type EtcdCluster, serverForTests, startEtcd } from "@engenho/testbed";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { textAt } from "../src/values/read.ts";
-import { configMap, configMaps, follow, serve } from "./support.ts";
+import { configMap, configMaps, watch, serve } from "./support.ts";
 
 const server = await serverForTests(etcd);
 
@@ -21,38 +21,39 @@ describe.skipIf(server === undefined)("faces on one etcd", () => {
     return serve({}, store);
   }
 
-  test("what was read before a restart is replaced after it, once", async () => {
+  test("a resourceVersion stays valid across a restart", async () => {
     const first = await open("restart");
-    const { body } = await first.ask("POST", configMaps, configMap("a"));
+    const { body } = await first.send("POST", configMaps, configMap("a"));
     await first.face.close();
-    const { ask } = await open("restart");
-    expect((await ask("PUT", `${configMaps}/a`, { ...body, data: { n: "1" } })).status).toBe(200);
-    expect((await ask("PUT", `${configMaps}/a`, { ...body, data: { n: "2" } })).status).toBe(409);
+    const { send } = await open("restart");
+    expect((await send("PUT", `${configMaps}/a`, { ...body, data: { n: "1" } })).status).toBe(200);
+    expect((await send("PUT", `${configMaps}/a`, { ...body, data: { n: "2" } })).status).toBe(409);
   });
 
-  test("a watch goes on through another face", async () => {
-    const [one, two] = [await open("two"), await open("two")];
-    const heard = await follow(two.face, `${configMaps}?watch=true`);
-    const { body } = await one.ask("POST", configMaps, configMap("a"));
-    await one.ask("DELETE", `${configMaps}/a`);
-    await heard();
+  test("a watch resumes on another server", async () => {
+    const one = await open("two");
+    const two = await open("two");
+    const firstEvent = await watch(two.face, `${configMaps}?watch=true`);
+    const { body } = await one.send("POST", configMaps, configMap("a"));
+    await one.send("DELETE", `${configMaps}/a`);
+    await firstEvent();
     const version = textAt(body, "metadata", "resourceVersion");
-    const next = await follow(two.face, `${configMaps}?watch=true&resourceVersion=${version}`);
+    const next = await watch(two.face, `${configMaps}?watch=true&resourceVersion=${version}`);
     expect(await next()).toMatchObject({ type: "DELETED", object: { metadata: { name: "a" } } });
   });
 
-  test("a watch that is cut among the changes of a restore loses none", async () => {
-    const { face, store, ask } = await open("restore");
+  test("a watch that is interrupted during a restore misses no change", async () => {
+    const { face, store, send } = await open("restore");
     const empty = await store.snapshot();
-    const cut = await follow(face, `${configMaps}?watch=true`);
+    const cut = await watch(face, `${configMaps}?watch=true`);
     for (const name of ["a", "b"]) {
-      await ask("POST", configMaps, configMap(name));
+      await send("POST", configMaps, configMap(name));
       await cut();
     }
     await store.restore(empty);
     const version = textAt((await cut()).object, "metadata", "resourceVersion");
-    await ask("POST", configMaps, configMap("c"));
-    const next = await follow(face, `${configMaps}?watch=true&resourceVersion=${version}`);
+    await send("POST", configMaps, configMap("c"));
+    const next = await watch(face, `${configMaps}?watch=true&resourceVersion=${version}`);
     for (const name of ["a", "b", "c"]) {
       expect(textAt((await next()).object, "metadata", "name")).toBe(name);
     }

@@ -1,4 +1,4 @@
-/** What the tests here share: a face over a store in memory, and requests to it. */
+/** Shared helpers: a server over an in-memory store, and requests to it. */
 
 import { createInMemoryBackend, type StoreBackend } from "@engenho/sdk";
 import { onTestFinished } from "vitest";
@@ -8,8 +8,8 @@ import { createKubeFace, type KubeFace, type KubeFaceOptions } from "../src/inde
 interface Served {
   readonly store: StoreBackend;
   readonly face: KubeFace;
-  /** Sends a request, with a body as JSON. */
-  readonly ask: (method: string, path: string, body?: unknown, type?: string) => Promise<Reply>;
+  /** Sends a request with a JSON body. */
+  readonly send: (method: string, path: string, body?: unknown, type?: string) => Promise<Reply>;
 }
 
 interface Reply {
@@ -17,9 +17,13 @@ interface Reply {
   readonly body: JsonObject;
 }
 
+export const anyObject = { type: "object", "x-kubernetes-preserve-unknown-fields": true };
+export const mergePatch = "application/merge-patch+json";
+export const applyPatch = "application/apply-patch+yaml";
+
 export const configMaps = "/api/v1/namespaces/default/configmaps";
 
-/** Closed when the test ends. */
+/** The server is closed when the test ends. */
 export async function serve(options: KubeFaceOptions = {}, given?: StoreBackend): Promise<Served> {
   const store = given ?? (await createInMemoryBackend({ defaultNamespace: "default" }));
   const face = await createKubeFace(store, options);
@@ -30,7 +34,7 @@ export async function serve(options: KubeFaceOptions = {}, given?: StoreBackend)
   return {
     store,
     face,
-    async ask(method, path, body, type = "application/json") {
+    async send(method, path, body, type = "application/json") {
       const response = await fetch(`${face.url}${path}`, {
         method,
         ...(body === undefined
@@ -46,8 +50,9 @@ export function configMap(name: string, data: Record<string, string> = {}): obje
   return { apiVersion: "v1", kind: "ConfigMap", metadata: { name }, data };
 }
 
-/** Declares a kind of the group example.com: `Recipe` is at `recipes`. */
-export function definition(kind: string): object {
+/** A definition in the group example.com. The plural of `Recipe` is `recipes`. */
+export function definition(kind: string, spec: object = anyObject, version: object = {}): object {
+  const openAPIV3Schema = { type: "object", properties: { spec, status: anyObject } };
   const plural = `${kind.toLowerCase()}s`;
   return {
     apiVersion: "apiextensions.k8s.io/v1",
@@ -57,15 +62,17 @@ export function definition(kind: string): object {
       group: "example.com",
       scope: "Namespaced",
       names: { kind, plural },
-      versions: [{ name: "v1", served: true, storage: true }],
+      versions: [
+        { name: "v1", served: true, storage: true, schema: { openAPIV3Schema }, ...version },
+      ],
     },
   };
 }
 
 export const definitions = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 
-/** The same store, with one method of its own. */
-export function withMethod<Name extends keyof StoreBackend>(
+/** Wraps a store and replaces one of its members. */
+export function withOverride<Name extends keyof StoreBackend>(
   store: StoreBackend,
   own: Name,
   method: StoreBackend[Name],
@@ -79,7 +86,7 @@ export function withMethod<Name extends keyof StoreBackend>(
   });
 }
 
-/** The bytes of a manifest, as others apply them to the store. */
+/** A manifest as bytes, for writing to the store directly. */
 export function manifest(object: object): Uint8Array {
   return new TextEncoder().encode(JSON.stringify(object));
 }
@@ -89,8 +96,8 @@ export interface WatchedEvent {
   readonly object: JsonObject;
 }
 
-/** Follows a path until the test ends; each call gives the next event. */
-export async function follow(face: KubeFace, path: string): Promise<() => Promise<WatchedEvent>> {
+/** Watches a path until the test ends. Each call of the result returns the next event. */
+export async function watch(face: KubeFace, path: string): Promise<() => Promise<WatchedEvent>> {
   const ended = new AbortController();
   onTestFinished(() => ended.abort());
   const { body } = await fetch(`${face.url}${path}`, { signal: ended.signal });

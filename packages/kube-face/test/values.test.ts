@@ -1,4 +1,4 @@
-/** Numbers keep their value, however they are written. */
+/** Numbers keep their value in every notation. */
 
 import { expect, test } from "vitest";
 import { readProtobuf } from "../src/schema/read-protobuf.ts";
@@ -17,7 +17,7 @@ test.each([
   expect(canonicalQuantity(given)).toBe(shown);
 });
 
-test("a number of 64 bits in protobuf stays as it is", () => {
+test("a 64-bit integer in protobuf is decoded exactly", () => {
   const field = (number: number, bytes: string): string =>
     `${String.fromCodePoint(number * 8 + 2, bytes.length)}${bytes}`;
   const type = field(1, "apps/v1") + field(2, "ControllerRevision");

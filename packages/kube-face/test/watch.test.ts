@@ -1,20 +1,21 @@
-/** Watches show the state, then every change, whichever client made it. */
+/** A watch sends the current state, then every change from any client. */
 
 import { IncomingMessage, ServerResponse } from "node:http";
 import { Socket } from "node:net";
 import { BackendError, createInMemoryBackend } from "@engenho/sdk";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { builtInKind, ObjectStore } from "../src/resources/object-store.ts";
-import { watchObjects } from "../src/resources/watch-objects.ts";
+import { watchObjects } from "../src/http/watch-objects.ts";
+import { builtInKind } from "../src/kinds/built-in-kinds.ts";
+import { ObjectStore } from "../src/resources/object-store.ts";
 import { at, textAt } from "../src/values/read.ts";
 import {
   configMap,
   configMaps,
-  follow,
+  watch,
   manifest,
   serve,
   type WatchedEvent,
-  withMethod,
+  withOverride,
 } from "./support.ts";
 
 const summary = ({ type, object }: WatchedEvent): unknown[] => [
@@ -22,10 +23,10 @@ const summary = ({ type, object }: WatchedEvent): unknown[] => [
   at(object, "metadata", "name"),
 ];
 
-test("the state, a bookmark, then what others do to the store", async () => {
+test("a watch sends the state, a bookmark, then direct writes to the store", async () => {
   const { face, store } = await serve();
   await store.apply("json", manifest(configMap("a")));
-  const next = await follow(face, `${configMaps}?watch=true&sendInitialEvents=true`);
+  const next = await watch(face, `${configMaps}?watch=true&sendInitialEvents=true`);
   expect(summary(await next())).toEqual(["ADDED", "a"]);
   expect(await next()).toMatchObject({
     type: "BOOKMARK",
@@ -39,13 +40,13 @@ test("the state, a bookmark, then what others do to the store", async () => {
   expect(summary(await next())).toEqual(["DELETED", "a"]);
 });
 
-test("a watch goes on from a list's resourceVersion", async () => {
-  const { face, ask } = await serve();
-  await ask("POST", configMaps, configMap("a"));
-  const { body } = await ask("GET", configMaps);
-  await ask("POST", configMaps, configMap("b"));
+test("a watch resumes from a list's resourceVersion", async () => {
+  const { face, send } = await serve();
+  await send("POST", configMaps, configMap("a"));
+  const { body } = await send("GET", configMaps);
+  await send("POST", configMaps, configMap("b"));
   const version = textAt(body, "metadata", "resourceVersion");
-  const next = await follow(face, `${configMaps}?watch=true&resourceVersion=${version}`);
+  const next = await watch(face, `${configMaps}?watch=true&resourceVersion=${version}`);
   expect(summary(await next())).toEqual(["ADDED", "b"]);
 });
 
@@ -54,32 +55,32 @@ test.each([
   ["a face whose clock is ahead", Number.MAX_SAFE_INTEGER],
 ])("a resourceVersion of %s has expired", async (_, version) => {
   const { face } = await serve();
-  const next = await follow(face, `${configMaps}?watch=true&resourceVersion=${version}`);
+  const next = await watch(face, `${configMaps}?watch=true&resourceVersion=${version}`);
   expect(await next()).toMatchObject({ type: "ERROR", object: { code: 410, reason: "Expired" } });
 });
 
-test("an object that a selector no longer selects is deleted for its watch", async () => {
-  const { face, ask } = await serve();
+test("an object that stops matching the selector is reported as deleted", async () => {
+  const { face, send } = await serve();
   const labelled = { ...configMap("a"), metadata: { name: "a", labels: { app: "web" } } };
-  await ask("POST", configMaps, labelled);
-  const next = await follow(face, `${configMaps}?watch=true&labelSelector=app%3Dweb`);
+  await send("POST", configMaps, labelled);
+  const next = await watch(face, `${configMaps}?watch=true&labelSelector=app%3Dweb`);
   expect(summary(await next())).toEqual(["ADDED", "a"]);
   const change = { metadata: { labels: { app: "api" } } };
-  await ask("PATCH", `${configMaps}/a`, change, "application/merge-patch+json");
+  await send("PATCH", `${configMaps}/a`, change, "application/merge-patch+json");
   expect(summary(await next())).toEqual(["DELETED", "a"]);
 });
 
 test("a kind that could not be read at first can be read later", async () => {
   await using store = await createInMemoryBackend();
   let failures = 1;
-  const flaky = withMethod(store, "watch", (...args) =>
+  const flaky = withOverride(store, "watch", (...args) =>
     args[0] === "ConfigMap" && failures-- > 0
-      ? Promise.reject(new BackendError("unavailable", "the system is away"))
+      ? Promise.reject(new BackendError("unavailable", "the system is down"))
       : store.watch(...args),
   );
-  const { ask } = await serve({}, flaky);
-  expect((await ask("GET", configMaps)).status).toBe(503);
-  expect((await ask("GET", configMaps)).status).toBe(200);
+  const { send } = await serve({}, flaky);
+  expect((await send("GET", configMaps)).status).toBe(503);
+  expect((await send("GET", configMaps)).status).toBe(200);
 });
 
 /** A watch whose client reads nothing. */
@@ -89,7 +90,7 @@ async function watchUnread(size: number) {
   const kind = builtInKind("ConfigMap");
   const cache = await store.cacheOf(kind);
   await backend.apply("json", manifest(configMap("a", { text: "x".repeat(1024 * 1024) })));
-  const object = await vi.waitUntil(() => cache.get("default", "a"));
+  const object = await vi.waitUntil(() => cache.get({ namespace: "default", name: "a" }));
   vi.spyOn(cache, "values").mockReturnValue(Array.from({ length: size }, () => object).values());
   const response = new ServerResponse(new IncomingMessage(new Socket()));
   onTestFinished(async () => {
@@ -98,27 +99,28 @@ async function watchUnread(size: number) {
     await backend.close();
   });
   const rendering = { kind, form: "object", include: null } as const;
-  const request = { query: new URLSearchParams(), rendering, selects: () => true };
+  const selection = { isInScope: () => true, matches: () => true, hasSelectors: false };
+  const request = { query: new URLSearchParams(), rendering, selection, isPolled: false };
   watchObjects(cache, request, response);
   return { response, change: () => backend.delete({ kind: "ConfigMap", name: "a" }), cache };
 }
 
-test("a watch that has ended writes no more, though its client has not read the rest", async () => {
+test("an ended watch writes nothing more while its client is still reading", async () => {
   const { response, change, cache } = await watchUnread(1);
   const failed = vi.fn<() => void>();
   response.on("error", failed).end();
   await change();
-  await expect.poll(() => cache.get("default", "a")).toBeUndefined();
+  await expect.poll(() => cache.get({ namespace: "default", name: "a" })).toBeUndefined();
   await new Promise(setImmediate);
   expect(failed).not.toHaveBeenCalled();
 });
 
-test("a watch begins with a state of any size", async () => {
+test("the initial state does not count towards the buffer limit", async () => {
   const { response } = await watchUnread(70);
   expect(response.destroyed).toBe(false);
 });
 
-test("the history is shorter where changes are large", async () => {
+test("large changes shorten the history", async () => {
   await using backend = await createInMemoryBackend({ defaultNamespace: "default" });
   const store = new ObjectStore(backend, false);
   onTestFinished(() => store.close());
@@ -128,7 +130,7 @@ test("the history is shorter where changes are large", async () => {
   for (const n of ["1", "2", "3", "4", "5"]) {
     await backend.apply("json", manifest(configMap("a", { n, text })));
   }
-  const newest = () => at(cache.get("default", "a")?.stored, "data", "n");
+  const newest = () => at(cache.get({ namespace: "default", name: "a" })?.stored, "data", "n");
   await expect.poll(newest).toBe("5");
   expect(cache.changesSince(start)).toBeUndefined();
   expect(cache.changesSince(cache.latest - 1n)).toHaveLength(1);

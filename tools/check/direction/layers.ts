@@ -140,7 +140,7 @@ export const layers: readonly Layer[] = [
     name: "kube-face",
     files: /^packages\/kube-face\/src\//,
     uses: [],
-    packages: [SDK],
+    packages: [SDK, "@bufbuild/cel", "@bufbuild/cel/ext", "re2js"],
     node: true,
   },
   {
@@ -148,7 +148,14 @@ export const layers: readonly Layer[] = [
     name: "kube-face tests",
     files: /^packages\/kube-face\//,
     uses: ["kube-face"],
-    packages: [SDK, TESTBED, "@engenho/backend-fs", "@engenho/backend-raft", "@engenho/faces"],
+    packages: [
+      SDK,
+      TESTBED,
+      "@engenho/backend-fs",
+      "@engenho/backend-kube",
+      "@engenho/backend-raft",
+      "@engenho/faces",
+    ],
     node: true,
   },
   {

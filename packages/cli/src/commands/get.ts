@@ -77,7 +77,13 @@ function forDisplay(value: ManifestValue, field?: string): ManifestValue {
 function listOf(values: readonly ManifestValue[], lists: readonly boolean[]): ManifestValue {
   const items = values.flatMap((value, index) => {
     if (lists[index] !== true || !(value instanceof Map)) return [value];
-    return (value.get("items") ?? []) as readonly ManifestValue[];
+    // The items of a built-in kind have no type of their own, as in kube-apiserver.
+    const type: [string, ManifestValue][] = [
+      ["apiVersion", value.get("apiVersion") ?? null],
+      ["kind", (value.get("kind") as string | undefined)?.replace(/List$/, "") ?? null],
+    ];
+    const listed = (value.get("items") ?? []) as readonly ReadonlyMap<string, ManifestValue>[];
+    return listed.map((item) => new Map([...type, ...item]));
   });
   return new Map<string, ManifestValue>([
     ["apiVersion", "v1"],

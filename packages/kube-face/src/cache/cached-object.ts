@@ -1,33 +1,46 @@
-/** An object as a cache has it. */
+/** An object in the cache, and a change to one. */
 
 import type { ResourceRef, Revision } from "@engenho/sdk";
 import type { JsonObject } from "../values/json.ts";
 
-export interface CachedObject {
-  /** The store's address of it. */
-  readonly ref: ResourceRef;
-  readonly revision: Revision;
-  /** The manifest as it is stored. */
-  readonly stored: JsonObject;
-  /** As the API has it: `default` where a namespaced resource names none. */
+/** What the backend's system manages: whole objects, only their status, or (undefined) nothing. */
+export type Management = "objects" | "status" | undefined;
+
+/** Identifies an object within its kind. */
+export interface ObjectKey {
+  /** `default` if a namespaced resource is stored without one; undefined for a cluster-scoped kind. */
   readonly namespace: string | undefined;
   readonly name: string;
-  /** Undefined for one that is not written, as in a dry run. */
-  readonly resourceVersion: bigint | undefined;
 }
+
+export interface CachedObject extends ObjectKey {
+  /** The object's reference in the store. */
+  readonly ref: ResourceRef;
+  readonly revision: Revision;
+  /** The stored manifest. */
+  readonly stored: JsonObject;
+  /** Undefined for an object that has not been written, as in a dry run. */
+  readonly resourceVersion: bigint | undefined;
+  readonly management?: Management;
+  /** The system's own view of a managed object, once it has been read. */
+  readonly live?: JsonObject | undefined;
+}
+
+/** The revision of an object that is not in the store. */
+export const notStored = "" as Revision;
 
 export interface Change {
   readonly type: "ADDED" | "MODIFIED" | "DELETED";
   readonly object: CachedObject;
-  /** What was there before. */
+  /** The object before the change. */
   readonly before: CachedObject | undefined;
-  /** Where it stands among the changes of its kind; not below the object's resourceVersion. */
+  /** Orders the changes of a kind. It is never lower than the object's resourceVersion. */
   readonly position: bigint;
   /** The size of the manifest. */
   readonly bytes: number;
 }
 
-/** The key of an object in its kind, in the order in which lists have them. */
-export function cacheKey(namespace: string | undefined, name: string): string {
+/** Lists are sorted by this key. */
+export function cacheKey({ namespace, name }: ObjectKey): string {
   return `${namespace ?? ""}/${name}`;
 }

@@ -1,19 +1,19 @@
-/** The last changes of a kind, from which a watch goes on where its client has stopped. */
+/** The recent changes of one kind. They let a watch resume, and a list show an earlier state. */
 
 import type { Change } from "./cached-object.ts";
 
-/** How many changes a client can have missed and go on, as long as they are small. */
+/** The number of changes that a client can miss and still resume. */
 const keptChanges = 8_192;
-/** How much of manifests they may have. */
+/** The total size of the manifests in those changes. */
 const keptBytes = 64 * 1024 * 1024;
 
 export class ChangeLog {
   readonly #changes: Change[] = [];
   #bytes = 0;
-  /** The lowest position that a watch can go on from. */
+  /** The lowest position from which a watch can resume. */
   #oldest: bigint;
 
-  /** @param start The position of the state that the changes begin with. */
+  /** @param start The position of the state that the first change applies to. */
   constructor(start: bigint) {
     this.#oldest = start;
   }
@@ -24,17 +24,14 @@ export class ChangeLog {
     while (this.#changes.length > keptChanges || this.#bytes > keptBytes) {
       const half = Math.floor(this.#changes.length / 2);
       const last = this.#changes[half - 1];
-      // The newest position stays whole: lists name it, and the write that has made it waits for it.
+      // Keep every change at the newest position: lists report it, and its writer may still be waiting for it.
       if (last === undefined || last.position === change.position) return;
       for (const { bytes } of this.#changes.splice(0, half)) this.#bytes -= bytes;
       this.#oldest = last.position + 1n;
     }
   }
 
-  /**
-   * The changes after a position; undefined if some are forgotten. Where several share that position, as those of a restore do,
-   * the client may have received only the first of them, so it gets them all again.
-   */
+  /** Returns the changes after a position, or undefined if some were dropped. If several changes share that position, as after a restore, the client may have received only some of them, so all are repeated. */
   since(position: bigint): readonly Change[] | undefined {
     if (position < this.#oldest) return undefined;
     const changes = this.#changes.filter((change) => change.position >= position);

@@ -1,4 +1,4 @@
-/** A copy of one kind that a watch of the store keeps up to date, with its last changes. */
+/** The objects of one kind and their recent changes, kept current by a watch on the store. */
 
 import {
   BackendError,
@@ -7,108 +7,178 @@ import {
   type StoreBackend,
   type Watch,
 } from "@engenho/sdk";
-import { isObject, type JsonObject, parseJson } from "../values/json.ts";
+import { isObject, isSame, type JsonObject, parseJson } from "../values/json.ts";
 import { textAt } from "../values/read.ts";
-import { type CachedObject, type Change, cacheKey } from "./cached-object.ts";
+import {
+  type CachedObject,
+  cacheKey,
+  type Change,
+  type Management,
+  notStored,
+  type ObjectKey,
+} from "./cached-object.ts";
 import { ChangeLog } from "./change-log.ts";
 
-/** Before a store that was not reachable is asked again. */
+/** The delay before a failed watch is reopened. */
 const retryMs = 1_000;
-/** How long a write waits for its event; without one the answer is right and the cache is late. */
+/** How long a write waits for its watch event. After that the response is still correct, but reads may lag. */
 const eventMs = 5_000;
+/** The number of concurrent `live()` calls in one refresh. */
+const liveConcurrency = 16;
+
+const decoder = new TextDecoder();
 
 export interface CachedKind {
-  /** As the store's references have it. */
+  /** The kind as the store's references spell it. */
   readonly kind: string;
   readonly isNamespaced: boolean;
-  /** Objects that are there as long as the store has none of their name. */
-  readonly given: readonly JsonObject[];
+  /** Objects to show unless the store has one of the same name. */
+  readonly bootstrap: readonly JsonObject[];
+  readonly managementIn: (namespace: string | undefined) => Management;
 }
 
-/** The revision of an object that is given, and in no store. */
-export const notStored = "" as Revision;
+interface SortedState {
+  readonly resourceVersion: bigint;
+  readonly objects: readonly CachedObject[];
+}
 
 export class KindCache {
   readonly #objects = new Map<string, CachedObject>();
   /** Undefined until the kind is loaded. */
   #log: ChangeLog | undefined;
-  /** How many bytes each manifest has. */
+  /** The size of each manifest in bytes. */
   readonly #sizes = new WeakMap<JsonObject, number>();
-  #listeners = new Set<(change: Change) => void>();
+  readonly #listeners = new Set<(change: Change) => void>();
   /**
-   * The store's position, where it claims one. Else a count that begins at the time in microseconds, so that one run never reaches
-   * what the next one begins with.
+   * The store's position, if it has positions. Otherwise a counter that starts at the time in microseconds, so that a later
+   * run never repeats the resourceVersions of an earlier one.
    */
   #latest = BigInt(Date.now()) * 1_000n;
+  /** The last state that was listed. The pages of a list share it. */
+  #sorted: SortedState | undefined;
+  /** Numbers the `live()` calls, so that a slow response cannot overwrite a newer one. */
+  #liveCalls = 0;
+  readonly #liveCallOf = new WeakMap<JsonObject, number>();
   #failure: unknown;
   #isClosed = false;
   #watch: Watch | undefined;
   #retry: NodeJS.Timeout | undefined;
-  /** Of the present attempt to load the kind. */
-  #loaded = attempt();
+  /** Settles with the current attempt to load the kind. */
+  #loaded = newAttempt();
+  readonly #store: StoreBackend | undefined;
   readonly #kind: CachedKind;
+  readonly #bootstrap: ReadonlyMap<string, CachedObject>;
   readonly #hasPositions: boolean;
 
-  /** @param store Undefined for one that does not hold the kind. */
+  /** @param store Undefined if the store does not support the kind. */
   constructor(store: StoreBackend | undefined, kind: CachedKind) {
+    this.#store = store;
     this.#kind = kind;
-    this.#hasPositions = store?.capabilities.position === true;
-    if (store === undefined) this.#replaceAll(this.#given());
+    this.#bootstrap = bootstrapOf(kind);
+    // The live view of a managed object changes without a new position in the store.
+    this.#hasPositions =
+      store?.capabilities.position === true && kind.managementIn(undefined) === undefined;
+    if (store === undefined) this.#replaceAll(this.#bootstrap);
     else void this.#follow(store);
   }
 
-  /** Resolves when the cache has the kind's state. @throws BackendError While the store cannot be followed. */
+  /** Resolves when the kind is loaded. @throws BackendError While the store cannot be watched. */
   async ready(): Promise<void> {
     await this.#loaded.promise;
     if (this.#failure !== undefined) throw this.#failure;
   }
 
-  /** The resourceVersion of a list. */
+  /** The resourceVersion of the current state. */
   get latest(): bigint {
     return this.#latest;
   }
 
-  get(namespace: string | undefined, name: string): CachedObject | undefined {
-    return this.#objects.get(cacheKey(namespace, name));
+  get(key: ObjectKey): CachedObject | undefined {
+    return this.#objects.get(cacheKey(key));
   }
 
-  /** In no order. */
+  /** In no particular order. */
   values(): IterableIterator<CachedObject> {
     return this.#objects.values();
   }
 
-  /** The changes after this resourceVersion; undefined if some of them are forgotten, or if it lies ahead. */
+  /** Returns the changes after a resourceVersion, or undefined if it is too old or in the future. */
   changesSince(resourceVersion: bigint): readonly Change[] | undefined {
     return resourceVersion > this.#latest ? undefined : this.#log?.since(resourceVersion);
   }
 
-  /** Calls the listener with every change from now on, until the function that it returns is called. */
+  /** Returns the objects as they were at a resourceVersion, in list order, or undefined if it is too old or in the future. */
+  stateAt(resourceVersion: bigint): readonly CachedObject[] | undefined {
+    if (this.#sorted?.resourceVersion === resourceVersion) return this.#sorted.objects;
+    const changes = resourceVersion === this.#latest ? [] : this.changesSince(resourceVersion);
+    if (changes === undefined) return undefined;
+    const state = new Map(this.#objects);
+    for (const { position, object, before } of changes.toReversed()) {
+      if (position === resourceVersion) break;
+      if (before === undefined) state.delete(cacheKey(object));
+      else state.set(cacheKey(object), before);
+    }
+    const objects = [...state].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, object]) => object);
+    this.#sorted = { resourceVersion, objects };
+    return objects;
+  }
+
+  /** Calls the listener for every later change. Returns a function that unsubscribes. */
   listen(listener: (change: Change) => void): () => void {
     this.#listeners.add(listener);
     return () => void this.#listeners.delete(listener);
   }
 
-  /** Waits until the cache has a write that the store acknowledged; the resourceVersion that it has here. */
-  async resourceVersionOf(
+  /**
+   * Reads the system's current view of the managed objects among these. A view that differs from the cached one becomes a
+   * change, which watches receive.
+   *
+   * @throws BackendError
+   */
+  async refresh(objects: readonly CachedObject[]): Promise<void> {
+    const managed = objects.filter(({ management }) => management !== undefined);
+    const queue = managed.values();
+    const work = async (): Promise<void> => {
+      for (const object of queue) {
+        const live = await this.#readLive(object);
+        const current = this.get(object);
+        if (live === undefined || current?.revision !== object.revision) continue;
+        const isOutdated = this.#callOf(live) < this.#callOf(current.live);
+        if (!isOutdated && !isSame(live, current.live)) this.#put({ ...current, live });
+      }
+    };
+    await Promise.all(managed.slice(0, liveConcurrency).map(work));
+  }
+
+  /** Waits until the cache has seen a write that the store acknowledged. Returns undefined if the event is overdue. */
+  async waitFor(
     type: "applied" | "deleted",
+    key: ObjectKey,
     revision: Revision,
-  ): Promise<bigint | undefined> {
-    const isIt = (change: Change): boolean =>
-      type === "deleted"
-        ? change.type === "DELETED" && change.before?.revision === revision
-        : change.type !== "DELETED" && change.object.revision === revision;
-    const known = this.#log?.findLast(isIt);
-    if (known !== undefined) return known.object.resourceVersion;
-    const { promise, resolve } = Promise.withResolvers<bigint | undefined>();
-    const stop = this.listen((change) => {
-      if (isIt(change)) resolve(change.object.resourceVersion);
+  ): Promise<CachedObject | undefined> {
+    const current = this.get(key);
+    if (type === "applied" && current?.revision === revision) return current;
+    const matches = ({ type: changeType, object, before }: Change): boolean =>
+      object.name === key.name &&
+      (type === "deleted"
+        ? changeType === "DELETED" && before?.revision === revision
+        : changeType !== "DELETED" && object.revision === revision);
+    const { promise, resolve } = Promise.withResolvers<CachedObject | undefined>();
+    // The event normally comes right after the acknowledgement. Searching the log first would scan all of it each time.
+    const unsubscribe = this.listen((change) => {
+      if (matches(change)) resolve(change.object);
     });
-    const timer = setTimeout(() => resolve(this.#latest), eventMs);
+    const search = setImmediate(() => {
+      const logged = this.#log?.findLast(matches);
+      if (logged !== undefined) resolve(logged.object);
+    });
+    const timer = setTimeout(() => resolve(undefined), eventMs);
     try {
       return await promise;
     } finally {
+      clearImmediate(search);
       clearTimeout(timer);
-      stop();
+      unsubscribe();
     }
   }
 
@@ -123,34 +193,46 @@ export class KindCache {
     try {
       this.#watch = await store.watch(this.#kind.kind, undefined, "json", { bufferLimit: 65_536 });
       if (this.#isClosed) await this.#watch.close();
-      let replay: Map<string, CachedObject> | undefined = this.#given();
-      for await (const event of this.#watch) {
-        if (event.type === "reset") {
-          replay = this.#given();
-          continue;
-        }
-        // Until a replay is complete, clients see the state before it.
-        if (replay === undefined || event.type === "bookmark")
-          this.#latest = this.#positionOf(event) ?? this.#latest;
-        if (event.type === "bookmark") {
-          if (replay !== undefined) this.#replaceAll(replay);
-          replay = undefined;
-          continue;
-        }
-        const object = this.#read(event.resource);
-        if (object === undefined) continue;
-        if (replay === undefined) this.#take(event.type === "deleted", object);
-        else replay.set(cacheKey(object.namespace, object.name), object);
-      }
+      await this.#consume(this.#watch);
       if (!this.#isClosed) throw new BackendError("closed", "the store is closed");
     } catch (error) {
       if (this.#isClosed) return;
       this.#failure = error;
       this.#loaded.reject(error);
-      // No other attempt follows, so there is none to wait for.
+      // A closed store stays closed, so requests should fail at once.
       if (BackendError.is(error, "closed")) return;
-      if (this.#log === undefined) this.#loaded = attempt();
+      if (this.#log === undefined) this.#loaded = newAttempt();
       this.#retry = setTimeout(() => void this.#follow(store), retryMs).unref();
+    }
+  }
+
+  async #consume(watch: Watch): Promise<void> {
+    // Clients keep seeing the previous state until a replay is complete.
+    let replay: Map<string, CachedObject> | undefined = new Map(this.#bootstrap);
+    for await (const event of watch) {
+      if (event.type === "reset") {
+        replay = new Map(this.#bootstrap);
+        continue;
+      }
+      if (event.type === "bookmark") {
+        this.#latest = this.#positionOf(event) ?? this.#latest;
+        if (replay !== undefined) this.#replaceAll(replay);
+        replay = undefined;
+        continue;
+      }
+      let object = this.#parse(event.resource);
+      // The first load skips live views: requests read only those that they need.
+      if (object?.management !== undefined && this.#log !== undefined) {
+        object = await this.#withLive(object, event.type === "deleted");
+      }
+      if (replay !== undefined) {
+        if (object !== undefined) replay.set(cacheKey(object), object);
+        continue;
+      }
+      this.#latest = this.#positionOf(event) ?? this.#latest;
+      if (object === undefined) continue;
+      if (event.type === "deleted") this.#removeStored(object);
+      else this.#put(object);
     }
   }
 
@@ -158,38 +240,11 @@ export class KindCache {
     return this.#hasPositions && position !== undefined ? BigInt(position) : undefined;
   }
 
-  #given(): Map<string, CachedObject> {
-    const { kind, given } = this.#kind;
-    const objects = given.map((stored): [string, CachedObject] => {
-      const name = textAt(stored, "metadata", "name") ?? "";
-      const namespace = textAt(stored, "metadata", "namespace");
-      const ref = namespace === undefined ? { kind, name } : { kind, name, namespace };
-      const object = {
-        ref,
-        revision: notStored,
-        stored,
-        namespace,
-        name,
-        resourceVersion: undefined,
-      };
-      return [cacheKey(namespace, name), object];
-    });
-    return new Map(objects);
-  }
-
-  /** What is given takes the place of what is deleted. */
-  #take(isDeleted: boolean, object: CachedObject): void {
-    const given = this.#kind.given.length === 0 ? undefined : this.#given();
-    const instead = isDeleted ? given?.get(cacheKey(object.namespace, object.name)) : undefined;
-    this.#change(isDeleted, object);
-    if (instead !== undefined) this.#change(false, instead);
-  }
-
-  /** Undefined for what is no object in JSON, as a Nomad job. */
-  #read(resource: Resource): CachedObject | undefined {
+  /** Returns undefined for a resource that is not a JSON object, such as a Nomad job in HCL. */
+  #parse(resource: Resource): CachedObject | undefined {
     const { ref, revision, body, format } = resource;
     if (format !== "json") return undefined;
-    const stored = parseJson(new TextDecoder().decode(body));
+    const stored = parseJson(decoder.decode(body));
     if (!isObject(stored)) return undefined;
     this.#sizes.set(stored, body.length);
     const namespace = this.#kind.isNamespaced ? (ref.namespace ?? "default") : undefined;
@@ -200,45 +255,100 @@ export class KindCache {
       namespace,
       name: ref.name,
       resourceVersion: this.#positionOf(resource),
+      management: this.#kind.managementIn(namespace),
     };
   }
 
-  /** Takes a state as the changes that lead to it. */
-  #replaceAll(replay: ReadonlyMap<string, CachedObject>): void {
-    for (const [key, object] of this.#objects) if (!replay.has(key)) this.#change(true, object);
-    for (const [key, object] of replay) {
+  /** Falls back to the last known view if the system does not answer. The next refresh corrects it. */
+  async #withLive(object: CachedObject, isDeleted: boolean): Promise<CachedObject> {
+    const isKnown = isDeleted || this.get(object)?.revision === object.revision;
+    const live = isKnown ? undefined : await this.#readLive(object).catch(() => undefined);
+    return { ...object, live: live ?? this.get(object)?.live };
+  }
+
+  /** Returns undefined if the object is gone, or if the backend has no `live()`. */
+  async #readLive({ ref }: CachedObject): Promise<JsonObject | undefined> {
+    const call = ++this.#liveCalls;
+    try {
+      const live = (await this.#store?.live?.(ref))?.object as JsonObject | undefined;
+      if (live !== undefined) this.#liveCallOf.set(live, call);
+      return live;
+    } catch (error) {
+      if (BackendError.is(error, "not_found")) return undefined;
+      throw error;
+    }
+  }
+
+  #callOf(live: JsonObject | undefined): number {
+    return live === undefined ? 0 : (this.#liveCallOf.get(live) ?? 0);
+  }
+
+  /** Records the differences from the cached state as changes. */
+  #replaceAll(state: ReadonlyMap<string, CachedObject>): void {
+    for (const [key, object] of this.#objects) if (!state.has(key)) this.#remove(object);
+    for (const [key, object] of state) {
       const known = this.#objects.get(key);
-      const hasMoved =
+      const hasNewPosition =
         object.resourceVersion !== undefined && object.resourceVersion !== known?.resourceVersion;
-      if (known?.revision !== object.revision || hasMoved) this.#change(false, object);
+      if (known?.revision !== object.revision || hasNewPosition) this.#put(object);
     }
     this.#failure = undefined;
     this.#log ??= new ChangeLog(this.#latest);
     this.#loaded.resolve();
   }
 
-  #change(isDeleted: boolean, changed: CachedObject): void {
-    const key = cacheKey(changed.namespace, changed.name);
-    const before = this.#objects.get(key);
-    // Of two with one name, one has no namespace in the store: the other one stays.
-    if (isDeleted && before?.ref.namespace !== changed.ref.namespace) return;
-    if (isDeleted && before === undefined) return;
-    const position = this.#hasPositions ? this.#latest : ++this.#latest;
-    const resourceVersion = isDeleted ? position : (changed.resourceVersion ?? position);
+  #removeStored(object: CachedObject): void {
+    // Two resources share a key if one is stored in `default` and the other without a namespace. Keep the other one.
+    const cached = this.get(object);
+    if (cached === undefined || cached.ref.namespace !== object.ref.namespace) return;
+    this.#remove(object);
+    const replacement = this.#bootstrap.get(cacheKey(object));
+    if (replacement !== undefined) this.#put(replacement);
+  }
+
+  #nextPosition(): bigint {
+    return this.#hasPositions ? this.#latest : ++this.#latest;
+  }
+
+  #put(changed: CachedObject): void {
+    const before = this.get(changed);
+    const position = this.#nextPosition();
+    const resourceVersion = this.#hasPositions ? (changed.resourceVersion ?? position) : position;
     const object = { ...changed, resourceVersion };
-    if (isDeleted) this.#objects.delete(key);
-    else this.#objects.set(key, object);
-    const type = isDeleted ? "DELETED" : before === undefined ? "ADDED" : "MODIFIED";
-    const bytes = this.#sizes.get(object.stored) ?? 0;
-    const change: Change = { type, object, before, position, bytes };
+    this.#objects.set(cacheKey(object), object);
+    this.#publish({ type: before === undefined ? "ADDED" : "MODIFIED", object, before, position });
+  }
+
+  #remove(removed: CachedObject): void {
+    const before = this.get(removed);
+    const position = this.#nextPosition();
+    this.#objects.delete(cacheKey(removed));
+    const object = { ...removed, resourceVersion: position };
+    this.#publish({ type: "DELETED", object, before, position });
+  }
+
+  #publish(fields: Omit<Change, "bytes">): void {
+    const change = { ...fields, bytes: this.#sizes.get(fields.object.stored) ?? 0 };
+    // Several changes can share one position, as those of a restore do.
+    if (this.#sorted?.resourceVersion === change.position) this.#sorted = undefined;
     this.#log?.add(change);
     for (const listener of this.#listeners) listener(change);
   }
 }
 
-/** Where no caller waits for it, its failure is no error of the process. */
-function attempt(): PromiseWithResolvers<void> {
-  const made = Promise.withResolvers<void>();
-  made.promise.catch(() => {});
-  return made;
+function bootstrapOf({ kind, bootstrap }: CachedKind): ReadonlyMap<string, CachedObject> {
+  const objects = bootstrap.map((stored): CachedObject => {
+    const name = textAt(stored, "metadata", "name") ?? "";
+    const namespace = textAt(stored, "metadata", "namespace");
+    const ref = namespace === undefined ? { kind, name } : { kind, name, namespace };
+    return { ref, revision: notStored, stored, namespace, name, resourceVersion: undefined };
+  });
+  return new Map(objects.map((object) => [cacheKey(object), object]));
+}
+
+/** The rejection is marked as handled, because no request may be waiting when a load fails. */
+function newAttempt(): PromiseWithResolvers<void> {
+  const attempt = Promise.withResolvers<void>();
+  attempt.promise.catch(() => {});
+  return attempt;
 }

@@ -1,4 +1,4 @@
-/** What a server adds to objects of some kinds as a whole, beside the defaults of their types. */
+/** What kube-apiserver adds to whole objects of some kinds, in addition to the defaults of their types. */
 
 import { defaultNames } from "../kinds/established.ts";
 import type { Kind } from "../kinds/kind.ts";
@@ -8,17 +8,34 @@ import { allocate } from "./allocate.ts";
 import { jobSpec, withTypeDefaults } from "./type-defaults.ts";
 
 const pending = { status: { phase: "Pending" } };
-const balanced = { status: { loadBalancer: {} } };
+const withLoadBalancer = { status: { loadBalancer: {} } };
 const empty = { status: {} };
 
+const emptyNodeStatus = {
+  daemonEndpoints: { kubeletEndpoint: { Port: 0 } },
+  nodeInfo: {
+    architecture: "",
+    bootID: "",
+    containerRuntimeVersion: "",
+    kernelVersion: "",
+    kubeProxyVersion: "",
+    kubeletVersion: "",
+    machineID: "",
+    operatingSystem: "",
+    osImage: "",
+    systemUUID: "",
+  },
+};
+
 const parts: Readonly<Record<string, JsonObject>> = {
+  Node: { spec: {} },
   Namespace: { spec: {} },
   NetworkPolicy: { spec: {} },
   Pod: pending,
   PersistentVolumeClaim: pending,
   PersistentVolume: pending,
-  Service: balanced,
-  Ingress: balanced,
+  Service: withLoadBalancer,
+  Ingress: withLoadBalancer,
   StatefulSet: { status: { availableReplicas: 0, replicas: 0 } },
   "HorizontalPodAutoscaler/v1": { status: { currentReplicas: 0, desiredReplicas: 0 } },
   "HorizontalPodAutoscaler/v2": { status: { currentMetrics: null, desiredReplicas: 0 } },
@@ -41,13 +58,14 @@ const parts: Readonly<Record<string, JsonObject>> = {
   ResourceQuota: empty,
 };
 
-/** Objects that are there where a manifest has none. */
+/** The `spec` and `status` to show if the manifest has none. */
 export function emptyParts({ kind, version }: Kind): JsonObject {
   return parts[kind] ?? parts[`${kind}/${version}`] ?? {};
 }
 
 export const kindDefaults: Readonly<Record<string, (object: JsonObject) => JsonObject>> = {
   Namespace: namespaceDefaults,
+  Node: nodeDefaults,
   Pod: podDefaults,
   StatefulSet: claimDefaults,
   DaemonSet: daemonSetDefaults,
@@ -58,7 +76,7 @@ export const kindDefaults: Readonly<Record<string, (object: JsonObject) => JsonO
   CustomResourceDefinition: definitionDefaults,
 };
 
-/** What a Pod gets, and no template of one. */
+/** Defaults that apply to a Pod, but not to a Pod template. */
 function podDefaults(pod: JsonObject): JsonObject {
   const spec = objectAt(pod, "spec");
   const priority =
@@ -67,7 +85,7 @@ function podDefaults(pod: JsonObject): JsonObject {
       : {};
   const containers = listAt(spec, "containers").map(withRequests);
   const tolerations = listAt(spec, "tolerations");
-  const missing = lostNodes.filter(
+  const missing = nodeFailureTolerations.filter(
     ({ key }) => !tolerations.some((one) => (textAt(one, "key") ?? key) === key),
   );
   return {
@@ -89,7 +107,7 @@ function podDefaults(pod: JsonObject): JsonObject {
   };
 }
 
-/** A container asks for what it may have at most, unless it says otherwise. */
+/** A container's requests default to its limits. */
 function withRequests(container: Json): Json {
   const resources = objectAt(container, "resources");
   const limits = objectAt(resources, "limits");
@@ -98,15 +116,15 @@ function withRequests(container: Json): Json {
   return { ...container, resources: { ...resources, requests } };
 }
 
-/** How long a Pod stays where its node is lost. */
-const lostNodes = ["not-ready", "unreachable"].map((state) => ({
+/** The default tolerations, which keep a Pod for five minutes on a node that has failed. */
+const nodeFailureTolerations = ["not-ready", "unreachable"].map((state) => ({
   effect: "NoExecute",
   key: `node.kubernetes.io/${state}`,
   operator: "Exists",
   tolerationSeconds: 300,
 }));
 
-/** Templates of claims are shown as claims. */
+/** Claim templates are shown as complete claims. */
 function claimDefaults(set: JsonObject): JsonObject {
   const spec = objectAt(set, "spec");
   const templates = listAt(spec, "volumeClaimTemplates");
@@ -116,19 +134,27 @@ function claimDefaults(set: JsonObject): JsonObject {
   return { ...set, spec: { ...spec, volumeClaimTemplates } };
 }
 
+/** A Node's allocatable resources default to its capacity. */
+function nodeDefaults(node: JsonObject): JsonObject {
+  const status = objectAt(node, "status");
+  const { capacity } = status;
+  const allocatable = capacity === undefined ? {} : { allocatable: capacity };
+  return { ...node, status: { ...emptyNodeStatus, ...allocatable, ...status } };
+}
+
 function namespaceDefaults(namespace: JsonObject): JsonObject {
   const metadata = objectAt(namespace, "metadata");
   const name = textAt(metadata, "name") ?? "";
   const labels = { "kubernetes.io/metadata.name": name, ...objectAt(metadata, "labels") };
-  const isLeaving = at(metadata, "deletionTimestamp") !== undefined;
+  const isTerminating = at(metadata, "deletionTimestamp") !== undefined;
   return {
     ...namespace,
     metadata: { ...metadata, labels },
-    status: { ...objectAt(namespace, "status"), phase: isLeaving ? "Terminating" : "Active" },
+    status: { ...objectAt(namespace, "status"), phase: isTerminating ? "Terminating" : "Active" },
   };
 }
 
-/** Controllers of DaemonSets compare it still. */
+/** The DaemonSet controller still reads this deprecated annotation. */
 function daemonSetDefaults(set: JsonObject): JsonObject {
   const metadata = objectAt(set, "metadata");
   const generation = plainText(metadata["generation"] ?? 1);
@@ -139,7 +165,7 @@ function daemonSetDefaults(set: JsonObject): JsonObject {
   return { ...set, metadata: { ...metadata, annotations } };
 }
 
-/** A Job finds its Pods by a label with its uid, which stands in no manifest. */
+/** Adds the generated selector and labels, which contain the Job's uid. */
 function jobDefaults(job: JsonObject): JsonObject {
   const spec = withTypeDefaults(objectAt(job, "spec"), jobSpec);
   const uid = at(job, "metadata", "uid") ?? "";
@@ -167,7 +193,7 @@ function jobDefaults(job: JsonObject): JsonObject {
   return { ...job, metadata, spec: { selector, ...spec, template } };
 }
 
-/** Finalizers of a cluster's volumes, which keep nothing here. */
+/** Finalizers that a cluster adds to volumes and claims. They are shown, but do not delay a deletion here. */
 export const volumeFinalizers: ReadonlySet<Json> = new Set([
   "kubernetes.io/pvc-protection",
   "kubernetes.io/pv-protection",
@@ -190,7 +216,7 @@ function definitionDefaults(definition: JsonObject): JsonObject {
   };
 }
 
-/** The quality of service that a Pod's resources give it. */
+/** A Pod's QoS class. */
 function qualityOfService(containers: readonly Json[]): string {
   const names = ["cpu", "memory"];
   const isSet = (part: string): boolean =>

@@ -1,9 +1,9 @@
-/** What a server fills in where a manifest says nothing, for each type: fixed values, and those that follow from others. */
+/** The defaults of Kubernetes' built-in types: constants, and values that are derived from other fields. */
 
 import { type JsonObject, omit } from "../values/json.ts";
 import { listAt, objectAt, textAt } from "../values/read.ts";
 
-/** Of an object, with the fixed values of its type already in it. */
+/** Derives defaults from an object that already has its constant defaults. */
 type Computed = (object: JsonObject) => JsonObject;
 
 export const jobSpec = "specification of a Job";
@@ -78,7 +78,7 @@ const fixed: Readonly<Record<string, JsonObject>> = {
   "apps.v1.ReplicaSetSpec": { replicas: 1 },
   "core.v1.PodTemplateSpec": { metadata: {} },
   "batch.v1.JobTemplateSpec": { metadata: {} },
-  // Of a Job itself, not of a template of one.
+  // These apply to a Job, but not to a CronJob's template.
   [jobSpec]: {
     backoffLimit: 6,
     completionMode: "NonIndexed",
@@ -125,13 +125,13 @@ const computed: Readonly<Record<string, Computed>> = {
     return account === undefined ? {} : { serviceAccountName: account, serviceAccount: account };
   },
   "core.v1.Container": ({ image }) => ({
-    imagePullPolicy: typeof image === "string" && isMoving(image) ? "Always" : "IfNotPresent",
+    imagePullPolicy: typeof image === "string" && isLatest(image) ? "Always" : "IfNotPresent",
   }),
   "core.v1.Volume": (volume) => (Object.keys(volume).length === 1 ? { emptyDir: {} } : {}),
   "core.v1.ServicePort": ({ port }) => ({ targetPort: port }),
   "core.v1.ServiceSpec": (spec) => {
     if (spec["type"] === "ExternalName") return {};
-    const isOutside =
+    const isExternal =
       spec["type"] === "NodePort" ||
       spec["type"] === "LoadBalancer" ||
       listAt(spec, "externalIPs").length > 0;
@@ -142,7 +142,7 @@ const computed: Readonly<Record<string, Computed>> = {
       ...(spec["sessionAffinity"] === "ClientIP"
         ? { sessionAffinityConfig: { clientIP: { timeoutSeconds: 10_800 } } }
         : {}),
-      ...(isOutside ? { externalTrafficPolicy: "Cluster" } : {}),
+      ...(isExternal ? { externalTrafficPolicy: "Cluster" } : {}),
       ...(spec["type"] === "LoadBalancer" ? { allocateLoadBalancerNodePorts: true } : {}),
     };
   },
@@ -183,14 +183,14 @@ function withLimits(item: JsonObject): JsonObject {
   return { ...item, default: limits, defaultRequest };
 }
 
-/** An image whose tag can mean another one tomorrow. */
-function isMoving(image: string): boolean {
+/** Whether the image has the tag `latest`, explicitly or by default. */
+function isLatest(image: string): boolean {
   if (image.includes("@")) return false;
   const tag = image.slice(image.lastIndexOf("/") + 1).split(":")[1];
   return tag === undefined || tag === "latest";
 }
 
-/** The object with the defaults of its type; the same object if there are none to add. */
+/** Adds the defaults of a type. Returns the same object if the type has none. */
 export function withTypeDefaults(object: JsonObject, type: string): JsonObject {
   if (type === "core.v1.LimitRangeItem") return withLimits(object);
   if (type === "core.v1.EphemeralContainer") return withTypeDefaults(object, "core.v1.Container");

@@ -1,4 +1,4 @@
-/** Shows an object with the defaults that a server gives it, so that controllers and `kubectl describe` find them. */
+/** Adds kube-apiserver's defaults to an object. Controllers and `kubectl describe` rely on them. */
 
 import type { Kind } from "../kinds/kind.ts";
 import { schemaOf, withCustomDefaults } from "../schema/custom-schema.ts";
@@ -8,13 +8,18 @@ import { canonicalQuantity } from "../values/quantity.ts";
 import { emptyParts, kindDefaults } from "./kind-defaults.ts";
 import { withTypeDefaults } from "./type-defaults.ts";
 
+/** Leaves out what the server allocates or adds in admission, such as a Service's address. */
+export function withTypeDefaultsOnly(kind: Kind, object: JsonObject): JsonObject {
+  return fill(object, typeName(kind));
+}
+
 export function withDefaults(kind: Kind, object: JsonObject): JsonObject {
-  if (kind.custom !== undefined) return withCustomDefaults(object, schemaOf(kind)) as JsonObject;
+  if (kind.custom !== undefined) return withCustomDefaults(object, schemaOf(kind));
   const filled = fill({ ...emptyParts(kind), ...object }, typeName(kind));
   return kindDefaults[kind.kind]?.(filled) ?? filled;
 }
 
-/** Fills in an object and everything below it that has a type; shares what stays the same. */
+/** Adds defaults recursively. Parts that need none are shared, not copied. */
 function fill(object: JsonObject, type: string): JsonObject {
   const fields = jsonFieldsOf(type);
   if (fields === undefined) return object;
@@ -29,18 +34,17 @@ function fill(object: JsonObject, type: string): JsonObject {
       continue;
     }
     const next = fillField(value, field);
-    if (next !== value) (changed ??= { ...filled })[name] = next;
+    if (next === value) continue;
+    changed ??= { ...filled };
+    changed[name] = next;
   }
   return changed ?? filled;
 }
 
 function fillField(value: Json, { type, holds }: Field): Json {
   if (type === "quantity" && value !== null) {
-    return isObject(value)
-      ? mapValues(value, canonicalQuantity)
-      : isList(value)
-        ? value.map(canonicalQuantity)
-        : canonicalQuantity(value);
+    if (isObject(value)) return mapValues(value, canonicalQuantity);
+    return isList(value) ? value.map(canonicalQuantity) : canonicalQuantity(value);
   }
   if (jsonFieldsOf(type) === undefined) return value;
   if (holds === "one") return isObject(value) ? fill(value, type) : value;
@@ -51,7 +55,7 @@ function fillField(value: Json, { type, holds }: Field): Json {
   return value;
 }
 
-/** An object with fields of its own is never empty, whatever they say. */
+/** Go's `omitempty`: a struct never counts as empty. */
 function isEmpty(value: Json, { holds }: Field): boolean {
   if (holds === "map" && isObject(value)) return Object.keys(value).length === 0;
   return value === "" || value === 0 || value === false || (isList(value) && value.length === 0);

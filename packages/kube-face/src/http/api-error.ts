@@ -1,8 +1,9 @@
-/** What the API answers when it refuses: a Status with a code, a reason and a message. */
+/** API errors, which clients receive as a Kubernetes `Status`. */
 
 import { BackendError, type ErrorCode } from "@engenho/sdk";
 import { type Kind, qualifiedName } from "../kinds/kind.ts";
 import type { JsonObject } from "../values/json.ts";
+import { UnsafeValueError } from "../values/limits.ts";
 
 export class ApiError extends Error {
   readonly code: number;
@@ -16,7 +17,7 @@ export class ApiError extends Error {
     this.details = details;
   }
 
-  /** The Status that clients read. */
+  /** The response body. */
   get status(): JsonObject {
     return {
       kind: "Status",
@@ -31,7 +32,7 @@ export class ApiError extends Error {
   }
 }
 
-/** How a Status says which object it is about. */
+/** The `details` of a Status about one object. */
 export function detailsOf(kind: Kind, name: string): JsonObject {
   return { name, ...(kind.group === "" ? {} : { group: kind.group }), kind: kind.plural };
 }
@@ -49,7 +50,7 @@ export function alreadyExists(kind: Kind, name: string): ApiError {
 const modified =
   "the object has been modified; please apply your changes to the latest version and try again";
 
-export function outdated(kind: Kind, name: string, why: string = modified): ApiError {
+export function conflict(kind: Kind, name: string, why: string = modified): ApiError {
   const message = `Operation cannot be fulfilled on ${qualifiedName(kind)} "${name}": ${why}`;
   return new ApiError(409, "Conflict", message, detailsOf(kind, name));
 }
@@ -63,19 +64,24 @@ export function badRequest(message: string): ApiError {
   return new ApiError(400, "BadRequest", message);
 }
 
-/** The reason of an error about a path that leads nowhere. */
+export function tooLarge(detail: string): ApiError {
+  return new ApiError(413, "RequestEntityTooLarge", `Request entity too large: ${detail}`);
+}
+
+/** The `reason` of the error for an unknown URL path, which is sent as plain text. */
 export const noPath = "NoPath";
 
 export function unknownPath(): ApiError {
   return new ApiError(404, noPath, "404 page not found");
 }
 
-export function notAllowed(): ApiError {
-  const message = "the server does not allow this method on the requested resource";
+export function notAllowed(
+  message = "the server does not allow this method on the requested resource",
+): ApiError {
   return new ApiError(405, "MethodNotAllowed", message);
 }
 
-/** A value that a field cannot have. */
+/** One cause of a 422 response. */
 export interface InvalidField {
   readonly field: string;
   readonly reason:
@@ -85,11 +91,17 @@ export interface InvalidField {
     | "FieldValueForbidden"
     | "FieldValueDuplicate"
     | "FieldValueTooLong"
+    | "FieldValueTooMany"
+    | "FieldValueTypeInvalid"
     | "FieldValueNotFound";
   readonly message: string;
 }
 
-export function invalid(kind: Kind, name: string, fields: readonly InvalidField[]): ApiError {
+/** An error lists at most this many problems. */
+export const maxProblems = 100;
+
+export function invalid(kind: Kind, name: string, all: readonly InvalidField[]): ApiError {
+  const fields = all.slice(0, maxProblems);
   const problems = fields.map(({ field, message }) => `${field}: ${message}`);
   const [first = "", ...others] = problems;
   const text = others.length === 0 ? first : `[${problems.join(", ")}]`;
@@ -101,7 +113,9 @@ export function invalid(kind: Kind, name: string, fields: readonly InvalidField[
   });
 }
 
-const ofCodes: Readonly<Partial<Record<ErrorCode, readonly [code: number, reason: string]>>> = {
+const statusByStoreCode: Readonly<
+  Partial<Record<ErrorCode, readonly [code: number, reason: string]>>
+> = {
   invalid_manifest: [422, "Invalid"],
   invalid_reference: [422, "Invalid"],
   not_found: [404, "NotFound"],
@@ -116,10 +130,11 @@ const ofCodes: Readonly<Partial<Record<ErrorCode, readonly [code: number, reason
   timeout: [504, "Timeout"],
 };
 
-/** Whatever was thrown, as the API says it. */
+/** Converts anything that was thrown into an API error. */
 export function toApiError(error: unknown): ApiError {
   if (error instanceof ApiError) return error;
+  if (error instanceof UnsafeValueError) return badRequest(error.message);
   const known = BackendError.from(error);
-  const [code, reason] = ofCodes[known.code] ?? [500, "InternalError"];
-  return new ApiError(code, reason, `the store says: ${known.reason}`);
+  const [code, reason] = statusByStoreCode[known.code] ?? [500, "InternalError"];
+  return new ApiError(code, reason, known.reason, { storeCode: known.code });
 }

@@ -1,60 +1,105 @@
-/** Checks the fields of an object that a client sends, and takes out what only stands there for lack of a value. */
+/** Checks the field names and types of an object that a client sends, and normalizes it. */
 
-import type { Kind } from "../kinds/kind.ts";
-import { checkFields, knownFields, unknownField } from "../schema/check-fields.ts";
+import { apiVersionOf, isBuiltIn, type Kind } from "../kinds/kind.ts";
+import {
+  checkFields,
+  type FieldProblem,
+  knownFields,
+  unknownField,
+} from "../schema/check-fields.ts";
 import { pruneCustom } from "../schema/custom-schema.ts";
-import { typeName } from "../schema/schema.ts";
-import { isList, isObject, type Json, type JsonObject, plainText } from "../values/json.ts";
-import { objectAt } from "../values/read.ts";
-import { badRequest } from "./api-error.ts";
+import { jsonFieldsOf, typeName } from "../schema/schema.ts";
+import {
+  isList,
+  isObject,
+  type Json,
+  type JsonObject,
+  mapValues,
+  plainText,
+} from "../values/json.ts";
+import { objectAt, textAt } from "../values/read.ts";
+import { ApiError, badRequest, maxProblems } from "./api-error.ts";
+
+export interface PreparedBody {
+  readonly object: JsonObject;
+  readonly warnings: readonly string[];
+}
 
 /**
- * The warnings that the client gets, unless it wants unknown fields to be errors.
+ * Drops unknown fields and nulls, and moves a Secret's `stringData` into `data`.
  *
+ * @param validation The `fieldValidation` parameter: whether an unknown field is an error, a warning or ignored.
+ * @param isApplied An applied configuration may never have unknown fields.
  * @throws ApiError
  */
-export function checkBody(
+export function prepareBody(
   kind: Kind,
   body: JsonObject,
   validation: string | null,
-): readonly string[] {
-  const problems =
-    kind.custom === undefined
-      ? [...checkFields(body, typeName(kind))]
-      : [
-          ...checkFields(body["metadata"] ?? null, "meta.ObjectMeta", "metadata"),
-          ...pruneCustom(kind, body).unknown.map(unknownField),
-        ];
-  const isStrict = validation === "Strict";
-  const fatal = problems.find(({ isUnknown }) => !isUnknown);
-  const unknown = problems.filter(({ isUnknown }) => isUnknown).map(({ message }) => message);
-  const where = `${kind.kind} in version "${kind.version}" cannot be handled as a ${kind.kind}`;
-  if (fatal !== undefined) throw badRequest(`${where}: ${fatal.message}`);
-  if (isStrict && unknown.length > 0) {
-    throw badRequest(`${where}: strict decoding error: ${unknown.join(", ")}`);
+  isApplied = false,
+): PreparedBody {
+  const { known, problems } = kind.custom === undefined ? builtIn(kind, body) : custom(kind, body);
+  const subject = `${kind.kind} in version "${kind.version}" cannot be handled as a ${kind.kind}`;
+  const fatal = problems.find(({ unknownPath }) => unknownPath === undefined);
+  if (fatal !== undefined) throw badRequest(`${subject}: ${fatal.message}`);
+  const unknown = problems.slice(0, maxProblems).map(({ message }) => message);
+  if (validation === "Strict" && unknown.length > 0) {
+    throw badRequest(`${subject}: strict decoding error: ${unknown.join(", ")}`);
   }
-  return validation === "Ignore" ? [] : unknown;
+  const undeclared = problems[0]?.unknownPath;
+  if (isApplied && undeclared !== undefined) throw undeclaredField(kind, body, undeclared);
+  return {
+    object: isBuiltIn(kind, "Secret") ? withEncodedStrings(known) : known,
+    warnings: validation === "Ignore" ? [] : unknown,
+  };
 }
 
-/** Without unknown fields and those that are null, and with a Secret's texts as data. */
-export function normalized(kind: Kind, body: JsonObject): JsonObject {
-  const known =
-    kind.custom === undefined ? knownFields(body, typeName(kind)) : pruneCustom(kind, body).known;
-  const object = withoutNulls(known) as JsonObject;
-  const { stringData, ...rest } = object;
-  if (kind.kind !== "Secret" || !isObject(stringData)) return object;
-  const encoded = Object.entries(stringData).map(([key, value]) => [
-    key,
+interface Pruned {
+  readonly known: JsonObject;
+  readonly problems: readonly FieldProblem[];
+}
+
+function builtIn(kind: Kind, body: JsonObject): Pruned {
+  const type = typeName(kind);
+  const problems = [...checkFields(body, type)];
+  const known = withoutNulls(knownFields(body, type)) as JsonObject;
+  // The types of CustomResourceDefinition and APIService are not in the generated data, but their metadata is.
+  if (jsonFieldsOf(type) === undefined) return withCheckedMetadata({ known, problems });
+  return { known, problems };
+}
+
+function custom(kind: Kind, body: JsonObject): Pruned {
+  const { known, unknown } = pruneCustom(kind, body);
+  return withCheckedMetadata({ known, problems: unknown.map(unknownField) });
+}
+
+function withCheckedMetadata({ known, problems }: Pruned): Pruned {
+  const metadata = objectAt(known, "metadata");
+  return {
+    known: { ...known, metadata: withoutNulls(knownFields(metadata, "meta.ObjectMeta")) },
+    problems: [...checkFields(metadata, "meta.ObjectMeta", "metadata"), ...problems],
+  };
+}
+
+/** kube-apiserver reports this as an internal error, and clients match its text. */
+function undeclaredField(kind: Kind, body: JsonObject, path: string): ApiError {
+  const name = `${textAt(body, "metadata", "namespace") ?? ""}/${textAt(body, "metadata", "name") ?? ""}`;
+  const type = `${kind.group === "" ? "/" : ""}${apiVersionOf(kind)}, Kind=${kind.kind}`;
+  const message = `failed to create typed patch object (${name}; ${type}): .${path}: field not declared in schema`;
+  return new ApiError(500, "", message);
+}
+
+function withEncodedStrings(secret: JsonObject): JsonObject {
+  const { stringData, ...rest } = secret;
+  if (!isObject(stringData)) return secret;
+  const encoded = mapValues(stringData, (value) =>
     Buffer.from(plainText(value)).toString("base64"),
-  ]);
-  return { ...rest, data: { ...objectAt(rest, "data"), ...Object.fromEntries(encoded) } };
+  );
+  return { ...rest, data: { ...objectAt(rest, "data"), ...encoded } };
 }
 
 function withoutNulls(value: Json): Json {
   if (isList(value)) return value.map(withoutNulls);
   if (!isObject(value)) return value;
-  const kept = Object.entries(value).flatMap(([name, child]): [string, Json][] =>
-    child === null || child === undefined ? [] : [[name, withoutNulls(child)]],
-  );
-  return Object.fromEntries(kept);
+  return mapValues(value, (child) => (child === null ? undefined : withoutNulls(child)));
 }

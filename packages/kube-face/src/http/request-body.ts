@@ -1,77 +1,87 @@
-/** Reads the body of a request: JSON, YAML or protobuf, and patches. */
+/** Parses request bodies: JSON, YAML, protobuf and patches. */
 
-import type { IncomingMessage } from "node:http";
 import { readYaml, writeJson } from "@engenho/sdk";
 import { readProtobuf } from "../schema/read-protobuf.ts";
-import { type Json, parseJson } from "../values/json.ts";
+import { isObject, type Json, type JsonObject, parseJson } from "../values/json.ts";
+import { checkValue, tooDeep } from "../values/limits.ts";
 import { ApiError, badRequest } from "./api-error.ts";
+import type { ApiRequest } from "./exchange.ts";
 
-/** As a kube-apiserver has it. */
-const maxBytes = 3 * 1024 * 1024;
+type Parser = (bytes: Uint8Array) => Json;
 
-const readers: Readonly<Record<string, (bytes: Uint8Array) => Json>> = {
-  "application/json": fromText,
-  "application/yaml": fromYaml,
-  "application/vnd.kubernetes.protobuf": readProtobuf,
-  "application/json-patch+json": fromText,
-  "application/merge-patch+json": fromText,
-  "application/strategic-merge-patch+json": fromText,
-  "application/apply-patch+yaml": fromYaml,
-};
+export const jsonPatchType = "application/json-patch+json";
+export const mergePatchType = "application/merge-patch+json";
+const strategicPatchType = "application/strategic-merge-patch+json";
+export const applyPatchType = "application/apply-patch+yaml";
 
-/** The type of the body without its parameters. */
-export function contentType({ headers }: IncomingMessage): string {
-  return (headers["content-type"] ?? "application/json").split(";", 1)[0]?.trim() ?? "";
+const objectParsers = new Map<string, Parser>([
+  ["application/json", fromJson],
+  ["application/yaml", fromYaml],
+  ["application/vnd.kubernetes.protobuf", readProtobuf],
+]);
+const patchParsers = new Map<string, Parser>([
+  [jsonPatchType, fromJson],
+  [mergePatchType, fromJson],
+  [strategicPatchType, fromJson],
+  [applyPatchType, fromYaml],
+]);
+
+/** The media type of the body, without parameters. */
+export function contentType(request: ApiRequest): string {
+  const [type = ""] = (request.header("content-type") ?? "application/json").split(";", 1);
+  return type.trim().toLowerCase();
 }
 
-/**
- * All of the body. One that is too large is read to its end all the same, and not kept: clients hear no answer while they send.
- *
- * @throws ApiError If it is too large.
- */
-export async function readBytes(request: IncomingMessage): Promise<Buffer> {
-  const parts: Buffer[] = [];
-  let size = 0;
-  for await (const part of request as AsyncIterable<Buffer>) {
-    size += part.length;
-    if (size <= maxBytes) parts.push(part);
-    else parts.length = 0;
-  }
-  if (size > maxBytes) {
-    const message = `Request entity too large: limit is ${maxBytes}`;
-    throw new ApiError(413, "RequestEntityTooLarge", message);
-  }
-  return Buffer.concat(parts);
+export function unsupportedMediaType(accepted: Iterable<string>): ApiError {
+  const message = `the body of the request was in an unknown format - accepted media types include: ${[...accepted].join(", ")}`;
+  return new ApiError(415, "UnsupportedMediaType", message);
 }
 
-/** The body; undefined where there is none. @throws ApiError */
-export async function readBody(request: IncomingMessage): Promise<Json | undefined> {
-  const bytes = await readBytes(request);
-  if (bytes.length === 0) return undefined;
-  const read = readers[contentType(request)];
-  if (read === undefined) {
-    const accepted = Object.keys(readers).slice(0, 3).join(", ");
-    const message = `the body of the request was in an unknown format - accepted media types include: ${accepted}`;
-    throw new ApiError(415, "UnsupportedMediaType", message);
+/** An empty body is read as `{}`. @throws ApiError */
+export async function readBody(request: ApiRequest): Promise<Json> {
+  const bytes = await request.bytes();
+  if (bytes.length === 0) return {};
+  const type = contentType(request);
+  const parse = objectParsers.get(type) ?? patchParsers.get(type);
+  if (parse === undefined) {
+    throw unsupportedMediaType((request.method === "PATCH" ? patchParsers : objectParsers).keys());
   }
   try {
-    return read(bytes);
+    const body = parse(bytes);
+    checkValue(body);
+    return body;
   } catch (error) {
-    const problem = error instanceof SyntaxError ? "it is no JSON" : (error as Error).message;
-    throw badRequest(`the body of the request cannot be read: ${problem}`);
+    // The message of a SyntaxError quotes the body, which may be a Secret.
+    const problem = error instanceof SyntaxError ? "invalid JSON" : (error as Error).message;
+    throw badRequest(`cannot parse the request body: ${problem}`);
   }
+}
+
+/** @throws ApiError */
+export function asObject(body: Json | undefined): JsonObject {
+  if (isObject(body)) return body;
+  throw badRequest("the request body must be an object");
 }
 
 const decoder = new TextDecoder("utf-8", { fatal: true });
 
-function fromText(bytes: Uint8Array): Json {
-  const text = decoder.decode(bytes);
-  // No field of the API, and one that JavaScript's objects understand otherwise.
-  if (text.includes('"__proto__"')) throw new Error("it has a field __proto__");
-  return parseJson(text);
+function fromJson(bytes: Uint8Array): Json {
+  try {
+    return parseJson(decoder.decode(bytes));
+  } catch (error) {
+    // The parser that keeps long numbers exact is recursive, and overflows the stack.
+    throw error instanceof RangeError ? tooDeep() : error;
+  }
 }
 
+/** Most clients send JSON, which is valid YAML and much faster to parse. */
 function fromYaml(bytes: Uint8Array): Json {
-  const isJson = bytes[0] === 0x7b;
-  return fromText(isJson ? bytes : writeJson(readYaml(bytes)));
+  if (bytes[0] === "{".codePointAt(0)) {
+    try {
+      return fromJson(bytes);
+    } catch (error) {
+      if (!(error instanceof SyntaxError)) throw error;
+    }
+  }
+  return fromJson(writeJson(readYaml(bytes)));
 }

@@ -1,4 +1,4 @@
-/** Answers questions about rights: every client that reaches a face may do everything. */
+/** Answers access and token reviews. There is no RBAC: a client that can connect may do everything. */
 
 import type { JsonObject } from "../values/json.ts";
 
@@ -24,7 +24,7 @@ const reviews: Readonly<Record<string, JsonObject>> = {
   },
   "authentication.k8s.io/v1/tokenreviews": {
     kind: "TokenReview",
-    status: { authenticated: false, error: "a face knows no tokens of accounts" },
+    status: { authenticated: false, error: "this server cannot verify tokens" },
   },
   "authorization.k8s.io/v1/selfsubjectrulesreviews": {
     kind: "SelfSubjectRulesReview",
@@ -36,7 +36,7 @@ const reviews: Readonly<Record<string, JsonObject>> = {
   },
 };
 
-/** Undefined for a path that is about something else. */
+/** Returns the response for a review endpoint, or undefined for any other path. */
 export function reviewAt(path: string): JsonObject | undefined {
   const name = path.replace(/^\/apis\//, "").replace(/\/namespaces\/[^/]+/, "");
   const review = Object.hasOwn(reviews, name) ? reviews[name] : undefined;

@@ -1,37 +1,62 @@
-/** What a path of the API is about. */
+/** Finds the kind, object and subresource that a URL path refers to. */
 
-import type { Kind } from "../kinds/kind.ts";
-import { pathOf } from "../kinds/discovery.ts";
+import { apiVersionOf, type Kind } from "../kinds/kind.ts";
 import { badRequest } from "./api-error.ts";
 
-export interface Target {
-  readonly kind: Kind;
-  /** Undefined for all namespaces, and for a kind that has none. */
+interface Location {
+  /** Undefined for all namespaces, and for a cluster-scoped kind. */
   readonly namespace: string | undefined;
-  /** Undefined for the whole kind. */
+  /** Undefined for the collection. */
   readonly name: string | undefined;
-  /** `status`, `scale` */
-  readonly part: string | undefined;
+  readonly subresource: string | undefined;
+  /** Whether the path has the deprecated `/watch/` prefix. */
+  readonly isWatch: boolean;
 }
 
-/** Undefined where no kind has this path. @throws ApiError */
-export function targetOf(path: string, kinds: readonly Kind[]): Target | undefined {
-  const [, prefix, rest] = /^(\/api\/[^/]+|\/apis\/[^/]+\/[^/]+)\/(.+)$/.exec(path) ?? [];
-  if (prefix === undefined || rest === undefined) return undefined;
+export interface ResourcePath extends Location {
+  readonly apiVersion: string;
+  readonly plural: string;
+}
+
+export interface Target extends Location {
+  readonly kind: Kind;
+}
+
+const namespaceSubresources = new Set(["status", "finalize"]);
+
+/** Returns undefined if the path is not that of a resource. @throws ApiError */
+export function parsePath(path: string): ResourcePath | undefined {
+  const [, core, grouped, rest] =
+    /^\/(?:api\/([^/]+)|apis\/([^/]+\/[^/]+))\/(.+)$/.exec(path) ?? [];
+  const apiVersion = core ?? grouped;
+  if (apiVersion === undefined || rest === undefined) return undefined;
   const steps = rest.split("/").map(decode);
+  const isWatch = steps[0] === "watch" && steps.length > 1;
+  if (isWatch) steps.shift();
   const isInNamespace =
-    steps[0] === "namespaces" && steps.length > 2 && !/^(?:status|finalize)$/.test(steps[2] ?? "");
+    steps[0] === "namespaces" && steps.length > 2 && !namespaceSubresources.has(steps[2] ?? "");
   const namespace = isInNamespace ? steps.splice(0, 2)[1] : undefined;
-  const [plural, name, part] = steps;
-  const kind = kinds.find((one) => one.plural === plural && pathOf(one) === prefix);
-  if (kind === undefined || steps.length > 3) return undefined;
-  return { kind, namespace, name, part };
+  const [plural = "", name, subresource] = steps;
+  if (steps.length > 3) return undefined;
+  return { apiVersion, plural, namespace, name, subresource, isWatch };
+}
+
+export function targetOf(path: ResourcePath, kinds: readonly Kind[]): Target | undefined {
+  const { apiVersion, plural, ...location } = path;
+  const kind = kinds.find((one) => one.plural === plural && apiVersionOf(one) === apiVersion);
+  if (kind === undefined || (!kind.isNamespaced && path.namespace !== undefined)) return undefined;
+  return { kind, ...location };
+}
+
+/** Such a path can be read, but not written. */
+export function spansNamespaces({ kind, namespace }: Target): boolean {
+  return kind.isNamespaced && namespace === undefined;
 }
 
 function decode(step: string): string {
   try {
     return decodeURIComponent(step);
   } catch {
-    throw badRequest("the path of the request is malformed");
+    throw badRequest("the request path contains an invalid percent-escape");
   }
 }

@@ -1,8 +1,8 @@
-/** The kinds that a cluster of Kubernetes 1.35 has of itself, as its discovery shows them. */
+/** The built-in kinds of Kubernetes 1.35, as its discovery lists them. */
 
 import { allVerbs, type Kind } from "./kind.ts";
 
-/** Each API group and version, and its kinds: plural, kind, short names, then what is special. */
+/** Each API version, followed by its kinds: plural, kind, (short names), then flags. */
 const table = `
 v1
   bindings Binding create
@@ -94,8 +94,14 @@ flowcontrol.apiserver.k8s.io/v1
   prioritylevelconfigurations PriorityLevelConfiguration cluster status
 `;
 
-/** In the order in which a server lists them. */
+/** In the order in which kube-apiserver lists them. */
 export const builtInKinds: readonly Kind[] = readTable();
+
+export function builtInKind(name: string): Kind {
+  const found = builtInKinds.find(({ kind }) => kind === name);
+  if (found === undefined) throw new Error(`${name} is not a built-in kind`);
+  return found;
+}
 
 function readTable(): readonly Kind[] {
   const kinds: Kind[] = [];
@@ -105,7 +111,7 @@ function readTable(): readonly Kind[] {
       groupVersion = line.split("/").reverse();
       continue;
     }
-    const [plural = "", kind = "", ...marks] = line.trim().split(" ");
+    const [plural = "", kind = "", ...flags] = line.trim().split(" ");
     const [version = "", group = ""] = groupVersion;
     kinds.push({
       group,
@@ -113,25 +119,25 @@ function readTable(): readonly Kind[] {
       plural,
       singular: kind.toLowerCase(),
       kind,
-      isNamespaced: !marks.includes("cluster"),
+      isNamespaced: !flags.includes("cluster"),
       shortNames:
-        marks
-          .find((mark) => mark.startsWith("("))
+        flags
+          .find((flag) => flag.startsWith("("))
           ?.slice(1, -1)
           .split(",") ?? [],
-      categories: marks.filter((mark) => mark === "all" || mark === "api-extensions"),
-      hasStatus: marks.includes("status"),
-      hasScale: marks.includes("scale"),
-      verbs: verbsOf(marks),
+      categories: flags.filter((flag) => flag === "all" || flag === "api-extensions"),
+      hasStatus: flags.includes("status"),
+      hasScale: flags.includes("scale"),
+      verbs: verbsOf(flags),
     });
   }
   return kinds;
 }
 
-function verbsOf(marks: readonly string[]): readonly string[] {
-  if (marks.includes("create")) return ["create"];
-  if (marks.includes("read")) return ["get", "list"];
-  return marks.includes("single")
+function verbsOf(flags: readonly string[]): readonly string[] {
+  if (flags.includes("create")) return ["create"];
+  if (flags.includes("read")) return ["get", "list"];
+  return flags.includes("single")
     ? allVerbs.filter((verb) => verb !== "deletecollection")
     : allVerbs;
 }

@@ -1,14 +1,20 @@
-/** The kinds that a stored CustomResourceDefinition declares. */
+/** The kinds that are not built in: those of a stored CustomResourceDefinition, and those that a backend reports. */
 
+import type { ApiResource } from "@engenho/sdk";
 import { isObject, type JsonObject } from "../values/json.ts";
 import { at, listAt, textAt } from "../values/read.ts";
 import type { Kind } from "./kind.ts";
 
-/** In the order that a server has for custom kinds. */
-const verbs = "delete deletecollection get list patch create update watch".split(" ");
+/** In the order in which kube-apiserver lists them for custom kinds. */
+const verbs = ["delete", "deletecollection", "get", "list", "patch", "create", "update", "watch"];
 
-/** One for each version that is served; none where it is incomplete. */
-export function customKinds(definition: JsonObject): readonly Kind[] {
+/** One kind for each served version. */
+export function servedKinds(definition: JsonObject): readonly Kind[] {
+  return declaredKinds(definition).filter(({ custom }) => at(custom, "served") !== false);
+}
+
+/** One kind for each version, served or not. An incomplete definition declares none. */
+export function declaredKinds(definition: JsonObject): readonly Kind[] {
   const group = textAt(definition, "spec", "group");
   const plural = textAt(definition, "spec", "names", "plural");
   const kind = textAt(definition, "spec", "names", "kind");
@@ -17,7 +23,6 @@ export function customKinds(definition: JsonObject): readonly Kind[] {
     listAt(definition, "spec", "names", field).filter((name) => typeof name === "string");
   return listAt(definition, "spec", "versions")
     .filter(isObject)
-    .filter((version) => version["served"] !== false)
     .map((custom) => ({
       group,
       version: textAt(custom, "name") ?? "v1",
@@ -32,4 +37,23 @@ export function customKinds(definition: JsonObject): readonly Kind[] {
       verbs,
       custom,
     }));
+}
+
+/** One kind for each version of a resource that the backend's system serves. The system has its schema. */
+export function reportedKinds(resource: ApiResource): readonly Kind[] {
+  const { group, plural, kind, namespaced, versions } = resource;
+  return versions.map((version) => ({
+    group,
+    version,
+    plural,
+    singular: resource.singular || kind.toLowerCase(),
+    kind,
+    isNamespaced: namespaced,
+    shortNames: resource.shortNames ?? [],
+    categories: [],
+    hasStatus: false,
+    hasScale: false,
+    verbs,
+    custom: {},
+  }));
 }

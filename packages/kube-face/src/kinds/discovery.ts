@@ -1,18 +1,14 @@
-/** What clients ask for first: which groups, versions and kinds there are. */
+/** API discovery: the groups, versions and kinds that the server has. */
 
 import { type Json, type JsonObject, plainText } from "../values/json.ts";
 import { apiVersionOf, type Kind } from "./kind.ts";
+import { subresourcesOf } from "./subresources.ts";
 
-const partVerbs = ["get", "patch", "update"];
-const scaleKind = { group: "autoscaling", version: "v1", kind: "Scale" };
-const evictionKind = { group: "policy", version: "v1", kind: "Eviction" };
-const isPod = ({ group, kind }: Kind): boolean => group === "" && kind === "Pod";
-
-/** The type of the answer that has everything at once; clients check it. */
+/** The content type of aggregated discovery. Clients check it. */
 export const aggregatedType =
   "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
 
-/** All kinds of the core group, or of all others. */
+/** The aggregated discovery document for the core group, or for all other groups. */
 export function aggregatedDiscovery(kinds: readonly Kind[], isCore: boolean): JsonObject {
   const groups = Map.groupBy(
     kinds.filter((kind) => (kind.group === "") === isCore),
@@ -44,19 +40,15 @@ function describeKind(kind: Kind): Json {
     verbs: kind.verbs,
     shortNames: kind.shortNames,
     categories: kind.categories,
-    subresources: [
-      ...(isPod(kind)
-        ? [{ subresource: "eviction", responseKind: evictionKind, verbs: ["create"] }]
-        : []),
-      ...(kind.hasStatus ? [{ subresource: "status", responseKind, verbs: partVerbs }] : []),
-      ...(kind.hasScale
-        ? [{ subresource: "scale", responseKind: scaleKind, verbs: partVerbs }]
-        : []),
-    ],
+    subresources: subresourcesOf(kind).map(({ name, body, verbs }) => ({
+      subresource: name,
+      responseKind: body ?? responseKind,
+      verbs,
+    })),
   };
 }
 
-/** The same for clients that ask step by step; undefined for another path. */
+/** The unaggregated discovery document at this path, if there is one. */
 export function discoveryAt(kinds: readonly Kind[], path: string): JsonObject | undefined {
   if (path === "/api") {
     return { kind: "APIVersions", versions: ["v1"], serverAddressByClientCIDRs: [] };
@@ -96,7 +88,6 @@ function describeGroup(name: string, members: readonly Kind[]): JsonObject {
 
 function describeResource(kind: Kind): readonly Json[] {
   const { plural, isNamespaced: namespaced } = kind;
-  const part = { singularName: "", namespaced, verbs: partVerbs };
   return [
     {
       name: plural,
@@ -107,10 +98,13 @@ function describeResource(kind: Kind): readonly Json[] {
       shortNames: kind.shortNames,
       categories: kind.categories,
     },
-    ...(isPod(kind)
-      ? [{ ...part, ...evictionKind, name: "pods/eviction", verbs: ["create"] }]
-      : []),
-    ...(kind.hasStatus ? [{ ...part, name: `${plural}/status`, kind: kind.kind }] : []),
-    ...(kind.hasScale ? [{ ...part, ...scaleKind, name: `${plural}/scale` }] : []),
+    ...subresourcesOf(kind).map(({ name, body, verbs }) => ({
+      name: `${plural}/${name}`,
+      singularName: "",
+      namespaced,
+      kind: kind.kind,
+      ...body,
+      verbs,
+    })),
   ];
 }

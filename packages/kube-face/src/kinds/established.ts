@@ -1,21 +1,21 @@
-/** The status that a CustomResourceDefinition has as soon as its kind is served, which is at once. */
+/** The status of a CustomResourceDefinition. Its kind is served as soon as it is stored. */
 
 import { isObject, type JsonObject } from "../values/json.ts";
 import { listAt, objectAt, textAt } from "../values/read.ts";
 import { timestamp } from "../values/timestamp.ts";
-import type { Kind } from "./kind.ts";
+import { isBuiltIn, type Kind } from "./kind.ts";
 
 const reasons = { NamesAccepted: "NoConflicts", Established: "InitialNamesAccepted" };
 
-/** The names that follow from the kind, unless others are given. */
+/** Adds the names that default from `kind`. */
 export function defaultNames(names: JsonObject): JsonObject {
   const kind = textAt(names, "kind") ?? "";
   return { listKind: `${kind}List`, singular: kind.toLowerCase(), ...names };
 }
 
-/** Clients wait for it before they use the kind. Objects of other kinds come back as they are. */
+/** Gives a new definition the `Established` condition, which clients wait for. Other objects are returned unchanged. */
 export function establish(kind: Kind, object: JsonObject): JsonObject {
-  if (kind.kind !== "CustomResourceDefinition" || object["status"] !== undefined) return object;
+  if (!isBuiltIn(kind, "CustomResourceDefinition") || object["status"] !== undefined) return object;
   const stored = listAt(object, "spec", "versions")
     .filter(isObject)
     .find((version) => version["storage"] === true);

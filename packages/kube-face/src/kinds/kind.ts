@@ -1,4 +1,4 @@
-/** A kind of resources, as discovery describes it. */
+/** A resource kind in one API version, as discovery describes it. */
 
 import type { JsonObject } from "../values/json.ts";
 
@@ -14,19 +14,31 @@ export interface Kind {
   readonly categories: readonly string[];
   readonly hasStatus: boolean;
   readonly hasScale: boolean;
-  /** What clients can do with its objects. */
+  /** The API verbs that the kind supports. */
   readonly verbs: readonly string[];
-  /** The version in a CustomResourceDefinition that it comes from; undefined for Kubernetes' own. */
+  /** This version's entry in the CustomResourceDefinition; undefined for a built-in kind. */
   readonly custom?: JsonObject;
 }
 
 export const allVerbs: readonly string[] = [
-  ..."create delete deletecollection get list patch update watch".split(" "),
+  "create",
+  "delete",
+  "deletecollection",
+  "get",
+  "list",
+  "patch",
+  "update",
+  "watch",
 ];
 
-/** Whether there are objects of it in a store. */
+/** False for kinds such as TokenReview, which are requests and are never stored. */
 export function isStored({ verbs }: Kind): boolean {
   return verbs.includes("update");
+}
+
+/** Whether this is the built-in kind of that name. A custom kind can have the same name in another group. */
+export function isBuiltIn(kind: Kind, name: string): boolean {
+  return kind.kind === name && kind.custom === undefined;
 }
 
 /** `apps/v1`, `v1` */
@@ -34,12 +46,12 @@ export function apiVersionOf({ group, version }: Pick<Kind, "group" | "version">
   return group === "" ? version : `${group}/${version}`;
 }
 
-/** As errors name it: `deployments.apps` */
+/** The name used in error messages: `deployments.apps`. */
 export function qualifiedName({ group, plural }: Kind): string {
   return group === "" ? plural : `${plural}.${group}`;
 }
 
-/** The kind as references of a store have it: with its group, unless that is Kubernetes' own. */
+/** The kind as a store's references spell it: `Widget.example.com`, but `Deployment` for Kubernetes' own groups. */
 export function storeKind({ group, kind }: Pick<Kind, "group" | "kind">): string {
   return group.includes(".") && !group.endsWith(".k8s.io") ? `${kind}.${group}` : kind;
 }

@@ -5,7 +5,7 @@ import { isObject, type JsonObject } from "../values/json.ts";
 import { at } from "../values/read.ts";
 import type { Kind } from "./kind.ts";
 
-/** Of the forms that are no objects. */
+/** Schemas of the types that have no fields of their own. */
 const scalars: Readonly<Record<string, JsonObject>> = {
   string: { type: "string" },
   bytes: { type: "string" },
@@ -23,7 +23,7 @@ const scalars: Readonly<Record<string, JsonObject>> = {
 
 const identity = { apiVersion: { type: "string" }, kind: { type: "string" } };
 
-/** The schemas of these kinds, and of every type that they lead to. */
+/** The schemas of these kinds and of every type that they refer to. */
 export function schemasOf(kinds: readonly Kind[]): JsonObject {
   const schemas: JsonObject = {};
   const add = (type: string): void => {

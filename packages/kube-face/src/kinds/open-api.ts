@@ -1,7 +1,4 @@
-/**
- * As much OpenAPI as kubectl insists on: that patches take `fieldValidation` and `dryRun`. Only `kubectl explain` gets schemas:
- * with them, `kubectl apply` would spend 0.1 s of its own on every object.
- */
+/** The minimum of OpenAPI that kubectl requires: it must say that patches accept `fieldValidation` and `dryRun`. Only `kubectl explain` gets schemas, because `kubectl apply` would spend 0.1 s per object parsing them. */
 
 import type { JsonObject } from "../values/json.ts";
 import { pathOf } from "./discovery.ts";
@@ -10,15 +7,11 @@ import { schemasOf } from "./open-api-schemas.ts";
 
 const root = "/openapi/v3";
 
-/**
- * The document at a path below `/openapi/v3`; undefined where there is none.
- *
- * @param hasSchemas Whether it says which fields there are.
- */
+/** Returns the document at a path below `/openapi/v3`, if there is one. */
 export function openApiAt(
   kinds: readonly Kind[],
   path: string,
-  hasSchemas: boolean,
+  includeSchemas: boolean,
 ): JsonObject | undefined {
   const groups = Map.groupBy(kinds, (kind) => pathOf(kind).slice(1));
   if (path === root) {
@@ -44,6 +37,6 @@ export function openApiAt(
     openapi: "3.0.0",
     info: { title: "engenho", version: "v1" },
     paths: Object.fromEntries(paths),
-    ...(hasSchemas ? { components: { schemas: schemasOf(members) } } : {}),
+    ...(includeSchemas ? { components: { schemas: schemasOf(members) } } : {}),
   };
 }

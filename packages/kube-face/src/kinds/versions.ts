@@ -1,4 +1,4 @@
-/** The built-in kinds that are served in two versions: people still write the old one, or programs the new one. */
+/** Converts the built-in kinds that are served in two API versions. */
 
 import { isObject, type Json, type JsonObject, omit } from "../values/json.ts";
 import { at, listAt, objectAt } from "../values/read.ts";
@@ -7,12 +7,12 @@ import { apiVersionOf, type Kind } from "./kind.ts";
 interface Conversion {
   /** The version that is stored. */
   readonly stored: string;
-  /** @param before What is stored now, with what the other version cannot say. */
+  /** @param before The stored object, which may have fields that the other version lacks. */
   readonly toStored: (object: JsonObject, before: JsonObject | undefined) => JsonObject;
   readonly fromStored: (object: JsonObject) => JsonObject;
 }
 
-/** What `events.k8s.io/v1` calls the fields of an event. */
+/** Event fields in core/v1, and their names in `events.k8s.io/v1`. */
 const eventNames = {
   involvedObject: "regarding",
   message: "note",
@@ -48,24 +48,24 @@ function conversionOf(kind: Kind): Conversion | undefined {
   return conversions[`${apiVersionOf(kind)}/${kind.kind}`];
 }
 
-/** An object of this kind in the version that it is stored in. */
+/** Converts an object from the version of `kind` to the storage version. */
 export function toStoredVersion(kind: Kind, object: JsonObject, before?: JsonObject): JsonObject {
   const conversion = conversionOf(kind);
   if (conversion === undefined) return object;
   return { ...conversion.toStored(object, before), apiVersion: conversion.stored };
 }
 
-/** A stored object in the version of this kind. */
+/** Converts a stored object to the version of `kind`. */
 export function toServedVersion(kind: Kind, object: JsonObject): JsonObject {
   return conversionOf(kind)?.fromStored(object) ?? object;
 }
 
 const percentage = "targetCPUUtilizationPercentage";
 
-/** The old version knows one metric; the others stay, and so does the behavior. */
+/** autoscaling/v1 can express only the CPU metric. Other metrics and `behavior` are kept from the stored object. */
 function withMetrics(autoscaler: JsonObject, before: JsonObject | undefined): JsonObject {
   const spec = objectAt(autoscaler, "spec");
-  // A write of the status has the stored specification.
+  // A status update carries the stored spec, which is already in v2.
   if (spec["metrics"] !== undefined) return autoscaler;
   const averageUtilization = spec[percentage];
   const target = { type: "Utilization", averageUtilization };

@@ -1,106 +1,158 @@
-/** JSON patch (RFC 6902). */
+/** JSON patch (RFC 6902), with kube-apiserver's limits. */
 
-import {
-  isList,
-  isObject,
-  isSame,
-  type Json,
-  type JsonObject,
-  omit,
-  plainText,
-} from "../values/json.ts";
-import { textAt } from "../values/read.ts";
+import { ApiError, tooLarge } from "../http/api-error.ts";
+import { isList, isObject, isSame, type Json, type JsonObject, mapValues } from "../values/json.ts";
+import { checkKey, checkValue, maxRequestBytes } from "../values/limits.ts";
+import { at, textAt } from "../values/read.ts";
 
-/** The value after the operations. @throws Error With what a person can act on. */
+const maxOperations = 10_000;
+/** Inserting into or removing from a list shifts the items after it. This bounds the total for one patch. */
+const maxShiftedItems = 200_000_000;
+
+/**
+ * Returns the patched value. The input is not modified.
+ *
+ * @throws ApiError 422 if an operation fails, 413 if the patch exceeds a limit.
+ * @throws UnsafeValueError
+ */
 export function jsonPatch(value: Json, operations: Json): Json {
-  if (!isList(operations)) throw new Error("a JSON patch is a list of operations");
-  return operations.reduce<Json>((patched, operation) => applyOne(patched, operation), value);
+  if (!isList(operations)) throw rejected();
+  if (operations.length > maxOperations) {
+    throw tooLarge(
+      `The allowed maximum operations in a JSON patch is ${maxOperations}, got ${operations.length}`,
+    );
+  }
+  const document = new PatchedDocument(value);
+  for (const operation of operations) document.apply(operation);
+  checkValue(document.root);
+  return document.root;
 }
 
-function applyOne(value: Json, operation: Json): Json {
-  if (!isObject(operation)) throw new Error("an operation of a JSON patch is an object");
-  const { op, value: given } = operation;
-  const path = pointerOf(operation, "path");
-  switch (plainText(op)) {
-    case "add":
-      return put(value, path, required(given), true);
-    case "remove":
-      return remove(value, path);
-    case "replace":
-      valueAt(value, path);
-      return put(value, path, required(given), false);
-    case "move": {
-      const from = pointerOf(operation, "from");
-      return put(remove(value, from), path, valueAt(value, from), true);
+/** kube-apiserver does not say which operation failed either. */
+function rejected(): ApiError {
+  const message = "the server rejected our request due to an error in our request";
+  return new ApiError(422, "Invalid", message);
+}
+
+type Pointer = readonly string[];
+
+/** A private copy that is changed in place, so that an operation does not cost a copy of its container. */
+class PatchedDocument {
+  root: Json;
+  #copiedBytes = 0;
+  #shiftedItems = 0;
+
+  constructor(value: Json) {
+    this.root = clone(value);
+  }
+
+  apply(operation: Json): void {
+    const path = pointerOf(operation, "path");
+    const op = textAt(operation, "op") ?? "";
+    switch (op) {
+      case "add":
+        return this.#put(path, clone(operandOf(operation)), "insert");
+      case "remove":
+        return this.#remove(path);
+      case "replace":
+        this.#get(path);
+        return this.#put(path, clone(operandOf(operation)), "overwrite");
+      case "move": {
+        const from = pointerOf(operation, "from");
+        const moved = this.#get(from);
+        this.#remove(from);
+        return this.#put(path, moved, "insert");
+      }
+      case "copy":
+        return this.#put(path, this.#copy(pointerOf(operation, "from")), "insert");
+      case "test":
+        if (!isSame(this.#get(path), at(operation, "value"))) throw rejected();
+        return;
+      default:
+        throw rejected();
     }
-    case "copy":
-      return put(value, path, valueAt(value, pointerOf(operation, "from")), true);
-    case "test":
-      if (isSame(valueAt(value, path), given)) return value;
-      throw new Error(`testing value /${path.join("/")} failed`);
-    default:
-      throw new Error("an operation of a JSON patch has an op that is not known");
+  }
+
+  #get(path: Pointer): Json {
+    let found = this.root;
+    for (const step of path) {
+      const child = isList(found) ? found[indexOf(step, found.length - 1)] : at(found, step);
+      if (child === undefined) throw rejected();
+      found = child;
+    }
+    return found;
+  }
+
+  /** Each copy can double the document, so their total size is limited. */
+  #copy(path: Pointer): Json {
+    const source = this.#get(path);
+    this.#copiedBytes += checkValue(source);
+    if (this.#copiedBytes > maxRequestBytes) {
+      const message = `the copy operations of a JSON patch may add at most ${maxRequestBytes} bytes`;
+      throw new ApiError(422, "Invalid", message);
+    }
+    return clone(source);
+  }
+
+  #put(path: Pointer, value: Json, mode: "insert" | "overwrite"): void {
+    const step = path.at(-1);
+    if (step === undefined) {
+      this.root = value;
+      return;
+    }
+    const parent = this.#get(path.slice(0, -1));
+    if (isObject(parent)) {
+      checkKey(step);
+      parent[step] = value;
+      return;
+    }
+    if (!isList(parent)) throw rejected();
+    const index = step === "-" ? parent.length : indexOf(step, parent.length);
+    if (mode === "insert") this.#countShift(parent.length - index);
+    (parent as Json[]).splice(index, mode === "insert" ? 0 : 1, value);
+  }
+
+  #remove(path: Pointer): void {
+    const step = path.at(-1);
+    if (step === undefined) throw rejected();
+    this.#get(path);
+    const parent = this.#get(path.slice(0, -1));
+    if (isList(parent)) {
+      this.#countShift(parent.length - Number(step));
+      (parent as Json[]).splice(Number(step), 1);
+    } else {
+      delete (parent as JsonObject)[step];
+    }
+  }
+
+  #countShift(items: number): void {
+    this.#shiftedItems += items;
+    if (this.#shiftedItems > maxShiftedItems) {
+      throw tooLarge("the JSON patch shifts too many list items; replace the whole list instead");
+    }
   }
 }
 
-function required(value: Json | undefined): Json {
-  if (value === undefined) throw new Error("an operation of a JSON patch lacks its value");
+function clone(value: Json): Json {
+  if (isList(value)) return value.map(clone);
+  return isObject(value) ? mapValues(value, clone) : value;
+}
+
+function operandOf(operation: Json): Json {
+  const value = at(operation, "value");
+  if (value === undefined) throw rejected();
   return value;
 }
 
-function pointerOf(operation: JsonObject, field: string): readonly string[] {
-  const pointer = textAt(operation, field) ?? "";
-  if (pointer === "") return [];
-  if (!pointer.startsWith("/")) throw new Error(`${field} of a JSON patch begins with a slash`);
+function pointerOf(operation: Json, field: "path" | "from"): Pointer {
+  const pointer = textAt(operation, field);
+  if (pointer === undefined) return [];
+  if (!pointer.startsWith("/")) throw rejected();
   const steps = pointer.slice(1).split("/");
   return steps.map((step) => step.replaceAll("~1", "/").replaceAll("~0", "~"));
 }
 
-function valueAt(value: Json, path: readonly string[]): Json {
-  let found: Json | undefined = value;
-  for (const step of path) {
-    if (isList(found)) found = found[indexOf(step, found.length - 1)];
-    else found = isObject(found) && Object.hasOwn(found, step) ? found[step] : undefined;
-    if (found === undefined) throw new Error(`/${path.join("/")} does not exist`);
-  }
-  return found;
-}
-
-/** A copy with something else at the path, made of copies along it. */
-function change(
-  value: Json,
-  path: readonly string[],
-  last: (parent: Json, step: string) => Json,
-): Json {
-  const [step = "", ...rest] = path;
-  if (rest.length === 0) return last(value, step);
-  const next = change(valueAt(value, [step]), rest, last);
-  if (isList(value)) return value.with(Number(step), next);
-  return { ...(value as JsonObject), [step]: next };
-}
-
-function put(value: Json, path: readonly string[], given: Json, inserts: boolean): Json {
-  if (path.length === 0) return given;
-  return change(value, path, (parent, step) => {
-    if (isList(parent)) {
-      const index = step === "-" ? parent.length : indexOf(step, parent.length);
-      return parent.toSpliced(index, inserts ? 0 : 1, given);
-    }
-    if (!isObject(parent)) throw new Error(`/${path.join("/")} does not exist`);
-    return { ...parent, [step]: given };
-  });
-}
-
-function remove(value: Json, path: readonly string[]): Json {
-  valueAt(value, path);
-  return change(value, path, (parent, step) => {
-    if (isList(parent)) return parent.toSpliced(Number(step), 1);
-    return omit(parent as JsonObject, step);
-  });
-}
-
 function indexOf(step: string, highest: number): number {
-  const index = /^(?:0|[1-9]\d{0,8})$/.test(step) ? Number(step) : Number.NaN;
-  if (!(index <= highest)) throw new Error(`${step} is no index of this list`);
-  return index;
+  if (!/^(?:0|[1-9]\d{0,8})$/.test(step) || Number(step) > highest) throw rejected();
+  return Number(step);
 }

@@ -2,7 +2,7 @@
 
 import { isObject, type Json, type JsonObject } from "../values/json.ts";
 
-/** The value with the patch in it; null takes a field out. */
+/** Returns the patched value. A null in the patch removes the field. */
 export function mergePatch(value: Json | undefined, patch: Json): Json {
   if (!isObject(patch)) return patch;
   const merged: JsonObject = isObject(value) ? { ...value } : {};

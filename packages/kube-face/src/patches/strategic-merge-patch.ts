@@ -1,13 +1,13 @@
-/** Kubernetes' own patch, which merges lists by a field of their items: the type says by which. */
+/** Kubernetes' strategic merge patch: a merge patch that merges lists by a key which the type declares. */
 
 import { jsonFieldsOf } from "../schema/schema.ts";
-import { isList, isObject, isSame, type Json, type JsonObject } from "../values/json.ts";
-import { listAt } from "../values/read.ts";
+import { canonicalJson, isList, isObject, type Json, type JsonObject } from "../values/json.ts";
+import { at, listAt } from "../values/read.ts";
 
-const order = "$setElementOrder/";
-const deletion = "$deleteFromPrimitiveList/";
+const orderPrefix = "$setElementOrder/";
+const deletePrefix = "$deleteFromPrimitiveList/";
 
-/** The value with the patch in it; undefined if the patch deletes it. */
+/** Returns the patched value, or undefined if the patch deletes it. */
 export function strategicMergePatch(
   value: Json | undefined,
   patch: Json,
@@ -17,27 +17,27 @@ export function strategicMergePatch(
   const directive = patch["$patch"];
   if (directive === "delete") return undefined;
   const merged: JsonObject = isObject(value) && directive !== "replace" ? { ...value } : {};
-  const retained = patch["$retainKeys"];
-  if (isList(retained)) {
-    for (const name of Object.keys(merged)) if (!retained.includes(name)) delete merged[name];
+  if (isList(patch["$retainKeys"])) {
+    const retained = new Set(patch["$retainKeys"]);
+    for (const name of Object.keys(merged)) if (!retained.has(name)) delete merged[name];
   }
   for (const [name, change] of Object.entries(patch)) {
-    if (change === undefined || name === "$patch" || name === "$retainKeys") continue;
-    if (name.startsWith(deletion) && isList(change)) {
-      const field = name.slice(deletion.length);
-      merged[field] = listAt(merged, field).filter((item) => !includes(change, item));
+    if (change === undefined) continue;
+    if (name.startsWith(deletePrefix) && isList(change)) {
+      const field = name.slice(deletePrefix.length);
+      if (isList(at(merged, field))) merged[field] = without(listAt(merged, field), change);
     } else if (!name.startsWith("$")) {
-      const next = patchField(merged[name], change, type, name);
+      const next = patchField(at(merged, name), change, type, name);
       if (next === undefined) delete merged[name];
       else merged[name] = next;
     }
   }
-  for (const [name, wanted] of Object.entries(patch)) {
-    if (!name.startsWith(order) || !isList(wanted)) continue;
-    const field = name.slice(order.length);
-    const list = merged[field];
-    if (isList(list))
-      merged[field] = inOrder(list, wanted, mergeKeyOf(type, field), listAt(value, field));
+  for (const [name, order] of Object.entries(patch)) {
+    if (!name.startsWith(orderPrefix) || !isList(order)) continue;
+    const field = name.slice(orderPrefix.length);
+    const list = at(merged, field);
+    const key = jsonFieldsOf(type)?.get(field)?.mergeKey;
+    if (isList(list)) merged[field] = reorder(list, order, key, listAt(value, field));
   }
   return merged;
 }
@@ -51,13 +51,10 @@ function patchField(
   if (change === null) return undefined;
   const field = jsonFieldsOf(type)?.get(name);
   if (!isList(change)) return strategicMergePatch(value, change, field?.type ?? "");
+  if (field?.mergeKey === undefined) return change;
   const items = isList(value) ? value : [];
-  if (field?.mergeKey === "set") {
-    return [...items, ...change.filter((item) => !includes(items, item))];
-  }
-  return field?.mergeKey === undefined
-    ? change
-    : mergeItems(items, change, field.mergeKey, field.type);
+  if (field.mergeKey === "set") return [...items, ...without(change, items)];
+  return mergeItems(items, change, field.mergeKey, field.type);
 }
 
 function mergeItems(
@@ -66,53 +63,71 @@ function mergeItems(
   key: string,
   type: string,
 ): readonly Json[] {
-  const objects = changes.filter(isObject);
-  const merged = objects.some((item) => item["$patch"] === "replace") ? [] : [...items];
-  for (const change of objects) {
-    if (change["$patch"] === "replace") continue;
-    const index = merged.findIndex((item) => isObject(item) && isSame(item[key], change[key]));
-    const next = strategicMergePatch(merged[index], change, type);
-    if (next === undefined) {
-      if (index >= 0) merged.splice(index, 1);
-    } else if (index < 0) merged.push(next);
-    else merged[index] = next;
+  const patches = changes.filter(isObject);
+  const isReplaced = patches.some((patch) => patch["$patch"] === "replace");
+  const deleted = new Set(
+    patches.filter((patch) => patch["$patch"] === "delete").map((patch) => identify(patch, key)),
+  );
+  const merged = isReplaced ? [] : items.filter((item) => !deleted.has(identify(item, key)));
+  const indexes = firstIndexes(merged, key);
+  const updates = patches.filter((patch) => patch["$patch"] === undefined);
+  // Merging copies the item. Repeats of a key are combined first, so a large item is copied only once.
+  for (const [id, group] of Map.groupBy(updates, (patch) => identify(patch, key))) {
+    const index = indexes.get(id) ?? merged.length;
+    const combined: JsonObject = {};
+    for (const patch of group) Object.assign(combined, patch);
+    merged[index] = strategicMergePatch(merged[index], combined, type) ?? null;
   }
-  return inOrder(merged, objects, key, items);
+  return reorder(merged, patches, key, items);
 }
 
 /**
- * Sorted as the patch wants it. An item that it does not name goes before a named one only if it stood there before, so new
- * items come first: a container that is patched in is the first of its Pod.
+ * Sorts a list as the patch orders it. An item that the patch does not name precedes a named one only if it did so in the
+ * original list. New items therefore come first, as they do in Kubernetes.
  */
-function inOrder(
+function reorder(
   list: readonly Json[],
-  wanted: readonly Json[],
+  order: readonly Json[],
   key: string | undefined,
-  before: readonly Json[],
+  original: readonly Json[],
 ): readonly Json[] {
-  const place = (among: readonly Json[], item: Json | undefined): number =>
-    among.findIndex((other) =>
-      key !== undefined && isObject(item) && isObject(other)
-        ? isSame(item[key], other[key])
-        : isSame(item, other),
-    );
-  const others = list.filter((item) => place(wanted, item) < 0);
-  const named = list
-    .filter((item) => place(wanted, item) >= 0)
-    .toSorted((a, b) => place(wanted, a) - place(wanted, b));
+  const ranks = firstIndexes(order, key);
+  const originalIndexes = firstIndexes(original, key);
+  const entries = list.map((item) => {
+    const id = identify(item, key);
+    return { item, rank: ranks.get(id) ?? -1, originalIndex: originalIndexes.get(id) ?? -1 };
+  });
+  const named = entries.filter(({ rank }) => rank >= 0).sort((a, b) => a.rank - b.rank);
+  const unnamed = entries.filter(({ rank }) => rank < 0).values();
   const sorted: Json[] = [];
-  for (const item of named) {
-    while (others.length > 0 && place(before, others[0]) < place(before, item))
-      sorted.push(...others.splice(0, 1));
+  let waiting = unnamed.next().value;
+  for (const { item, originalIndex } of named) {
+    while (waiting !== undefined && waiting.originalIndex < originalIndex) {
+      sorted.push(waiting.item);
+      waiting = unnamed.next().value;
+    }
     sorted.push(item);
   }
-  return [...sorted, ...others];
+  if (waiting !== undefined) sorted.push(waiting.item);
+  for (const { item } of unnamed) sorted.push(item);
+  return sorted;
 }
 
-function mergeKeyOf(type: string, name: string): string | undefined {
-  return jsonFieldsOf(type)?.get(name)?.mergeKey;
+/** An object is identified by its merge key, and any other item by its value. */
+function identify(item: Json, key: string | undefined): string {
+  return canonicalJson(key !== undefined && isObject(item) ? item[key] : item);
 }
 
-function includes(list: readonly Json[], item: Json): boolean {
-  return list.some((other) => isSame(other, item));
+function firstIndexes(list: readonly Json[], key: string | undefined): ReadonlyMap<string, number> {
+  const indexes = new Map<string, number>();
+  for (const [index, item] of list.entries()) {
+    const id = identify(item, key);
+    if (!indexes.has(id)) indexes.set(id, index);
+  }
+  return indexes;
+}
+
+function without(list: readonly Json[], excluded: readonly Json[]): readonly Json[] {
+  const ids = new Set(excluded.map(canonicalJson));
+  return list.filter((item) => !ids.has(canonicalJson(item)));
 }

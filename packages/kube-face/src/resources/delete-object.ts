@@ -1,87 +1,120 @@
-/** Deletes objects: at once, or when what holds them has let go. */
+/** Deletes an object at once, or marks it if finalizers, contents or a grace period delay its removal. */
 
-import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError } from "@engenho/sdk";
-import type { CachedObject } from "../cache/cached-object.ts";
-import { outdated } from "../http/api-error.ts";
-import type { Kind } from "../kinds/kind.ts";
-import { type JsonObject, plainText } from "../values/json.ts";
-import { objectAt } from "../values/read.ts";
-import { isHeld } from "./finalizers.ts";
+import type { CachedObject, ObjectKey } from "../cache/cached-object.ts";
+import { conflict } from "../http/api-error.ts";
+import { isBuiltIn, type Kind } from "../kinds/kind.ts";
+import { type JsonObject, plainText, withMetadata } from "../values/json.ts";
+import { numberAt, objectAt, textAt } from "../values/read.ts";
+import { timestamp } from "../values/timestamp.ts";
+import {
+  finalizersOf,
+  foregroundFinalizer,
+  gracePeriodOf,
+  hasContents,
+  hasFinalizers,
+  isBeingDeleted,
+} from "./finalizers.ts";
 import type { ObjectStore } from "./object-store.ts";
-import { removeObject } from "./remove-object.ts";
+import { removeObject, retryOnConflict } from "./persist.ts";
 import { shownObject } from "./shown-object.ts";
 import { writeObject } from "./write-object.ts";
 
-const attempts = 10;
+/** Longer grace periods are cut to this, which keeps the deadline a valid date. */
+const maxGraceSeconds = 10 * 365 * 86_400;
 
-/**
- * @param preconditions What a client says of the object that it deletes.
- * @throws ApiError If the object that is there is another one.
- */
+export interface DeleteOptions {
+  /** The `uid` and `resourceVersion` that the object must have. */
+  readonly preconditions?: JsonObject;
+  readonly gracePeriodSeconds?: number | undefined;
+  readonly propagationPolicy?: string | undefined;
+}
+
+export interface DeleteResult {
+  readonly isGone: boolean;
+  /** The object's last state; undefined if it did not exist. */
+  readonly object: JsonObject | undefined;
+}
+
+/** @throws ApiError If the object is not the one that the client meant. */
 export function checkPreconditions(
   kind: Kind,
   shown: JsonObject,
-  { uid, resourceVersion }: JsonObject,
+  { preconditions = {} }: DeleteOptions,
 ): void {
   const metadata = objectAt(shown, "metadata");
-  const isOther =
-    (uid !== undefined && uid !== metadata["uid"]) ||
-    (resourceVersion !== undefined && resourceVersion !== metadata["resourceVersion"]);
-  if (isOther) throw outdated(kind, plainText(metadata["name"]));
-}
-
-/**
- * Deletes what is there now. An object with finalizers is marked, and goes when the last of them is taken out.
- *
- * @param preconditions Hold for what is deleted in the end, whatever others write meanwhile.
- * @returns Whether it is gone.
- * @throws ApiError @throws BackendError
- */
-export async function deleteObject(
-  store: ObjectStore,
-  kind: Kind,
-  { namespace, name }: Pick<CachedObject, "namespace" | "name">,
-  preconditions: JsonObject = {},
-): Promise<boolean> {
-  const cache = await store.cacheOf(kind);
-  for (let attempt = 1; ; attempt++) {
-    const object = cache.get(namespace, name);
-    if (object === undefined) return true;
-    checkPreconditions(kind, shownObject(kind, object), preconditions);
-    if (isHeld(object.stored)) {
-      await markDeleted(store, kind, object, preconditions);
-      return false;
-    }
-    try {
-      await removeObject(store, cache, object);
-      return true;
-    } catch (error) {
-      if (BackendError.is(error, "not_found")) return true;
-      // A change at the same time does not save it, unless the preconditions say so.
-      if (!BackendError.is(error, "conflict") || attempt === attempts) throw error;
-      await sleep(5 * attempt);
-    }
+  for (const field of ["uid", "resourceVersion"]) {
+    const expected = preconditions[field] ?? metadata[field];
+    if (expected !== metadata[field]) throw conflict(kind, plainText(metadata["name"]));
   }
 }
 
-/** Says that an object is being deleted; nothing happens if it says so already. */
-export async function markDeleted(
+/** @throws ApiError @throws BackendError */
+export async function deleteObject(
   store: ObjectStore,
   kind: Kind,
-  { namespace, name }: Pick<CachedObject, "namespace" | "name">,
-  preconditions: JsonObject = {},
+  key: ObjectKey,
+  options: DeleteOptions = {},
+): Promise<DeleteResult> {
+  const cache = await store.cacheOf(kind);
+  return retryOnConflict(async () => {
+    const current = cache.get(key);
+    if (current === undefined) return { isGone: true, object: undefined };
+    const shown = shownObject(kind, current);
+    checkPreconditions(kind, shown, options);
+    const isDelayed =
+      hasFinalizers(current.stored) ||
+      hasContents(kind) ||
+      gracePeriodFor(kind, current, options) > 0 ||
+      options.propagationPolicy === "Foreground";
+    if (isDelayed)
+      return { isGone: false, object: await markDeleted(store, kind, current, options) };
+    try {
+      await removeObject(store, kind, current);
+    } catch (error) {
+      if (!BackendError.is(error, "not_found")) throw error;
+    }
+    return { isGone: true, object: shown };
+  });
+}
+
+/** Only a Pod that runs on a node terminates gracefully. A later delete can shorten the period, but not extend it. */
+function gracePeriodFor(kind: Kind, object: CachedObject, options: DeleteOptions): number {
+  if (!isBuiltIn(kind, "Pod") || object.management !== undefined) return 0;
+  const pod = shownObject(kind, object);
+  const phase = textAt(pod, "status", "phase");
+  const hasFinished = phase === "Succeeded" || phase === "Failed";
+  if (textAt(pod, "spec", "nodeName") === undefined || hasFinished) return 0;
+  const requested =
+    options.gracePeriodSeconds ?? numberAt(pod, "spec", "terminationGracePeriodSeconds");
+  const longest = isBeingDeleted(pod) ? gracePeriodOf(pod) : maxGraceSeconds;
+  return Math.max(0, Math.min(requested, longest));
+}
+
+async function markDeleted(
+  store: ObjectStore,
+  kind: Kind,
+  current: CachedObject,
+  options: DeleteOptions,
 ): Promise<JsonObject> {
+  const seconds = gracePeriodFor(kind, current, options);
+  const isMarked = isBeingDeleted(current.stored) && seconds === gracePeriodOf(current.stored);
+  const serverMetadata: JsonObject = {};
+  if (!isMarked) {
+    serverMetadata["deletionTimestamp"] = timestamp(Date.now() + seconds * 1_000);
+    if (isBuiltIn(kind, "Pod")) serverMetadata["deletionGracePeriodSeconds"] = seconds;
+  }
   const { object } = await writeObject(store, {
     kind,
-    namespace,
-    name,
-    isDryRun: false,
-    expects: "existing",
-    isDeletion: true,
+    namespace: current.namespace,
+    name: current.name,
+    verb: "internal",
+    serverMetadata,
     change: (shown = {}) => {
-      checkPreconditions(kind, shown, preconditions);
-      return shown;
+      checkPreconditions(kind, shown, options);
+      if (options.propagationPolicy !== "Foreground") return shown;
+      const finalizers = new Set(finalizersOf(shown)).add(foregroundFinalizer);
+      return withMetadata(shown, { finalizers: [...finalizers] });
     },
   });
   return object;

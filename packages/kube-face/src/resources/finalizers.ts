@@ -1,14 +1,41 @@
-/** Whether an object is being deleted, and what keeps it. */
+/** Whether an object is being deleted, and what delays its removal. */
 
 import { volumeFinalizers } from "../defaults/kind-defaults.ts";
-import type { JsonObject } from "../values/json.ts";
-import { listAt, textAt } from "../values/read.ts";
+import { isBuiltIn, type Kind } from "../kinds/kind.ts";
+import type { Json, JsonObject } from "../values/json.ts";
+import { listAt, numberAt, textAt } from "../values/read.ts";
 
-export function isBeingDeleted(stored: JsonObject): boolean {
-  return textAt(stored, "metadata", "deletionTimestamp") !== undefined;
+/** Marks an object whose dependents must be deleted first. */
+export const foregroundFinalizer = "foregroundDeletion";
+
+export function finalizersOf(object: JsonObject | undefined): readonly Json[] {
+  return listAt(object, "metadata", "finalizers");
 }
 
-/** Whether controllers have something to do before it goes. */
-export function isHeld(stored: JsonObject): boolean {
-  return listAt(stored, "metadata", "finalizers").some((one) => !volumeFinalizers.has(one));
+export function isBeingDeleted(object: JsonObject | undefined): boolean {
+  return textAt(object, "metadata", "deletionTimestamp") !== undefined;
+}
+
+/** Whether the object has a finalizer that a controller must remove. */
+export function hasFinalizers(object: JsonObject): boolean {
+  return finalizersOf(object).some((finalizer) => !volumeFinalizers.has(finalizer));
+}
+
+export function gracePeriodOf(object: JsonObject): number {
+  return numberAt(object, "metadata", "deletionGracePeriodSeconds");
+}
+
+/** Whether objects of this kind contain other objects, which must be deleted first. */
+export function hasContents(kind: Kind): boolean {
+  return isBuiltIn(kind, "Namespace") || isBuiltIn(kind, "CustomResourceDefinition");
+}
+
+/** Whether the object is being deleted and nothing delays its removal any more. */
+export function isRemovable(kind: Kind, object: JsonObject): boolean {
+  return (
+    isBeingDeleted(object) &&
+    !hasFinalizers(object) &&
+    gracePeriodOf(object) === 0 &&
+    !hasContents(kind)
+  );
 }

@@ -1,85 +1,147 @@
-/** The store as the API sees it: its kinds, and a cache of each one that was asked for. */
+/** The store as the API sees it: its kinds, and a cache for each kind that has been requested. */
 
-import type { Capabilities, StoreBackend } from "@engenho/sdk";
+import {
+  type ApiResource,
+  BackendError,
+  type Capabilities,
+  type KindDomain,
+  managedBy,
+  type StoreBackend,
+} from "@engenho/sdk";
+import type { Change, Management } from "../cache/cached-object.ts";
 import { KindCache } from "../cache/kind-cache.ts";
-import { builtInKinds } from "../kinds/built-in-kinds.ts";
-import { customKinds } from "../kinds/custom-kinds.ts";
-import { isStored, type Kind, storeKind } from "../kinds/kind.ts";
+import { builtInKind, builtInKinds } from "../kinds/built-in-kinds.ts";
+import { reportedKinds, servedKinds } from "../kinds/custom-kinds.ts";
+import { apiVersionOf, isStored, type Kind, storeKind } from "../kinds/kind.ts";
 import type { JsonObject } from "../values/json.ts";
-import { givenObjects } from "./given-objects.ts";
+import { textAt } from "../values/read.ts";
+import { bootstrapObjects } from "./bootstrap-objects.ts";
+
+export const namespaceKind: Kind = builtInKind("Namespace");
+export const definitionKind: Kind = builtInKind("CustomResourceDefinition");
 
 export class ObjectStore {
   readonly backend: StoreBackend;
   readonly requiresNamespaces: boolean;
   readonly #caches = new Map<string, KindCache>();
-  /** What each definition declares, as long as it is the same. */
-  readonly #custom = new WeakMap<JsonObject, readonly Kind[]>();
+  /** The kinds of each stored definition. Reusing them keeps the caches that are keyed by kind or schema valid. */
+  readonly #declared = new WeakMap<JsonObject, readonly Kind[]>();
+  /** The kinds from the last `apiResources()` call. */
+  #reported: readonly Kind[] = [];
+  readonly #listeners = new Set<(kind: Kind, change: Change) => void>();
+  #isClosed = false;
 
-  /** @param requiresNamespaces Whether objects can only be created in namespaces that exist. */
+  /** @param requiresNamespaces Whether an object can be created only in a namespace that exists. */
   constructor(backend: StoreBackend, requiresNamespaces: boolean) {
     this.backend = backend;
     this.requiresNamespaces = requiresNamespaces;
   }
 
-  /** Kubernetes' own kinds, then those that definitions in the store declare. */
+  /** The built-in kinds, those of stored definitions, and those that the backend last reported. */
   async kinds(): Promise<readonly Kind[]> {
-    const definitions = await this.cacheOf(builtInKind("CustomResourceDefinition"));
-    const declared = [...definitions.values()].flatMap(({ stored }) => {
-      const kinds = this.#custom.get(stored) ?? customKinds(stored);
-      this.#custom.set(stored, kinds);
-      return kinds;
-    });
-    return [...builtInKinds, ...declared].filter((kind) => this.#holds(kind));
+    const known = [...builtInKinds, ...(await this.#declaredKinds())];
+    const pathOf = (kind: Kind): string => `${apiVersionOf(kind)}/${kind.plural}`;
+    const paths = new Set(this.#reported.length === 0 ? [] : known.map(pathOf));
+    const reported = this.#reported.filter((kind) => !paths.has(pathOf(kind)));
+    return [...known, ...reported].filter((kind) => this.#supports(kind));
   }
 
-  /** The kinds that can have objects now. Where the store says which it has, no watch is opened for the others. */
+  /** Like {@link kinds}, but asks the backend again first. */
+  async discover(): Promise<readonly Kind[]> {
+    const resources: readonly ApiResource[] = (await this.backend.apiResources?.()) ?? [];
+    this.#reported = resources.flatMap(reportedKinds);
+    return this.kinds();
+  }
+
+  /** One version of each kind that may have objects now. This avoids opening a watch for every empty kind. */
   async kindsInUse(): Promise<readonly Kind[]> {
     const present = await this.backend.kinds?.();
-    return (await this.kinds()).filter(
+    const inUse = (await this.kinds()).filter(
       (kind) => isStored(kind) && (present?.includes(storeKind(kind)) ?? true),
     );
+    return [...Map.groupBy(inUse, storeKind).values()].flatMap((versions) => versions.slice(0, 1));
   }
 
-  /** @param name A kind as the store's references have it. */
-  preconditionsOf(name: string): Capabilities["preconditions"] {
-    const { kinds, preconditions } = this.backend.capabilities;
-    if (kinds === "any") return preconditions;
-    const held = kinds.find(({ kind }) => kind === name) ?? kinds.find(({ kind }) => kind === "*");
-    return held?.preconditions ?? preconditions;
+  managementOf(kind: Kind, namespace: string | undefined): Management {
+    return managedBy(this.backend.capabilities, storeKind(kind), namespace);
   }
 
-  /** A backend of a system that has its own kinds holds no others. */
-  #holds(kind: Kind): boolean {
-    const { kinds } = this.backend.capabilities;
-    return kinds === "any" || kinds.some((held) => ["*", storeKind(kind)].includes(held.kind));
+  preconditionsOf(kind: Kind): Capabilities["preconditions"] {
+    return this.#domainOf(kind)?.preconditions ?? this.backend.capabilities.preconditions;
   }
 
-  /** @throws BackendError While the store cannot be followed. */
+  maxBodyBytesOf(kind: Kind): number {
+    return this.#domainOf(kind)?.maxBodyBytes ?? this.backend.capabilities.maxBodyBytes;
+  }
+
+  /** @throws BackendError While the store cannot be watched. */
   async cacheOf(kind: Kind): Promise<KindCache> {
-    const name = storeKind(kind);
-    let cache = this.#caches.get(name);
+    // A definition can be deleted and created again with another scope.
+    const key = `${storeKind(kind)}/${kind.isNamespaced}`;
+    let cache = this.#caches.get(key);
     if (cache === undefined) {
-      const given = givenObjects(name);
-      cache = new KindCache(this.#holds(kind) ? this.backend : undefined, {
-        kind: name,
-        isNamespaced: kind.isNamespaced,
-        given,
-      });
-      this.#caches.set(name, cache);
+      if (this.#isClosed) throw new BackendError("closed", "the API is closed");
+      cache = this.#openCache(kind);
+      this.#caches.set(key, cache);
     }
     await cache.ready();
     return cache;
   }
 
-  /** Ends the watches; the backend stays open. */
+  /** Calls the listener for every change in every cache, including each object of a cache's first load. */
+  listen(listener: (kind: Kind, change: Change) => void): void {
+    this.#listeners.add(listener);
+  }
+
+  /** Closes the watches. The backend stays open. */
   async close(): Promise<void> {
+    this.#isClosed = true;
     await Promise.all([...this.#caches.values()].map((cache) => cache.close()));
   }
-}
 
-/** One of Kubernetes' own kinds. */
-export function builtInKind(name: string): Kind {
-  const found = builtInKinds.find(({ kind }) => kind === name);
-  if (found === undefined) throw new Error(`${name} is no kind of Kubernetes`);
-  return found;
+  #openCache(kind: Kind): KindCache {
+    const managementIn = (namespace: string | undefined): Management =>
+      this.managementOf(kind, namespace);
+    // A system that manages the kind has the real objects, so none are made up.
+    const bootstrap = bootstrapObjects(storeKind(kind)).filter(
+      (object) => managementIn(textAt(object, "metadata", "namespace")) !== "objects",
+    );
+    const cache = new KindCache(this.#supports(kind) ? this.backend : undefined, {
+      kind: storeKind(kind),
+      isNamespaced: kind.isNamespaced,
+      bootstrap,
+      managementIn,
+    });
+    cache.listen((change) => {
+      for (const listener of this.#listeners) listener(kind, change);
+    });
+    return cache;
+  }
+
+  async #declaredKinds(): Promise<readonly Kind[]> {
+    let definitions: KindCache;
+    try {
+      definitions = await this.cacheOf(definitionKind);
+    } catch (error) {
+      // Many users of a cluster may not list definitions. The backend's own discovery has their kinds.
+      if (this.managementOf(definitionKind, undefined) === "objects") return [];
+      throw error;
+    }
+    return [...definitions.values()].flatMap(({ stored }) => {
+      const kinds = this.#declared.get(stored) ?? servedKinds(stored);
+      this.#declared.set(stored, kinds);
+      return kinds;
+    });
+  }
+
+  #domainOf(kind: Kind): KindDomain | undefined {
+    const { kinds } = this.backend.capabilities;
+    if (kinds === "any") return undefined;
+    const name = storeKind(kind);
+    return kinds.find((one) => one.kind === name) ?? kinds.find((one) => one.kind === "*");
+  }
+
+  #supports(kind: Kind): boolean {
+    return this.backend.capabilities.kinds === "any" || this.#domainOf(kind) !== undefined;
+  }
 }

@@ -1,39 +1,60 @@
-/** Selects objects by labels and fields, as `-l` and `--field-selector` of kubectl say it. */
+/** Label and field selectors of list, watch and delete requests. */
 
+import { type LabelSelector, parseLabelSelector } from "@engenho/sdk";
 import { badRequest } from "../http/api-error.ts";
 import type { Kind } from "../kinds/kind.ts";
 import { type JsonObject, plainText } from "../values/json.ts";
-import { at, listAt, objectAt, textAt } from "../values/read.ts";
+import { at, listAt, textAt } from "../values/read.ts";
 
 export type Selects = (object: JsonObject) => boolean;
 
-/** @throws ApiError For a selector that is none. */
-export function selectorOf(kind: Kind, query: URLSearchParams): Selects {
-  const terms = [
-    ...split(query.get("fieldSelector"), /,/).map((term) => fieldTerm(kind, term)),
-    ...split(query.get("labelSelector"), /,(?![^(]*\))/).map(labelTerm),
-  ];
-  return (object) => terms.every((term) => term(object));
-}
-
-function split(text: string | null, separator: RegExp): readonly string[] {
-  return (text ?? "")
-    .split(separator)
+/** Returns undefined if the query has no selector. @throws ApiError If a selector is malformed. */
+export function selectorOf(kind: Kind, query: URLSearchParams): Selects | undefined {
+  const terms = (query.get("fieldSelector") ?? "")
+    .split(",")
     .map((term) => term.trim())
-    .filter((term) => term !== "");
+    .filter((term) => term !== "")
+    .map((term) => fieldTerm(kind, term));
+  const labels = query.get("labelSelector") ?? "";
+  if (labels !== "") terms.push(labelTerms(labels));
+  return terms.length === 0 ? undefined : (object) => terms.every((term) => term(object));
 }
 
-const involved = "kind namespace name uid apiVersion resourceVersion fieldPath".split(" ");
+function labelTerms(text: string): Selects {
+  let matches: LabelSelector;
+  try {
+    matches = parseLabelSelector(text);
+  } catch (error) {
+    throw badRequest(`unable to parse requirement: ${(error as Error).message}`);
+  }
+  return (object) =>
+    matches((key) => {
+      const value = at(object, "metadata", "labels", key);
+      return typeof value === "string" ? value : undefined;
+    });
+}
 
-/** The fields that a server selects by, beside name and namespace. */
+const involved = ["kind", "namespace", "name", "uid", "apiVersion", "resourceVersion", "fieldPath"];
+
+/** The fields that kube-apiserver can select by, in addition to name and namespace. */
 const selectable: Readonly<Record<string, readonly string[]>> = {
   Pod: [
-    ..."spec.nodeName spec.restartPolicy spec.schedulerName spec.serviceAccountName".split(" "),
-    ..."spec.hostNetwork status.phase status.podIP status.nominatedNodeName".split(" "),
+    "spec.nodeName",
+    "spec.restartPolicy",
+    "spec.schedulerName",
+    "spec.serviceAccountName",
+    "spec.hostNetwork",
+    "status.phase",
+    "status.podIP",
+    "status.nominatedNodeName",
   ],
   Event: [
     ...involved.flatMap((name) => [`involvedObject.${name}`, `regarding.${name}`]),
-    ..."reason reportingComponent reportingController source type".split(" "),
+    "reason",
+    "reportingComponent",
+    "reportingController",
+    "source",
+    "type",
   ],
   Secret: ["type"],
   Service: ["spec.clusterIP", "spec.type"],
@@ -55,7 +76,7 @@ const unsetValues = new Map([
   ["spec.hostNetwork", "false"],
 ]);
 
-/** A mistyped field would select nothing, or with `!=` everything. */
+/** Refuses unknown fields: a typo would otherwise select nothing, or everything with `!=`. */
 function checkSelectable(kind: Kind, path: string): void {
   const own =
     kind.custom === undefined
@@ -80,24 +101,4 @@ function fieldTerm(kind: Kind, term: string): Selects {
     const value = at(object, ...steps);
     return (plainText(value ?? unset) === wanted) !== (not === "!");
   };
-}
-
-/** `app=web`, `app!=web`, `app in (web, api)`, `app`, `!app` */
-function labelTerm(term: string): Selects {
-  const labelsOf = (object: JsonObject): JsonObject => objectAt(object, "metadata", "labels");
-  const [, setKey = "", operator, list = ""] = /^(\S+) +(in|notin) *\(([^)]*)\)$/.exec(term) ?? [];
-  if (operator !== undefined) {
-    const values = new Set(list.split(",").map((value) => value.trim()));
-    return (object) => {
-      const value = labelsOf(object)[setKey];
-      return (typeof value === "string" && values.has(value)) === (operator === "in");
-    };
-  }
-  const [, key, not, wanted] = /^([^\s=!]+) *(!?)==? *(\S*)$/.exec(term) ?? [];
-  if (key !== undefined) {
-    return (object) => (labelsOf(object)[key] === wanted) !== (not === "!");
-  }
-  const [, absent, name] = /^(!?) *([^\s=!()]+)$/.exec(term) ?? [];
-  if (name === undefined) throw badRequest(`unable to parse requirement: ${term}`);
-  return (object) => Object.hasOwn(labelsOf(object), name) !== (absent === "!");
 }

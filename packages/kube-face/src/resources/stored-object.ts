@@ -1,144 +1,161 @@
-/** What the store keeps of an object that a client wants. */
+/** Computes the manifest to store for the object that a client wants. */
 
+import { randomUUID } from "node:crypto";
 import type { CachedObject } from "../cache/cached-object.ts";
 import { establish } from "../kinds/established.ts";
-import { apiVersionOf, type Kind } from "../kinds/kind.ts";
+import { apiVersionOf, isBuiltIn, type Kind } from "../kinds/kind.ts";
 import { toServedVersion, toStoredVersion } from "../kinds/versions.ts";
-import { isObject, isSame, type JsonObject, omit } from "../values/json.ts";
+import { schemaOf, withCustomDefaults } from "../schema/custom-schema.ts";
+import {
+  isList,
+  isObject,
+  isSame,
+  type JsonObject,
+  mapValues,
+  omit,
+  pick,
+  withMetadata,
+} from "../values/json.ts";
 import { at, numberAt, objectAt, textAt } from "../values/read.ts";
 import { timestamp } from "../values/timestamp.ts";
-import { shownObject, withChanged, withoutShown } from "./shown-object.ts";
-import type { WriteRequest } from "./write-object.ts";
+import { shownObject } from "./shown-object.ts";
+import { pinChangedDefaults, stripDefaults } from "./strip-defaults.ts";
+import { type WriteRequest, writesStatus } from "./write-request.ts";
 
-/** Groups whose kinds count the changes of their specification. */
-const countedGroups = new Set([
-  ..."apps batch policy networking.k8s.io admissionregistration.k8s.io".split(" "),
-  ..."apiextensions.k8s.io flowcontrol.apiserver.k8s.io scheduling.k8s.io".split(" "),
+/** The built-in groups and kinds that have `metadata.generation`. */
+const groupsWithGeneration = new Set([
+  "admissionregistration.k8s.io",
+  "apiextensions.k8s.io",
+  "apps",
+  "batch",
+  "flowcontrol.apiserver.k8s.io",
+  "networking.k8s.io",
+  "policy",
+  "scheduling.k8s.io",
 ]);
-const countedKinds = new Set(["Pod", "ReplicationController"]);
+const kindsWithGeneration = new Set(["Pod", "ReplicationController"]);
 
-const identity = ["apiVersion", "kind", "metadata"];
-/** What clients do not decide. */
-const ownMetadata = [
-  ..."name namespace resourceVersion selfLink uid creationTimestamp generation".split(" "),
+/** The metadata that only the server sets. */
+export const serverMetadataFields: readonly string[] = [
+  "resourceVersion",
+  "selfLink",
+  "uid",
+  "creationTimestamp",
+  "generation",
   "deletionTimestamp",
   "deletionGracePeriodSeconds",
+  "managedFields",
 ];
 
-/** @param created What a new object gets. */
+/** The result has no `managedFields`: they depend on how it differs from the current object. */
 export function toStored(
-  { kind, namespace, name, part, isDeletion }: Omit<WriteRequest, "change" | "expects">,
-  wanted: JsonObject,
+  request: WriteRequest,
+  desired: JsonObject,
   current: CachedObject | undefined,
-  created: JsonObject,
 ): JsonObject {
+  const { kind } = request;
   const before = current?.stored;
-  const content = current === undefined ? wanted : unshown(kind, wanted, current);
-  const rest = omit(content, ...identity, "status");
-  const isStatus = part === "status";
-  const fields = isStatus ? omit(before ?? {}, ...identity, "status") : rest;
-  const { status } = kind.hasStatus && !isStatus ? (before ?? {}) : content;
-  const own = metadataOf(
-    isStatus ? metadataWithStatus(kind, content, before) : content,
-    before,
-    created,
-  );
-
+  const content = contentOf(kind, desired, current);
+  const isStatusWrite = writesStatus(request);
+  // A kubelet registers its Node together with the status.
+  const setsStatus =
+    isStatusWrite || !kind.hasStatus || (before === undefined && isBuiltIn(kind, "Node"));
   const object: JsonObject = {
     apiVersion: apiVersionOf(kind),
     kind: kind.kind,
-    metadata: { ...(isDeletion === true ? { deletionTimestamp: timestamp() } : {}), ...own },
-    ...fields,
-    ...(status === undefined ? {} : { status }),
+    metadata: metadataOf(request, content, current),
+    ...omit(isStatusWrite ? (before ?? {}) : content, "apiVersion", "kind", "metadata", "status"),
+    ...pick(setsStatus ? content : (before ?? {}), "status"),
   };
-  const hasNamespace = current === undefined || current.ref.namespace !== undefined;
-  const metadata = {
-    name,
-    ...(namespace !== undefined && hasNamespace ? { namespace } : {}),
-    ...objectAt(object, "metadata"),
-  };
-  const stored = toStoredVersion(kind, establish(kind, { ...object, metadata }), before);
-  return { ...stored, metadata: { ...metadata, ...generationOf(kind, stored, current, isStatus) } };
+  const stored = toStoredVersion(kind, establish(kind, object), before);
+  return withMetadata(stored, { generation: generationOf(request, stored, current) });
 }
 
-/** The short form of what is wanted, with all that the short form would show otherwise. */
-function unshown(kind: Kind, wanted: JsonObject, current: CachedObject): JsonObject {
+function contentOf(kind: Kind, desired: JsonObject, current: CachedObject | undefined): JsonObject {
+  // A schema's defaults can change, and existing objects must keep the old ones. So these defaults are stored.
+  if (kind.custom !== undefined) return withCustomDefaults(desired, schemaOf(kind));
+  if (current === undefined) return desired;
   const before = toServedVersion(kind, current.stored);
-  const short = withoutShown(wanted, shownObject(kind, current), before) as JsonObject;
-  const shows = shownObject(kind, { ...current, stored: toStoredVersion(kind, short) });
-  const { status } = short;
-  const metadata = objectAt(short, "metadata");
+  const stripped = stripDefaults(desired, shownObject(kind, current), before) as JsonObject;
+  const redefaulted = shownObject(kind, { ...current, stored: toStoredVersion(kind, stripped) });
+  const metadata = { ...objectAt(stripped, "metadata") };
   // A Job shows its template's labels only while it has none of its own.
-  const labels =
-    kind.kind === "Job" && metadata["labels"] !== undefined
-      ? { labels: at(wanted, "metadata", "labels") }
-      : {};
-  return {
-    ...(withChanged(short, wanted, shows) as JsonObject),
-    metadata: { ...metadata, ...labels },
-    status,
-  };
+  if (kind.kind === "Job" && metadata["labels"] !== undefined) {
+    metadata["labels"] = at(desired, "metadata", "labels");
+  }
+  const pinned = pinChangedDefaults(stripped, desired, redefaulted) as JsonObject;
+  return { ...pinned, metadata, status: stripped["status"] };
 }
 
-/** Of built-in kinds, a write of the status also sets annotations: a Deployment's controller writes its revision so. */
-function metadataWithStatus(
-  kind: Kind,
-  content: JsonObject,
-  before: JsonObject | undefined,
-): JsonObject {
-  const names = kind.custom === undefined ? ["managedFields", "annotations"] : ["managedFields"];
-  const given = Object.entries(objectAt(content, "metadata")).filter(([name]) =>
-    names.includes(name),
-  );
-  return { metadata: { ...objectAt(before, "metadata"), ...Object.fromEntries(given) } };
-}
-
-/** What clients decide of the metadata, and what only the server does. */
 function metadataOf(
-  object: JsonObject,
-  before: JsonObject | undefined,
-  created: JsonObject,
+  request: WriteRequest,
+  content: JsonObject,
+  current: CachedObject | undefined,
 ): JsonObject {
-  const given = omit(objectAt(object, "metadata"), ...ownMetadata);
-  const known = before === undefined ? created : objectAt(before, "metadata");
-  const { uid, creationTimestamp, managedFields } = known;
-  const deletionTimestamp = textAt(known, "deletionTimestamp");
-  const emptied = Object.entries(given).filter(
-    ([, value]) => !isObject(value) || Object.keys(value).length > 0,
+  const { kind, namespace, name } = request;
+  const before = objectAt(current?.stored, "metadata");
+  const sent = objectAt(content, "metadata");
+  const editable = editableWithStatus(kind);
+  const source = writesStatus(request)
+    ? { ...omit(before, ...editable), ...pick(sent, ...editable) }
+    : sent;
+  const clientFields = mapValues(
+    omit(source, "name", "namespace", ...serverMetadataFields),
+    (value) =>
+      (isObject(value) || isList(value)) && Object.keys(value).length === 0 ? undefined : value,
   );
+  const serverFields =
+    current === undefined
+      ? { uid: randomUUID(), creationTimestamp: timestamp() }
+      : pick(before, "uid", "deletionTimestamp", "deletionGracePeriodSeconds");
+  const creationTimestamp = textAt(before, "creationTimestamp");
+  // An object that was stored without a namespace keeps its reference.
+  const hasNamespace =
+    namespace !== undefined && (current === undefined || current.ref.namespace !== undefined);
   return {
-    ...(managedFields === undefined ? {} : { managedFields }),
-    ...Object.fromEntries(emptied),
-    ...(uid === undefined ? {} : { uid }),
-    ...(typeof creationTimestamp === "string" ? { creationTimestamp } : {}),
-    ...(deletionTimestamp === undefined ? {} : { deletionTimestamp }),
+    name,
+    ...(hasNamespace ? { namespace } : {}),
+    ...clientFields,
+    ...serverFields,
+    ...(creationTimestamp === undefined ? {} : { creationTimestamp }),
+    ...request.serverMetadata,
   };
+}
+
+/** The metadata that a status update can change. The Deployment controller writes its revision annotation this way. */
+function editableWithStatus(kind: Kind): readonly string[] {
+  if (kind.custom !== undefined) return [];
+  return kind.kind === "Deployment"
+    ? ["annotations", "finalizers"]
+    : ["annotations", "finalizers", "labels"];
 }
 
 function generationOf(
-  kind: Kind,
+  request: WriteRequest,
   stored: JsonObject,
   current: CachedObject | undefined,
-  isStatus: boolean,
-): JsonObject {
-  const isCounted =
-    kind.custom !== undefined || countedGroups.has(kind.group) || countedKinds.has(kind.kind);
-  if (!isCounted) return {};
-  if (current === undefined) return { generation: 1 };
-  const known = numberAt(current.stored, "metadata", "generation");
-  if (isStatus || isSame(countedParts(kind, current), countedParts(kind, { ...current, stored }))) {
-    return known === 0 ? {} : { generation: known };
-  }
-  return { generation: Math.max(1, known) + 1 };
+): number | undefined {
+  const { kind } = request;
+  const hasGeneration =
+    kind.custom !== undefined ||
+    groupsWithGeneration.has(kind.group) ||
+    kindsWithGeneration.has(kind.kind);
+  if (!hasGeneration) return undefined;
+  if (current === undefined) return 1;
+  const generation = numberAt(current.stored, "metadata", "generation");
+  const isSameSpec =
+    writesStatus(request) || isSame(specOf(kind, current), specOf(kind, { ...current, stored }));
+  if (isSameSpec) return generation === 0 ? undefined : generation;
+  return Math.max(1, generation) + 1;
 }
 
-/** What begins a new generation when it changes. As shown, so that another spelling of the same begins none. */
-function countedParts(kind: Kind, object: CachedObject): JsonObject {
+/** The parts whose change increments the generation. They are compared with defaults, so a change of notation does not count. */
+function specOf(kind: Kind, object: CachedObject): JsonObject {
   const shown = shownObject(kind, object);
   return {
-    fields: omit(shown, "metadata", ...(kind.hasStatus ? ["status"] : [])),
-    deletion: at(shown, "metadata", "deletionTimestamp"),
-    // They are copied to its ReplicaSets.
+    fields: kind.hasStatus ? omit(shown, "metadata", "status") : omit(shown, "metadata"),
+    isBeingDeleted: at(shown, "metadata", "deletionTimestamp") !== undefined,
+    // A Deployment's annotations are copied to its ReplicaSets.
     annotations: kind.kind === "Deployment" ? at(shown, "metadata", "annotations") : undefined,
   };
 }

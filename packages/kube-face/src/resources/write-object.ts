@@ -1,154 +1,133 @@
-/** Writes an object over exactly the one that was read, and begins again if another client was faster. */
+/** Creates or changes an object as kube-apiserver would: defaults, field ownership, validation, then a conditional write. */
 
-import { randomUUID } from "node:crypto";
-import { setTimeout as sleep } from "node:timers/promises";
-import { BackendError } from "@engenho/sdk";
-import type { CachedObject } from "../cache/cached-object.ts";
-import { type KindCache, notStored } from "../cache/kind-cache.ts";
+import { type CachedObject, notStored } from "../cache/cached-object.ts";
 import { keepAddress } from "../defaults/allocate.ts";
-import { alreadyExists, badRequest, invalid, notFound, outdated } from "../http/api-error.ts";
-import { apiVersionOf, type Kind, storeKind } from "../kinds/kind.ts";
-import { isSame, type JsonObject, plainText } from "../values/json.ts";
-import { at, objectAt, textAt } from "../values/read.ts";
-import { timestamp } from "../values/timestamp.ts";
+import {
+  alreadyExists,
+  forbidden,
+  invalid,
+  notAllowed,
+  notFound,
+  tooLarge,
+} from "../http/api-error.ts";
+import { isBuiltIn, qualifiedName, storeKind } from "../kinds/kind.ts";
+import { maxDefaultBytes } from "../schema/custom-schema.ts";
 import { validate } from "../validation/validate.ts";
-import { isBeingDeleted, isHeld } from "./finalizers.ts";
-import { checkNamespace } from "./namespaces.ts";
-import type { ObjectStore } from "./object-store.ts";
+import { withMetadata } from "../values/json.ts";
+import { checkValue } from "../values/limits.ts";
+import { isBeingDeleted, isRemovable } from "./finalizers.ts";
+import { definitionKind, namespaceKind, type ObjectStore } from "./object-store.ts";
+import { putObject, removeObject, retryOnConflict } from "./persist.ts";
 import { shownObject } from "./shown-object.ts";
-import { removeObject } from "./remove-object.ts";
 import { toStored } from "./stored-object.ts";
-
-export interface WriteRequest {
-  readonly kind: Kind;
-  readonly namespace: string | undefined;
-  readonly name: string;
-  /** Says all and does nothing. */
-  readonly isDryRun: boolean;
-  /** What must be there; `either` creates what is missing. */
-  readonly expects: "existing" | "absent" | "either";
-  /** `status` changes the status and nothing else; without it, a status is what it was. */
-  readonly part?: "status" | undefined;
-  /** Says that the object is being deleted; no client can write that. */
-  readonly isDeletion?: true;
-  /** Makes the object that is wanted of the one that is shown. */
-  readonly change: (shown: JsonObject | undefined) => JsonObject;
-}
-
-export interface WriteResult {
-  readonly isNew: boolean;
-  readonly object: JsonObject;
-}
-
-const attempts = 10;
+import { isSameManifest, managedFieldsAfter } from "./track-fields.ts";
+import {
+  canCreate,
+  checkIdentity,
+  checkVersion,
+  type WriteRequest,
+  type WriteResult,
+} from "./write-request.ts";
 
 /** @throws ApiError @throws BackendError */
-export async function writeObject(store: ObjectStore, request: WriteRequest): Promise<WriteResult> {
-  const { kind, namespace, name } = request;
-  const cache = await store.cacheOf(kind);
-  for (let attempt = 1; ; attempt++) {
-    const current = cache.get(namespace, name);
-    if (current === undefined) {
-      if (request.expects === "existing") throw notFound(kind, name);
-      await checkNamespace(store, kind, namespace, name);
-    } else if (request.expects === "absent") throw alreadyExists(kind, name);
-    try {
-      return await writeOver(store, cache, current, request);
-    } catch (error) {
-      if (!BackendError.is(error, "conflict") || attempt === attempts) throw error;
-      // The cache hears of the other write.
-      await sleep(5 * attempt);
-    }
-  }
+export function writeObject(store: ObjectStore, request: WriteRequest): Promise<WriteResult> {
+  return retryOnConflict(() => tryWrite(store, request));
 }
 
-async function writeOver(
+async function tryWrite(store: ObjectStore, request: WriteRequest): Promise<WriteResult> {
+  const { kind, name } = request;
+  const cache = await store.cacheOf(kind);
+  const existing = cache.get(request);
+  // A create is validated as a new object even if its name is taken, because kube-apiserver reports invalid fields first.
+  const current = request.verb === "create" ? undefined : existing;
+  const isNew = current === undefined;
+  if (isNew) {
+    if (!canCreate(request)) throw notFound(kind, name);
+    await checkNamespace(store, request);
+    await checkDefinition(store, request);
+  }
+
+  const { next, shown, warnings } = await prepare(store, request, current);
+  if (isNew && existing !== undefined) throw alreadyExists(kind, name);
+  if (!isNew && isSameManifest(current.stored, next.stored)) {
+    return { isNew, object: shownObject(kind, current), warnings };
+  }
+  if (request.isDryRun === true) return { isNew, object: shown, warnings };
+  if (!isNew && isRemovable(kind, next.stored)) {
+    const resourceVersion = await removeObject(store, kind, current);
+    return { isNew, object: shownObject(kind, { ...next, resourceVersion }), warnings };
+  }
+  const ifRevision = isNew || current.revision === notStored ? "absent" : current.revision;
+  const written = await putObject(store, kind, next, ifRevision);
+  return { isNew, object: shownObject(kind, written), warnings };
+}
+
+/** Computes and validates the object that the request would store. */
+async function prepare(
   store: ObjectStore,
-  cache: KindCache,
-  current: CachedObject | undefined,
   request: WriteRequest,
-): Promise<WriteResult> {
-  const { kind, namespace, name, isDryRun } = request;
-  const shown = current && shownObject(kind, current);
-  const changed = request.change(shown);
-  const isService = kind.group === "" && kind.kind === "Service";
-  const wanted = isService ? keepAddress(changed, current?.stored) : changed;
-  checkIdentity(request, wanted, shown);
-  const created = { uid: randomUUID(), creationTimestamp: timestamp() };
-  const stored = toStored(request, wanted, current, created);
-  const next = (resourceVersion?: bigint): CachedObject => ({
-    ref: current?.ref ?? { kind: kind.kind, name },
+  current: CachedObject | undefined,
+): Promise<{ next: CachedObject; shown: WriteResult["object"]; warnings: readonly string[] }> {
+  const { kind, namespace, name, subresource } = request;
+  const before = current && shownObject(kind, current);
+  const changed = request.change(before);
+  const desired = isBuiltIn(kind, "Service") ? keepAddress(changed, current?.stored) : changed;
+  checkIdentity(request, desired);
+  checkVersion(request, desired, before);
+
+  const stored = toStored(request, withMetadata(desired, { managedFields: undefined }), current);
+  if (kind.custom !== undefined && checkValue(stored) > maxDefaultBytes) {
+    throw tooLarge(`with its defaults, the object exceeds ${maxDefaultBytes} bytes`);
+  }
+  const management = store.managementOf(kind, namespace);
+  const draft: CachedObject = {
+    ref: current?.ref ?? { kind: storeKind(kind), name },
     revision: notStored,
     stored,
     namespace,
     name,
-    resourceVersion,
-  });
-  const problems = validate(kind, shownObject(kind, next()), shown);
+    resourceVersion: current?.resourceVersion,
+    management,
+    live: current?.live,
+  };
+  const after = shownObject(kind, draft);
+  // The server's own writes only mark or release an object. They must also work on one that is no longer valid.
+  const { problems, warnings } =
+    request.verb === "internal"
+      ? { problems: [], warnings: [] }
+      : await validate(kind, after, before, { subresource, isManaged: management !== undefined });
   if (problems.length > 0) throw invalid(kind, name, problems);
 
-  const isNew = current === undefined;
-  if (isDryRun || (current !== undefined && isSame(current.stored, stored))) {
-    const version = current?.resourceVersion;
-    return { isNew, object: shownObject(kind, next(version)) };
-  }
-  if (current !== undefined && isReleased(kind, stored)) {
-    return { isNew, object: shownObject(kind, next(await removeObject(store, cache, current))) };
-  }
-  const body = new TextEncoder().encode(`${JSON.stringify(stored, null, 2)}\n`);
-  const canCheck = store.preconditionsOf(storeKind(kind)).includes(isNew ? "create" : "replace");
-  const expected = isNew || current.revision === notStored ? "absent" : current.revision;
-  const { revision } = await store.backend.apply(
-    "json",
-    body,
-    canCheck ? { ifRevision: expected } : {},
-  );
+  const managedFields = managedFieldsAfter(request, desired, before, after);
   return {
-    isNew,
-    object: shownObject(kind, next(await cache.resourceVersionOf("applied", revision))),
+    next: { ...draft, stored: withMetadata(stored, { managedFields }) },
+    shown: withMetadata(after, { managedFields }),
+    warnings,
   };
 }
 
-/** Whether an object is being deleted and nothing holds it any more. A namespace is held by its content. */
-function isReleased({ kind }: Kind, stored: JsonObject): boolean {
-  return isBeingDeleted(stored) && !isHeld(stored) && kind !== "Namespace";
+async function checkNamespace(
+  store: ObjectStore,
+  { kind, namespace, name }: WriteRequest,
+): Promise<void> {
+  // A system that manages namespaces has some that the store does not list.
+  if (namespace === undefined || store.managementOf(namespaceKind, undefined) === "objects") return;
+  const namespaces = await store.cacheOf(namespaceKind);
+  const found = namespaces.get({ namespace: undefined, name: namespace });
+  if (found === undefined && store.requiresNamespaces) throw notFound(namespaceKind, namespace);
+  if (isBeingDeleted(found?.stored)) {
+    const reason = `unable to create new content in namespace ${namespace} because it is being terminated`;
+    throw forbidden(kind, name, reason);
+  }
 }
 
-/** What a client says of the object that it means. */
-function checkIdentity(
-  { kind, namespace, name }: WriteRequest,
-  wanted: JsonObject,
-  shown: JsonObject | undefined,
-): void {
-  const metadata = objectAt(wanted, "metadata");
-  if (metadata["name"] !== name) {
-    throw badRequest(
-      `the name of the object (${plainText(metadata["name"])}) does not match the name on the URL (${name})`,
-    );
+async function checkDefinition(store: ObjectStore, { kind }: WriteRequest): Promise<void> {
+  if (kind.custom === undefined || store.managementOf(definitionKind, undefined) === "objects") {
+    return;
   }
-  const given = textAt(metadata, "namespace");
-  if (given !== undefined && namespace !== undefined && given !== namespace) {
-    throw badRequest(
-      "the namespace of the provided object does not match the namespace sent on the request",
-    );
-  }
-  const isOther =
-    (wanted["kind"] ?? kind.kind) !== kind.kind ||
-    (wanted["apiVersion"] ?? apiVersionOf(kind)) !== apiVersionOf(kind);
-  if (isOther) {
-    const sent = `${plainText(wanted["apiVersion"])}, Kind=${plainText(wanted["kind"])}`;
-    throw badRequest(
-      `the object (${sent}) does not match the resource on the URL (${kind.plural})`,
-    );
-  }
-  const version = textAt(metadata, "resourceVersion");
-  if (shown !== undefined && version !== undefined) {
-    if (version !== at(shown, "metadata", "resourceVersion")) throw outdated(kind, name);
-  }
-  const uid = textAt(metadata, "uid");
-  const known = textAt(shown, "metadata", "uid");
-  if (uid !== undefined && shown !== undefined && uid !== known) {
-    const why = `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${known}`;
-    throw outdated(kind, name, why);
+  const definitions = await store.cacheOf(definitionKind);
+  const found = definitions.get({ namespace: undefined, name: qualifiedName(kind) });
+  if (isBeingDeleted(found?.stored)) {
+    throw notAllowed("create not allowed while custom resource definition is terminating");
   }
 }

@@ -1,4 +1,4 @@
-/** Finds fields that a type does not have, and values of another type than it says. */
+/** Finds unknown fields and values of the wrong type in an object of a built-in kind. */
 
 import {
   isList,
@@ -14,14 +14,13 @@ import { type Field, jsonFieldsOf, typeName } from "./schema.ts";
 
 export interface FieldProblem {
   readonly message: string;
-  /** Whether the field is unknown: clients choose whether that is an error. */
-  readonly isUnknown: boolean;
+  /** Set for an unknown field. The client chooses whether that is an error. */
+  readonly unknownPath?: string;
 }
 
-/** What JSON has for each scalar. */
+/** The JSON type of each scalar. */
 const jsonTypes: Readonly<Record<string, string>> = {
   string: "string",
-
   bytes: "string",
   time: "string",
   microTime: "string",
@@ -32,13 +31,13 @@ const jsonTypes: Readonly<Record<string, string>> = {
 };
 const freeForm = new Set(["raw", "fieldsV1", "intOrString"]);
 
-/** Whether objects of the type say what they are, wherever they stand. */
-function isNamedKind(type: string): boolean {
+/** Whether the type has `kind` and `apiVersion` fields, even when it is nested in another object. */
+function hasTypeMeta(type: string): boolean {
   return kindTypes.has(type);
 }
 const kindTypes = new Set(builtInKinds.map(typeName));
 
-/** The problems of an object of this type, in the order of its fields. */
+/** Yields the problems in field order. */
 export function* checkFields(value: Json, type: string, path = ""): Generator<FieldProblem> {
   const fields = jsonFieldsOf(type);
   if (fields === undefined || !isObject(value)) return;
@@ -46,17 +45,17 @@ export function* checkFields(value: Json, type: string, path = ""): Generator<Fi
     const field = fields.get(name);
     const at = path === "" ? name : `${path}.${name}`;
     if (field !== undefined) yield* checkField(child ?? null, field, at, type);
-    else if (!isNamedKind(type) || (name !== "kind" && name !== "apiVersion")) {
+    else if (!hasTypeMeta(type) || (name !== "kind" && name !== "apiVersion")) {
       yield unknownField(at);
     }
   }
 }
 
 export function unknownField(path: string): FieldProblem {
-  return { message: `unknown field "${path}"`, isUnknown: true };
+  return { message: `unknown field "${path}"`, unknownPath: path };
 }
 
-/** @param owner The type that has the field. */
+/** @param owner The type that declares the field. */
 function* checkField(
   value: Json,
   { type, holds }: Field,
@@ -80,7 +79,7 @@ function* checkField(
   }
 }
 
-const noQuantity =
+const invalidQuantity =
   "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
 
 function* checkOne(
@@ -91,7 +90,7 @@ function* checkOne(
 ): Generator<FieldProblem> {
   if (value === null || freeForm.has(type)) return;
   if (type === "quantity") {
-    if (Number.isNaN(amountOf(value))) yield { message: noQuantity, isUnknown: false };
+    if (Number.isNaN(amountOf(value))) yield { message: invalidQuantity };
   } else if (
     jsonTypeOf(value) !== (type.startsWith("[") ? "array" : (jsonTypes[type] ?? "object"))
   ) {
@@ -105,34 +104,30 @@ function* checkBase64(lines: string): Generator<FieldProblem> {
   const stray = text.replace(/==?$/, "").search(/[^A-Za-z0-9+/]/);
   if (stray < 0 && text.length % 4 === 0) return;
   const offset = stray < 0 ? text.length - (text.length % 4) : stray;
-  yield { message: `illegal base64 data at input byte ${offset}`, isUnknown: false };
+  yield { message: `illegal base64 data at input byte ${offset}` };
 }
 
 /** `core.v1.Container` is `v1.Container`. */
 function goName(type: string): string {
-  return type === "bytes"
-    ? "[]uint8"
-    : type
-        .replace(/^meta\./, "v1.")
-        .split(".")
-        .slice(-2)
-        .join(".");
+  if (type === "bytes") return "[]uint8";
+  const parts = type.replace(/^meta\./, "v1.").split(".");
+  return parts.slice(-2).join(".");
 }
 
-/** In the words of Go's decoder, which people search the web for. */
+/** Uses the wording of Go's JSON decoder, which people search for. */
 function wrongType(value: Json, expected: string, path: string, owner: string): FieldProblem {
   const given = jsonTypeOf(value).replace("boolean", "bool");
   const field = `${owner.split(".").at(-1)}.${path.replaceAll(/\[\d+\]/g, "")}`;
   const message = `json: cannot unmarshal ${given} into Go struct field ${field} of type ${expected}`;
-  return { message, isUnknown: false };
+  return { message };
 }
 
-/** The object without the fields that its type does not have. */
+/** Returns the object without its unknown fields. */
 export function knownFields(object: JsonObject, type: string): JsonObject {
   const fields = jsonFieldsOf(type);
   if (fields === undefined) return object;
   const isKnown = (name: string): boolean =>
-    fields.has(name) || (isNamedKind(type) && (name === "kind" || name === "apiVersion"));
+    fields.has(name) || (hasTypeMeta(type) && (name === "kind" || name === "apiVersion"));
   const kept = Object.entries(object).flatMap(([name, value]): [string, Json][] => {
     if (value === undefined || !isKnown(name)) return [];
     const field = fields.get(name);

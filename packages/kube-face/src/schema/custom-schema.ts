@@ -1,36 +1,78 @@
-/** The schema in a CustomResourceDefinition: which fields its objects have, and their defaults. */
+/** Prunes and defaults custom resources by the schema in their CustomResourceDefinition. */
 
 import type { Kind } from "../kinds/kind.ts";
-import { isList, isObject, type Json, type JsonObject, mapValues, omit } from "../values/json.ts";
+import { isList, isObject, type Json, type JsonObject, mapValues } from "../values/json.ts";
+import { checkValue } from "../values/limits.ts";
 import { at, objectAt } from "../values/read.ts";
 
-const identity = new Set(["apiVersion", "kind", "metadata"]);
+const identityFields = new Set(["apiVersion", "kind", "metadata"]);
 
-/** Undefined where the definition has none: its objects can have any field. */
+/** Undefined if the definition has no schema. Its objects may then have any field. */
 export function schemaOf(kind: Kind): Json | undefined {
   return at(kind.custom, "schema", "openAPIV3Schema");
 }
 
-export function fieldSchema(schema: Json | undefined, name: string): Json | undefined {
+function fieldSchema(schema: Json | undefined, name: string): Json | undefined {
   return at(schema, "properties", name) ?? at(schema, "additionalProperties");
 }
 
-export function withCustomDefaults(value: Json, schema: Json | undefined): Json {
-  if (schema === undefined) return value;
-  if (isList(value)) return value.map((item) => withCustomDefaults(item, at(schema, "items")));
-  if (!isObject(value)) return value;
-  const defaults = Object.entries(objectAt(schema, "properties"))
-    .filter(([name]) => at(value, name) === undefined)
-    .map(([name, field]) => [name, at(field, "default")]);
-  const filled: JsonObject = { ...value, ...Object.fromEntries(defaults) };
-  return mapValues(filled, (child, name) => withCustomDefaults(child, fieldSchema(schema, name)));
+export function fieldPath(path: string, name: string): string {
+  return path === "" ? name : `${path}.${name}`;
 }
 
-/** The object without the fields that the schema does not have, and their paths. */
-export function pruneCustom(
-  kind: Kind,
-  object: JsonObject,
-): { readonly known: JsonObject; readonly unknown: readonly string[] } {
+/**
+ * A default is repeated for every list item, so a small request could otherwise expand without bound. Defaulting stops at
+ * this size, which is more than the API accepts for an object.
+ */
+export const maxDefaultBytes: number = 16 * 1024 * 1024;
+
+interface Default {
+  readonly name: string;
+  readonly value: Json;
+  readonly bytes: number;
+}
+
+const declaredDefaults = new WeakMap<JsonObject, readonly Default[]>();
+
+function defaultsOf(schema: JsonObject): readonly Default[] {
+  let defaults = declaredDefaults.get(schema);
+  if (defaults === undefined) {
+    defaults = Object.entries(objectAt(schema, "properties")).flatMap(([name, field]) => {
+      const value = at(field, "default");
+      return value === undefined ? [] : [{ name, value, bytes: name.length + checkValue(value) }];
+    });
+    declaredDefaults.set(schema, defaults);
+  }
+  return defaults;
+}
+
+export function withCustomDefaults(object: JsonObject, rootSchema: Json | undefined): JsonObject {
+  let addedBytes = 0;
+  const fill = (value: Json, schema: Json | undefined): Json => {
+    if (!isObject(schema) || addedBytes > maxDefaultBytes) return value;
+    if (isList(value)) return value.map((item) => fill(item, schema["items"]));
+    if (!isObject(value)) return value;
+    const filled = { ...value };
+    for (const { name, value: fallback, bytes } of defaultsOf(schema)) {
+      const given = at(value, name);
+      const isUnset = given === null && at(schema, "properties", name, "nullable") !== true;
+      if (given !== undefined && !isUnset) continue;
+      filled[name] = fallback;
+      addedBytes += bytes;
+    }
+    return mapValues(filled, (child, name) => fill(child, fieldSchema(schema, name)));
+  };
+  return fill(object, rootSchema) as JsonObject;
+}
+
+export interface PrunedObject {
+  /** The object without unknown fields, and without nulls in fields that are not nullable. */
+  readonly known: JsonObject;
+  /** The paths of the unknown fields. */
+  readonly unknown: readonly string[];
+}
+
+export function pruneCustom(kind: Kind, object: JsonObject): PrunedObject {
   const unknown: string[] = [];
   const prune = (value: Json, schema: Json | undefined, path: string, inOpenList = false): Json => {
     if (!isObject(schema)) return value;
@@ -40,14 +82,18 @@ export function pruneCustom(
     }
     if (!isObject(value)) return value;
     const isResource = path === "" || schema["x-kubernetes-embedded-resource"] === true;
-    const below = (name: string): Json | undefined =>
-      isResource && identity.has(name) ? true : fieldSchema(schema, name);
-    const pathOf = (name: string): string => (path === "" ? name : `${path}.${name}`);
-    const extra = isOpen ? [] : Object.keys(value).filter((name) => below(name) === undefined);
-    unknown.push(...extra.map(pathOf));
-    return mapValues(omit(value, ...extra), (child, name) =>
-      prune(child, below(name), pathOf(name)),
-    );
+    return mapValues(value, (child, name) => {
+      if (isResource && identityFields.has(name)) return child;
+      const childSchema = fieldSchema(schema, name);
+      if (childSchema === undefined && !isOpen) {
+        unknown.push(fieldPath(path, name));
+        return undefined;
+      }
+      if (child === null && isObject(childSchema) && childSchema["nullable"] !== true) {
+        return undefined;
+      }
+      return prune(child, childSchema, fieldPath(path, name));
+    });
   };
   return { known: prune(object, schemaOf(kind), "") as JsonObject, unknown };
 }

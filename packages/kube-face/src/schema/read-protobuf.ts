@@ -1,18 +1,19 @@
-/** Reads objects in protobuf, which typed clients in Go send, into what JSON would have said. */
+/** Decodes the protobuf that Go's typed clients send into the equivalent JSON. */
 
 import { type Json, type JsonObject, parseJson } from "../values/json.ts";
+import { checkKey } from "../values/limits.ts";
 import { numberAt, textAt } from "../values/read.ts";
 import { type Field, fieldsOf } from "./schema.ts";
 
 const decoder = new TextDecoder("utf-8", { fatal: true });
 const magic = "k8s\0";
-/** Types within types of a schema that refers to itself, or of an attacker. */
+/** Bounds the recursion for types that contain themselves. */
 const maxDepth = 64;
 
-/** @throws Error With what is wrong, without a value. */
+/** @throws Error If the bytes are malformed. The message quotes none of them. */
 export function readProtobuf(bytes: Uint8Array): JsonObject {
   if (Buffer.from(bytes.subarray(0, 4)).toString("latin1") !== magic) {
-    throw new Error("this is no protobuf of Kubernetes");
+    throw new Error("the Kubernetes protobuf prefix is missing");
   }
   const envelope = new Map(readWire(bytes.subarray(4)));
   const typeMeta = new Map(readWire(bytesOf(envelope.get(1))));
@@ -30,7 +31,7 @@ function bytesOf(value: WireValue | undefined): Uint8Array {
   return value instanceof Uint8Array ? value : new Uint8Array();
 }
 
-/** The fields of a message: their numbers, and a number or bytes. */
+/** Yields each field of a message: its number, and its varint or bytes. */
 function* readWire(bytes: Uint8Array): Generator<[number, WireValue]> {
   let offset = 0;
   const readNumber = (): bigint => {
@@ -41,7 +42,7 @@ function* readWire(bytes: Uint8Array): Generator<[number, WireValue]> {
       number |= BigInt(byte & 0x7f) << shift;
       if (byte < 0x80) return BigInt.asIntN(64, number);
     }
-    throw new Error("the protobuf ends early");
+    throw new Error("the protobuf message is truncated");
   };
   while (offset < bytes.length) {
     const tag = Number(readNumber());
@@ -52,20 +53,21 @@ function* readWire(bytes: Uint8Array): Generator<[number, WireValue]> {
     }
     const length = wireType === 2 ? Number(readNumber()) : { 1: 8, 5: 4 }[wireType];
     if (length === undefined || length < 0 || offset + length > bytes.length) {
-      throw new Error("the protobuf ends early");
+      throw new Error("the protobuf message is truncated");
     }
-    yield [tag >> 3, bytes.subarray(offset, (offset += length))];
+    yield [tag >> 3, bytes.subarray(offset, offset + length)];
+    offset += length;
   }
 }
 
 function readObject(bytes: Uint8Array, type: string, depth: number): JsonObject {
   const fields = fieldsOf(type);
-  if (fields === undefined) throw new Error(`protobuf of ${type} is not known: send JSON`);
-  if (depth > maxDepth) throw new Error("the protobuf has too many levels");
+  if (fields === undefined) throw new Error(`protobuf is not supported for ${type}; send JSON`);
+  if (depth > maxDepth) throw new Error("the protobuf message is nested too deeply");
   const object: JsonObject = {};
   for (const [number, wire] of readWire(bytes)) {
     const field = fields.find((one) => one.number === number);
-    // A newer client knows more.
+    // Skip unknown fields, which a newer client may send.
     if (field !== undefined) addField(object, field, wire, depth);
   }
   return object;
@@ -77,16 +79,18 @@ function addField(object: JsonObject, field: Field, wire: WireValue, depth: numb
     const entry = new Map(readWire(bytesOf(wire)));
     const key = decoder.decode(bytesOf(entry.get(1)));
     const value = readValue(entry.get(2) ?? new Uint8Array(), type, depth);
-    if (value !== undefined) {
-      object[name] = { ...(object[name] as JsonObject | undefined), [key]: value };
-    }
+    checkKey(key);
+    const map = (object[name] ??= {}) as JsonObject;
+    if (value !== undefined) map[key] = value;
     return;
   }
   const value = readValue(wire, type, depth);
   if (value === undefined) return;
-  if (holds === "list") object[name] = [...((object[name] as Json[] | undefined) ?? []), value];
-  else if (name === "") Object.assign(object, value);
-  // What is no pointer in Go is sent even where it was not set.
+  if (holds === "list") {
+    const list = (object[name] ??= []) as Json[];
+    list.push(value);
+  } else if (name === "") Object.assign(object, value);
+  // Go sends the zero value of a non-pointer field even if it was never set.
   else if (field.isPointer || !isEmpty(value)) object[name] = value;
 }
 
@@ -95,12 +99,12 @@ function isEmpty(value: Json): boolean {
   return value === "" || value === 0 || value === false;
 }
 
-/** Types whose message is not what JSON says. */
-const messages: Readonly<Record<string, string>> = {
-  quantity: "1:string:string",
-  intOrString: "1:type:int64 2:intVal:int32 3:strVal:string",
-  time: "1:seconds:int64 2:nanos:int32",
-  microTime: "1:seconds:int64 2:nanos:int32",
+/** The field names, by number, of the types that are a single value in JSON. */
+const messages: Readonly<Record<string, readonly string[]>> = {
+  quantity: ["string"],
+  intOrString: ["type", "intVal", "strVal"],
+  time: ["seconds", "nanos"],
+  microTime: ["seconds", "nanos"],
 };
 
 function readValue(wire: WireValue, type: string, depth: number): Json | undefined {
@@ -125,7 +129,7 @@ function readValue(wire: WireValue, type: string, depth: number): Json | undefin
 function readSpecial(wire: Uint8Array, type: string): Json | undefined {
   const parts: JsonObject = {};
   for (const [number, value] of readWire(wire)) {
-    const [, name = ""] = messages[type]?.split(" ")[number - 1]?.split(":") ?? [];
+    const name = messages[type]?.[number - 1] ?? "unknown";
     parts[name] = typeof value === "bigint" ? Number(value) : decoder.decode(value);
   }
   if (type === "quantity") return textAt(parts, "string") ?? "0";

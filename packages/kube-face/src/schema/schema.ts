@@ -1,29 +1,29 @@
-/** What is known of the fields of Kubernetes' types: their numbers in protobuf, their types, how their lists merge. */
+/** The fields of Kubernetes' built-in types: their protobuf numbers, their types, and how their lists merge. */
 
 import type { Kind } from "../kinds/kind.ts";
 import { coreTypes } from "./data/core-types.ts";
 import { otherTypes } from "./data/other-types.ts";
 
 export interface Field {
-  /** In protobuf. */
+  /** The protobuf field number. */
   readonly number: number;
-  /** In JSON; empty for a struct whose fields stand in its parent's place. */
+  /** The JSON name; empty for an inlined struct. */
   readonly name: string;
-  /** A scalar, a form of its own such as `quantity`, or the name of a type. */
+  /** A scalar, a special type such as `quantity`, or the name of a struct. */
   readonly type: string;
-  /** `map` has texts as keys. */
+  /** A `map` has string keys. */
   readonly holds: "one" | "list" | "map";
-  /** Whether an empty value differs from a missing one. */
+  /** Whether the field is a pointer in Go, so that a zero value differs from an absent one. */
   readonly isPointer: boolean;
-  /** Whether a server leaves out an empty value. */
+  /** Whether the field is `omitempty` in Go, so that a zero value is not serialized. */
   readonly isOptional: boolean;
-  /** How a strategic merge patch merges a list: by this field of its items, or as a `set`. Undefined replaces it. */
+  /** The item field by which a strategic merge patch merges the list, or `set`. Undefined: the list is replaced. */
   readonly mergeKey: string | undefined;
-  /** How server-side apply merges: a list by these fields of its items. Undefined is the default of its type. */
+  /** How server-side apply merges the value: as a set, as a whole, or as a list with these keys. Undefined: its type decides. */
   readonly ownedBy: "set" | "atomic" | readonly string[] | undefined;
 }
 
-/** Where the text of each type's fields begins. */
+/** Each type's line in the generated data: `number:name:type:mergeKey:ownedBy` for each field. Lines are parsed on first use. */
 const texts = new Map<string, string>(
   `${coreTypes}${otherTypes}`
     .split("\n")
@@ -35,7 +35,7 @@ const texts = new Map<string, string>(
 );
 const known = new Map<string, readonly Field[]>();
 
-/** The fields of a type in the order of their declaration; undefined for a type that is not known. */
+/** The fields of a type in declaration order; undefined for an unknown type. */
 export function fieldsOf(type: string): readonly Field[] | undefined {
   const text = texts.get(type);
   if (text === undefined) return undefined;
@@ -52,7 +52,7 @@ export function fieldsOf(type: string): readonly Field[] | undefined {
 
 const byName = new Map<string, ReadonlyMap<string, Field>>();
 
-/** The fields that an object of this type has in JSON; undefined for a type that is not known. */
+/** The fields of a type by JSON name, with inlined structs expanded; undefined for an unknown type. */
 export function jsonFieldsOf(type: string): ReadonlyMap<string, Field> | undefined {
   const fields = fieldsOf(type);
   if (fields === undefined) return undefined;
@@ -68,7 +68,7 @@ export function jsonFieldsOf(type: string): ReadonlyMap<string, Field> | undefin
   return found;
 }
 
-/** The type of a kind's objects. Custom kinds have one for their metadata only. */
+/** The name of a kind's type. The type of a custom kind is unknown. */
 export function typeName({ group, version, kind, custom }: Kind): string {
   return custom === undefined ? `${(group || "core").split(".")[0]}.${version}.${kind}` : "custom";
 }
@@ -80,7 +80,7 @@ function readField(text: string): Field {
   const full = isPointer || isOptional ? declared.slice(1) : declared;
   const holds = full.startsWith("[") ? "list" : full.startsWith("{") ? "map" : "one";
   const type = holds === "one" ? full : full.slice(1, -1);
-  const isWhole = owned === "atomic" || (holds === "one" && isAtomic(type));
+  const isWhole = owned === "atomic" || (holds === "one" && isAtomicType(type));
   return {
     number: Number(number),
     name,
@@ -89,17 +89,16 @@ function readField(text: string): Field {
     isPointer,
     isOptional,
     mergeKey: mergeKey === "" ? undefined : mergeKey,
-    ownedBy: isWhole
-      ? "atomic"
-      : owned === "set"
-        ? "set"
-        : owned === ""
-          ? undefined
-          : owned.split(","),
+    ownedBy: isWhole ? "atomic" : listOwnership(owned),
   };
 }
 
-/** Whether server-side apply takes an object of this type as one value. */
-function isAtomic(type: string): boolean {
+function listOwnership(text: string): Field["ownedBy"] {
+  if (text === "") return undefined;
+  return text === "set" ? "set" : text.split(",");
+}
+
+/** Whether server-side apply treats a struct of this type as a single value. */
+export function isAtomicType(type: string): boolean {
   return texts.get(type)?.startsWith("atomic") ?? false;
 }

@@ -1,4 +1,4 @@
-/** What columns of tables are made of. */
+/** Helpers for defining table columns. */
 
 import { ageOf } from "../values/age.ts";
 import { isObject, type Json, type JsonObject, plainText } from "../values/json.ts";
@@ -20,14 +20,14 @@ export function wide(name: string, cell: Column["cell"]): Column {
   return { name, cell, isWide: true };
 }
 
-/** Shows the value at a path; `otherwise` where there is none. */
+/** A cell that shows the value at a path, or `otherwise` if it is missing. */
 export function valueAt(...path: readonly string[]): (otherwise?: Json) => Column["cell"] {
   return (otherwise = "") =>
     (object) =>
       at(object, ...path) ?? otherwise;
 }
 
-/** The texts with commas between them. */
+/** Joins the strings with commas. */
 export function joined(texts: readonly string[], otherwise = "<none>"): string {
   return texts.length === 0 ? otherwise : texts.join(",");
 }
@@ -43,7 +43,7 @@ export function labelsText(labels: Json | undefined): string {
 
 const operators: Readonly<Record<string, string>> = { In: "in", NotIn: "notin" };
 
-/** A label selector as people type it. */
+/** Formats a label selector in the syntax of `kubectl -l`. */
 export function selectorText(selector: Json | undefined): string {
   const labels = Object.entries(objectAt(selector, "matchLabels"))
     .toSorted(([a], [b]) => (a < b ? -1 : 1))

@@ -10,7 +10,7 @@ import { age, type Column } from "./column.ts";
 const step =
   /\.([\w-]+(?:\\\.[\w-]+)*)|\['([^']*)'\]|\[(\d+)\]|\[\?\(@\.([\w-]+) ?== ?["']([^"']*)["']\)\]/g;
 
-/** The first value at a path as definitions have it; undefined where there is none. */
+/** The first value that a column's JSONPath matches, if any. */
 function valueAtPath(value: Json, path: string): Json | undefined {
   let found: Json | undefined = value;
   for (const [, dotted, quoted, index, key, wanted] of path.matchAll(step)) {
@@ -35,11 +35,8 @@ export function customColumns(kind: Kind): readonly Column[] {
       cell: (object) => {
         const value = valueAtPath(object, path);
         if (value === undefined) return null;
-        return isDate
-          ? ageOf(plainText(value))
-          : typeof value === "object"
-            ? JSON.stringify(value)
-            : value;
+        if (isDate) return ageOf(plainText(value));
+        return typeof value === "object" ? JSON.stringify(value) : value;
       },
     };
   });

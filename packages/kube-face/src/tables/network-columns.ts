@@ -1,4 +1,4 @@
-/** The tables of Services and of what stands around them. */
+/** Table columns for Services and other networking kinds. */
 
 import { type Json, type JsonObject, plainText } from "../values/json.ts";
 import { at, listAt, textAt } from "../values/read.ts";
@@ -13,7 +13,7 @@ import {
   wide,
 } from "./column.ts";
 
-/** How many addresses of many are shown. */
+/** A cell lists at most this many addresses. */
 const shownAddresses = 3;
 
 function balancerAddresses(object: JsonObject): readonly string[] {

@@ -1,4 +1,4 @@
-/** The tables of configuration, storage, access and the cluster itself. */
+/** Table columns for configuration, storage, RBAC and cluster kinds. */
 
 import { ageOf } from "../values/age.ts";
 import { type Json, type JsonObject, plainText } from "../values/json.ts";

@@ -1,4 +1,4 @@
-/** How a table sums up a Pod: what its containers do decides what its status is called. */
+/** Table columns for Pods. The status column summarizes the states of the containers. */
 
 import { ageOf } from "../values/age.ts";
 import type { Json, JsonObject } from "../values/json.ts";
@@ -10,7 +10,7 @@ interface Summary {
   readonly total: number;
   readonly status: string;
   readonly restarts: number;
-  /** When the last container ended that was started again. */
+  /** When the most recently restarted container terminated. */
   readonly lastRestart: string | undefined;
 }
 
@@ -22,7 +22,7 @@ function endOf(status: Json, state: "state" | "lastState"): string | undefined {
   return textAt(ended, "reason") ?? code;
 }
 
-/** Of the first container that keeps the others from being started; undefined when there is none. */
+/** The state of the first init container that has not finished, if any. */
 function initialization(pod: JsonObject, isSidecar: (status: Json) => boolean): string | undefined {
   const total = listAt(pod, "spec", "initContainers").length;
   for (const [index, status] of listAt(pod, "status", "initContainerStatuses").entries()) {
@@ -37,7 +37,7 @@ function initialization(pod: JsonObject, isSidecar: (status: Json) => boolean): 
   return undefined;
 }
 
-/** What the containers say, the first one last, so that it has the word. */
+/** Summarizes the container states. If they differ, the first container's state is shown. */
 function running(statuses: readonly Json[], isPodReady: boolean, otherwise: string): string {
   let reason = otherwise;
   let failure: string | undefined;

@@ -1,4 +1,4 @@
-/** What `kubectl get` prints: it asks the server for a table, so that new kinds have columns too. */
+/** Builds the tables that `kubectl get` prints. The server chooses the columns. */
 
 import type { Kind } from "../kinds/kind.ts";
 import type { Json, JsonObject } from "../values/json.ts";
@@ -24,7 +24,7 @@ const className = column("Name", (object) => {
   return `${textAt(object, "metadata", "name")}${isDefault ? " (default)" : ""}`;
 });
 
-/** An event's name is the last thing that matters of it. */
+/** The name comes first, except for Events, whose own columns end with it. */
 function columnsOf(kind: Kind): readonly Column[] {
   if (kind.custom !== undefined) return [name, ...customColumns(kind)];
   const own = builtIn[kind.kind] ?? [age];
@@ -32,7 +32,7 @@ function columnsOf(kind: Kind): readonly Column[] {
   return kind.kind === "Event" ? own : [name, ...own];
 }
 
-/** Of the part `scale` of any kind. */
+/** The columns of the `scale` subresource, for every kind. */
 const scaleColumns: readonly Column[] = [
   name,
   column("Desired", (scale) => numberAt(scale, "spec", "replicas")),
@@ -40,7 +40,7 @@ const scaleColumns: readonly Column[] = [
   age,
 ];
 
-/** @param include What each row has of its object: `None`, `Metadata` (the default) or `Object`. */
+/** @param include How much of its object each row carries: `None`, `Metadata` (the default) or `Object`. */
 export function tableOf(
   kind: Kind,
   objects: readonly JsonObject[],
@@ -72,7 +72,7 @@ function rowObject(object: JsonObject, include: string | null): { object?: Json 
   return { object: include === "Object" ? object : metadataOf(object) };
 }
 
-/** The object without what its kind adds to every other one. */
+/** The object's metadata as a PartialObjectMetadata. */
 export function metadataOf({ metadata }: JsonObject): JsonObject {
   return {
     kind: "PartialObjectMetadata",

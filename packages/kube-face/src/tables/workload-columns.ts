@@ -1,4 +1,4 @@
-/** The tables of what runs Pods. */
+/** Table columns for workloads. */
 
 import { ageOf, durationText } from "../values/age.ts";
 import { type JsonObject, plainText } from "../values/json.ts";

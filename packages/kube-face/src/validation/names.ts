@@ -1,9 +1,9 @@
-/** Which names, labels and keys there can be. */
+/** The syntax of names, labels and keys. */
 
 import type { InvalidField } from "../http/api-error.ts";
 import type { Kind } from "../kinds/kind.ts";
-import type { Json, JsonObject } from "../values/json.ts";
-import { objectAt, textAt } from "../values/read.ts";
+import type { Json } from "../values/json.ts";
+import { objectAt } from "../values/read.ts";
 import { invalidValue } from "./problems.ts";
 
 interface Rule {
@@ -15,11 +15,11 @@ interface Rule {
 function rule(
   source: string,
   maxLength: number,
-  says: string,
+  requirement: string,
   ...examples: readonly string[]
 ): Rule {
   const shown = examples.map((example) => `'${example}'`).join(",  or ");
-  const detail = `${says} (e.g. ${shown}, regex used for validation is '${source}')`;
+  const detail = `${requirement} (e.g. ${shown}, regex used for validation is '${source}')`;
   return { pattern: new RegExp(`^(?:${source})$`), maxLength, detail };
 }
 
@@ -72,58 +72,52 @@ export const configKey: Rule = rule(
   "key-name",
 );
 
-/** The problems of a text that a rule is about. */
+/** @param shown The value to quote in the message, if `text` is only a part of it. */
 export function checkText(
   field: string,
   text: string,
   { pattern, maxLength, detail }: Rule,
+  shown: string = text,
 ): readonly InvalidField[] {
   if (text.length > maxLength) {
-    return [invalidValue(field, text, `must be no more than ${maxLength} characters`)];
+    return [invalidValue(field, shown, `must be no more than ${maxLength} characters`)];
   }
-  return pattern.test(text) ? [] : [invalidValue(field, text, detail)];
+  return pattern.test(text) ? [] : [invalidValue(field, shown, detail)];
 }
 
-const labelNames = new Set(["Namespace"]);
-/** Their names can be paths of URLs: `system:node`. */
-const freeNames = new Set([
-  ..."Role ClusterRole RoleBinding ClusterRoleBinding IPAddress".split(" "),
+const nameRules = new Map([
+  ["Namespace", dnsLabel],
+  ["Service", serviceName],
+]);
+/** Kinds whose names need only be valid in a URL path, such as `system:node`. */
+const pathSegmentNames = new Set([
+  "Role",
+  "ClusterRole",
+  "RoleBinding",
+  "ClusterRoleBinding",
+  "IPAddress",
+  "CertificateSigningRequest",
 ]);
 
-function checkName(kind: Kind, name: string): readonly InvalidField[] {
-  if (freeNames.has(kind.kind) && kind.custom === undefined) {
+export function checkName(kind: Kind, name: string): readonly InvalidField[] {
+  if (pathSegmentNames.has(kind.kind) && kind.custom === undefined) {
     const isPath = !/[/%]/.test(name) && name !== "." && name !== "..";
     return isPath ? [] : [invalidValue("metadata.name", name, "may not contain '/' or '%'")];
   }
-  const isService = kind.kind === "Service" && kind.group === "";
-  const named = labelNames.has(kind.kind) ? dnsLabel : isService ? serviceName : subdomain;
-  return checkText("metadata.name", name, named);
+  const special = kind.custom === undefined ? nameRules.get(kind.kind) : undefined;
+  return checkText("metadata.name", name, special ?? subdomain);
 }
 
-/** Keys may have a domain before a slash. */
-function checkLabels(labels: Json | undefined, field: string): readonly InvalidField[] {
+export function checkLabels(labels: Json | undefined, field: string): readonly InvalidField[] {
   return Object.entries(objectAt(labels)).flatMap(([key, value]) => [
-    ...checkKey(key, field),
+    ...checkQualifiedName(field, key),
     ...(typeof value === "string" ? checkText(field, value, labelValue) : []),
   ]);
 }
 
-function checkKey(key: string, field: string): readonly InvalidField[] {
-  const parts = key.split("/");
-  const [prefix, name = ""] = parts.length === 1 ? [undefined, key] : parts;
-  const problems = checkText(field, name, qualified).map((one) => ({
-    ...one,
-    message: one.message.replace(JSON.stringify(name), JSON.stringify(key)),
-  }));
-  return prefix === undefined ? problems : [...checkText(field, prefix, subdomain), ...problems];
-}
-
-export function checkMetadata(kind: Kind, object: JsonObject): readonly InvalidField[] {
-  const metadata = objectAt(object, "metadata");
-  const annotations = Object.keys(objectAt(metadata, "annotations"));
-  return [
-    ...checkName(kind, textAt(metadata, "name") ?? ""),
-    ...checkLabels(metadata["labels"], "metadata.labels"),
-    ...annotations.flatMap((key) => checkKey(key.toLowerCase(), "metadata.annotations")),
-  ];
+/** A name with an optional domain prefix, such as `example.com/name`. */
+export function checkQualifiedName(field: string, text: string): readonly InvalidField[] {
+  const slash = text.indexOf("/");
+  const problems = checkText(field, text.slice(slash + 1), qualified, text);
+  return slash < 0 ? problems : [...checkText(field, text.slice(0, slash), subdomain), ...problems];
 }

@@ -7,7 +7,8 @@ import { checkPort } from "./pod-spec.ts";
 import { type Check, checkOneOf, invalidValue, required, unsupported } from "./problems.ts";
 
 export const checkService: Check = (service, before) => {
-  const [address, old] = [service, before].map((one) => textAt(one, "spec", "clusterIP"));
+  const address = textAt(service, "spec", "clusterIP");
+  const old = textAt(before, "spec", "clusterIP");
   const ports = listAt(service, "spec", "ports");
   const type = at(service, "spec", "type");
   const types = ["ClusterIP", "ExternalName", "LoadBalancer", "NodePort"];

@@ -1,8 +1,14 @@
-/** Says what is wrong with a field in the words of a kube-apiserver, which people and programs look for. */
+/** Builds field errors with kube-apiserver's wording, which people search for and programs match. */
 
 import type { InvalidField } from "../http/api-error.ts";
-import { isObject, isSame, type Json, type JsonObject, plainText } from "../values/json.ts";
+import { canonicalJson, isSame, type Json, type JsonObject, plainText } from "../values/json.ts";
 import { at } from "../values/read.ts";
+
+export interface Validation {
+  /** Any problem refuses the write. */
+  readonly problems: readonly InvalidField[];
+  readonly warnings: readonly string[];
+}
 
 export function required(field: string, detail = ""): InvalidField {
   const message = `Required value${detail === "" ? "" : `: ${detail}`}`;
@@ -10,17 +16,13 @@ export function required(field: string, detail = ""): InvalidField {
 }
 
 export function invalidValue(field: string, value: Json, detail: string): InvalidField {
-  const message = `Invalid value: ${sorted(value)}: ${detail}`;
+  const message = `Invalid value: ${canonicalJson(value)}: ${detail}`;
   return { field, reason: "FieldValueInvalid", message };
 }
 
-/** As JSON, with the fields of objects in order. */
-function sorted(value: Json): string {
-  return JSON.stringify(value, (_, part: Json) =>
-    isObject(part)
-      ? Object.fromEntries(Object.entries(part).toSorted(([a], [b]) => (a < b ? -1 : 1)))
-      : part,
-  );
+export function tooLong(field: string, maxBytes: number): InvalidField {
+  const message = `Too long: may not be more than ${maxBytes} byte${maxBytes === 1 ? "" : "s"}`;
+  return { field, reason: "FieldValueTooLong", message };
 }
 
 export function unsupported(
@@ -42,10 +44,10 @@ export function forbiddenField(field: string, detail: string): InvalidField {
   return { field, reason: "FieldValueForbidden", message: `Forbidden: ${detail}` };
 }
 
-/** Checks an object, with its defaults, that replaces `before`. */
+/** Checks an object with its defaults. `before` is the object that it replaces. */
 export type Check = (object: JsonObject, before: JsonObject | undefined) => readonly InvalidField[];
 
-/** For a field that is missing or has one of some values. */
+/** Checks that a field is either absent or has one of the supported values. */
 export function checkOneOf(
   field: string,
   value: Json | undefined,
@@ -56,7 +58,7 @@ export function checkOneOf(
     : [unsupported(field, value, supported)];
 }
 
-/** @param path With dots between its steps. */
+/** @param path A dotted path such as `spec.selector`. */
 export function checkRequired(
   object: Json,
   path: string,
@@ -65,13 +67,14 @@ export function checkRequired(
   return at(object, ...path.split(".")) === undefined ? [required(path, detail)] : [];
 }
 
-/** @param path With dots between its steps. */
+/** @param path A dotted path such as `spec.selector`. */
 export function checkImmutable(
   object: JsonObject,
   before: JsonObject | undefined,
   path: string,
 ): readonly InvalidField[] {
-  const [value, old] = [object, before].map((one) => at(one, ...path.split(".")));
+  const value = at(object, ...path.split("."));
+  const old = at(before, ...path.split("."));
   return before === undefined || isSame(value, old)
     ? []
     : [invalidValue(path, value ?? null, "field is immutable")];

@@ -1,12 +1,13 @@
-/** Refuses what a cluster would refuse, where people meet it: names, labels, required fields, selectors. */
+/** Validates objects as kube-apiserver does, for the common mistakes: names, required fields, selectors and immutable fields. */
 
 import type { InvalidField } from "../http/api-error.ts";
 import type { Kind } from "../kinds/kind.ts";
 import { schemaOf } from "../schema/custom-schema.ts";
-import { isSame, type JsonObject, plainText } from "../values/json.ts";
-import { at, listAt, numberAt, objectAt, textAt } from "../values/read.ts";
-import { checkCustom } from "./custom-object.ts";
-import { checkMetadata, checkText, configKey } from "./names.ts";
+import { isObject, isSame, type JsonObject, omit, plainText } from "../values/json.ts";
+import { at, listAt, numberAt, objectAt } from "../values/read.ts";
+import { updateChecks } from "./immutable-fields.ts";
+import { checkMetadata } from "./metadata.ts";
+import { checkText, configKey } from "./names.ts";
 import { checkIngress, checkService } from "./network.ts";
 import {
   type Check,
@@ -15,23 +16,57 @@ import {
   forbiddenField,
   invalidValue,
   required,
+  tooLong,
+  type Validation,
 } from "./problems.ts";
 import { workloadChecks } from "./workloads.ts";
 
+export interface ValidationOptions {
+  readonly subresource: string | undefined;
+  /** Whether a system runs the object. That system decides which fields can change. */
+  readonly isManaged: boolean;
+}
+
 /**
- * @param object With its defaults.
- * @param before What it replaces.
+ * @param object The object with its defaults.
+ * @param before The object that it replaces.
  */
-export function validate(
+export async function validate(
   kind: Kind,
   object: JsonObject,
   before: JsonObject | undefined,
-): readonly InvalidField[] {
-  const own =
-    kind.custom === undefined
-      ? checks[kind.kind]?.(object, before)
-      : checkCustom(object, before, schemaOf(kind));
-  return [...checkMetadata(kind, object), ...(own ?? [])];
+  options: ValidationOptions,
+): Promise<Validation> {
+  const { problems, warnings } = await validateContent(kind, object, before, options);
+  return { problems: [...checkMetadata(kind, object, before), ...problems], warnings };
+}
+
+async function validateContent(
+  kind: Kind,
+  object: JsonObject,
+  before: JsonObject | undefined,
+  { subresource, isManaged }: ValidationOptions,
+): Promise<Validation> {
+  // The code for custom kinds is loaded on first use, to keep start-up short.
+  if (kind.custom !== undefined) {
+    const schema = schemaOf(kind);
+    if (!isObject(schema)) return { problems: [], warnings: [] };
+    const { validateCustomResource } = await import("./custom/custom-resource.ts");
+    return validateCustomResource(schema, object, before);
+  }
+  if (kind.kind === "CustomResourceDefinition") {
+    const { validateDefinition } = await import("./custom/definition.ts");
+    return validateDefinition(object, before);
+  }
+  // An object that was stored under weaker checks must still be able to lose its finalizers.
+  const contentOf = (one: JsonObject): JsonObject => omit(one, "metadata", "status");
+  if (before !== undefined && isSame(contentOf(object), contentOf(before))) {
+    return { problems: [], warnings: [] };
+  }
+  const problems = checks[kind.kind]?.(object, before) ?? [];
+  if (before === undefined || isManaged) return { problems, warnings: [] };
+  const changes = updateChecks[kind.kind]?.(object, before, subresource) ?? [];
+  return { problems: [...problems, ...changes], warnings: [] };
 }
 
 const checkData: Check = (object, before) => {
@@ -41,9 +76,9 @@ const checkData: Check = (object, before) => {
       checkText(`${field}[${key}]`, key, configKey),
     ),
   );
-  const isFixed = at(before, "immutable") === true;
+  const isImmutable = at(before, "immutable") === true;
   const changed = fields.filter((field) => !isSame(object[field], before?.[field]));
-  const frozen = isFixed ? changed.map((field) => forbiddenField(field, frozenDetail)) : [];
+  const frozen = isImmutable ? changed.map((field) => forbiddenField(field, frozenDetail)) : [];
   return [...keys, ...frozen, ...(changed.length > 0 ? checkSize(object) : [])];
 };
 const frozenDetail = "field is immutable when `immutable` is set";
@@ -57,10 +92,8 @@ function checkSize(object: JsonObject): readonly InvalidField[] {
       (sum, value) => sum + Buffer.byteLength(plainText(value), encoding),
       0,
     );
-  if (bytes("data", isSecret ? "base64" : "utf8") + bytes("binaryData", "base64") <= maxDataBytes)
-    return [];
-  const message = `Too long: may not be more than ${maxDataBytes} bytes`;
-  return [{ field: isSecret ? "data" : "[]", reason: "FieldValueTooLong", message }];
+  const total = bytes("data", isSecret ? "base64" : "utf8") + bytes("binaryData", "base64");
+  return total <= maxDataBytes ? [] : [tooLong(isSecret ? "data" : "[]", maxDataBytes)];
 }
 
 const secretKeys = new Map([
@@ -104,14 +137,6 @@ const checkAutoscaler: Check = (autoscaler) => {
   return [invalidValue("spec.maxReplicas", most, "must be greater than or equal to `minReplicas`")];
 };
 
-const checkDefinition: Check = (definition) => {
-  const name = textAt(definition, "metadata", "name") ?? "";
-  const expected = `${textAt(definition, "spec", "names", "plural")}.${textAt(definition, "spec", "group")}`;
-  return name === expected
-    ? []
-    : [invalidValue("metadata.name", name, 'must be spec.names.plural+"."+spec.group')];
-};
-
 const checkBinding: Check = (binding, before) =>
   before === undefined || isSame(before["roleRef"], binding["roleRef"])
     ? []
@@ -124,7 +149,6 @@ const checks: Readonly<Record<string, Check>> = {
   PersistentVolumeClaim: checkClaim,
   StorageClass: (object) => checkRequired(object, "provisioner"),
   HorizontalPodAutoscaler: checkAutoscaler,
-  CustomResourceDefinition: checkDefinition,
   Ingress: checkIngress,
   Service: checkService,
   Role: checkRole,

@@ -13,7 +13,7 @@ import {
   unsupported,
 } from "./problems.ts";
 
-/** Of a workload whose Pods run until they are stopped. */
+/** For workloads whose Pods run until they are stopped. */
 const checkWorkload: Check = (object, before) => {
   const template = objectAt(object, "spec", "template");
   const selector = at(object, "spec", "selector");
@@ -40,7 +40,7 @@ function checkReplicas(object: JsonObject): readonly InvalidField[] {
   return replicas < 0 ? [invalidValue("spec.replicas", replicas, detail)] : [];
 }
 
-/** A selector of labels has to find the Pods that it is for. */
+/** The selector must match the labels of the Pod template. */
 function checkSelector(object: JsonObject, selector: JsonObject): readonly InvalidField[] {
   const wanted = Object.entries(objectAt(selector, "matchLabels"));
   if (wanted.length === 0 && listAt(selector, "matchExpressions").length === 0) {
@@ -54,10 +54,10 @@ function checkSelector(object: JsonObject, selector: JsonObject): readonly Inval
 
 function checkJobSpec(spec: JsonObject, path: string): readonly InvalidField[] {
   const field = `${path}.template.spec`;
-  const isEndless = at(spec, "template", "spec", "restartPolicy") === "Always";
+  const alwaysRestarts = at(spec, "template", "spec", "restartPolicy") === "Always";
   return [
     ...checkPodSpec(at(spec, "template", "spec"), field),
-    ...(isEndless
+    ...(alwaysRestarts
       ? [required(`${field}.restartPolicy`, 'valid values: "OnFailure", "Never"')]
       : []),
   ];
@@ -72,17 +72,20 @@ function checkSchedule(schedule: string | undefined): readonly InvalidField[] {
 }
 
 const checkStatefulSet: Check = (set, before) => {
-  const free =
-    "replicas ordinals template updateStrategy revisionHistoryLimit persistentVolumeClaimRetentionPolicy".split(
-      " ",
-    );
-  const [fixed, old] = [set, before ?? set].map((one) =>
-    omit(objectAt(one, "spec"), ...free, "minReadySeconds"),
-  );
-  const detail = `updates to statefulset spec for fields other than '${free.join("', '")}' and 'minReadySeconds' are forbidden`;
+  const mutable = [
+    "replicas",
+    "ordinals",
+    "template",
+    "updateStrategy",
+    "revisionHistoryLimit",
+    "persistentVolumeClaimRetentionPolicy",
+  ];
+  const fixedPart = (one: JsonObject): JsonObject =>
+    omit(objectAt(one, "spec"), ...mutable, "minReadySeconds");
+  const detail = `updates to statefulset spec for fields other than '${mutable.join("', '")}' and 'minReadySeconds' are forbidden`;
   return [
     ...checkWorkload(set, undefined),
-    ...(isSame(fixed, old) ? [] : [forbiddenField("spec", detail)]),
+    ...(isSame(fixedPart(set), fixedPart(before ?? set)) ? [] : [forbiddenField("spec", detail)]),
   ];
 };
 

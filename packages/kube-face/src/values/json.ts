@@ -1,6 +1,6 @@
-/** JSON as the face handles it: numbers that JavaScript cannot hold keep the text they were written in. */
+/** JSON values. Numbers that a double cannot hold exactly keep their source text. */
 
-/** What `JSON.rawJSON` makes; `JSON.stringify` writes its text as it is. */
+/** The result of `JSON.rawJSON`. `JSON.stringify` writes its text unchanged. */
 interface ExactNumber {
   readonly rawJSON: string;
 }
@@ -11,7 +11,7 @@ export interface JsonObject {
   [key: string]: Json | undefined;
 }
 
-/** Of the language since 2025; TypeScript's libraries do not have it yet. */
+/** TypeScript's libraries do not declare JSON source text access yet. */
 const exact = JSON as unknown as {
   parse(
     text: string,
@@ -21,8 +21,11 @@ const exact = JSON as unknown as {
   isRawJSON(value: unknown): value is ExactNumber;
 };
 
-/** A number with so many digits that it may be another one once it is read. */
-const longNumber = /\d{16}|\d[eE]|\.\d{15}/;
+/**
+ * Matches a number that may lose precision or change its notation when it is parsed as a double. It must stand where a
+ * value can start, so that the digits of a uid or a hash do not select the slow parser.
+ */
+const longNumber = /(?:^|[\s:,[])-?(?:\d{16}|\d+\.\d{15}|[\d.]+[eE]|[\d.]{17})/;
 
 /** @throws SyntaxError */
 export function parseJson(text: string): Json {
@@ -44,7 +47,7 @@ export function isList(value: unknown): value is readonly Json[] {
   return Array.isArray(value);
 }
 
-/** Whether both say the same; the order of an object's fields says nothing. */
+/** Deep equality. The order of an object's fields does not matter. */
 export function isSame(a: Json | undefined, b: Json | undefined): boolean {
   if (a === b) return true;
   if (isList(a)) {
@@ -61,27 +64,58 @@ export function isSame(a: Json | undefined, b: Json | undefined): boolean {
   return exact.isRawJSON(a) && exact.isRawJSON(b) && a.rawJSON === b.rawJSON;
 }
 
-/** A value in a line of text: a string as it is, anything else as JSON; empty where there is none. */
+/** JSON with sorted keys. Equal values give equal strings, so the result can be a Map key. */
+export function canonicalJson(value: Json | undefined): string {
+  if (isList(value)) return `[${value.map(canonicalJson).join(",")}]`;
+  if (!isObject(value)) return JSON.stringify(value ?? null);
+  const fields = Object.keys(value)
+    .filter((key) => value[key] !== undefined)
+    .sort()
+    .map((key) => `${JSON.stringify(key)}:${canonicalJson(value[key])}`);
+  return `{${fields.join(",")}}`;
+}
+
+/** Returns a string unchanged, any other value as JSON, and `""` for undefined. */
 export function plainText(value: Json | undefined): string {
   if (value === undefined) return "";
   return typeof value === "string" ? value : JSON.stringify(value);
 }
 
-/** A copy without these fields. */
+/** Returns a copy without the named fields. */
 export function omit(object: JsonObject, ...names: readonly string[]): JsonObject {
   return Object.fromEntries(Object.entries(object).filter(([name]) => !names.includes(name)));
 }
 
-/** A copy with each value replaced. */
+/** Returns a copy with only the named fields. */
+export function pick(object: JsonObject, ...names: readonly string[]): JsonObject {
+  const picked: JsonObject = {};
+  for (const name of names) {
+    if (Object.hasOwn(object, name) && object[name] !== undefined) picked[name] = object[name];
+  }
+  return picked;
+}
+
+/** Returns a copy with each value mapped. A field is dropped if `map` returns undefined. */
 export function mapValues(
   object: JsonObject,
-  map: (value: Json, name: string) => Json,
+  map: (value: Json, name: string) => Json | undefined,
 ): JsonObject {
-  return Object.fromEntries(
-    Object.entries(object).flatMap(([name, value]) =>
-      value === undefined ? [] : [[name, map(value, name)]],
-    ),
-  );
+  const entries: [string, Json][] = [];
+  for (const [name, value] of Object.entries(object)) {
+    const mapped = value === undefined ? undefined : map(value, name);
+    if (mapped !== undefined) entries.push([name, mapped]);
+  }
+  return Object.fromEntries(entries);
+}
+
+/** Returns a copy of a Kubernetes object with these fields set in its metadata. An undefined value removes the field. */
+export function withMetadata(object: JsonObject, fields: JsonObject): JsonObject {
+  const { metadata } = object;
+  const merged = { ...(isObject(metadata) ? metadata : {}), ...fields };
+  for (const name of Object.keys(fields)) {
+    if (fields[name] === undefined) delete merged[name];
+  }
+  return { ...object, metadata: merged };
 }
 
 /** `string`, `number`, `boolean`, `array`, `object` or `null` */

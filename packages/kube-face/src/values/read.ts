@@ -1,4 +1,4 @@
-/** Reads values that may be missing or of another type, without a check at each step. */
+/** Reads nested fields that may be missing or have an unexpected type. */
 
 import { isList, isObject, type Json, type JsonObject } from "./json.ts";
 
@@ -12,25 +12,25 @@ export function at(value: Json | undefined, ...path: readonly string[]): Json | 
   return found;
 }
 
-/** The object at a path; an empty one where there is none. */
+/** The object at a path, or `{}`. */
 export function objectAt(value: Json | undefined, ...path: readonly string[]): JsonObject {
   const found = at(value, ...path);
   return isObject(found) ? found : {};
 }
 
-/** The list at a path; an empty one where there is none. */
+/** The list at a path, or `[]`. */
 export function listAt(value: Json | undefined, ...path: readonly string[]): readonly Json[] {
   const found = at(value, ...path);
   return isList(found) ? found : [];
 }
 
-/** The text at a path; undefined where there is none, or an empty one. */
+/** The string at a path, or undefined if it is missing or empty. */
 export function textAt(value: Json | undefined, ...path: readonly string[]): string | undefined {
   const found = at(value, ...path);
   return typeof found === "string" && found !== "" ? found : undefined;
 }
 
-/** The number at a path; 0 where there is none. */
+/** The number at a path, or 0. */
 export function numberAt(value: Json | undefined, ...path: readonly string[]): number {
   const found = at(value, ...path);
   return typeof found === "number" ? found : 0;

@@ -1,6 +1,6 @@
-/** Times as Kubernetes writes them. */
+/** Timestamps in Kubernetes' format. */
 
-/** The present one, to the second. */
-export function timestamp(): string {
-  return `${new Date().toISOString().slice(0, 19)}Z`;
+/** RFC 3339 in UTC, to the second. */
+export function timestamp(epochMs: number = Date.now()): string {
+  return `${new Date(epochMs).toISOString().slice(0, 19)}Z`;
 }

@@ -1,4 +1,4 @@
-/** What people type shows the same on a face, over each kind of store, as on a real kube-apiserver. */
+/** kubectl prints the same for this server, over each kind of store, as for a real kube-apiserver. */
 
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -12,11 +12,9 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { createKubeFace } from "../../src/index.ts";
 import { Shell } from "./run-commands.ts";
 
-const [client, server, store] = [
-  await serverForTests(kubectl),
-  await serverForTests(kubeApiserver),
-  await serverForTests(etcd),
-];
+const client = await serverForTests(kubectl);
+const server = await serverForTests(kubeApiserver);
+const store = await serverForTests(etcd);
 
 const defaultNamespace = "default";
 const isSoak = process.env["SOAK"] === "true";
@@ -39,7 +37,7 @@ const everyStore: OpenStores = async (endpoints) => {
     createFsBackend({ root: join(place, name), defaultNamespace });
   const cluster = (prefix: string) => createRaftBackend({ endpoints, prefix, defaultNamespace });
   return {
-    // The mix has all three as parts.
+    // The mix already covers all three, so they run alone only in the soak.
     ...(isSoak && {
       memory: await createInMemoryBackend({ defaultNamespace }),
       directory: await directory("alone"),
@@ -59,7 +57,7 @@ const everyStore: OpenStores = async (endpoints) => {
 const fewStores = isSoak ? everyStore : inMemory;
 
 /*
- * A script has one command a line. `# differs: why` marks one that is known to show something else. `await` marks one that is
+ * A script has one command a line. `# differs: why` marks one that is known to print something else. `await` marks one that is
  * not compared but repeated until it succeeds: the real server publishes a new kind in the background. Scripts do not show the
  * events of Services, because the real server's address controller writes some when its own cache is late.
  */
@@ -67,9 +65,9 @@ describe.skipIf(!client || !server || !store)("kubectl on a face", () => {
   test.each([
     { script: "commands.txt", alike: 81, namespace: "shop", openStores: everyStore },
     { script: "everyday.txt", alike: 118, namespace: "team", openStores: fewStores },
-    { script: "changes.txt", alike: 81, namespace: "blog", openStores: fewStores },
+    { script: "changes.txt", alike: 83, namespace: "blog", openStores: fewStores },
   ])(
-    "shows what a kube-apiserver shows for $alike commands of $script",
+    "prints the same as on a kube-apiserver for $alike commands of $script",
     { timeout: 600_000 },
     async ({ script, alike, namespace, openStores }) => {
       if (!client || !server || !store) return;

@@ -1,4 +1,4 @@
-/** Takes out of kubectl's output what differs between two runs on the same server. */
+/** Masks the parts of kubectl's output that differ between two runs on the same server. */
 
 const masks: readonly (readonly [pattern: RegExp, name: string])[] = [
   [/\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b/g, "UID"],
@@ -9,12 +9,12 @@ const masks: readonly (readonly [pattern: RegExp, name: string])[] = [
   [/\b3[0-2]\d{3}\b/g, "NODEPORT"],
   [/(?<=\s)(?:\d+[smhd]){1,2}(?=\s|$)/gm, "AGE"],
   [/(Resource Version: +)\d+/g, "$1VERSION"],
-  // The file that `kubectl edit` and `kubectl diff` write for a while.
+  // The temporary files of `kubectl edit` and `kubectl diff`.
   [/\/tmp\/\S+(?:\t\S+ \S+ \S+)?/g, "FILE"],
   [/\b\d{4}-\d\d-\d\d \d\d:\d\d:\d\d [+-]\d{4} \w+/g, "TIME"],
 ];
 
-/** Columns are as wide as what stands in them, so the spaces between them do not count. */
+/** Also collapses the padding between columns, whose width depends on the masked values. */
 export function masked(output: string): string {
   let text = output;
   for (const [pattern, name] of masks) text = text.replaceAll(pattern, name);

@@ -1,4 +1,4 @@
-/** Runs commands of kubectl in a directory of their own, one after the other. */
+/** Runs shell commands with kubectl in a temporary directory. */
 
 import { spawn } from "node:child_process";
 import { cp, mkdir, mkdtemp, rm, symlink, writeFile } from "node:fs/promises";
@@ -6,14 +6,14 @@ import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { masked } from "./mask.ts";
 
-/** For a command on a machine that has much else to do. */
+/** Generous, because the machine may be busy. */
 const commandMs = 120_000;
 
 export class Shell implements AsyncDisposable {
   readonly #home: string;
-  /** Where commands run, with the manifests in it. */
+  /** The working directory, which holds a copy of the test manifests. */
   readonly directory: string;
-  /** In which `kubectl` is the right one, and knows its server. */
+  /** The environment, with the tested kubectl on PATH and its kubeconfig set. */
   readonly environment: NodeJS.ProcessEnv;
 
   private constructor(home: string, environment: NodeJS.ProcessEnv) {
@@ -22,7 +22,7 @@ export class Shell implements AsyncDisposable {
     this.environment = environment;
   }
 
-  /** @param kubeconfig Its text, as JSON. */
+  /** @param kubeconfig The kubeconfig's content, as JSON. */
   static async open(kubectl: string, kubeconfig: string, namespace?: string): Promise<Shell> {
     const home = await mkdtemp(join(tmpdir(), "engenho-kubectl-"));
     const work = join(home, "work");
@@ -33,7 +33,7 @@ export class Shell implements AsyncDisposable {
     for (const { context } of config.contexts) context.namespace = namespace;
     await writeFile(join(home, "kubeconfig"), JSON.stringify(config), { mode: 0o600 });
     const path = `${join(home, "bin")}${delimiter}${process.env["PATH"]}`;
-    // kubectl lives for a moment, and would spend a quarter of it collecting garbage.
+    // kubectl is short-lived, and would spend a quarter of its time on garbage collection.
     return new Shell(home, {
       GOGC: "800",
       PATH: path,
@@ -42,12 +42,12 @@ export class Shell implements AsyncDisposable {
     });
   }
 
-  /** Puts another program on its PATH. */
+  /** Adds a program to PATH. */
   addProgram(name: string, path: string): Promise<void> {
     return symlink(path, join(this.#home, "bin", name));
   }
 
-  /** What a command writes, as it is. */
+  /** Returns a command's output and exit code. */
   run(command: string): Promise<string> {
     return new Promise((resolve, reject) => {
       const child = spawn("sh", ["-c", `exec 2>&1; ${command}`], {
@@ -66,7 +66,7 @@ export class Shell implements AsyncDisposable {
     });
   }
 
-  /** What a command writes without what differs from run to run. */
+  /** Like `run`, but masks what differs from run to run. */
   async masked(command: string): Promise<string> {
     return masked(await this.run(command));
   }

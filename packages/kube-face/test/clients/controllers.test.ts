@@ -16,21 +16,21 @@ const replicaSets = "/apis/apps/v1/replicasets";
 describe.skipIf(!client || !manager)("kube-controller-manager", () => {
   test("scales a Deployment up and down, rolls it out and back, and collects its garbage", async () => {
     if (!manager) return;
-    const { face, ask } = await serve();
+    const { face, send } = await serve();
     const run = await openShell(face, client);
     const controllers = await startControllers(manager, face.kubeconfig);
     onTestFinished(async ({ task }) => {
       if (task.result?.state === "fail") console.error(controllers.endOfLog());
       await controllers[Symbol.asyncDispose]();
     });
-    /** Of each object in a list, the value at a path. */
+    /** Waits until the listed objects have these values at a path. */
     const expectSoon = async (
       list: string,
       path: readonly string[],
       values: readonly unknown[],
     ) => {
       const read = async () =>
-        listAt((await ask("GET", list)).body, "items").map((one) => at(one, ...path));
+        listAt((await send("GET", list)).body, "items").map((one) => at(one, ...path));
       await expect.poll(read, { timeout: 90_000 }).toMatchObject(values);
     };
     const expectPods = (length: number, image: string) =>

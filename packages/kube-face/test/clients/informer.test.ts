@@ -1,10 +1,10 @@
-/** The official JavaScript client on a face, with the kubeconfig that the face gives it. */
+/** The official JavaScript client, configured with the server's kubeconfig. */
 
 import { CoreV1Api, KubeConfig, makeInformer } from "@kubernetes/client-node";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { configMap, configMaps, manifest, serve } from "../support.ts";
 
-test("an informer of @kubernetes/client-node sees each change once, also after a pause", async () => {
+test("an informer of @kubernetes/client-node sees each change once, even across a restart", async () => {
   const { face, store } = await serve();
   const config = new KubeConfig();
   config.loadFromString(face.kubeconfig);

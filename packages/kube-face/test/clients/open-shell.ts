@@ -1,11 +1,11 @@
-/** A shell for one test, in which kubectl reaches a face. */
+/** A shell for one test, with kubectl pointed at the server. */
 
 import type { FoundServer } from "@engenho/testbed";
 import { expect, onTestFinished } from "vitest";
 import type { KubeFace } from "../../src/index.ts";
 import { Shell } from "../alike/run-commands.ts";
 
-/** The function runs a command that has to succeed, and gives what it wrote. */
+/** Returns a function that runs a command, expects it to succeed, and returns its output. */
 export async function openShell(
   face: KubeFace,
   kubectl: FoundServer | undefined,

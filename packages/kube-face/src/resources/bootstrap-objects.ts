@@ -1,4 +1,4 @@
-/** What every cluster has of itself, so that it shows where the store has none of its name. */
+/** Objects that every cluster starts with. They are shown unless the store has an object of the same name. */
 
 import type { JsonObject } from "../values/json.ts";
 import { timestamp } from "../values/timestamp.ts";
@@ -9,8 +9,8 @@ const priorities = {
   "system-node-critical": 2_000_001_000,
 };
 
-/** @param kind As the store's references have it. */
-export function givenObjects(kind: string): readonly JsonObject[] {
+/** @param kind The kind as the store's references spell it. */
+export function bootstrapObjects(kind: string): readonly JsonObject[] {
   const creationTimestamp = timestamp();
   if (kind === "Namespace") {
     return namespaces.map((name) => ({
@@ -30,7 +30,7 @@ export function givenObjects(kind: string): readonly JsonObject[] {
   return kind === "Service" ? [apiService(creationTimestamp)] : [];
 }
 
-/** The Service by which Pods find the API. */
+/** The Service through which Pods reach the API server. */
 function apiService(creationTimestamp: string): JsonObject {
   const labels = { component: "apiserver", provider: "kubernetes" };
   return {

@@ -1,0 +1,32 @@
+/** Decides which requests may reach the API. */
+
+import { createHash, timingSafeEqual } from "node:crypto";
+import type { IncomingMessage } from "node:http";
+import { ApiError } from "./api-error.ts";
+
+const loopbackHost = /^(?:localhost|127\.0\.0\.1|\[::1\])(?::\d+)?$/i;
+
+/**
+ * Keeps web pages from reaching the API through the user's browser. Browsers mark cross-site requests with headers. A page
+ * can avoid those by DNS rebinding, but its own host name then appears in `Host`.
+ *
+ * @throws ApiError
+ */
+export function refuseWebPages({ headers }: IncomingMessage, isLoopback: boolean): void {
+  const site = headers["sec-fetch-site"];
+  const isSameSite = site === undefined || site === "none" || site === "same-origin";
+  const hasExpectedHost = !isLoopback || loopbackHost.test(headers.host ?? "");
+  if (headers.origin === undefined && isSameSite && hasExpectedHost) return;
+  const message =
+    "requests from web pages or to other host names are refused; use a Kubernetes client and the server's own address";
+  throw new ApiError(403, "Forbidden", message);
+}
+
+/** Compares hashes in constant time, so that timing reveals neither the token nor its length. @throws ApiError */
+export function checkToken({ headers }: IncomingMessage, token: string): void {
+  const [, sent = ""] = /^bearer +(.*)$/i.exec(headers.authorization ?? "") ?? [];
+  const hash = (text: string): Buffer => createHash("sha256").update(text).digest();
+  if (!timingSafeEqual(hash(sent), hash(token))) {
+    throw new ApiError(401, "Unauthorized", "Unauthorized");
+  }
+}

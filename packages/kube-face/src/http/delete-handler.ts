@@ -1,0 +1,132 @@
+/** Handles DELETE of one object or of a collection. */
+
+import type { CachedObject, ObjectKey } from "../cache/cached-object.ts";
+import { isBuiltIn, type Kind } from "../kinds/kind.ts";
+import {
+  checkPreconditions,
+  deleteObject,
+  type DeleteOptions,
+  type DeleteResult,
+} from "../resources/delete-object.ts";
+import { dependentsOf, removeOwner } from "../resources/dependents.ts";
+import { deleteManaged, readObject } from "../resources/managed-objects.ts";
+import { shownObject } from "../resources/shown-object.ts";
+import type { JsonObject } from "../values/json.ts";
+import { at, listAt, objectAt, textAt } from "../values/read.ts";
+import { detailsOf, forbidden, notAllowed, notFound } from "./api-error.ts";
+import {
+  type ApiContext,
+  type ApiRequest,
+  type ApiResponse,
+  isTrue,
+  jsonResponse,
+  successStatus,
+} from "./exchange.ts";
+import { listObjects } from "./list-objects.ts";
+import { renderingOf, renderList, renderObject } from "./render.ts";
+import { asObject, readBody } from "./request-body.ts";
+import { spansNamespaces, type Target } from "./target.ts";
+
+const permanentNamespaces = new Set(["default", "kube-system", "kube-public"]);
+
+/** The built-in kinds for which kube-apiserver responds with the deleted object instead of a Status. */
+const returnedWhenDeleted = new Set([
+  "CSIDriver",
+  "CSINode",
+  "DeviceClass",
+  "PersistentVolume",
+  "PersistentVolumeClaim",
+  "Pod",
+  "PodTemplate",
+  "ResourceClaim",
+  "ResourceClaimTemplate",
+  "ResourceQuota",
+  "ResourceSlice",
+  "Service",
+  "ServiceAccount",
+  "StorageClass",
+  "VolumeAttachment",
+  "VolumeAttributesClass",
+]);
+
+interface RequestedDeletion extends DeleteOptions {
+  readonly isDryRun: boolean;
+}
+
+/** Clients send delete options in the body or as parameters. */
+export function deleteOptionsOf(body: JsonObject, query: URLSearchParams): RequestedDeletion {
+  const seconds = at(body, "gracePeriodSeconds") ?? query.get("gracePeriodSeconds");
+  const orphans = body["orphanDependents"] === true || isTrue(query, "orphanDependents");
+  const policy = textAt(body, "propagationPolicy") ?? query.get("propagationPolicy") ?? undefined;
+  return {
+    preconditions: objectAt(body, "preconditions"),
+    gracePeriodSeconds:
+      seconds !== null && Number.isInteger(Number(seconds)) ? Number(seconds) : undefined,
+    propagationPolicy: orphans ? "Orphan" : policy,
+    isDryRun: query.has("dryRun") || listAt(body, "dryRun").length > 0,
+  };
+}
+
+export async function handleDelete(
+  context: ApiContext,
+  target: Target,
+  request: ApiRequest,
+): Promise<ApiResponse> {
+  const { kind, namespace, name } = target;
+  if (target.subresource !== undefined || spansNamespaces(target)) throw notAllowed();
+  const options = deleteOptionsOf(asObject(await readBody(request)), request.query);
+  const rendering = renderingOf(kind, request);
+  if (name === undefined) {
+    if (!kind.verbs.includes("deletecollection")) throw notAllowed();
+    const cache = await context.store.cacheOf(kind);
+    const { objects, metadata } = await listObjects(cache, target, request.query);
+    for (const object of objects) await deleteFound(context, kind, object, options);
+    const items = objects.map((object) => shownObject(kind, object));
+    return jsonResponse(200, renderList(rendering, items, metadata));
+  }
+  const { isGone, object } = await deleteByName(context, kind, { namespace, name }, options);
+  if (!isGone || (kind.custom === undefined && returnedWhenDeleted.has(kind.kind))) {
+    return jsonResponse(200, renderObject(rendering, object));
+  }
+  const details = { ...detailsOf(kind, name), uid: textAt(object, "metadata", "uid") };
+  return jsonResponse(200, { ...successStatus, details });
+}
+
+/** @throws ApiError @throws BackendError */
+export async function deleteByName(
+  context: ApiContext,
+  kind: Kind,
+  key: ObjectKey,
+  options: RequestedDeletion,
+): Promise<{ readonly isGone: boolean; readonly object: JsonObject }> {
+  const found = await readObject(context.store, kind, key);
+  if (found === undefined) throw notFound(kind, key.name);
+  const { isGone, object } = await deleteFound(context, kind, found, options);
+  if (object === undefined) throw notFound(kind, key.name);
+  return { isGone, object };
+}
+
+async function deleteFound(
+  { store, cleaner }: ApiContext,
+  kind: Kind,
+  found: CachedObject,
+  options: RequestedDeletion,
+): Promise<DeleteResult> {
+  const shown = shownObject(kind, found);
+  checkPreconditions(kind, shown, options);
+  if (isBuiltIn(kind, "Namespace") && permanentNamespaces.has(found.name)) {
+    throw forbidden(kind, found.name, "this namespace may not be deleted");
+  }
+  if (options.isDryRun) return { isGone: true, object: shown };
+  if (found.management === "objects") return deleteManaged(store, kind, found, options);
+  if (options.propagationPolicy === "Orphan") {
+    const uid = textAt(shown, "metadata", "uid") ?? "";
+    for (const dependent of await dependentsOf(store, found.namespace, uid)) {
+      await removeOwner(store, dependent, uid);
+    }
+  }
+  const result = await deleteObject(store, kind, found, options);
+  // The definition is marked by now. If this is interrupted, the cleaner continues, at the latest after a restart.
+  if (isBuiltIn(kind, "CustomResourceDefinition")) await cleaner.finish(kind, found);
+  return result;
+}

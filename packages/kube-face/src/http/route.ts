@@ -1,0 +1,126 @@
+/** Sends each request to its handler. */
+
+import { builtInKinds } from "../kinds/built-in-kinds.ts";
+import { aggregatedDiscovery, aggregatedType, discoveryAt } from "../kinds/discovery.ts";
+import { apiVersionOf, type Kind } from "../kinds/kind.ts";
+import { openApiAt } from "../kinds/open-api.ts";
+import { ApiError, noPath, notAllowed, toApiError, unknownPath } from "./api-error.ts";
+import { handleDelete } from "./delete-handler.ts";
+import {
+  type ApiContext,
+  type ApiRequest,
+  type ApiResponse,
+  jsonResponse,
+  textResponse,
+} from "./exchange.ts";
+import { handleRead } from "./read-handler.ts";
+import { reviewAt } from "./reviews.ts";
+import { handleStoreRoute, storeRoutes } from "./store-routes.ts";
+import { checkSubresource, handleAction, isAction } from "./subresource-handler.ts";
+import { parsePath, type ResourcePath, type Target, targetOf } from "./target.ts";
+import { handleWrite } from "./write-handler.ts";
+
+/** The Kubernetes release whose API this server has. Clients compare it with their own version. */
+const version = {
+  major: "1",
+  minor: "35",
+  gitVersion: "v1.35.12",
+  gitCommit: "",
+  gitTreeState: "",
+  buildDate: "2026-01-01T00:00:00Z",
+  goVersion: "",
+  compiler: "",
+  platform: "engenho",
+};
+
+/** Never rejects: a failure becomes an error response. */
+export async function route(
+  context: ApiContext,
+  url: string,
+  request: Omit<ApiRequest, "path" | "query">,
+): Promise<ApiResponse> {
+  try {
+    const parsed = URL.parse(url, "http://localhost");
+    if (parsed === null) throw unknownPath();
+    const path = parsed.pathname.replace(/(?<=.)\/$/, "");
+    return await dispatch(context, { ...request, path, query: parsed.searchParams });
+  } catch (error) {
+    return errorResponse(error);
+  }
+}
+
+export function errorResponse(error: unknown): ApiResponse {
+  const { status, code, reason, message } = toApiError(error);
+  return reason === noPath ? textResponse(code, `${message}\n`) : jsonResponse(code, status);
+}
+
+async function dispatch(context: ApiContext, request: ApiRequest): Promise<ApiResponse> {
+  const { store } = context;
+  const { path } = request;
+  if (/^\/(?:healthz|livez|readyz)(?:\/|$)/.test(path)) return textResponse(200, "ok");
+  if (path === "/version") return jsonResponse(200, version);
+  if (path.startsWith(storeRoutes)) return handleStoreRoute(store.backend, request);
+  const review = request.method === "POST" ? reviewAt(path) : undefined;
+  if (review !== undefined) {
+    // The response does not depend on the body.
+    await request.bytes();
+    return jsonResponse(201, review);
+  }
+  const resource = parsePath(path);
+  if (resource === undefined) return describeApi(context, request);
+  // Each step costs more than the one before: a fixed list, the cached definitions, then a call to the backend.
+  const target =
+    targetOf(resource, builtInKinds) ??
+    targetOf(resource, await store.kinds()) ??
+    targetOf(resource, await store.discover());
+  if (target === undefined) throw unknownResource(resource, await store.kinds());
+  return handleObjects(context, target, request);
+}
+
+function handleObjects(
+  context: ApiContext,
+  target: Target,
+  request: ApiRequest,
+): Promise<ApiResponse> {
+  checkSubresource(target);
+  if (isAction(target)) return handleAction(context, target, request);
+  if (request.method === "GET") return handleRead(context, target, request);
+  if (target.isWatch) throw notAllowed();
+  switch (request.method) {
+    case "POST":
+    case "PUT":
+    case "PATCH":
+      return handleWrite(context, target, request);
+    case "DELETE":
+      return handleDelete(context, target, request);
+    default:
+      throw notAllowed();
+  }
+}
+
+function unknownResource({ plural, apiVersion }: ResourcePath, kinds: readonly Kind[]): ApiError {
+  const versions = kinds.filter((kind) => kind.plural === plural).map(apiVersionOf);
+  if (versions.length === 0 || versions.includes(apiVersion)) return unknownPath();
+  const message = `${plural} are not served in ${apiVersion}; use apiVersion ${versions.join(" or ")}`;
+  return new ApiError(404, "NotFound", message);
+}
+
+async function describeApi({ store }: ApiContext, request: ApiRequest): Promise<ApiResponse> {
+  const { path } = request;
+  if (path === "/openapi/v2") {
+    // An empty protobuf document. Go's clients cannot parse the content type that they request, which contains an `@`.
+    return { code: 200, body: "", contentType: "application/octet-stream" };
+  }
+  if (!/^\/(?:apis?|openapi\/v3)(?:\/|$)/.test(path)) throw unknownPath();
+  const kinds = await store.discover();
+  const acceptsAggregated = request.header("accept")?.includes(";as=APIGroupDiscoveryList");
+  if (acceptsAggregated === true && (path === "/api" || path === "/apis")) {
+    const response = jsonResponse(200, aggregatedDiscovery(kinds, path === "/api"));
+    return { ...response, contentType: aggregatedType };
+  }
+  const document = path.startsWith("/openapi/v3")
+    ? openApiAt(kinds, path, request.header("kubectl-command") === "kubectl explain")
+    : discoveryAt(kinds, path);
+  if (document === undefined) throw unknownPath();
+  return jsonResponse(200, document);
+}

@@ -1,0 +1,189 @@
+/**
+ * Finishes the deletions that controllers finish in a cluster: namespaces, definitions, foreground deletions, and Pods
+ * whose grace period is over. It never touches an object that the backend's system manages.
+ */
+
+import {
+  type CachedObject,
+  cacheKey,
+  type Change,
+  type ObjectKey,
+} from "../cache/cached-object.ts";
+import { declaredKinds } from "../kinds/custom-kinds.ts";
+import { isBuiltIn, type Kind, storeKind } from "../kinds/kind.ts";
+import { withMetadata } from "../values/json.ts";
+import { at, textAt } from "../values/read.ts";
+import { deleteObject } from "./delete-object.ts";
+import { dependentsOf, ownersOf, removeOwner } from "./dependents.ts";
+import {
+  finalizersOf,
+  foregroundFinalizer,
+  gracePeriodOf,
+  hasContents,
+  hasFinalizers,
+  isBeingDeleted,
+} from "./finalizers.ts";
+import { definitionKind, namespaceKind, type ObjectStore } from "./object-store.ts";
+import { removeObject } from "./persist.ts";
+import { shownObject } from "./shown-object.ts";
+import { writeObject } from "./write-object.ts";
+
+/**
+ * The delay before each attempt. `kubectl delete -f` deletes a namespace before the objects in it, and would report them
+ * as missing if the namespace were emptied at once.
+ */
+const delayMs = 1_500;
+
+/** A task resolves to true when it is done. Otherwise, or if it fails, it runs again. */
+type Task = () => Promise<boolean>;
+
+export class Cleaner {
+  readonly #store: ObjectStore;
+  readonly #timers = new Map<string, NodeJS.Timeout>();
+  #isClosed = false;
+
+  constructor(store: ObjectStore) {
+    this.#store = store;
+    store.listen((kind, change) => this.#onChange(kind, change));
+  }
+
+  /** Loads namespaces and definitions, which resumes the deletions that an earlier run did not finish. */
+  async start(): Promise<void> {
+    for (const kind of [namespaceKind, definitionKind]) {
+      if (this.#store.managementOf(kind, undefined) !== "objects") await this.#store.cacheOf(kind);
+    }
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    for (const timer of this.#timers.values()) clearTimeout(timer);
+  }
+
+  /** Advances the deletion of an object now. Resolves to true if there is nothing more for the cleaner to do. */
+  async finish(kind: Kind, key: ObjectKey): Promise<boolean> {
+    const object = await this.#terminating(kind, key);
+    if (object === undefined) return true;
+    if (finalizersOf(object.stored).includes(foregroundFinalizer)) {
+      if (!(await this.#deleteDependents(kind, object))) return false;
+    }
+    if (gracePeriodOf(object.stored) > 0) return this.#endGracePeriod(kind, object);
+    if (!hasContents(kind)) return true;
+    return (await this.#deleteContents(kind, object)) && this.#removeEmptied(kind, key);
+  }
+
+  /** Removes a terminating namespace even if finalizers keep some of its objects, as a PUT to `/finalize` does. */
+  async finalizeNamespace(key: ObjectKey): Promise<void> {
+    const namespace = await this.#terminating(namespaceKind, key);
+    if (namespace === undefined) return;
+    await this.#deleteContents(namespaceKind, namespace);
+    await this.#removeEmptied(namespaceKind, key);
+  }
+
+  /**
+   * Only a `deletionTimestamp` starts a cascade. An object that merely disappears from the store, as in a restore, takes
+   * nothing with it.
+   */
+  #onChange(kind: Kind, { type, object }: Change): void {
+    if (type === "DELETED" || object.management === "objects") return;
+    if (!isBeingDeleted(object.stored)) return;
+    this.#schedule(`${storeKind(kind)}/${cacheKey(object)}`, () => this.finish(kind, object));
+  }
+
+  #schedule(id: string, task: Task): void {
+    if (this.#isClosed || this.#timers.has(id)) return;
+    const run = async (): Promise<void> => {
+      this.#timers.delete(id);
+      const isDone = await task().catch(() => false);
+      if (!isDone) this.#schedule(id, task);
+    };
+    this.#timers.set(id, setTimeout(() => void run(), delayMs).unref());
+  }
+
+  /** Returns undefined if the object is gone, or was created again in the meantime. */
+  async #terminating(kind: Kind, key: ObjectKey): Promise<CachedObject | undefined> {
+    const object = (await this.#store.cacheOf(kind)).get(key);
+    return isBeingDeleted(object?.stored) ? object : undefined;
+  }
+
+  /** There is no kubelet to confirm that the Pod has stopped. */
+  async #endGracePeriod(kind: Kind, pod: CachedObject): Promise<boolean> {
+    const deadline = Date.parse(textAt(pod.stored, "metadata", "deletionTimestamp") ?? "");
+    if (Date.now() < deadline) return false;
+    await deleteObject(this.#store, kind, pod, { gracePeriodSeconds: 0 });
+    return true;
+  }
+
+  async #deleteDependents(kind: Kind, owner: CachedObject): Promise<boolean> {
+    const uid = textAt(shownObject(kind, owner), "metadata", "uid") ?? "";
+    let isBlocked = false;
+    for (const dependent of await dependentsOf(this.#store, owner.namespace, uid)) {
+      const { object } = dependent;
+      const owners = ownersOf(object.stored);
+      if (owners.length > 1) {
+        await removeOwner(this.#store, dependent, uid);
+        continue;
+      }
+      isBlocked ||= at(owners[0], "blockOwnerDeletion") === true;
+      if (isBeingDeleted(object.stored)) continue;
+      await deleteObject(this.#store, dependent.kind, object, { propagationPolicy: "Foreground" });
+    }
+    if (isBlocked) return false;
+    await writeObject(this.#store, {
+      kind,
+      namespace: owner.namespace,
+      name: owner.name,
+      verb: "internal",
+      change: (shown = {}) => {
+        const finalizers = finalizersOf(shown).filter((name) => name !== foregroundFinalizer);
+        return withMetadata(shown, { finalizers });
+      },
+    });
+    return true;
+  }
+
+  /** Deletes the objects in a namespace, or those of a definition. Resolves to true if none is left. */
+  async #deleteContents(kind: Kind, container: CachedObject): Promise<boolean> {
+    const isWanted = async (): Promise<boolean> =>
+      (await this.#terminating(kind, container)) !== undefined;
+    if (isBuiltIn(kind, definitionKind.kind)) {
+      const [declared] = declaredKinds(container.stored);
+      return declared === undefined || this.#deleteAll(declared, undefined, isWanted);
+    }
+    let isEmpty = true;
+    for (const contained of await this.#store.kindsInUse()) {
+      if (!contained.isNamespaced) continue;
+      if (!(await this.#deleteAll(contained, container.name, isWanted))) isEmpty = false;
+    }
+    return isEmpty;
+  }
+
+  /** @param isWanted Checked before each deletion, because the container can be created again at any time. */
+  async #deleteAll(
+    kind: Kind,
+    namespace: string | undefined,
+    isWanted: () => Promise<boolean>,
+  ): Promise<boolean> {
+    if (this.#store.managementOf(kind, namespace) === "objects") return true;
+    const objects = [...(await this.#store.cacheOf(kind)).values()].filter(
+      (object) =>
+        object.management !== "objects" &&
+        (namespace === undefined || object.namespace === namespace),
+    );
+    let isEmpty = true;
+    for (const object of objects) {
+      if (!(await isWanted())) return true;
+      const { isGone } = await deleteObject(this.#store, kind, object, { gracePeriodSeconds: 0 });
+      if (!isGone) isEmpty = false;
+    }
+    return isEmpty;
+  }
+
+  /** If the object has finalizers, removing one is a change that schedules it again. */
+  async #removeEmptied(kind: Kind, key: ObjectKey): Promise<true> {
+    const object = await this.#terminating(kind, key);
+    if (object !== undefined && !hasFinalizers(object.stored)) {
+      await removeObject(this.#store, kind, object);
+    }
+    return true;
+  }
+}

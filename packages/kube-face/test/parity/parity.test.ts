@@ -1,0 +1,56 @@
+/** The same tests run against this server and against a real kube-apiserver, which decides what is correct. */
+
+import { createInMemoryBackend } from "@engenho/sdk";
+import { etcd, kubeApiserver, serverForTests, startControlPlane } from "@engenho/testbed";
+import { afterAll, describe } from "vitest";
+import { createKubeFace } from "../../src/index.ts";
+import { applyTests } from "./apply.ts";
+import { Client } from "./client.ts";
+import { customResourceTests } from "./custom-resources.ts";
+import { differentialTests } from "./differential.ts";
+import { managedTests } from "./managed.ts";
+import { mistakeTests } from "./mistakes.ts";
+import { retentionTests } from "./retention.ts";
+import { wireTests } from "./wire.ts";
+
+const server = await serverForTests(kubeApiserver);
+const storage = await serverForTests(etcd);
+const plane = server && storage && (await startControlPlane({ server, etcd: storage }));
+const store = await createInMemoryBackend();
+const face = await createKubeFace(store, { requireNamespaces: true });
+
+afterAll(async () => {
+  await face.close();
+  await store.close();
+  await plane?.close();
+});
+
+const simulated = new Client(face);
+const real = new Client(plane ? { url: plane.endpoint, ca: plane.ca, token: plane.token } : face);
+
+for (const [name, client] of Object.entries({ "this server": simulated, "kube-apiserver": real })) {
+  describe.skipIf(client === real && !plane)(`on ${name}`, () => {
+    describe("wire protocol", () => {
+      wireTests(client);
+    });
+    describe("server-side apply", () => {
+      applyTests(client);
+    });
+    describe("custom resources", () => {
+      customResourceTests(client);
+    });
+    describe("no lost or returning data", () => {
+      retentionTests(client);
+    });
+    describe("a controller's mistakes", () => {
+      mistakeTests(client);
+    });
+  });
+}
+
+describe.skipIf(!plane)("both servers", () => {
+  differentialTests(simulated, real);
+});
+describe.skipIf(!plane)("in front of a cluster", () => {
+  managedTests(plane?.kubeconfig ?? "", real);
+});
