@@ -196,6 +196,9 @@ importers:
       '@engenho/backend-kube':
         specifier: workspace:^
         version: link:../packages/backend-kube
+      '@engenho/backend-nomad':
+        specifier: workspace:^
+        version: link:../packages/backend-nomad
       '@engenho/backend-raft':
         specifier: workspace:^
         version: link:../packages/backend-raft
@@ -546,9 +549,6 @@ importers:
 
   packages/testbed:
     devDependencies:
-      '@cdktf/hcl2json':
-        specifier: 'catalog:'
-        version: 0.21.0
       '@engenho/conformance':
         specifier: workspace:^
         version: link:../conformance

@@ -66,9 +66,8 @@ job "storefront" {
         args  = ["--listen=:8080", "--search=http://${NOMAD_UPSTREAM_ADDR_storefront_search}"]
       }
 
-      vault {
-        role      = "storefront"
-        namespace = "engineering" # Vault's, not Nomad's
+      env {
+        namespace = "engineering" # an environment variable, not the job's namespace
       }
 
       resources {

@@ -24,6 +24,7 @@ job "transcode" {
         source          = volume.value
         access_mode     = volume.value == "results" ? "multi-node-multi-writer" : "multi-node-reader-only"
         attachment_mode = "file-system"
+        read_only       = volume.value != "results"
       }
     }
 

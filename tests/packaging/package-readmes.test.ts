@@ -39,7 +39,7 @@ const exampleEndpoint = "http://127.0.0.1:2379";
 /** Where they have a node listen for its peers. */
 const examplePeer = "http://127.0.0.1:2380";
 const server = await serverForTests(etcd);
-/** Where they have a Nomad: an emulation of its API. */
+/** The address of Nomad in READMEs. */
 const exampleNomad = "http://127.0.0.1:4646";
 /** Where they have a systemd: another one than this machine's. */
 const exampleRoot = 'root: "/"';

@@ -27,7 +27,6 @@ const longest: Readonly<Record<string, readonly string[]>> = {
     "test/conformance.test.ts",
     "test/faults.test.ts",
     "test/interop.test.ts",
-    "test/own-server.test.ts",
   ],
   "packages/backend-raft": [
     "test/auth.test.ts",

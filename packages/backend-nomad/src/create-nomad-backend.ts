@@ -2,27 +2,23 @@
 
 import { BackendError, type Capabilities, createBackend, type StoreBackend } from "@engenho/sdk";
 import { ApiClient } from "./api/api-client.ts";
+import { JobLocks } from "./jobs/job-locks.ts";
+import { jobNames } from "./jobs/job-names.ts";
 import { nomadJson } from "./jobs/nomad-json.ts";
 import { NomadDriver } from "./nomad-driver.ts";
 import { checkOptions, type NomadBackendOptions } from "./nomad-options.ts";
 
-/** What messages call this backend. */
+/** The backend's name in errors and diagnostics. */
 const backendName = "nomad-http";
 
-/** Servers drop larger sources, unless `job_max_source_size` says otherwise. */
+/** Nomad's default `job_max_source_size`. Servers drop larger sources. */
 const maxBodyBytes = 1_000_000;
 
 /**
- * No blanks, and neither what only Nomad makes (children of periodic and parameterized jobs) nor a slash in front, with which a
- * job cannot be managed. A URL cannot have `.` or `..` as a segment.
- */
-const names = String.raw`(?!/|\.\.?$)(?!.*/(?:periodic|dispatch)-)[^\s\0]+`;
-
-/**
- * Opens the store with this name. Its resources are ordinary jobs, which Nomad runs.
+ * Opens a store whose resources are ordinary jobs, which Nomad runs.
  *
- * @throws BackendError with verb `open`: `unavailable` where no server answers, `permission_denied` for who may not list jobs.
- * TypeError for options that can't be.
+ * @throws BackendError With the verb `open`: `unavailable` if no server responds, `permission_denied` if the token may not list
+ * jobs. TypeError for an invalid option.
  *
  * @example
  * const store = await createNomadBackend({ address: "http://127.0.0.1:4646", store: "shop" });
@@ -32,9 +28,10 @@ export function createNomadBackend(options: NomadBackendOptions): Promise<StoreB
 }
 
 /**
- * The same for tests: with a text before each namespace, for many stores in one cluster, and with reads that ask the server.
+ * Like {@link createNomadBackend}, but prepends a prefix to every namespace, so that many test stores can share one cluster.
  *
- * @param reads For a moment after an election a server may answer with what was before, so that other handles are promised no more.
+ * @param reads Tests can declare `linearizable`. Users get `read-your-writes`, because a server may return stale data for a
+ * moment after an election.
  */
 export async function openWithPrefix(
   options: NomadBackendOptions,
@@ -42,11 +39,21 @@ export async function openWithPrefix(
   reads: Capabilities["reads"] = "read-your-writes",
 ): Promise<StoreBackend> {
   checkOptions(options);
-  const { store = "engenho", adopt = false, createNamespaces = false, namespace } = options;
-  const { timeoutMs = 10_000 } = options;
+  const { namespace, timeoutMs = 10_000 } = options;
+  const defaultNamespace = namespace ?? "default";
   const client = new ApiClient(options, timeoutMs);
-  const place = { store, prefix, only: namespace, defaultNamespace: namespace ?? "default" };
-  const driver = new NomadDriver({ ...place, client, adopt, createNamespaces, timeoutMs });
+  const driver = new NomadDriver({
+    client,
+    locks: options.lock === false ? undefined : new JobLocks(client, timeoutMs),
+    store: options.store ?? "engenho",
+    prefix,
+    only: namespace,
+    defaultNamespace,
+    adopt: options.adopt ?? false,
+    createNamespaces: options.createNamespaces ?? false,
+    preserveCounts: options.preserveCounts ?? false,
+    timeoutMs,
+  });
   try {
     return await createBackend(driver, {
       name: backendName,
@@ -57,12 +64,11 @@ export async function openWithPrefix(
         reads,
         formats: ["hcl", "json", "native"],
         maxBodyBytes,
-        kinds: [
-          { kind: "Job", scope: "namespaced", defaultNamespace: place.defaultNamespace, names },
-        ],
+        kinds: [{ kind: "Job", scope: "namespaced", defaultNamespace, names: jobNames }],
       },
     });
   } catch (error) {
+    client.close();
     if (error instanceof TypeError) throw error;
     throw BackendError.from(error, { backend: backendName, verb: "open" });
   }

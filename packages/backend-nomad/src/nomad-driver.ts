@@ -1,4 +1,4 @@
-/** The driver over Nomad's HTTP API. */
+/** The driver for Nomad's HTTP API. */
 
 import { randomUUID } from "node:crypto";
 import {
@@ -15,179 +15,215 @@ import {
   type StoredEntry,
   type Written,
 } from "@engenho/sdk";
-import type { ApiClient } from "./api/api-client.ts";
-import { apiError, notNomad, parseAnswer } from "./api/api-error.ts";
-import { JobSources, type Shown } from "./jobs/job-sources.ts";
-import { type Job, isOwn, namespaceOf, referenceOf, type StorePlace } from "./jobs/job.ts";
-import { JobWriter } from "./jobs/job-writer.ts";
+import { poolSize } from "./api/connection-pool.ts";
+import { EventSource, type JobEvent } from "./api/event-streams.ts";
+import { JobDrafts } from "./jobs/job-drafts.ts";
+import { readJob } from "./jobs/job-history.ts";
+import { isInScope, type JobList, listJobs, namespaceQuery } from "./jobs/job-list.ts";
+import { isAddressable } from "./jobs/job-names.ts";
+import { JobReader, type JobView } from "./jobs/job-reader.ts";
+import { JobWriter, type JobWriterOptions } from "./jobs/job-writer.ts";
+import { type Job, type JobKey, namespaceOf, referenceOf } from "./jobs/job.ts";
 import { KnownJobs } from "./jobs/known-jobs.ts";
-import { liveState, type Summary } from "./jobs/live-state.ts";
+import { readLiveState } from "./jobs/live-state.ts";
+import { isOwn, mayBeOwn } from "./jobs/marks.ts";
 
-/** What a driver needs to know. */
-export interface NomadDriverParts extends StorePlace {
-  readonly client: ApiClient;
-  readonly adopt: boolean;
-  readonly createNamespaces: boolean;
+/** What a driver needs. */
+export interface NomadDriverOptions extends JobWriterOptions {
   readonly timeoutMs: number;
 }
 
-/** A line of the event stream; a heartbeat has no events. */
-interface Events {
-  readonly Events?: readonly {
-    readonly Type: string;
-    readonly Index: number;
-    readonly Payload: { readonly Job: Job };
-  }[];
+/** A job and what readers see of it. They see nothing of a job that is not the store's. */
+interface LoadedJob {
+  readonly job: Job;
+  readonly view: JobView | undefined;
 }
 
 type Gap = FeedEvent & { readonly type: "gap" };
 
-/** What a list shows and the event stream has not told after as long will never come: it was lost, or is never told. */
-const lostMs = 5_000;
-/** So many jobs are read at once. */
-const mostReads = 32;
+/** If a change has not arrived as an event after this long, the event is assumed to be lost and the store is reloaded. */
+const eventTimeoutMs = 5_000;
 
-const missed: Gap = { type: "gap", reason: "Nomad has not told of every change" };
-const restored: Gap = {
+const missedEvents: Gap = { type: "gap", reason: "Nomad's event stream has skipped changes" };
+const clusterRestored: Gap = {
   type: "gap",
   reason: "the cluster was restored to an older state",
   isOtherHistory: true,
 };
 
 /**
- * One handle's driver. Nomad's event stream leaves out what it remembers no more and does not say so. Hence nothing goes by its
- * beginning: each job's versions must follow each other, and what a list shows must have come. Positions count what was emitted.
+ * The driver of one handle.
+ *
+ * Nomad's event stream silently skips events that have left its buffer. The driver therefore checks that each job's versions
+ * are consecutive, and that whatever the job list shows also arrives as an event. Its positions count the events it yields.
  */
 export class NomadDriver implements Driver {
-  readonly #parts: NomadDriverParts;
-  readonly #sources: JobSources;
+  /** More writes would only wait for a connection while they hold their locks. */
+  readonly maxConcurrentWrites: number = poolSize;
+  readonly #options: NomadDriverOptions;
+  readonly #drafts: JobDrafts;
+  readonly #reader: JobReader;
   readonly #writer: JobWriter;
+  readonly #events: EventSource;
   readonly #known = new KnownJobs();
-  readonly #space: Readonly<Record<string, string>>;
   #position: Position = 0n;
-  /** Of the newest change to any job that readers were shown. */
+  /** The Raft index up to which readers have seen all changes. */
   #index = 0;
-  /** Whether what readers see has just been loaded. */
-  #isFresh = false;
-  /** Ends the present connection by a gap. */
-  #lose: (gap: Gap) => void = () => {};
+  /** True between `load` and the next `changes`. */
+  #isFreshlyLoaded = false;
+  /** Jobs with the store's name whose IDs the API cannot address. Earlier releases accepted such IDs. */
+  #unaddressable: readonly Job[] = [];
+  /** Ends the current event stream with a gap, which makes the SDK reload the store. */
+  #reportGap: (gap: Gap) => void = () => {};
 
-  constructor(parts: NomadDriverParts) {
-    this.#parts = parts;
-    this.#sources = new JobSources(parts.client, parts);
-    this.#writer = new JobWriter(parts, this.#sources, this.#known);
-    this.#space = { namespace: parts.only === undefined ? "*" : parts.prefix + parts.only };
+  constructor(options: NomadDriverOptions) {
+    this.#options = options;
+    this.#drafts = new JobDrafts(options.client, options);
+    this.#reader = new JobReader(options);
+    this.#writer = new JobWriter(options);
+    this.#events = new EventSource(options.client, namespaceQuery(options));
   }
 
   async load(signal?: AbortSignal): Promise<LoadedStore> {
-    const { found: jobs, index } = await this.#list(signal);
-    const found: (readonly [Job, Shown | undefined])[] = [];
-    const waiting = jobs.values();
-    const read = async (): Promise<void> => {
-      for (const listed of waiting) found.push(await this.#read(listed, signal));
-    };
-    await Promise.all(Array.from({ length: mostReads }, read));
-    // In one step with the position: a write that finds its job known answers with that position.
-    this.#known.reset(index);
-    for (const [job, shown] of found) this.#know(job, shown);
-    const entries = found.flatMap(([, shown]) => (shown && "entry" in shown ? shown.entry : []));
-    const damaged = found.flatMap(([, shown]) =>
-      shown && "damaged" in shown ? shown.damaged : [],
+    const list = await listJobs(this.#options.client, this.#options, { signal, meta: true });
+    const jobs = list.jobs.filter(({ ID }) => isAddressable(ID));
+    this.#unaddressable = list.jobs.filter(
+      (job) => !isAddressable(job.ID) && mayBeOwn(job, this.#options),
     );
-    this.#index = index;
-    this.#isFresh = true;
+    const loaded: LoadedJob[] = [];
+    const queue = jobs.values();
+    const work = async (): Promise<void> => {
+      for (const listed of queue) loaded.push(await this.#loadJob(listed, signal));
+    };
+    await Promise.all(Array.from({ length: poolSize }, work));
+    if (this.#position === 0n) await this.#probeLocks(jobs, signal);
+
+    // Nothing is awaited from here on: a write that finds its job among the known ones must get the new position.
+    this.#known.reset(list.index);
+    for (const { job, view } of loaded) this.#remember(job, view);
+    const views = loaded.flatMap(({ view }) => view ?? []);
+    const entries = views.flatMap((view) => ("entry" in view ? view.entry : []));
+    const damaged = views.flatMap((view) => ("damaged" in view ? view.damaged : []));
+    this.#index = list.index;
+    this.#isFreshlyLoaded = true;
     const position = ++this.#position;
     this.#known.wake();
     return { position, entries, damaged, consistent: true };
   }
 
   async changes(_: Position, signal: AbortSignal): Promise<AsyncIterable<FeedEvent>> {
-    const isFresh = this.#isFresh;
-    this.#isFresh = false;
-    return this.#follow(isFresh, signal);
+    const isFreshlyLoaded = this.#isFreshlyLoaded;
+    this.#isFreshlyLoaded = false;
+    return this.#follow(isFreshlyLoaded, signal);
   }
 
   async put(entry: StoredEntry, expected: Expected): Promise<Written> {
+    const key = this.#keyOf(entry.ref);
+    const draft = await this.#drafts.of(entry);
     const change = randomUUID();
-    return await this.#put(entry, expected, change).finally(() => this.#sources.forget(change));
-  }
-
-  async #put(entry: StoredEntry, expected: Expected, change: string): Promise<Written> {
-    const { job, index, replaced } = await this.#writer.put(entry, expected, change);
-    await this.#untilShown(() => this.#known.hasPassed(job, index));
-    const revision = this.#known.writtenAt(job, index);
-    if (revision !== undefined) {
-      this.#sources.checkKept(revision);
+    this.#reader.beginWrite(change, draft.source);
+    try {
+      const { index, replaced } = await this.#writer.put(key, draft, expected, change);
+      await this.#untilSeen(index, () => this.#known.hasPassed(key, index));
+      const revision = this.#known.writtenAt(key, index);
+      if (revision === undefined) {
+        const reason =
+          "the job was registered, but another client changed it before its revision was known; read it again";
+        throw new BackendError("unavailable", reason, { outcome: "unknown" });
+      }
+      this.#reader.checkSourceKept(revision);
       return { position: this.#position, replaced, revision };
+    } finally {
+      this.#reader.endWrite(change);
     }
-    const reason = "the job was registered, and others have changed it before it could be read";
-    throw new BackendError("unavailable", reason, { outcome: "unknown" });
   }
 
   async remove(ref: ResourceRef, expected: Expected): Promise<Written> {
-    const stopped = await this.#writer.stop(ref, expected);
+    const key = this.#keyOf(ref);
+    const stopped = await this.#writer.stop(key, expected);
     if (stopped === undefined) return { position: this.#position, replaced: false };
-    const { job, index } = stopped;
-    await this.#untilShown(() => this.#known.hasPassed(job, index));
+    await this.#untilSeen(stopped.index, () => this.#known.hasPassed(key, stopped.index));
     return { position: this.#position, replaced: true };
   }
 
   async sync(signal: AbortSignal): Promise<Position> {
-    const before = this.#index;
-    const { found: jobs, index } = await this.#list(signal);
-    if (index < before) this.#lose(restored);
-    else await this.#untilShown(() => this.#known.hasShown(jobs, index));
+    const seenIndex = this.#index;
+    const { jobs, index } = await this.#listSince(seenIndex, signal);
+    if (index < seenIndex) this.#reportGap(clusterRestored);
+    else await this.#untilSeen(index, () => this.#known.hasCaughtUp(jobs, index));
     this.#index = Math.max(this.#index, index);
     return this.#position;
   }
 
   async live(ref: ResourceRef, signal: AbortSignal): Promise<Omit<LiveState, "ref"> | undefined> {
-    const place = this.#writer.placeOf(ref);
-    const job = await this.#writer.get(place, signal);
-    if (job === undefined || !isOwn(job, this.#parts)) return undefined;
-    const path = `job/${encodeURIComponent(job.ID)}/summary`;
-    const query = { namespace: namespaceOf(job) };
-    return liveState(job, await this.#parts.client.find<Summary>({ path, query, signal }));
+    const { client } = this.#options;
+    const job = await readJob(client, this.#keyOf(ref), signal);
+    if (job === undefined || !isOwn(job, this.#options)) return undefined;
+    return await readLiveState(client, job, signal);
   }
 
   async check(entry: StoredEntry): Promise<void> {
-    this.#writer.placeOf(entry.ref);
-    await this.#sources.draft(entry);
+    this.#keyOf(entry.ref);
+    await this.#drafts.of(entry);
   }
 
   async close(): Promise<void> {
     this.#known.close();
-    this.#parts.client.close();
+    await this.#options.locks?.close();
+    this.#options.client.close();
   }
 
   diagnostics(): Readonly<Record<string, unknown>> {
-    return { address: this.#parts.client.host };
+    const { client, locks } = this.#options;
+    const unlocked =
+      "locking is off, so on Nomad 1.x two simultaneous writes with the same ifRevision may both succeed";
+    const ignored = this.#unaddressable.map(
+      (job) =>
+        `the job ${job.ID} in namespace ${namespaceOf(job)} is ignored because Nomad's API cannot read that ID: apply it under another ID`,
+    );
+    return { address: client.host, warnings: [...(locks?.warnings ?? [unlocked]), ...ignored] };
   }
 
-  async *#follow(isFresh: boolean, signal: AbortSignal): AsyncGenerator<FeedEvent, void> {
-    if (!isFresh) {
-      const { index } = await this.#list(signal);
+  /** @throws BackendError `invalid_reference` if the store does not use the namespace. */
+  #keyOf({ name, namespace = "" }: ResourceRef): JobKey {
+    const { only, prefix } = this.#options;
+    if (only === undefined || namespace === only)
+      return { ID: name, Namespace: prefix + namespace };
+    const reason = `the store is limited to the namespace ${only}`;
+    throw new BackendError("invalid_reference", reason, { field: "namespace" });
+  }
+
+  /** Checks the lock permission in the namespaces that have jobs of the store, so that `diagnostics()` can warn before a write. */
+  async #probeLocks(jobs: readonly Job[], signal: AbortSignal | undefined): Promise<void> {
+    const { locks, prefix, defaultNamespace } = this.#options;
+    if (locks === undefined) return;
+    const used = new Set(jobs.filter((job) => mayBeOwn(job, this.#options)).map(namespaceOf));
+    if (used.size === 0) used.add(prefix + defaultNamespace);
+    await Promise.all(Array.from(used, (namespace) => locks.probe(namespace, signal)));
+  }
+
+  async *#follow(isFreshlyLoaded: boolean, signal: AbortSignal): AsyncGenerator<FeedEvent, void> {
+    if (!isFreshlyLoaded) {
+      const { index } = await this.#listSince(this.#index, signal);
       if (index !== this.#index) {
-        yield index < this.#index ? restored : missed;
+        yield index < this.#index ? clusterRestored : missedEvents;
         return;
       }
     }
     const from = this.#index;
-    const ending = new AbortController();
+    const stream = new AbortController();
     let gap: Gap | undefined;
-    this.#lose = (lost) => {
-      gap ??= lost;
-      ending.abort();
+    this.#reportGap = (found) => {
+      gap ??= found;
+      stream.abort();
     };
-    const both = AbortSignal.any([signal, ending.signal]);
-    const query = { ...this.#space, topic: "Job", index: String(from) };
-    let isProven = false;
-    for await (const line of this.#parts.client.lines({ path: "event/stream", query }, both)) {
-      const { Events = [] } = parseAnswer(line, "none") as Events;
-      for (const event of Events) {
+    const streamSignal = AbortSignal.any([signal, stream.signal]);
+    let isFirstBatch = true;
+    for await (const events of this.#events.subscribe(from, streamSignal)) {
+      for (const event of events) {
         const changes = event.Index > from ? await this.#changesOf(event, signal) : [];
         if (changes === "missed") {
-          yield missed;
+          yield missedEvents;
           return;
         }
         this.#index = Math.max(this.#index, event.Index);
@@ -196,89 +232,85 @@ export class NomadDriver implements Driver {
         yield { type: "changes", position, changes };
       }
       if (gap !== undefined) break;
-      // From the first line on the stream stands: what it has not told by then it had forgotten. Later ones find what is never told.
-      if (!isProven || Events.length === 0) this.sync(both).catch(() => {});
-      isProven = true;
+      // Compare with the job list at the start, to detect skipped events, and at heartbeats, to detect purges that have none.
+      if (isFirstBatch || events.length === 0) this.sync(streamSignal).catch(() => {});
+      isFirstBatch = false;
     }
     if (gap !== undefined && !signal.aborted) yield gap;
   }
 
   async #changesOf(
-    { Type, Index, Payload: { Job: job } }: NonNullable<Events["Events"]>[number],
+    { Type, Index, Payload: { Job: job } }: JobEvent,
     signal: AbortSignal,
   ): Promise<readonly StoreChange[] | "missed"> {
+    if (!isInScope(job, this.#options) || !isAddressable(job.ID)) return [];
     const known = this.#known.get(job);
-    if (!this.#isSeen(job) || Index <= (known?.index ?? 0)) return [];
-    const ref = referenceOf(job, this.#parts);
+    if (Index <= (known?.index ?? 0)) return [];
+    const ref = referenceOf(job, this.#options);
     const removal: readonly StoreChange[] =
       known?.revision === undefined ? [] : [{ type: "remove", ref }];
     if (Type === "JobDeregistered" || Type === "JobBatchDeregistered") {
-      const none = { version: undefined, createIndex: undefined, revision: undefined };
-      this.#known.set(job, { index: Index, ...none });
+      const unknown = { version: undefined, createIndex: undefined, revision: undefined };
+      this.#known.set(job, { index: Index, ...unknown });
       return removal;
     }
-    // Its status has changed, or whatever else is no registration.
+    // Only the job's status has changed.
     if (job.JobModifyIndex <= (known?.index ?? 0)) return [];
-    const isSame = known?.createIndex === undefined || known.createIndex === job.CreateIndex;
-    const next = !isSame || known === undefined ? 0 : (known.version ?? Infinity) + 1;
-    if (job.Version > next) return "missed";
-    const shown = isOwn(job, this.#parts) ? await this.#shown(job, signal) : undefined;
-    if (shown === "gone") return "missed";
-    this.#know(job, shown);
-    if (shown === undefined) return removal;
-    const before = isSame ? [] : removal;
-    return "entry" in shown
-      ? [...before, { type: "put", entry: shown.entry }]
-      : [...before, { type: "damage", damaged: shown.damaged }];
+
+    const wasPurged = known?.createIndex !== undefined && known.createIndex !== job.CreateIndex;
+    const nextVersion = wasPurged || known === undefined ? 0 : (known.version ?? Infinity) + 1;
+    if (job.Version > nextVersion) return "missed";
+    const view = isOwn(job, this.#options) ? await this.#reader.view(job, signal) : undefined;
+    if (view === "superseded") return "missed";
+    this.#remember(job, view);
+    if (view === undefined) return removal;
+    const change: StoreChange =
+      "entry" in view
+        ? { type: "put", entry: view.entry }
+        : { type: "damage", damaged: view.damaged };
+    return wasPurged ? [...removal, change] : [change];
   }
 
-  /** A job that changes while it is read is read again: left out, it would look deleted. */
-  async #read(listed: Job, signal?: AbortSignal): Promise<readonly [Job, Shown | undefined]> {
+  /** A job that changes while it is being read is read again. If it were skipped, it would appear to be deleted. */
+  async #loadJob(listed: Job, signal?: AbortSignal): Promise<LoadedJob> {
+    if (!mayBeOwn(listed, this.#options)) return { job: listed, view: undefined };
     for (;;) {
-      const job = isOwn(listed, this.#parts) ? await this.#writer.get(listed, signal) : undefined;
-      const shown = job && isOwn(job, this.#parts) ? await this.#shown(job, signal) : undefined;
-      if (shown !== "gone") return [job ?? listed, shown];
+      const job = await readJob(this.#options.client, listed, signal);
+      if (job === undefined || !isOwn(job, this.#options))
+        return { job: job ?? listed, view: undefined };
+      const view = await this.#reader.view(job, signal);
+      if (view !== "superseded") return { job, view };
     }
   }
 
-  /** What readers see of this version; `gone` if it is no longer the newest, and Nomad has forgotten its source or never had one. */
-  async #shown(job: Job, signal?: AbortSignal): Promise<Shown | "gone"> {
-    const source = await this.#sources.find(job, signal);
-    if (source === undefined) {
-      const present = await this.#writer.get(job, signal);
-      if (present?.JobModifyIndex !== job.JobModifyIndex) return "gone";
-    }
-    return this.#sources.show(job, source);
+  #remember(job: Job, view: JobView | undefined): void {
+    this.#known.set(job, {
+      index: job.JobModifyIndex,
+      version: job.Version,
+      createIndex: job.CreateIndex,
+      revision: view && ("entry" in view ? view.entry.revision : ("damaged" as Revision)),
+    });
   }
 
-  #know(job: Job, shown: Shown | undefined): void {
-    const revision = shown && ("entry" in shown ? shown.entry.revision : ("damaged" as Revision));
-    const { Version: version, CreateIndex: createIndex, JobModifyIndex: index } = job;
-    this.#known.set(job, { index, version, createIndex, revision });
+  /** @param minimumIndex An index seen in an event. The list can lag behind it for a moment, which must not look like a restore. */
+  async #listSince(minimumIndex: number, signal: AbortSignal): Promise<JobList> {
+    const options = this.#options;
+    const { jobs, index } = await listJobs(options.client, options, { signal, minimumIndex });
+    return { jobs: jobs.filter((job) => isAddressable(job.ID)), index };
   }
 
-  async #list(
-    signal?: AbortSignal,
-  ): Promise<{ readonly found: readonly Job[]; readonly index: number }> {
-    const query = { ...this.#space, meta: "true" };
-    const { status, text, index } = await this.#parts.client.ask({ path: "jobs", query, signal });
-    if (status === 404) throw notNomad("none");
-    if (status !== 200) throw apiError(status, text, "none");
-    const found = parseAnswer(text, "none") as readonly Job[] | null;
-    return { found: (found ?? []).filter((job) => this.#isSeen(job)), index };
-  }
-
-  /** Not what Nomad has made of periodic and parameterized jobs. */
-  #isSeen(job: Job): boolean {
-    return !job.ParentID && namespaceOf(job).startsWith(this.#parts.prefix);
-  }
-
-  /** Resolves once readers were shown this; what does not come is loaded anew. */
-  async #untilShown(holds: () => boolean): Promise<void> {
-    if (await this.#known.until(holds, lostMs)) return;
-    this.#lose(missed);
-    if (await this.#known.until(holds, this.#parts.timeoutMs)) return;
-    const late = `Nomad has not told of the change within ${lostMs + this.#parts.timeoutMs} ms`;
-    throw new BackendError("timeout", late);
+  /** Waits until readers have seen the change at this index. If its event does not arrive, the store is reloaded. */
+  async #untilSeen(index: number, isSeen: () => boolean): Promise<void> {
+    const { timeoutMs } = this.#options;
+    // A handle that is still working through earlier events has missed nothing, and a reload would only add load.
+    let indexBefore: number;
+    do {
+      indexBefore = this.#index;
+      if (await this.#known.until(isSeen, eventTimeoutMs)) return;
+    } while (this.#index > indexBefore && this.#index < index);
+    this.#reportGap(missedEvents);
+    if (await this.#known.until(isSeen, timeoutMs)) return;
+    const reason = `Nomad did not report the change within ${eventTimeoutMs + timeoutMs} ms`;
+    throw new BackendError("timeout", reason);
   }
 }

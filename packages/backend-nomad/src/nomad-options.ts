@@ -1,71 +1,84 @@
-/** What `createNomadBackend` takes, and the refusal of what it does not. */
+/** The options of `createNomadBackend`, and their validation. */
 
-/** Which store, in which cluster, as whom. */
+/** Which store to open, in which cluster, and with which credentials. */
 export interface NomadBackendOptions {
-  /** The URL of a server or agent: `http://127.0.0.1:4646`. A path before `/v1` is that of a proxy. */
+  /** The URL of a server or client agent: `http://127.0.0.1:4646`. It may have the path prefix of a proxy, but not `/v1`. */
   readonly address: string;
-  /** The secret ID of an ACL token. Never stands in an error. Default: none, for clusters without ACLs. */
+  /** The secret ID of an ACL token. It never appears in an error. Default: none, for clusters without ACLs. */
   readonly token?: string;
-  /** Default: that of the agent. */
+  /** The region of the store's jobs. Default: the agent's region. */
   readonly region?: string;
-  /** The only namespace to look at, and the one of jobs that name none. Default: all, and `default`. */
+  /** Limits the store to one namespace, which is also used for jobs that name none. Default: all namespaces, and `default`. */
   readonly namespace?: string;
-  /** For `https`, in PEM. Default: the authorities that Node trusts, and no certificate of our own. */
+  /** Certificates for `https`, in PEM. Default: the authorities that Node trusts, and no client certificate. */
   readonly tls?: {
-    /** The authority that vouches for the server. */
+    /** The authority that signed the server's certificate. */
     readonly ca?: string | Uint8Array;
-    /** Our certificate, where the server asks for one. */
+    /** The client certificate, if the server requires one. */
     readonly cert?: string | Uint8Array;
-    /** Its key. */
+    /** The private key of the client certificate. */
     readonly key?: string | Uint8Array;
   };
-  /** The store: its jobs have this value as `engenho_store` in their `meta`, and no others are the store's. Default `engenho`. */
+  /** The store's name. A job belongs to the store if its `meta` has this value as `engenho_store`. Default `engenho`. */
   readonly store?: string;
-  /** Whether an apply takes over a job that runs and is not the store's. Default false: that is a `conflict`. */
+  /** Whether an apply takes over an existing job that does not belong to the store. Default false: the apply is a `conflict`. */
   readonly adopt?: boolean;
-  /** Whether an apply makes the namespace that it needs, which takes a management token. Default false. */
+  /** Whether an apply creates a missing namespace, which requires a management token. Default false. */
   readonly createNamespaces?: boolean;
-  /** How long a verb waits for the server, in milliseconds. Default 10,000. */
+  /**
+   * Whether an apply keeps the current count of each existing group, like `nomad job run -preserve-counts`. Use it with an
+   * autoscaler. A job that was only scaled is then still shown as its source. Default false.
+   */
+  readonly preserveCounts?: boolean;
+  /**
+   * Whether a write holds a lock in a Nomad variable. Without it, two simultaneous writes with the same `ifRevision` may both
+   * succeed. Turn it off only if a single handle writes, or if your servers check `EnforceIndex` atomically. Default true.
+   */
+  readonly lock?: boolean;
+  /** How long to wait for each response of the server, in milliseconds. Default 10,000. */
   readonly timeoutMs?: number;
 }
 
-/** What an option takes, and the words for it. */
-type Rule = readonly [is: (value: unknown) => boolean, what: string];
+/** A test of an option's value, and the description of valid values for the error message. */
+type Rule = readonly [isValid: (value: unknown) => boolean, description: string];
 
-const text: Rule = [(value) => typeof value === "string" && value !== "", "a text"];
-const truth: Rule = [(value) => typeof value === "boolean", "true or false"];
+const isNonEmptyString = (value: unknown): boolean => typeof value === "string" && value !== "";
+const string: Rule = [isNonEmptyString, "a non-empty string"];
+const boolean: Rule = [(value) => typeof value === "boolean", "true or false"];
 
 const rules: { readonly [Name in keyof NomadBackendOptions]-?: Rule } = {
   address: [
     (value) => /^https?:\/\//.test(String(value)) && URL.canParse(String(value)),
-    "a URL that begins with http:// or https://",
+    "a URL that starts with http:// or https://",
   ],
   token: [
     (value) => typeof value === "string" && /^[!-~]+$/.test(value),
-    "a secret ID, without blanks or a line break",
+    "a secret ID without spaces or line breaks",
   ],
-  region: text,
+  region: string,
   namespace: [
-    (value) => text[0](value) && value !== "*",
-    "the name of one namespace: leave it out for all",
+    (value) => isNonEmptyString(value) && value !== "*",
+    "the name of one namespace; omit it to use all namespaces",
   ],
   tls: [(value) => typeof value === "object" && value !== null, "{ ca, cert, key }, each in PEM"],
-  store: text,
-  adopt: truth,
-  createNamespaces: truth,
+  store: string,
+  adopt: boolean,
+  createNamespaces: boolean,
+  preserveCounts: boolean,
+  lock: boolean,
   timeoutMs: [
     (value) => typeof value === "number" && value > 0 && value < 2 ** 31,
     "a positive number below 2 ** 31",
   ],
 };
 
-/** @throws TypeError that names the option and what it takes; never its value, which may be a token. */
+/** @throws TypeError That names the invalid option, but never its value, which may be a token. */
 export function checkOptions(options: NomadBackendOptions): void {
   if (typeof options !== "object" || options === null)
     throw new TypeError("the options must be an object");
-  for (const [name, [is, what]] of Object.entries(rules)) {
+  for (const [name, [isValid, description]] of Object.entries(rules)) {
     const value = options[name as keyof NomadBackendOptions];
-    if ((value !== undefined || name === "address") && !is(value))
-      throw new TypeError(`${name} must be ${what}`);
+    if ((value !== undefined || name === "address") && !isValid(value))
+      throw new TypeError(`${name} must be ${description}`);
   }
 }

@@ -4,47 +4,76 @@ import { type BackendPlugin, invalidAddress, parameter, parseAddress } from "@en
 import { readFileOfVariable, withoutUndefined } from "@engenho/sdk/internal";
 import { createNomadBackend } from "./create-nomad-backend.ts";
 import type { NomadBackendOptions } from "./nomad-options.ts";
+import {
+  copyScratch,
+  destroyScratch,
+  openScratch,
+  type ScratchStore,
+  truncateScratch,
+} from "./testing/scratch-store.ts";
+import { readTestJob, writeTestJob } from "./testing/test-jobs.ts";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
+/** The contents of an address. */
+interface NomadAddress {
+  readonly options: NomadBackendOptions;
+  /** The name of a scratch store. Only the conformance suite sets it. */
+  readonly scratch: string | undefined;
+}
+
 /**
- * Opens `nomad://host:4646[/store]` and `nomad:[store]`, with the parameters `adopt`, `createNamespaces` and `timeout`. The token,
- * region, namespace and certificates come from the `NOMAD_*` variables of Nomad's own command.
+ * Opens `nomad://host:4646[/store]` and `nomad:[store]`, with the parameters `adopt`, `createNamespaces`, `preserveCounts`, `lock`
+ * and `timeout`. The token, region, namespace and certificates come from the `NOMAD_*` variables of Nomad's own command.
  */
 export const plugin: BackendPlugin = {
   version: 1,
   help: [
     [
       "nomad://host:4646",
-      "the store's jobs in Nomad; parameters: adopt, createNamespaces, timeout",
+      "the store's jobs in Nomad; parameters: adopt, createNamespaces, preserveCounts, lock, timeout",
     ],
     ["nomad:", "the same, on the server in NOMAD_ADDR"],
   ],
   parse(address, { environment }) {
-    const options = optionsOf(address, environment);
-    const {
-      store = "engenho",
-      region = "",
-      namespace = "",
-      adopt,
-      createNamespaces,
-      timeoutMs,
-    } = options;
+    const { options, scratch } = parseNomadAddress(address, environment);
+    const { store = "engenho", region = "", namespace = "" } = options;
+    const { adopt, createNamespaces, preserveCounts, lock, timeoutMs } = options;
     // The host and path only: NOMAD_ADDR may hold the password of a proxy.
     const { host, pathname } = new URL(options.address);
     return {
-      key: JSON.stringify([host, pathname, region, namespace, store]),
-      settings: { adopt, createNamespaces, timeoutMs },
-      open: () => createNomadBackend(options),
+      key: JSON.stringify([host, pathname, region, namespace, store, scratch]),
+      settings: { adopt, createNamespaces, preserveCounts, lock, timeoutMs },
+      open: () =>
+        scratch === undefined
+          ? createNomadBackend(options)
+          : openScratch({ options, name: scratch }),
     };
+  },
+  testing: {
+    scratch: (address, name) => `${address}${address.includes("?") ? "&" : "?"}scratch=${name}`,
+    destroy: async (address) => destroyScratch(scratchAt(address)),
+    copy: async (from, to) => copyScratch(scratchAt(from), scratchAt(to)),
+    truncate: async (address, ref) => truncateScratch(scratchAt(address), ref),
+    manifest: { write: writeTestJob, read: readTestJob },
   },
 };
 
-function optionsOf(text: string, environment: Environment): NomadBackendOptions {
+/** Refuses any other address, so that the testing hooks can never change a real store. */
+function scratchAt(address: string): ScratchStore {
+  const { options, scratch } = parseNomadAddress(address, process.env);
+  if (scratch === undefined) throw invalidAddress("this is not the address of a scratch store");
+  return { options, name: scratch };
+}
+
+function parseNomadAddress(text: string, environment: Environment): NomadAddress {
   const { target, parameters } = parseAddress(text, {
     adopt: parameter.boolean,
     createNamespaces: parameter.boolean,
+    preserveCounts: parameter.boolean,
+    lock: parameter.boolean,
     timeout: parameter.duration,
+    scratch: parameter.text,
   });
   const variable = (name: string): string | undefined => environment[`NOMAD_${name}`] || undefined;
   const [whole, host, store] = /^(?:\/\/([^/@]+)(?:\/|$))?([\w.-]+)?$/.exec(target) ?? [];
@@ -54,8 +83,10 @@ function optionsOf(text: string, environment: Environment): NomadBackendOptions 
       "invalid Nomad address: write nomad://host:4646[/store], or nomad:[store] with NOMAD_ADDR set",
     );
   }
-  const { timeout, ...flags } = parameters;
-  return {
+  const { timeout, scratch, ...flags } = parameters;
+  // A scratch store creates its own namespaces.
+  const usesAllNamespaces = variable("NAMESPACE") === "*" || scratch !== undefined;
+  const options = {
     address,
     ...withoutUndefined({
       ...flags,
@@ -63,10 +94,11 @@ function optionsOf(text: string, environment: Environment): NomadBackendOptions 
       timeoutMs: timeout,
       token: variable("TOKEN"),
       region: variable("REGION"),
-      namespace: variable("NAMESPACE") === "*" ? undefined : variable("NAMESPACE"),
+      namespace: usesAllNamespaces ? undefined : variable("NAMESPACE"),
       tls: address.startsWith("https:") ? tlsOf(environment) : undefined,
     }),
   };
+  return { options, scratch };
 }
 
 function tlsOf(environment: Environment): NomadBackendOptions["tls"] {

@@ -1,34 +1,15 @@
-/**
- * The suite, over an emulation of Nomad's API: whole under the likely readings of its documentation, and a part of each
- * profile under a pairwise sample of the others. SOAK=true takes all others, and adds the random lives.
- */
+/** The conformance suite on a real Nomad server with default limits: quick mode, or full size with `SOAK=true`. */
 
-import { requirements } from "@engenho/conformance";
 import { conformance } from "@engenho/conformance/vitest";
-import { everyReading, type NomadReadings, pairwiseReadings } from "@engenho/testbed";
-import subject, { emulated } from "../conformance.ts";
+import { expect, test } from "vitest";
+import { server } from "./support.ts";
 
-const isSoak = process.env["SOAK"] === "true";
 const settings = { seed: Number(process.env["SEED"]), timeoutMs: 120_000 };
+const size = process.env["SOAK"] === "true" ? {} : { full: false, thoroughSeconds: 0.5 };
 
-conformance(subject, isSoak ? settings : { ...settings, full: false, thoroughSeconds: 0.5 });
+test.skipIf(server === undefined)("the server is a real Nomad", () => {
+  expect(server?.version).toMatch(/^\d+\.\d+/);
+});
 
-/** One or two of each profile. */
-const narrow = /^(CORE-043|CORE-082|WATCH-001|SNAP-005|CONC-002|DUR-019|EXT-002|EXT-004)$/;
-// The life of snapshots is about sizes, which no reading touches.
-const some = requirements.filter(({ id, isBroad }) =>
-  isBroad ? isSoak && id !== "SNAP-024" : narrow.test(id),
-);
-
-for (const readings of (isSoak ? everyReading : pairwiseReadings()).slice(1))
-  conformance(await emulated(nameOf(readings), readings), {
-    ...settings,
-    full: false,
-    thoroughSeconds: 0.1,
-    requirements: some,
-  });
-
-function nameOf(readings: NomadReadings): string {
-  const switches = Object.entries(readings).map(([name, to]) => `${name}=${to}`);
-  return `nomad, emulated with ${switches.join(" ")}`;
-}
+if (server !== undefined)
+  conformance((await import("../conformance.ts")).default, { ...settings, ...size });

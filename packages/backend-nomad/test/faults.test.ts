@@ -1,74 +1,55 @@
-/** Clients and watches of a cluster that forgets, restarts and collects: each fault once; `npm run soak` goes on for ten minutes. */
+/** Clients and watches on three real servers, through leader crashes and garbage collection. `SOAK=true` runs for five minutes. */
 
-import { everyReading, type Nomad, type NomadReadings, startNomad } from "@engenho/testbed";
+import { type Nomad, startNomad } from "@engenho/testbed";
 import { type Fault, faultsTable, heapLine, roundLine, runRounds } from "@engenho/testbed/faults";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, test } from "vitest";
 import { openWithPrefix } from "../src/create-nomad-backend.ts";
-import { manifest } from "./manifest.ts";
+import { readTestJob, writeTestJob } from "../src/testing/test-jobs.ts";
+import { server } from "./support.ts";
 
-const mostHeapGrowth = 30e6;
-
-/** More than the server remembers of. */
-function writeOthers(nomad: Nomad): void {
-  const TaskGroups = [{ Name: "all", Count: 1, Tasks: [] }];
-  for (let count = 0; count < 150; count++)
-    nomad.cluster().register({ Job: { ID: `other-${count % 5}`, TaskGroups, count } }, "default");
-}
-
-const faults: readonly Fault<{ readonly nomad: Nomad }>[] = [
-  {
-    name: "restart",
-    async strike({ nomad }) {
-      await nomad.stop();
-      await nomad.start();
-    },
-  },
-  {
-    name: "connections lost, and what they would have told forgotten",
-    async strike({ nomad }) {
-      await nomad.stop();
-      writeOthers(nomad);
-      await nomad.start();
-      writeOthers(nomad);
-    },
-  },
-  {
-    name: "stopped jobs collected, again and again",
-    async strike({ nomad, written }) {
-      for (let round = 0; round < 10; round++) {
-        await written(10);
-        nomad.cluster().collect();
-      }
-    },
-  },
-];
-
+const maxHeapGrowth = 30e6;
 const isSoak = process.env["SOAK"] === "true";
 
-test.each([
-  ["likely", everyReading[0]] as const,
-  ...(isSoak ? [["other", everyReading.at(-1)] as const] : []),
-])(
-  "what clients and watches are told is true through all faults, under the %s readings",
+const leaderCrash: Fault<{ readonly nomad: Nomad }> = {
+  name: "the leader is killed",
+  async strike({ nomad, written }) {
+    await (await nomad.leader()).kill();
+    await written(20);
+    await nomad.start();
+  },
+};
+
+const garbageCollection: Fault<{ readonly nomad: Nomad }> = {
+  name: "stopped jobs are garbage-collected",
+  async strike({ nomad, written }) {
+    for (let round = 0; round < 5; round++) {
+      await written(10);
+      await nomad.request("POST", "system/gc");
+    }
+  },
+};
+
+test.skipIf(server === undefined)(
+  "no acknowledged write is lost and no watch misses a change",
   { timeout: 900_000 },
-  async (_, readings) => {
+  async () => {
     const seed = Number(process.env["SEED"]);
     console.log(`seed ${seed}`);
-    const nomad = await startNomad({ readings: readings as NomadReadings, heartbeatMs: 500 });
-    onTestFinished(() => nomad.close());
-    const open = () => openWithPrefix({ address: nomad.address }, "", "linearizable");
-    const handles = [await open(), await open(), await open()] as const;
+    await using nomad = await startNomad({ server, size: 3 });
+    const open = (index: number) =>
+      openWithPrefix({ address: nomad.agents[index]?.address ?? "" }, "", "linearizable");
     const { rounds, heapGrowth } = await runRounds(
-      faults,
-      { system: { nomad }, healthy: async () => {}, handles, manifest },
+      isSoak ? [leaderCrash, garbageCollection] : [leaderCrash],
       {
-        seed,
-        minutes: isSoak ? 5 : 0,
-        progress: (round) => console.log(roundLine(round)),
+        system: { nomad },
+        healthy: () => nomad.start(),
+        handles: [await open(0), await open(1), await open(2)],
+        manifest: { write: writeTestJob, read: readTestJob },
       },
+      { seed, minutes: isSoak ? 5 : 0, progress: (round) => console.log(roundLine(round)) },
     );
     console.log([...faultsTable(rounds), heapLine({ rounds, heapGrowth })].join("\n"));
     expect(rounds.flatMap(({ violations }) => violations)).toEqual([]);
-    expect(heapGrowth).toBeLessThan(mostHeapGrowth);
+    expect(heapGrowth).toBeLessThan(maxHeapGrowth);
   },
 );

@@ -1,255 +1,398 @@
-/** Jobs as resources: their sources, other people's jobs, and what Nomad refuses, runs and removes. */
+/** Jobs as resources on a real Nomad server: their sources, other clients' changes, and errors. */
 
-import { createInMemoryBackend, encodeEnvelope, type WatchEvent } from "@engenho/sdk";
-import { startNomad } from "@engenho/testbed";
-import { afterAll, describe, expect, test } from "vitest";
-import { ApiClient } from "../src/api/api-client.ts";
+import { createInMemoryBackend, encodeEnvelope, type StoreBackend } from "@engenho/sdk";
+import { describe, expect, test } from "vitest";
 import { apiError } from "../src/api/api-error.ts";
-import type { Job } from "../src/jobs/job.ts";
-import { JobSources } from "../src/jobs/job-sources.ts";
-import { liveState } from "../src/jobs/live-state.ts";
-import { failureOf, jobFile, open, refOf, textOf } from "./support.ts";
+import {
+  asHcl,
+  decode,
+  failureOf,
+  jobFile,
+  jsonJob,
+  open,
+  type Sandbox,
+  sandboxes,
+  server,
+  shown,
+} from "./support.ts";
 
-const nomad = await startNomad({ heartbeatMs: 200 });
-afterAll(() => nomad.close());
-let clusters = 0;
-/** A cluster of the test's own. */
-function cluster(): { readonly name: string; readonly address: string } {
-  const name = `c${clusters++}`;
-  return { name, address: `${nomad.address}/${name}` };
+const sandbox = sandboxes({ maxSourceSize: "10KB" });
+/** Nomad does not scale a job during a deployment, and without a client no deployment ends. */
+const noDeployment = "update { max_parallel = 0 }";
+const first = jobFile("web", { job: noDeployment });
+const second = jobFile("web", { job: noDeployment, script: "exec sleep 200" });
+
+function scale(box: Sandbox, Count: number): Promise<unknown> {
+  return box.request("POST", "job/web/scale", { Count, Target: { Group: "all" } });
 }
 
-const TaskGroups = [{ Name: "all", Count: 1, Tasks: [] }];
+async function countOf(box: Sandbox): Promise<number | null | undefined> {
+  return (await box.job("web")).TaskGroups?.[0]?.Count;
+}
 
-test.each([{ ui: "versioned" }, { ui: "unversioned" }, { ui: "dropped" }] as const)(
-  "a comment that is all that has changed comes back (ui: $ui)",
-  async (readings) => {
-    const own = await startNomad({ readings });
-    try {
-      const store = await open({ address: own.address });
-      const first = await store.apply("hcl", jobFile("web"));
-      const body = jobFile("web", " # another owner");
-      const second = await store.apply("hcl", body);
-      expect(second).toMatchObject({ operation: "replaced" });
-      expect(second.revision).not.toBe(first.revision);
-      const other = await open({ address: own.address });
-      expect(await textOf(other, refOf("web"))).toBe(new TextDecoder().decode(body));
-      // Whatever is in `meta` is in the tasks' environment, and restarts them.
-      const { Meta } = own.cluster().job("default", "web");
-      expect(Object.keys(Meta ?? {})).toEqual(
-        readings.ui === "versioned" ? ["engenho_store"] : ["engenho_store", "engenho_change"],
-      );
-    } finally {
-      await own.close();
+/** Returns what the store shows of `web`, after checking that an open handle and a new handle agree on it. */
+async function shownByAll(box: Sandbox, store: StoreBackend, preserveCounts = false) {
+  const fresh = await box.open({ preserveCounts });
+  const listed = async (handle: StoreBackend) => {
+    const { items } = await handle.list("Job", undefined, "hcl");
+    return items.map(({ revision, body }) => ({ revision, text: decode(body) }));
+  };
+  const expected = await listed(fresh);
+  await expect.poll(() => listed(store)).toEqual(expected);
+  return shown(fresh, "web");
+}
+
+describe.skipIf(server === undefined)("sources", () => {
+  test("an edit of only a comment is stored, and does not change the job's meta", async () => {
+    const box = await sandbox();
+    const store = await box.open();
+    await store.apply("hcl", first);
+    const edited = jobFile("web", { job: "# another owner" });
+    expect(await store.apply("hcl", edited)).toMatchObject({ operation: "replaced" });
+    expect(await shownByAll(box, store)).toEqual(asHcl(edited));
+    expect((await box.job("web")).Meta).toEqual({ engenho_store: "engenho" });
+  });
+
+  test("a scaled job is shown as JSON without marks, and an apply resets its count", async () => {
+    const box = await sandbox();
+    const store = await box.open();
+    await store.apply("hcl", first);
+    await scale(box, 2);
+    expect(await store.apply("hcl", first)).toMatchObject({ operation: "replaced" });
+    expect(await countOf(box)).toBe(1);
+
+    await scale(box, 3);
+    const { text = "" } = (await shownByAll(box, store)) ?? {};
+    expect(JSON.parse(text)).toMatchObject({ Job: { ID: "web", TaskGroups: [{ Count: 3 }] } });
+    expect(text).not.toContain("engenho");
+  });
+
+  test("a job that is stopped and started again does not show the source of version 0", async () => {
+    const box = await sandbox();
+    const store = await box.open();
+    await store.apply("hcl", first);
+    await store.apply("hcl", second);
+    await box.request("DELETE", "job/web");
+    await box.register({ ...(await box.job("web")), Stop: false });
+    expect(await shownByAll(box, store)).toEqual({
+      format: "json",
+      text: expect.stringContaining("sleep 200"),
+    });
+    expect(await store.apply("hcl", first)).toMatchObject({ operation: "replaced" });
+  });
+
+  test("a reverted job shows the source of its target, unless that was scaled", async () => {
+    const box = await sandbox();
+    const store = await box.open();
+    const revert = (JobVersion: number) =>
+      box.request("POST", "job/web/revert", { JobID: "web", JobVersion });
+    await store.apply("hcl", first);
+    await scale(box, 2);
+    await store.apply("hcl", second);
+    await revert(0);
+    expect(await shownByAll(box, store)).toEqual(asHcl(first));
+    await revert(1);
+    expect(await shownByAll(box, store)).toMatchObject({ format: "json" });
+  });
+
+  test("a source stays hidden after Nomad has dropped the version that it came with", async () => {
+    const box = await sandbox();
+    const store = await box.open();
+    await store.apply("hcl", first);
+    for (const count of [2, 3, 2, 3, 2, 3, 2, 3]) {
+      await scale(box, count);
+      expect(await shown(await box.open(), "web")).toMatchObject({ format: "json" });
     }
-  },
-);
+  });
 
-test("Nomad's own JSON is a format, and a manifest of Kubernetes is none", async () => {
-  const store = await open(cluster());
-  const text = JSON.stringify({ Job: { ID: "api", TaskGroups } });
-  const { ref } = await store.apply("json", new TextEncoder().encode(text));
-  expect(ref).toEqual(refOf("api"));
-  expect(await textOf(store, ref, "json")).toBe(text);
-  const kubernetes = `{"apiVersion":"batch/v1","kind":"Job","metadata":{"name":"a"}}`;
-  const refused = store.apply("json", new TextEncoder().encode(kubernetes));
-  expect(await failureOf(refused)).toMatchObject({ code: "invalid_manifest" });
-  const other = await createInMemoryBackend();
-  await other.apply("json", Buffer.from(kubernetes.replace('"a"', '"a","namespace":"default"')));
-  await expect(store.restore(await other.snapshot())).rejects.toThrow("a Job of Kubernetes");
-  await other.close();
+  test("a job that `nomad job run -var` submitted is shown as JSON", async () => {
+    const box = await sandbox();
+    const file = Buffer.concat([
+      Buffer.from('variable "count" { default = 1 }\n'),
+      jobFile("web", { job: 'meta { engenho_store = "engenho" }', group: "count = var.count" }),
+    ]);
+    await box.command(["job", "run", "-detach", "-var", "count=2", "-"], file);
+    const store = await box.open();
+    expect(await shown(store, "web")).toMatchObject({ format: "json" });
+    await store.apply("hcl", file);
+    expect(await countOf(box)).toBe(1);
+  });
+
+  test("the JSON of `nomad job run -output` and `nomad job inspect` can be applied", async () => {
+    const box = await sandbox();
+    const store = await box.open();
+    const output = await box.command(["job", "run", "-output", "-"], first);
+    await store.apply("json", Buffer.from(output));
+    expect(await shownByAll(box, store)).toEqual({ format: "json", text: output });
+    const inspected = await box.command(["job", "inspect", "web"]);
+    await store.apply("json", Buffer.from(inspected));
+    expect(await shownByAll(box, store)).toEqual({ format: "json", text: inspected });
+    expect((await box.job("web")).Constraints).toHaveLength(1);
+  });
+
+  test("a source that the server drops is reported as too large", async () => {
+    const store = await (await sandbox()).open();
+    const large = jobFile("web", { job: `# ${"x".repeat(20_000)}` });
+    expect(await failureOf(store.apply("hcl", large))).toMatchObject({
+      code: "too_large",
+      outcome: "unknown",
+    });
+  });
+
+  test("a restored envelope comes back byte for byte, even without a format", async () => {
+    const box = await sandbox();
+    const memory = await createInMemoryBackend();
+    await memory.apply("native", encodeEnvelope({ ref: box.ref("web"), payload: first }));
+    const snapshot = await memory.snapshot();
+    await memory.close();
+    await (await box.open()).restore(snapshot);
+    expect(await (await box.open()).snapshot()).toEqual(snapshot);
+  });
 });
 
-test("jobs travel to another backend and back, in whatever spelling", async () => {
-  const { address } = cluster();
-  const store = await open({ address: `${address}-from` });
-  await store.apply("hcl", jobFile("web", " # as it was"));
-  const other = await createInMemoryBackend();
-  await other.restore(await store.snapshot());
-  // Without its format: an envelope that no source tells.
-  const unusual = { ref: refOf("api"), payload: jobFile("api") };
-  await other.apply("native", encodeEnvelope(unusual));
-  const snapshot = await other.snapshot();
-  await other.close();
-  const back = await open({ address: `${address}-to` });
-  await back.restore(snapshot);
-  expect(await back.snapshot()).toEqual(snapshot);
-  const again = await open({ address: `${address}-to` });
-  expect(await again.snapshot()).toEqual(snapshot);
+describe.skipIf(server === undefined)("jobs without a mark, from earlier releases", () => {
+  /** Those releases changed `engenho_change` when nothing else had changed. */
+  async function registerUnmarked(box: Sandbox, file: Uint8Array, change?: string): Promise<void> {
+    const Meta = { engenho_store: "engenho", engenho_change: change };
+    await box.register({ ...(await box.parse(file)), Meta }, file);
+  }
+
+  test("show their source, and an equal apply is unchanged", async () => {
+    const box = await sandbox();
+    const store = await box.open();
+    const commented = jobFile("web", { job: `${noDeployment} # edited` });
+    for (const [file, change] of [
+      [first],
+      [second],
+      [first],
+      [commented, "1"],
+      [first, "2"],
+    ] as const) {
+      await registerUnmarked(box, file, change);
+      expect(await shownByAll(box, store)).toEqual(asHcl(file));
+      expect(await store.apply("hcl", file)).toMatchObject({ operation: "unchanged" });
+    }
+  });
+
+  test("do not show an inherited source", async () => {
+    const box = await sandbox();
+    const store = await box.open();
+    await registerUnmarked(box, first);
+    await registerUnmarked(box, second);
+    await scale(box, 2);
+    expect(await shownByAll(box, store)).toMatchObject({ format: "json" });
+    // The last of these inherits the source of version 0 just as Nomad drops that version.
+    for (const count of [3, 4, 5]) await scale(box, count);
+    await box.register({ ...(await box.job("web")), Priority: 70 });
+    expect(await shownByAll(box, store)).toMatchObject({ format: "json" });
+  });
+
+  test("do not keep the store from opening if their ID cannot be addressed", async () => {
+    const box = await sandbox();
+    const watching = await box.open();
+    for (const id of ["team/submission", "team/scale", "a//b", "web"])
+      await registerUnmarked(box, jobFile(id));
+    const store = await box.open();
+    expect(store.resourceCount()).toBe(1);
+    expect(store.diagnostics()["warnings"]).toHaveLength(3);
+    await expect.poll(() => watching.resourceCount()).toBe(1);
+  });
 });
 
-test("a source is not taken for that of an earlier job with the same name and version", async () => {
-  const { name, address } = cluster();
-  const there = nomad.cluster(name);
-  const register = (Source: string): void =>
-    void there.register(
-      { Job: { ID: "web", TaskGroups }, Submission: { Source, Format: "hcl2" } },
-      "default",
-    );
-  register("earlier");
-  const earlier = there.job("default", "web") as unknown as Job;
-  there.deregister("default", "web", true);
-  register("later");
-  const later = there.job("default", "web") as unknown as Job;
-  const client = new ApiClient({ address }, 60_000);
-  const place = { store: "a", prefix: "", only: undefined, defaultNamespace: "default" };
-  const sources = new JobSources(client, place);
-  expect(await sources.find(earlier)).toBeUndefined();
-  expect(await sources.find(later)).toMatchObject({ Source: "later" });
-  client.close();
+describe.skipIf(server === undefined)("preserveCounts", () => {
+  test("keeps a scaled count, and other handles do not show the file's count", async () => {
+    const box = await sandbox();
+    const store = await box.open({ preserveCounts: true });
+    await store.apply("hcl", first);
+    await scale(box, 4);
+    expect(await store.apply("hcl", first)).toMatchObject({ operation: "unchanged" });
+    await store.apply("hcl", second);
+    expect(await countOf(box)).toBe(4);
+    expect(await shownByAll(box, store, true)).toEqual(asHcl(second));
+    expect(await shown(await box.open(), "web")).toMatchObject({ format: "json" });
+  });
+
+  test("limits the count to the scaling range, and forgets it after a delete", async () => {
+    const box = await sandbox();
+    const store = await box.open({ preserveCounts: true });
+    const { ref } = await store.apply("hcl", first);
+    await scale(box, 4);
+    await store.apply("hcl", jobFile("web", { group: "scaling { max = 3 }" }));
+    expect((await box.job("web")).TaskGroups).toMatchObject([{ Count: 3, Scaling: { Min: 1 } }]);
+    await store.delete(ref);
+    await store.apply("hcl", first);
+    expect(await countOf(box)).toBe(1);
+  });
 });
 
-describe("beside others", () => {
-  test("a job that others run is theirs, unless it is adopted", async () => {
-    const { name, address } = cluster();
-    nomad.cluster(name).register({ Job: { ID: "theirs", TaskGroups } }, "default");
-    const store = await open({ address });
+describe.skipIf(server === undefined)("ownership", () => {
+  const batch = jobFile("web", { job: 'type = "batch"' });
+  const periodic = jobFile("web", { job: 'type = "batch"\nperiodic { cron = "@yearly" }' });
+
+  test("another client's job is a conflict, unless it is adopted", async () => {
+    const box = await sandbox();
+    await box.register(await box.parse(first));
+    const store = await box.open();
     expect(store.resourceCount()).toBe(0);
-    expect(await failureOf(store.apply("hcl", jobFile("theirs")))).toMatchObject({
+    expect(await failureOf(store.apply("hcl", first))).toMatchObject({
       code: "conflict",
       outcome: "none",
       retryable: false,
-      reason: expect.stringContaining("adopt: true"),
+      reason: expect.stringContaining("?adopt=true"),
     });
-    const adopting = await open({ address, adopt: true });
-    const adopted = await adopting.apply("hcl", jobFile("theirs"));
-    expect(adopted).toMatchObject({ operation: "created" });
+    const adopting = await box.open({ adopt: true });
+    expect(await adopting.apply("hcl", first)).toMatchObject({ operation: "created" });
     await expect.poll(() => store.resourceCount()).toBe(1);
   });
 
-  test("what others register without a source is shown as JSON, without the store's marks", async () => {
-    const { name, address } = cluster();
-    const store = await open({ address });
-    await store.apply("hcl", jobFile("web"));
-    const there = nomad.cluster(name);
-    const Job = { ...there.job("default", "web"), Priority: 70 };
-    there.register({ Job }, "default");
-    await expect
-      .poll(async () => (await store.list("Job", undefined, "hcl")).items[0]?.format)
-      .toBe("json");
-    const shown = JSON.parse(await textOf(store, refOf("web"), "json"));
-    expect(shown).toMatchObject({ Job: { ID: "web", Namespace: "default", Priority: 70 } });
-    expect(JSON.stringify(shown)).not.toContain("engenho");
+  test("a deleted job's name can be used for another type of job", async () => {
+    const box = await sandbox();
+    const store = await box.open();
+    for (const file of [first, batch, periodic, batch]) {
+      expect(await store.apply("hcl", file)).toMatchObject({ operation: "created" });
+      expect(await shownByAll(box, store)).toEqual(asHcl(file));
+      await store.delete(box.ref("web"));
+    }
   });
 
-  test.each(["JobDeregistered", "JobBatchDeregistered", "none"] as const)(
-    "a job that Nomad collects is a deleted resource (event: %s)",
-    async (purgeEvent) => {
-      const own = await startNomad({ readings: { purgeEvent }, heartbeatMs: 200 });
-      try {
-        const store = await open({ address: own.address });
-        const { ref } = await store.apply("hcl", jobFile("done", '\n  type = "batch"'));
-        const events: WatchEvent["type"][] = [];
-        const watch = await store.watch("Job", undefined, "hcl");
-        const reading = (async () => {
-          for await (const { type } of watch) events.push(type);
-        })();
-        await expect.poll(() => events).toEqual(["added", "bookmark"]);
-        own.cluster().setStatus("default", "done", "dead");
-        expect(await store.live?.(ref)).toMatchObject({ ready: true });
-        own.cluster().collect();
-        await expect.poll(() => store.resourceCount(), { timeout: 60_000 }).toBe(0);
-        await expect.poll(() => events[2]).toBe(purgeEvent === "none" ? "reset" : "deleted");
-        await watch.close();
-        await reading;
-      } finally {
-        await own.close();
-      }
-    },
-  );
-});
-
-test("live says what runs, and why not", async () => {
-  const { name, address } = cluster();
-  const store = await open({ address });
-  const { ref } = await store.apply("hcl", jobFile("web"));
-  expect(await store.live?.(ref)).toMatchObject({
-    ready: false,
-    reason: "it is pending, 1 of group all queued",
-  });
-  nomad.cluster(name).setStatus("default", "web", "running");
-  expect(await store.live?.(ref)).toMatchObject({ ready: true, reason: null });
-});
-
-describe("refusals", () => {
-  test("say what Nomad says, and no value that it quotes", async () => {
-    const store = await open(cluster());
-    const empty = new TextEncoder().encode('job "web" {\n}');
-    expect(await failureOf(store.apply("hcl", empty))).toMatchObject({
+  test("a change of type purges neither a running job nor another client's stopped job", async () => {
+    const box = await sandbox();
+    const store = await box.open();
+    await store.apply("hcl", first);
+    expect(await failureOf(store.apply("hcl", batch))).toMatchObject({
       code: "invalid_manifest",
       outcome: "none",
-      reason: expect.stringMatching(/Nomad says: Missing job task groups$/),
+      reason: expect.stringMatching(/from type "service" to "batch"; delete the job/),
     });
-    const error = apiError(
-      500,
-      '1 error occurred:\n\t* a port cannot be "hunter\\"2"\n',
-      "unknown",
-    );
-    expect(error).toMatchObject({ code: "invalid_manifest", outcome: "none" });
-    expect(error.reason).toBe('Nomad says: 1 error occurred: * a port cannot be "…"');
+    await box.register({ ...(await box.parse(first)), Stop: true });
+    expect(await failureOf(store.apply("hcl", batch))).toMatchObject({ code: "conflict" });
+    expect(await box.job("web")).toMatchObject({ Type: "service", Version: 1 });
   });
 
-  test("a namespace that is not there is named, and made where that is asked for", async () => {
-    const at = cluster();
-    const body = jobFile("web", '\n  namespace = "shop"');
-    const plain = await open({ address: at.address });
-    expect(await failureOf(plain.apply("hcl", body))).toMatchObject({
-      code: "invalid_reference",
-      field: "namespace",
-    });
-    const making = await open({ address: at.address, createNamespaces: true });
-    expect((await making.apply("hcl", body)).ref).toEqual(refOf("web", "shop"));
-    const only = await open({ address: at.address, namespace: "shop" });
-    expect(only.resourceCount()).toBe(1);
-    expect((await only.apply("hcl", jobFile("api"))).ref).toEqual(refOf("api", "shop"));
-    const elsewhere = only.apply("hcl", jobFile("api", '\n  namespace = "default"'));
-    expect(await failureOf(elsewhere)).toMatchObject({ code: "invalid_reference" });
+  test("a purge by another client is noticed although it has no event", async () => {
+    const box = await sandbox();
+    const store = await box.open();
+    await store.apply("hcl", first);
+    await box.request("DELETE", "job/web?purge=true");
+    expect(await store.apply("hcl", first)).toMatchObject({ operation: "created" });
   });
+});
 
-  test("a caller without a token learns that, and the token stands in no error", async () => {
-    const guarded = await startNomad({ token: "0b5c-secret" });
-    try {
-      const address = guarded.address;
-      const error = await failureOf(open({ address, token: "wrong-secret" }));
-      expect(error).toMatchObject({ code: "permission_denied", verb: "open" });
-      expect(String(error)).not.toContain("secret");
-      const store = await open({ address, token: "0b5c-secret" });
-      expect(await store.apply("hcl", jobFile("web"))).toMatchObject({ operation: "created" });
-    } finally {
-      await guarded.close();
+describe.skipIf(server === undefined)("errors", () => {
+  test("IDs that the API cannot address are refused, and similar ones work", async () => {
+    const box = await sandbox();
+    const store = await box.open();
+    const refused = [
+      "team/scale",
+      "a/versions",
+      "a/submission",
+      "a//b",
+      "a/./b",
+      "a/",
+      "../a",
+      ".",
+    ];
+    for (const ID of refused) {
+      const error = await failureOf(store.apply("json", jsonJob({ ID })));
+      expect(error, ID).toMatchObject({ code: "invalid_reference", outcome: "none" });
+    }
+    const accepted = ["scale", "team/scaler", "scale/team", ".../a", ".a", "a%2Fb", "a?b#c"];
+    for (const ID of accepted) await store.apply("json", jsonJob({ ID }));
+    const other = await box.open();
+    for (const ID of accepted) {
+      expect((await other.get(box.ref(ID), "json")).body).toEqual(jsonJob({ ID }));
+      await other.delete(box.ref(ID));
     }
   });
 
   test.each([
-    ["address", "nomad.example"],
-    ["token", "from-a-file\n"],
-    ["namespace", "*"],
-    ["timeoutMs", Infinity],
-  ])("the option %s cannot be %j", async (name, value) => {
-    await expect(open({ ...cluster(), [name]: value })).rejects.toThrow(`${name} must be `);
+    [{ group: "cuont = 2" }, /argument named "cuont" .* Did you mean "count"/],
+    [{ group: "netwrok {}" }, /Blocks of type "netwrok"/],
+    [{ group: 'count = file("n")' }, /function "file" failed/],
+    [{ group: 'shutdown_delay = "hunter2"' }, /invalid duration "…"/],
+    [{ job: "priority = 1000" }, /priority must be between/],
+    [{ job: 'node_pool = "gpu"' }, /nonexistent node pool "gpu"/],
+    [{ job: 'region = "mars"' }, /No path to region; remove the job's region/],
+    [{ job: 'type = "permission denied"' }, /Invalid job type/],
+  ])("%j is an invalid manifest, with Nomad's explanation", async (parts, reason) => {
+    const store = await (await sandbox()).open();
+    expect(await failureOf(store.apply("hcl", jobFile("web", parts)))).toMatchObject({
+      code: "invalid_manifest",
+      outcome: "none",
+      reason: expect.stringMatching(reason),
+    });
   });
 
   test.each([
     [{ Stop: true }, "Job.Stop"],
     [{ ParentID: "report" }, "Job.ParentID"],
-    [{ ID: ".." }, "name"],
-  ])("a job with %j is not registered", async (fields, field) => {
-    const store = await open(cluster());
-    const body = Buffer.from(JSON.stringify({ Job: { ID: "api", TaskGroups, ...fields } }));
-    expect(await failureOf(store.apply("json", body))).toMatchObject({ field, outcome: "none" });
+    [{ TaskGroups: [null] }, "Job.TaskGroups"],
+    [{ Constraints: "none" }, "Job.Constraints"],
+  ])("a job with %j is refused", async (fields, field) => {
+    const store = await (await sandbox()).open();
+    const error = await failureOf(store.apply("json", jsonJob({ ID: "api", ...fields })));
+    expect(error).toMatchObject({ code: "invalid_manifest", field, outcome: "none" });
   });
 
-  test("JSON in UTF-16 is named as that, and a byte order mark and CRLF are none", async () => {
-    const store = await open(cluster());
-    const text = `\uFEFF${JSON.stringify({ Job: { ID: "api", TaskGroups } })}\r\n`;
+  test("a Kubernetes Job is refused, also in a snapshot", async () => {
+    const box = await sandbox();
+    const store = await box.open();
+    const metadata = { name: "a", namespace: box.namespace };
+    const body = Buffer.from(JSON.stringify({ apiVersion: "batch/v1", kind: "Job", metadata }));
+    expect(await failureOf(store.apply("json", body))).toMatchObject({ code: "invalid_manifest" });
+    const memory = await createInMemoryBackend();
+    await memory.apply("json", body);
+    await expect(store.restore(await memory.snapshot())).rejects.toThrow("a Kubernetes Job");
+    await memory.close();
+  });
+
+  test("JSON in UTF-16 is refused, and a byte order mark and CRLF are kept", async () => {
+    const store = await (await sandbox()).open();
+    const text = `\uFEFF${decode(jsonJob({ ID: "api" }))}\r\n`;
     await expect(store.apply("json", Buffer.from(text, "utf16le"))).rejects.toThrow("UTF-16");
     const { ref } = await store.apply("json", Buffer.from(text));
     expect(Buffer.from((await store.get(ref, "json")).body).toString()).toBe(text);
   });
+
+  test("a missing namespace is an error, unless createNamespaces is set", async () => {
+    const box = await sandbox();
+    const options = { address: box.cluster.address, store: "shop" };
+    const file = jobFile("web", { job: 'namespace = "shop"' });
+    expect(await failureOf((await open(options)).apply("hcl", file))).toMatchObject({
+      code: "invalid_reference",
+      field: "namespace",
+      reason: expect.stringContaining("?createNamespaces=true"),
+    });
+    const creating = await open({ ...options, createNamespaces: true });
+    expect((await creating.apply("hcl", file)).ref).toMatchObject({ namespace: "shop" });
+    const limited = await box.open();
+    expect(await failureOf(limited.apply("hcl", file))).toMatchObject({ field: "namespace" });
+  });
+
+  test("an unknown region option fails when the store opens", async () => {
+    const error = await failureOf((await sandbox()).open({ region: "mars" }));
+    expect(error).toMatchObject({ code: "invalid_reference", verb: "open" });
+  });
 });
 
-test("a lost allocation that was replaced does not keep a job from being ready", () => {
-  const job = { Status: "running" } as Job;
-  expect(liveState(job, { Summary: { all: { Lost: 1, Running: 1 } } }).ready).toBe(true);
-  expect(liveState(job, { Summary: { all: { Lost: 1, Running: 0 } } }).ready).toBe(false);
+test.each([
+  "rpc error: EOF",
+  "rpc error: rpc error: leadership lost while committing log",
+  "rpc error: failed to get conn: dial tcp 127.0.0.1:4647: connect: connection refused",
+  "timed out enqueuing operation",
+  "No cluster leader",
+])("%j is unavailable, with an unknown outcome", (text) => {
+  const error = apiError({ status: 500, text, index: 0 }, "unknown");
+  expect(error).toMatchObject({ code: "unavailable", outcome: "unknown" });
+});
+
+test.each([
+  ["address", "nomad.example"],
+  ["token", "from-a-file\n"],
+  ["namespace", "*"],
+  ["lock", "no"],
+  ["timeoutMs", Infinity],
+])("the option %s must not be %j", async (name, value) => {
+  const opening = open({ address: "http://127.0.0.1:1", [name]: value });
+  await expect(opening).rejects.toThrow(`${name} must be `);
 });

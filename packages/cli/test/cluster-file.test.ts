@@ -2,7 +2,7 @@
 
 import { cp, readdir, readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { startNomad } from "@engenho/testbed";
+import { nomad as nomadKind, serverForTests, startNomad } from "@engenho/testbed";
 import { expect, test } from "vitest";
 import {
   configMap,
@@ -39,8 +39,10 @@ test("the example starts each face on its store", async () => {
   expect((await engenho("doctor", file)).printed).toContain("#batch: 1 resource");
 });
 
-test("jobs go to Nomad, and the rest to a directory", async () => {
-  await using nomad = await startNomad();
+const nomadServer = await serverForTests(nomadKind);
+
+test.skipIf(!nomadServer)("jobs go to Nomad, and the rest to a directory", async () => {
+  await using nomad = await startNomad({ server: nomadServer });
   const address = nomad.address.replace("http", "nomad");
   const file = await fileWith("cluster.yaml", routed(`{ kinds: [Job], store: "${address}" }`));
   const watch = start(["watch", "jobs", "-s", address]);
@@ -64,12 +66,13 @@ test("jobs go to Nomad, and the rest to a directory", async () => {
   );
 });
 
-test("nomad: reads its server and token from the environment", async () => {
-  await using nomad = await startNomad({ token: "right" });
+test.skipIf(!nomadServer)("nomad: reads its server and token from the environment", async () => {
+  await using nomad = await startNomad({ server: nomadServer, acl: true });
   const get = (token: string) =>
     start(["get", "jobs", "-s", "nomad:shop"], { NOMAD_ADDR: nomad.address, NOMAD_TOKEN: token })
       .ended;
-  expect([(await get("right")).status, (await get("wrong")).status]).toEqual([0, 1]);
+  expect((await get(nomad.managementToken ?? "")).status).toBe(0);
+  expect((await get("wrong")).status).toBe(1);
 });
 
 test("new routes move resources only when the file says so", async () => {

@@ -8,13 +8,16 @@ export {
   startControlPlane,
 } from "./kubernetes/control-plane.ts";
 export { startControllers } from "./kubernetes/controllers.ts";
-export { everyReading, type NomadReadings, pairwiseReadings } from "./nomad/readings.ts";
+export { emulateNewerNomad, type NewerNomad, type PurgeEvent } from "./nomad/newer-nomad.ts";
+export type { NomadAgent } from "./nomad/nomad-agent.ts";
+export { nomadRequest, type NomadRequest } from "./nomad/nomad-request.ts";
 export { type Nomad, type NomadOptions, startNomad } from "./nomad/start-nomad.ts";
 export { freePorts } from "./run/free-ports.ts";
 export { type Network, networkProblem } from "./run/network.ts";
 export { ManualClock, settled } from "./manual-clock.ts";
 export { etcd, newestEtcd, oldestEtcd, oldestEtcd36 } from "./servers/etcd.ts";
 export { helm, kubeApiserver, kubeControllerManager, kubectl } from "./servers/kubernetes.ts";
+export { nomad } from "./servers/nomad.ts";
 export { type FoundServer, findServer, ServerMissingError } from "./servers/find-server.ts";
 export type { ServerKind } from "./servers/server-kind.ts";
 export { serverForTests } from "./servers/server-for-tests.ts";

@@ -54,7 +54,7 @@ describe.skipIf(goRuns !== 0)("with Go", () => {
     const first = await findServer(toolKind(builds), { environment: variables });
     expect(first.source).toBe("a Go build");
     const repinned = toolKind(builds);
-    const pins = new URL("go.mod", repinned.go.directory);
+    const pins = new URL("go.mod", repinned.go?.directory);
     writeFileSync(pins, "module engenho.example/tool\n\ngo 1.22\n");
     expect((await findServer(repinned, { environment: variables })).path).not.toBe(first.path);
   });

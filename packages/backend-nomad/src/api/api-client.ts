@@ -1,193 +1,212 @@
-/** Asks Nomad's HTTP API. */
+/** Sends requests to Nomad's HTTP API. */
 
+import { createHash } from "node:crypto";
 import { once, setMaxListeners } from "node:events";
-import { Agent, type ClientRequest, type IncomingMessage, request as askHttp } from "node:http";
-import { Agent as TlsAgent, request as askHttps } from "node:https";
+import {
+  type Agent,
+  type ClientRequest,
+  type IncomingMessage,
+  request as httpRequest,
+} from "node:http";
+import { request as httpsRequest } from "node:https";
 import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError } from "@engenho/sdk";
 import type { NomadBackendOptions } from "../nomad-options.ts";
-import { apiError, parseAnswer } from "./api-error.ts";
+import { apiError, type ApiResponse, parseResponse } from "./api-error.ts";
+import { leasePool, type PoolLease } from "./connection-pool.ts";
 
-/** What is asked. */
+/** One request. */
 export interface ApiRequest {
   /** Default `GET`. */
-  readonly method?: "GET" | "POST";
-  /** Behind `/v1/`. */
+  readonly method?: "GET" | "POST" | "DELETE";
+  /** The path after `/v1/`. */
   readonly path: string;
   readonly query?: Readonly<Record<string, string>>;
-  /** JSON data. */
+  /** Sent as JSON. */
   readonly body?: unknown;
-  /** For reads: a write that is under way goes on. */
+  /** If true, the request is never resent after a connection error, and such an error has the outcome `unknown`. */
+  readonly changesJob?: boolean;
   readonly signal?: AbortSignal | undefined;
 }
 
-/** What was answered. */
-export interface ApiAnswer {
-  readonly status: number;
-  readonly text: string;
-  /** `X-Nomad-Index`: of the last write to what was asked for. */
-  readonly index: number;
-}
+type TlsOptions = Readonly<Partial<Record<"ca" | "cert" | "key", Buffer>>>;
 
-type TlsTexts = Readonly<Partial<Record<"ca" | "cert" | "key", Buffer>>>;
+/** An event stream is considered dead after this long without data. Nomad sends a heartbeat every 30 seconds. */
+const streamTimeoutMs = 75_000;
+/** The pause before a request is repeated after status 429. */
+const rateLimitPauseMs = 200;
 
-/** A server takes 100 connections from one address. */
-const mostConnections = 32;
-/** Heartbeats come more often than that. */
-const silenceMs = 60_000;
-/** Before a server that has too much to do is asked again. */
-const busyPauseMs = 200;
-
-/** One server, and who we are there. */
+/** The connection to one server, with one token. */
 export class ApiClient {
+  /** Equal for clients that send the same requests with the same credentials. */
+  readonly identity: string;
   readonly #server: URL;
   readonly #region: string | undefined;
   readonly #headers: Readonly<Record<string, string>>;
-  readonly #tls: TlsTexts;
-  readonly #agent: Agent;
+  readonly #tls: TlsOptions;
+  readonly #pool: PoolLease;
   readonly #timeoutMs: number;
-  readonly #ending = new AbortController();
+  readonly #closing = new AbortController();
 
   constructor({ address, token, region, tls }: NomadBackendOptions, timeoutMs: number) {
     this.#server = new URL(address);
     this.#region = region;
     this.#headers = token === undefined ? {} : { "x-nomad-token": token };
-    const texts = Object.entries(tls ?? {}).map(([name, pem]) => [name, pem && Buffer.from(pem)]);
-    this.#tls = Object.fromEntries(texts) as TlsTexts;
-    const settings = { keepAlive: true, maxSockets: mostConnections };
-    this.#agent = this.#isTls ? new TlsAgent({ ...settings, ...this.#tls }) : new Agent(settings);
+    const pems = Object.entries(tls ?? {}).map(([name, pem]) => [name, pem && Buffer.from(pem)]);
+    this.#tls = Object.fromEntries(pems) as TlsOptions;
+    const settings = JSON.stringify([address, token, region, this.#tls]);
+    this.identity = createHash("sha256").update(settings).digest("hex");
+    this.#pool = leasePool(this.#server);
     this.#timeoutMs = timeoutMs;
-    setMaxListeners(0, this.#ending.signal);
+    setMaxListeners(0, this.#closing.signal);
   }
 
-  /** Where the server is, for people. */
+  /** The server's host and port, for messages. */
   get host(): string {
     return this.#server.host;
   }
 
-  get #isTls(): boolean {
-    return this.#server.protocol === "https:";
-  }
-
   /**
-   * The server's answer, whatever it is.
+   * Returns the response, whatever its status. Repeats the request while the status is 429.
    *
-   * @throws BackendError `unavailable` or `timeout`: with outcome `none` only where the server has not had the request.
+   * @throws BackendError `unavailable` or `timeout`.
    */
-  async ask(request: ApiRequest): Promise<ApiAnswer> {
-    const end = performance.now() + this.#timeoutMs;
+  async send(request: ApiRequest): Promise<ApiResponse> {
+    const deadline = performance.now() + this.#timeoutMs;
     for (let isFirst = true; ; isFirst = false) {
-      const answer = await this.#exchange(request, end - performance.now(), isFirst);
-      if (answer === "hung up") continue;
-      if (answer.status !== 429 || performance.now() + busyPauseMs >= end) return answer;
-      await sleep(busyPauseMs, undefined, { signal: request.signal });
+      const response = await this.#sendOnce(request, deadline - performance.now(), isFirst);
+      if (response === "stale connection") continue;
+      const isLastChance = performance.now() + rateLimitPauseMs >= deadline;
+      if (response.status !== 429 || isLastChance) return response;
+      await sleep(rateLimitPauseMs, undefined, { signal: request.signal });
     }
   }
 
-  /** What was asked for, as JSON data; undefined for what is not there. @throws BackendError for every other answer. */
+  /**
+   * Returns the parsed response, or undefined for the statuses 404 (not found) and 204 (no content).
+   *
+   * @throws BackendError For any other status except 200.
+   */
   async find<T>(request: ApiRequest): Promise<T | undefined> {
-    const { status, text } = await this.ask(request);
-    if (status === 404) return undefined;
-    if (status !== 200) throw apiError(status, text, "none");
-    return parseAnswer(text, "none") as T;
+    const response = await this.send(request);
+    if (response.status === 404 || response.status === 204) return undefined;
+    const outcome = request.changesJob === true ? "unknown" : "none";
+    if (response.status !== 200) throw apiError(response, outcome);
+    return response.text === "" ? undefined : (parseResponse(response.text, outcome) as T);
   }
 
-  /** The lines of an answer that goes on until the server or the signal ends it. */
-  async *lines(asked: ApiRequest, signal: AbortSignal): AsyncGenerator<string, void> {
-    const request = this.#begin(asked, false);
+  /** Yields the lines of a streaming response, on a connection of its own, until the server or the signal ends it. `close` does not. */
+  async *lines(apiRequest: ApiRequest, signal: AbortSignal): AsyncGenerator<string, void> {
+    const request = this.#open(apiRequest, false);
     const abort = (): void => void request.destroy();
     signal.addEventListener("abort", abort);
-    request.setTimeout(silenceMs, () => request.destroy(new Error("it has gone silent")));
-    request.on("error", () => {}); // Told to who waits for it; later ones by the response.
+    request.setTimeout(streamTimeoutMs, () =>
+      request.destroy(new Error("the event stream has stopped sending heartbeats")),
+    );
+    request.on("error", () => {}); // Errors reach the code below through `once` or through the response.
     try {
       if (signal.aborted) return;
       request.end();
       const [response] = (await once(request, "response", { signal })) as [IncomingMessage];
+      if (response.statusCode !== 200) throw apiError(await readResponse(response), "none");
       response.setEncoding("utf8");
-      let rest = "";
+      let partialLine = "";
       for await (const chunk of response) {
-        const lines = `${rest}${String(chunk)}`.split("\n");
-        rest = response.statusCode === 200 ? (lines.pop() ?? "") : lines.join(" ");
-        if (response.statusCode === 200) yield* lines;
+        const [first = "", ...rest] = String(chunk).split("\n");
+        const lines = [partialLine + first, ...rest];
+        partialLine = lines.pop() ?? "";
+        yield* lines;
       }
-      if (response.statusCode !== 200) throw apiError(response.statusCode ?? 0, rest, "none");
     } catch (error) {
       if (signal.aborted) return;
-      throw this.#lost(error, "none");
+      throw this.#connectionError(error, "none");
     } finally {
       signal.removeEventListener("abort", abort);
       request.destroy();
     }
   }
 
-  /** Ends whatever is under way. */
+  /** Aborts the requests in flight and refuses new ones. */
   close(): void {
-    this.#ending.abort(new BackendError("closed", "the backend was closed"));
-    this.#agent.destroy();
+    this.#closing.abort(new BackendError("closed", "the backend was closed"));
+    this.#pool.release();
   }
 
-  #begin({ method = "GET", path, query = {}, body }: ApiRequest, isPooled = true): ClientRequest {
+  #open({ method = "GET", path, query, body }: ApiRequest, agent: Agent | false): ClientRequest {
     const url = new URL(this.#server);
     url.pathname = `${url.pathname.replace(/\/$/, "")}/v1/${path}`;
     const region = this.#region === undefined ? {} : { region: this.#region };
     url.search = new URLSearchParams({ ...query, ...region }).toString();
     const type = body === undefined ? {} : { "content-type": "application/json" };
     const headers = { ...this.#headers, ...type };
-    const agent = isPooled ? this.#agent : false;
-    return this.#isTls
-      ? askHttps(url, { method, headers, agent, ...this.#tls })
-      : askHttp(url, { method, headers, agent });
+    return url.protocol === "https:"
+      ? httpsRequest(url, { method, headers, agent, ...this.#tls })
+      : httpRequest(url, { method, headers, agent });
   }
 
-  /** The answer; `hung up` where a connection that had been idle was closed just then, and asking again does no harm. */
-  async #exchange(
-    request: ApiRequest,
+  /** Returns `stale connection` if the server had closed a pooled connection and it is safe to send the request again. */
+  async #sendOnce(
+    apiRequest: ApiRequest,
     timeoutMs: number,
     isFirst: boolean,
-  ): Promise<ApiAnswer | "hung up"> {
-    this.#ending.signal.throwIfAborted();
-    const isRead = request.method !== "POST" || request.path === "jobs/parse";
-    const outcome = isRead ? "none" : "unknown";
-    const late = `the Nomad at ${this.host} did not answer within ${this.#timeoutMs} ms`;
-    const timer = new AbortController();
-    const timing = setTimeout(
-      () => timer.abort(new BackendError("timeout", late, { outcome })),
-      Math.max(timeoutMs, 0),
-    );
-    // The signal of `close` is kept out of `AbortSignal.any`, whose sources remember each signal that was made of them.
-    const close = (): void => timer.abort(this.#ending.signal.reason);
-    this.#ending.signal.addEventListener("abort", close);
-    const signal = request.signal ? AbortSignal.any([timer.signal, request.signal]) : timer.signal;
-    const asking = this.#begin(request);
-    const abort = (): void => void asking.destroy();
+  ): Promise<ApiResponse | "stale connection"> {
+    this.#closing.signal.throwIfAborted();
+    const { body, changesJob = false } = apiRequest;
+    const outcome = changesJob ? "unknown" : "none";
+    const stop = new AbortController();
+    const timer = setTimeout(() => stop.abort(this.#timeoutError(outcome)), Math.max(timeoutMs, 0));
+    // `AbortSignal.any` would make the long-lived closing signal keep a reference to every request's signal.
+    const onClose = (): void =>
+      stop.abort(new BackendError("closed", "the backend was closed", { outcome }));
+    this.#closing.signal.addEventListener("abort", onClose);
+    const signal = apiRequest.signal
+      ? AbortSignal.any([stop.signal, apiRequest.signal])
+      : stop.signal;
+    const request = this.#open(apiRequest, this.#pool.agent);
+    request.on("error", () => {}); // A destroyed request can emit an error after this method has returned.
+    const abort = (): void => void request.destroy();
     signal.addEventListener("abort", abort);
     try {
       signal.throwIfAborted();
-      asking.end(request.body === undefined ? undefined : JSON.stringify(request.body));
-      const [response] = (await once(asking, "response")) as [IncomingMessage];
-      const chunks: Buffer[] = [];
-      for await (const chunk of response) chunks.push(chunk as Buffer);
-      const index = Number(response.headers["x-nomad-index"] ?? 0);
-      return { status: response.statusCode ?? 0, text: Buffer.concat(chunks).toString(), index };
+      request.end(body === undefined ? undefined : JSON.stringify(body));
+      // The signal is needed here too: a destroyed request that still waits for a connection emits nothing.
+      const [response] = (await once(request, "response", { signal })) as [IncomingMessage];
+      return await readResponse(response);
     } catch (error) {
-      if (isFirst && isRead && asking.reusedSocket && !signal.aborted) return "hung up";
-      throw this.#lost(signal.aborted ? signal.reason : error, outcome);
+      request.destroy();
+      if (signal.aborted) throw this.#connectionError(signal.reason, outcome);
+      if (isFirst && !changesJob && request.reusedSocket) return "stale connection";
+      throw this.#connectionError(error, outcome);
     } finally {
-      clearTimeout(timing);
-      this.#ending.signal.removeEventListener("abort", close);
+      clearTimeout(timer);
+      this.#closing.signal.removeEventListener("abort", onClose);
       signal.removeEventListener("abort", abort);
-      asking.on("error", () => {}); // Whatever an abort leaves to say.
     }
   }
 
-  #lost(cause: unknown, outcome: "none" | "unknown"): unknown {
+  #timeoutError(outcome: "none" | "unknown"): BackendError {
+    const reason = `Nomad at ${this.host} did not respond within ${this.#timeoutMs} ms`;
+    return new BackendError("timeout", reason, { outcome });
+  }
+
+  #connectionError(cause: unknown, outcome: "none" | "unknown"): BackendError {
     if (BackendError.is(cause)) return cause;
     const { message, code } = cause as NodeJS.ErrnoException;
-    const isRefused = code === "ECONNREFUSED" || code === "ENOTFOUND";
-    const reason = `the Nomad at ${this.host} cannot be reached: ${message || code}`;
+    const wasNeverSent = code === "ECONNREFUSED" || code === "ENOTFOUND";
+    const reason = `cannot reach Nomad at ${this.host}: ${message || code}`;
     return new BackendError("unavailable", reason, {
-      outcome: isRefused ? "none" : outcome,
+      outcome: wasNeverSent ? "none" : outcome,
       cause,
     });
   }
+}
+
+async function readResponse(response: IncomingMessage): Promise<ApiResponse> {
+  const chunks: Buffer[] = [];
+  for await (const chunk of response) chunks.push(chunk as Buffer);
+  return {
+    status: response.statusCode ?? 0,
+    text: Buffer.concat(chunks).toString(),
+    index: Number(response.headers["x-nomad-index"] ?? 0),
+  };
 }

@@ -1,163 +1,217 @@
-/** Registers and stops jobs: each request says at which index the job is to be, so that no other client's write is lost. */
+/** Registers and stops jobs. Every request names the index that the job must have, so that no other write is overwritten. */
 
-import {
-  BackendError,
-  type Expected,
-  ForeignObjectError,
-  type ResourceRef,
-  type StoredEntry,
-} from "@engenho/sdk";
+import { BackendError, type Expected, ForeignObjectError } from "@engenho/sdk";
 import type { ApiClient } from "../api/api-client.ts";
-import { apiError, isMismatch, isWithoutNamespace, parseAnswer } from "../api/api-error.ts";
-import type { JobSources } from "./job-sources.ts";
-import type { KnownJobs } from "./known-jobs.ts";
-import { isOwn, type Job, markedJob, namespaceOf, revisionOf, type StorePlace } from "./job.ts";
+import { apiError, type ApiResponse, parseResponse, refusalOf } from "../api/api-error.ts";
+import type { Draft } from "./job-drafts.ts";
+import { readJob, type Source } from "./job-history.ts";
+import type { JobLocks } from "./job-locks.ts";
+import {
+  type Job,
+  jobEndpoint,
+  type JobKey,
+  namespaceOf,
+  revisionOf,
+  type StoreScope,
+} from "./job.ts";
+import { hasStoreName, isOwn, markOf, metaKeys, withMark, withMeta } from "./marks.ts";
+import { withCurrentCounts } from "./preserve-counts.ts";
 
-/** Where a job is. */
-export type JobPlace = Pick<Job, "ID" | "Namespace">;
-
-/** What a writer needs to know. */
-export interface JobWriterParts extends StorePlace {
+/** How a store writes. */
+export interface JobWriterOptions extends StoreScope {
   readonly client: ApiClient;
+  /** Undefined if locking is turned off. */
+  readonly locks: JobLocks | undefined;
   readonly adopt: boolean;
   readonly createNamespaces: boolean;
+  readonly preserveCounts: boolean;
 }
 
-/** A registration that has happened. */
-export interface WrittenJob {
-  readonly job: JobPlace;
+/** A registration that succeeded. */
+export interface Registered {
+  /** The job's new `JobModifyIndex`. */
   readonly index: number;
-  /** Whether the store had the job before. */
+  /** Whether the job was a resource of the store before. */
   readonly replaced: boolean;
 }
 
-/** How often a write is tried again because others were faster. */
-const mostAttempts = 16;
+/** How often a write is attempted while other clients keep changing the job. */
+const maxAttempts = 16;
 
-/** Writes jobs of one store. */
+/** Writes the jobs of one store. */
 export class JobWriter {
-  readonly #parts: JobWriterParts;
-  readonly #sources: JobSources;
-  readonly #known: KnownJobs;
+  readonly #options: JobWriterOptions;
 
-  constructor(parts: JobWriterParts, sources: JobSources, known: KnownJobs) {
-    this.#parts = parts;
-    this.#sources = sources;
-    this.#known = known;
+  constructor(options: JobWriterOptions) {
+    this.#options = options;
   }
 
-  /** @throws BackendError `invalid_reference` for a namespace that the store does not look at. */
-  placeOf({ name, namespace = "" }: ResourceRef): JobPlace {
-    const { only, prefix } = this.#parts;
-    if (only === undefined || namespace === only)
-      return { ID: name, Namespace: prefix + namespace };
-    const reason = `the store looks at the namespace ${only} only`;
-    throw new BackendError("invalid_reference", reason, { field: "namespace" });
-  }
-
-  /** The job as it is; undefined if there is none. */
-  get(place: JobPlace, signal?: AbortSignal): Promise<Job | undefined> {
-    const path = `job/${encodeURIComponent(place.ID)}`;
-    return this.#parts.client.find({ path, query: { namespace: namespaceOf(place) }, signal });
-  }
-
-  /** @param change A text that no other write has. */
-  async put(entry: StoredEntry, expected: Expected, change: string): Promise<WrittenJob> {
-    const { job, source, envelope } = await this.#sources.draft(entry);
-    const place = this.placeOf(entry.ref);
-    this.#sources.remember(change, source);
-    let isInMeta = false;
+  /** @param change An ID that is unique to this write. */
+  async put(key: JobKey, draft: Draft, expected: Expected, change: string): Promise<Registered> {
     for (let attempt = 1; ; attempt++) {
-      const present = await this.#toReplace(place, expected, attempt);
-      const marks = { store: this.#parts.store, change, isInMeta };
-      const answer = await this.#register(markedJob(job, marks, envelope), present.index, source);
-      if (typeof answer === "number" && answer !== present.index)
-        return { job: place, index: answer, replaced: present.isOwn };
-      if (answer === present.index && isInMeta) throw ignored("a change of the job's meta");
-      // To this server the job is what it was, and the source is another.
-      if (typeof answer === "number") isInMeta = true;
-      else if (attempt >= mostAttempts || !(await this.#isWorthAnother(answer.text, place)))
-        throw apiError(answer.status, answer.text, "unknown");
+      // A creation skips the read: index 0 makes Nomad refuse it if any job has the ID.
+      const skipsRead = attempt === 1 && expected === "absent";
+      const current = skipsRead ? undefined : await this.#readExpected(key, expected);
+      const job = await this.#nextVersion(draft, current, change);
+      const result = await this.#register(key, job, current, draft.source);
+      if (typeof result === "number")
+        return { index: result, replaced: current !== undefined && isOwn(current, this.#options) };
+      if (attempt === maxAttempts || !(await this.#prepareRetry(result, key, current)))
+        throw refusalError(result, job);
     }
-  }
-
-  /** Resolves to nothing if there was no such job. A purge would take no precondition: Nomad collects what is stopped by itself. */
-  async stop(ref: ResourceRef, expected: Expected): Promise<WrittenJob | undefined> {
-    const place = this.placeOf(ref);
-    for (let attempt = 1; ; attempt++) {
-      const present = await this.#find(place, expected);
-      if (present === undefined || !isOwn(present, this.#parts)) return undefined;
-      const answer = await this.#register({ ...present, Stop: true }, present.JobModifyIndex);
-      if (answer === present.JobModifyIndex) throw ignored("a registration that stops the job");
-      if (typeof answer === "number") return { job: place, index: answer, replaced: true };
-      if (attempt >= mostAttempts || !isMismatch(answer.text))
-        throw apiError(answer.status, answer.text, "unknown");
-    }
-  }
-
-  /** At first that is what readers were shown, which Nomad compares with what it has; 0 stands for no job. */
-  async #toReplace(
-    place: JobPlace,
-    expected: Expected,
-    attempt: number,
-  ): Promise<{ readonly index: number; readonly isOwn: boolean }> {
-    const known = this.#known.get(place);
-    if (attempt === 1 && expected !== undefined && expected === (known?.revision ?? "absent")) {
-      if (known === undefined) return { index: 0, isOwn: false };
-      if (known.revision !== undefined) return { index: known.index, isOwn: true };
-    }
-    const job = await this.#find(place, expected);
-    const isThere = job !== undefined && isOwn(job, this.#parts);
-    return { index: job?.JobModifyIndex ?? 0, isOwn: isThere };
   }
 
   /**
-   * What a write is to replace; also a stopped job, whose index counts as well.
-   *
-   * @throws BackendError `conflict` where something else than expected is there.
+   * Stops the job, and returns undefined if the store does not have it. Nomad's own `DELETE` has no precondition, so the job is
+   * registered again with `Stop: true`. Nomad's garbage collection removes it later.
    */
-  async #find(place: JobPlace, expected: Expected): Promise<Job | undefined> {
-    const job = await this.get(place);
-    const isThere = job !== undefined && isOwn(job, this.#parts);
-    if (job !== undefined && job.Stop !== true && !isThere && !this.#parts.adopt) {
-      const what = `the job ${place.ID} is there and not this store's`;
-      throw new ForeignObjectError(`${what}: adopt: true takes it over`);
+  async stop(key: JobKey, expected: Expected): Promise<Registered | undefined> {
+    for (let attempt = 1; ; attempt++) {
+      const current = await this.#readExpected(key, expected);
+      if (current === undefined || !isOwn(current, this.#options)) return undefined;
+      const stopped = withMeta({ ...current, Stop: true }, { [metaKeys.finished]: undefined });
+      const result = await this.#register(key, stopped, current);
+      if (typeof result === "number") return { index: result, replaced: true };
+      if (attempt === maxAttempts || refusalOf(result) !== "index mismatch")
+        throw apiError(result, "none");
     }
-    if (expected !== undefined && expected !== (isThere ? revisionOf(job) : "absent"))
-      throw new BackendError("conflict", "the job has changed meanwhile");
+  }
+
+  /**
+   * Returns the job that a write would replace, which may be a stopped one.
+   *
+   * @throws BackendError `conflict` if it is not the expected one, or belongs to another client.
+   */
+  async #readExpected(key: JobKey, expected: Expected): Promise<Job | undefined> {
+    const job = await readJob(this.#options.client, key);
+    const exists = job !== undefined && isOwn(job, this.#options);
+    const isForeign = job !== undefined && !exists && (job.Stop !== true || isOwnedElsewhere(job));
+    if (isForeign && !this.#options.adopt) throw foreignJobError(job);
+    if (expected !== undefined && expected !== (exists ? revisionOf(job) : "absent"))
+      throw new BackendError("conflict", "the job was modified; read it again and retry");
     return job;
   }
 
-  /** Resolves to the index of the job's registration, or to the server's refusal. */
-  async #register(
-    job: Partial<Job>,
-    JobModifyIndex: number,
-    source?: object,
-  ): Promise<number | { readonly status: number; readonly text: string }> {
-    const { status, text } = await this.#parts.client.ask({
-      method: "POST",
-      path: "jobs",
-      // Some versions go by the one, some by the other.
-      query: { namespace: namespaceOf(job) },
-      body: { Job: job, Submission: source, EnforceIndex: true, JobModifyIndex },
+  /** The job to register: the draft with the store's marks. */
+  async #nextVersion(
+    draft: Draft,
+    current: Job | undefined,
+    change: string,
+  ): Promise<Partial<Job>> {
+    const { store, preserveCounts } = this.#options;
+    const live = current?.Stop !== true || isOwn(current, this.#options) ? current : undefined;
+    const { job, hasOtherCounts } =
+      preserveCounts && live !== undefined
+        ? withCurrentCounts(draft.job, live)
+        : { job: draft.job, hasOtherCounts: false };
+    const version = current === undefined ? 0 : current.Version + 1;
+    const next = withMeta(withMark({ ...job, Stop: false }, { change, version, hasOtherCounts }), {
+      [metaKeys.store]: store,
+      [metaKeys.envelope]: draft.envelope,
+      [metaKeys.legacyChange]: live?.Meta?.[metaKeys.legacyChange],
+      [metaKeys.finished]: undefined,
     });
-    if (status !== 200) return { status, text };
-    return (parseAnswer(text, "unknown") as Pick<Job, "JobModifyIndex">).JobModifyIndex;
+    if (live === undefined || !(await this.#wouldRepeatBatch(next, live))) return next;
+    return withMeta({ ...next, Stop: true }, { [metaKeys.finished]: String(version) });
   }
 
-  /** Whether a refused apply can do better now: it had met something else, or its namespace is made. */
-  async #isWorthAnother(text: string, place: JobPlace): Promise<boolean> {
-    if (isMismatch(text)) return true;
-    if (!isWithoutNamespace(text) || !this.#parts.createNamespaces) return false;
-    const body = { Name: namespaceOf(place) };
-    const answer = await this.#parts.client.ask({ method: "POST", path: "namespace", body });
-    if (answer.status !== 200) throw apiError(answer.status, answer.text, "none");
-    return true;
+  /**
+   * Whether the job is a finished batch job of which only the source changes, as when a comment is edited. Nomad runs every
+   * new version of a batch job unless that version is stopped.
+   */
+  async #wouldRepeatBatch(next: Partial<Job>, current: Job): Promise<boolean> {
+    if (current.Type !== "batch" || current.Status !== "dead") return false;
+    const unmarked = withMeta(withMark({ ...next, Stop: current.Stop ?? false }, markOf(current)), {
+      [metaKeys.finished]: current.Meta?.[metaKeys.finished],
+    });
+    const response = await this.#options.client.send({
+      ...jobEndpoint(current, "plan"),
+      method: "POST",
+      body: { Job: unmarked, Diff: true },
+    });
+    if (response.status !== 200) throw refusalError(response, next);
+    const plan = parseResponse(response.text, "none") as {
+      readonly Diff: { readonly Type: string };
+    };
+    return plan.Diff.Type === "None";
+  }
+
+  /** Returns the job's new index, or the response if Nomad refused the registration. */
+  #register(
+    key: JobKey,
+    job: Partial<Job>,
+    current: Job | undefined,
+    source?: Source,
+  ): Promise<number | ApiResponse> {
+    const JobModifyIndex = current?.JobModifyIndex ?? 0;
+    return this.#locked(key, async () => {
+      const response = await this.#options.client.send({
+        method: "POST",
+        path: "jobs",
+        // Some Nomad versions read the namespace from the query, others from the job.
+        query: { namespace: namespaceOf(key) },
+        body: { Job: job, Submission: source, EnforceIndex: true, JobModifyIndex },
+        changesJob: true,
+      });
+      if (response.status !== 200) {
+        const error = apiError(response, "unknown");
+        if (error.outcome === "none") return response;
+        throw error;
+      }
+      const index = (parseResponse(response.text, "unknown") as Job).JobModifyIndex;
+      if (index !== JobModifyIndex) return index;
+      const reason = "Nomad accepted the write but did not store it: report this with its version";
+      throw new BackendError("unsupported", reason, { outcome: "none" });
+    });
+  }
+
+  /** Removes the cause of a refusal where that is allowed. Returns whether another attempt can succeed. */
+  async #prepareRetry(refused: ApiResponse, key: JobKey, current?: Job): Promise<boolean> {
+    const refusal = refusalOf(refused);
+    if (refusal === "unknown namespace" && this.#options.createNamespaces) {
+      const body = { Name: namespaceOf(key) };
+      const response = await this.#options.client.send({ method: "POST", path: "namespace", body });
+      if (response.status !== 200) throw apiError(response, "none");
+      return true;
+    }
+    if (refusal === "type change" && current?.Stop === true && !isOwn(current, this.#options)) {
+      await this.#purgeStopped(current);
+      return true;
+    }
+    return refusal === "index mismatch";
+  }
+
+  /** Nomad does not let even a stopped job change its type, so a deleted job would block its name until garbage collection. */
+  async #purgeStopped(stopped: Job): Promise<void> {
+    const { client, adopt } = this.#options;
+    if (!hasStoreName(stopped, this.#options) && !adopt) throw foreignJobError(stopped);
+    await this.#locked(stopped, async () => {
+      // A purge has no precondition. Under the lock, no other handle can revive the job after this read.
+      if ((await readJob(client, stopped))?.JobModifyIndex !== stopped.JobModifyIndex) return;
+      const endpoint = jobEndpoint(stopped, undefined, { purge: "true" });
+      await client.find({ ...endpoint, method: "DELETE", changesJob: true });
+    });
+  }
+
+  #locked<T>(key: JobKey, write: () => Promise<T>): Promise<T> {
+    return this.#options.locks?.hold(key, write) ?? write();
   }
 }
 
-/** For a server on which an assumption of this backend does not hold. */
-function ignored(what: string): BackendError {
-  const reason = `this Nomad ignores ${what}: please report that, with its version`;
-  return new BackendError("unsupported", reason, { outcome: "none" });
+/** Whether a stopped job is still a resource of some store. */
+function isOwnedElsewhere({ Meta, Version }: Job): boolean {
+  return Meta?.[metaKeys.finished] === String(Version);
+}
+
+function foreignJobError({ ID }: Job): ForeignObjectError {
+  return new ForeignObjectError(
+    `the job ${ID} exists and does not belong to this store; to take it over, set adopt: true (in an address: ?adopt=true)`,
+  );
+}
+
+function refusalError(refused: ApiResponse, job: Partial<Job>): BackendError {
+  if (refusalOf(refused) !== "unknown region" || !(job.Region || job.Multiregion))
+    return apiError(refused, "none");
+  const reason = "Nomad says: No path to region; remove the job's region, or name the store's";
+  return new BackendError("invalid_manifest", reason, { field: "job.region" });
 }

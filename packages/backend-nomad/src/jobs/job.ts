@@ -1,87 +1,64 @@
-/** A job as Nomad's API has it, and what a store writes on its own. */
+/** Jobs as Nomad's API represents them. */
 
 import type { ResourceRef, Revision } from "@engenho/sdk";
 
-/** What is of interest here; lists have no `Version`, and no more than this. */
+/** The fields of a job that this backend reads. The job list omits `Version`, `Constraints` and `TaskGroups`. */
 export interface Job {
   readonly ID: string;
   readonly Namespace?: string | null;
-  /** Of what Nomad makes of a periodic or parameterized job. */
+  readonly Region?: string | null;
+  /** Set on the children that Nomad creates for periodic and parameterized jobs. */
   readonly ParentID?: string | null;
+  readonly Type?: string | null;
+  readonly Periodic?: unknown;
+  readonly ParameterizedJob?: unknown;
+  readonly Multiregion?: unknown;
   readonly Stop?: boolean | null;
   readonly Status?: string;
   readonly StatusDescription?: string;
   readonly Meta?: Readonly<Record<string, string>> | null;
-  readonly UI?: {
-    readonly Description?: string;
-    readonly Links?: readonly { readonly Label: string; readonly URL?: string }[] | null;
-  } | null;
+  readonly Constraints?: readonly Constraint[] | null;
+  readonly TaskGroups?: readonly TaskGroup[] | null;
   readonly Version: number;
   readonly SubmitTime: number;
   readonly CreateIndex: number;
-  /** Changes with what was registered, and not with what runs. */
+  /** Changes when the job is registered, but not when its status changes. */
   readonly JobModifyIndex: number;
 }
 
-/** Of which store, and where its jobs are. */
-export interface StorePlace {
+export interface Constraint {
+  readonly LTarget?: string;
+  readonly Operand?: string;
+  readonly RTarget?: string;
+}
+
+export interface TaskGroup {
+  readonly Name: string;
+  readonly Count?: number | null;
+  readonly Scaling?: { readonly Min?: number | null; readonly Max?: number | null } | null;
+}
+
+/** Identifies a job. */
+export type JobKey = Pick<Job, "ID" | "Namespace">;
+
+/** Which jobs belong to a store. */
+export interface StoreScope {
+  /** The store's name. */
   readonly store: string;
-  /** Stands before each namespace. Empty but in tests. */
+  /** Prepended to every namespace. Empty except in scratch stores. */
   readonly prefix: string;
-  /** The only namespace that is looked at; undefined for all. */
+  /** The only namespace that the store uses. Undefined for all. */
   readonly only: string | undefined;
-  /** Of jobs that name none. */
+  /** The namespace of jobs that do not name one. */
   readonly defaultNamespace: string;
 }
 
-/** In a job's `meta`: whose it is. */
-const storeKey = "engenho_store";
-/** In `meta`: the envelope, where the source alone does not tell it. */
-export const envelopeKey = "engenho_envelope";
-/** In `meta`, which restarts tasks: only where Nomad has found nothing else new. */
-const changeKey = "engenho_change";
-/** Of a link on the job's page, which is different after each apply: for equal jobs Nomad keeps the old source. */
-const linkLabel = "engenho";
-
-/** The job as it is registered: with the store's marks. */
-export function markedJob(
-  job: Partial<Job>,
-  { store, change, isInMeta }: { store: string; change: string; isInMeta: boolean },
-  envelope: string | undefined,
-): Partial<Job> {
-  const links = [...(job.UI?.Links ?? []), { Label: linkLabel, URL: `#${change}` }];
-  return {
-    ...job,
-    Stop: false,
-    Meta: {
-      ...job.Meta,
-      [storeKey]: store,
-      ...(envelope !== undefined && { [envelopeKey]: envelope }),
-      ...(isInMeta && { [changeKey]: change }),
-    },
-    UI: { ...job.UI, Links: links },
-  };
-}
-
-/** Names the registration that a job is of; undefined for those of others, and where Nomad drops the link. */
-export function changeOf({ UI }: Job): string | undefined {
-  const link = UI?.Links?.findLast(({ Label }) => Label === linkLabel) ?? {};
-  // Go reads field names in any case, so the client's `URL` does not say how a server spells it.
-  const [, url] = Object.entries(link).find(([name]) => name.toUpperCase() === "URL") ?? [];
-  return typeof url === "string" ? url.slice(1) : undefined;
-}
-
-/** Whether the job is there as a resource of this store. */
-export function isOwn({ Stop, Meta, ParentID }: Job, { store }: StorePlace): boolean {
-  return Stop !== true && !ParentID && Meta?.[storeKey] === store;
-}
-
-/** Indexes alone come again where an operator restores the cluster to an older state. */
+/** The submit time is included because an index can repeat after an operator restores an older snapshot of the cluster. */
 export function revisionOf({ JobModifyIndex, SubmitTime }: Job): Revision {
   return `${JobModifyIndex}-${SubmitTime.toString(36)}` as Revision;
 }
 
-export function referenceOf(job: Job, { prefix }: StorePlace): ResourceRef {
+export function referenceOf(job: JobKey, { prefix }: StoreScope): ResourceRef {
   return { kind: "Job", namespace: namespaceOf(job).slice(prefix.length), name: job.ID };
 }
 
@@ -89,23 +66,41 @@ export function namespaceOf({ Namespace }: Pick<Job, "Namespace">): string {
   return Namespace || "default";
 }
 
-/** Set by the server, and refused by none: but no part of what a client has written. */
-const ofServer: ReadonlySet<string> = new Set([
-  ...["Status", "StatusDescription", "Stable", "Version", "SubmitTime", "VersionTag"],
-  ...["CreateIndex", "ModifyIndex", "JobModifyIndex", "Stop", "ParentID", "Dispatched"],
+/** A string that is unique for each job, for use as a map key. */
+export function keyOf(job: JobKey): string {
+  return JSON.stringify([namespaceOf(job), job.ID]);
+}
+
+/** The path and query of a job's endpoint, or of one below it such as `versions`. */
+export function jobEndpoint(
+  job: JobKey,
+  below?: string,
+  query: Readonly<Record<string, string>> = {},
+): { readonly path: string; readonly query: Readonly<Record<string, string>> } {
+  const path = `job/${encodeURIComponent(job.ID)}`;
+  return {
+    path: below === undefined ? path : `${path}/${below}`,
+    query: { ...query, namespace: namespaceOf(job) },
+  };
+}
+
+const serverFields: ReadonlySet<string> = new Set([
+  "CreateIndex",
+  "Dispatched",
+  "JobModifyIndex",
+  "ModifyIndex",
+  "NomadTokenID",
+  "ParentID",
+  "Stable",
+  "Status",
+  "StatusDescription",
+  "Stop",
+  "SubmitTime",
+  "Version",
+  "VersionTag",
 ]);
 
-/** The job as a client could have written it, in the API's JSON: for those that were registered without a source. */
-export function shownJob(job: Job, ref: ResourceRef): string {
-  const { Meta, UI, ...fields } = job;
-  const own = new Set([storeKey, envelopeKey, changeKey]);
-  const meta = Object.entries(Meta ?? {}).filter(([key]) => !own.has(key));
-  const links = UI?.Links?.filter(({ Label }) => Label !== linkLabel) ?? [];
-  const shown = {
-    ...Object.fromEntries(Object.entries(fields).filter(([key]) => !ofServer.has(key))),
-    Namespace: ref.namespace,
-    ...(meta.length > 0 && { Meta: Object.fromEntries(meta) }),
-    ...((links.length > 0 || UI?.Description) && { UI: { ...UI, Links: links } }),
-  };
-  return JSON.stringify({ Job: shown }, undefined, 2);
+/** The job without the fields that Nomad maintains, and without `Stop`. */
+export function specOf(job: Partial<Job>): Partial<Job> {
+  return Object.fromEntries(Object.entries(job).filter(([field]) => !serverFields.has(field)));
 }

@@ -1,95 +1,100 @@
-/** What readers were shown of each job, so that a change is told once and a missing one is found. */
+/** The last state of each job that was passed to readers. It is used to skip repeated events and to detect missing ones. */
 
 import { BackendError, type Revision } from "@engenho/sdk";
-import { type Job, namespaceOf } from "./job.ts";
+import { type Job, type JobKey, keyOf } from "./job.ts";
 
-/** The last that was shown of one job, the store's or not. */
+/** The last known state of one job, which may belong to another client. */
 export interface KnownJob {
-  /** Of the write: events up to here are repetitions. */
+  /** The index of its last write. Events up to this index are repeats. */
   readonly index: number;
-  /** Undefined where only a list has told of it, and after its end. */
+  /** Undefined if the job was only seen in a list, or has been deregistered. */
   readonly version: number | undefined;
   readonly createIndex: number | undefined;
-  /** What readers see; undefined if they see nothing. */
+  /** The revision that readers see. Undefined if the job is not a resource of the store. */
   readonly revision: Revision | undefined;
 }
 
-/** Of so many writes the revision is remembered, for those who wait for their own. */
-const mostWrites = 10_000;
+/** How many past writes keep their revision, for callers that are waiting for their own write. */
+const maxRememberedWrites = 10_000;
 
-/** Of one handle. */
+/** The jobs that one handle knows. */
 export class KnownJobs {
   readonly #jobs = new Map<string, KnownJob>();
-  /** By job and index. */
+  /** Revisions by index and job. */
   readonly #writes = new Map<string, Revision>();
-  /** Readers were shown the state at this index: a job that is not known was not there then. */
+  /** The index of the last full load. A job that is not known did not exist at this index. */
   #floor = 0;
-  #moved = Promise.withResolvers<void>();
+  #changed = Promise.withResolvers<void>();
   #isClosed = false;
 
-  get(job: Pick<Job, "ID" | "Namespace">): KnownJob | undefined {
+  get(job: JobKey): KnownJob | undefined {
     return this.#jobs.get(keyOf(job));
   }
 
-  set(job: Pick<Job, "ID" | "Namespace">, known: KnownJob): void {
+  set(job: JobKey, known: KnownJob): void {
     this.#jobs.set(keyOf(job), known);
     if (known.revision === undefined) return;
     this.#writes.set(`${known.index} ${keyOf(job)}`, known.revision);
     const [oldest] = this.#writes.keys();
-    if (this.#writes.size > mostWrites && oldest !== undefined) this.#writes.delete(oldest);
+    if (this.#writes.size > maxRememberedWrites && oldest !== undefined)
+      this.#writes.delete(oldest);
   }
 
-  /** The revision that a write at this index has made, also if it was replaced since. */
-  writtenAt(job: Pick<Job, "ID" | "Namespace">, index: number): Revision | undefined {
+  /** The revision that the write at this index produced, even if the job has changed since. */
+  writtenAt(job: JobKey, index: number): Revision | undefined {
     return this.#writes.get(`${index} ${keyOf(job)}`);
   }
 
-  /** @param listIndex Of the list whose jobs are set next. */
+  /** Forgets all jobs. The caller then sets those of the list that has this index. */
   reset(listIndex: number): void {
     this.#jobs.clear();
     this.#floor = listIndex;
   }
 
-  /** Whether readers were shown this write, or a later state of its job: the job may be collected by now. */
-  hasPassed(job: Pick<Job, "ID" | "Namespace">, index: number): boolean {
+  /** Whether readers have seen this write or a later state of its job, which may have been purged since. */
+  hasPassed(job: JobKey, index: number): boolean {
     return (this.get(job)?.index ?? this.#floor) >= index;
   }
 
-  /** Whether readers were shown everything in a list, and nothing else. If so, forgets the jobs that are gone. */
-  hasShown(jobs: readonly Job[], listIndex: number): boolean {
+  /** Whether readers have seen every job in the list, and see no resource that it lacks. If so, forgets purged jobs. */
+  hasCaughtUp(jobs: readonly Job[], listIndex: number): boolean {
     if (!jobs.every((job) => this.hasPassed(job, job.JobModifyIndex))) return false;
     const listed = new Set(jobs.map(keyOf));
-    const gone = [...this.#jobs].filter(
+    const purged = [...this.#jobs].filter(
       ([key, { index }]) => !listed.has(key) && index <= listIndex,
     );
-    if (gone.some(([, { revision }]) => revision !== undefined)) return false;
-    for (const [key, { index }] of gone) {
+    if (purged.some(([, { revision }]) => revision !== undefined)) return false;
+    for (const [key, { index }] of purged) {
       this.#jobs.delete(key);
       this.#floor = Math.max(this.#floor, index);
     }
     return true;
   }
 
-  /** Has the callers that wait look again. */
+  /** Makes the callers of {@link until} check their conditions again. */
   wake(): void {
-    const { resolve } = this.#moved;
-    this.#moved = Promise.withResolvers();
+    const { resolve } = this.#changed;
+    this.#changed = Promise.withResolvers();
     resolve();
   }
 
-  /** Resolves to whether this holds within that time. @throws BackendError `closed` */
-  async until(holds: () => boolean, timeoutMs: number): Promise<boolean> {
-    let isLate = false;
+  /**
+   * Resolves to true once the condition holds, or to false after the timeout.
+   *
+   * @throws BackendError `closed`
+   */
+  async until(condition: () => boolean, timeoutMs: number): Promise<boolean> {
+    let hasTimedOut = false;
     const timer = setTimeout(() => {
-      isLate = true;
+      hasTimedOut = true;
       this.wake();
     }, timeoutMs);
     try {
-      while (!holds()) {
-        if (isLate) return false;
-        const reason = "the backend was closed before the change was seen";
+      while (!condition()) {
+        if (hasTimedOut) return false;
+        const reason = "the backend was closed before the change was confirmed";
         if (this.#isClosed) throw new BackendError("closed", reason, { outcome: "unknown" });
-        await this.#moved.promise;
+        await this.#changed.promise;
       }
       return true;
     } finally {
@@ -101,8 +106,4 @@ export class KnownJobs {
     this.#isClosed = true;
     this.wake();
   }
-}
-
-function keyOf(job: Pick<Job, "ID" | "Namespace">): string {
-  return JSON.stringify([namespaceOf(job), job.ID]);
 }

@@ -1,6 +1,6 @@
 /** The interface through which the commands open any backend by its address. */
 
-import type { StoreBackend } from "../contract/index.ts";
+import type { ResourceFormat, ResourceRef, StoreBackend } from "../contract/index.ts";
 
 /**
  * Makes a backend usable in `engenho`, in cluster files and in `conformance ADDRESS`. A package exports one under the name
@@ -76,4 +76,15 @@ export interface PluginTesting {
   destroy(address: string): Promise<void>;
   /** Copies what the system holds for a store at one instant, without its locks. The suite uses the copy as a crash image. */
   copy?(from: string, to: string): Promise<void>;
+  /** Corrupts what the system holds for one resource of a closed scratch store, so that it can no longer be read. */
+  truncate?(address: string, ref: ResourceRef): Promise<void>;
+  /** Manifests for a system that validates them, and would refuse the ones that the suite makes up. */
+  readonly manifest?: {
+    /** Returns a valid manifest for this reference that carries `value`, and `extra` if there is one. */
+    write(
+      request: ResourceRef & Readonly<{ format: ResourceFormat; value: string; extra?: string }>,
+    ): string | Uint8Array;
+    /** Returns the `value` in a body that the backend has returned. */
+    read(format: ResourceFormat, body: Uint8Array): string | undefined;
+  };
 }

@@ -1,92 +1,169 @@
-/** An emulation of Nomad's HTTP API: its server's licence is not an open one, so that no test runs a real one. */
+/** A Nomad cluster of real processes on the loopback address. */
 
-import { once } from "node:events";
-import { createServer, type Server } from "node:http";
-import type { AddressInfo } from "node:net";
-import { answer } from "./api.ts";
-import { NomadCluster } from "./cluster.ts";
-import { everyReading, type NomadReadings } from "./readings.ts";
+import { randomUUID } from "node:crypto";
+import { join } from "node:path";
+import { freePorts } from "../run/free-ports.ts";
+import { until } from "../run/until.ts";
+import { openWorkspace, type Workspace } from "../run/workspace.ts";
+import { findServer, type FoundServer } from "../servers/find-server.ts";
+import { nomad } from "../servers/nomad.ts";
+import type { AgentPorts } from "./agent-config.ts";
+import { createAgent, installProgram, type NomadAgent } from "./nomad-agent.ts";
+import { nomadRequest, type NomadRequest } from "./nomad-request.ts";
 
-/** What it emulates. */
+/** Which cluster to start. */
 export interface NomadOptions {
-  /** Default: the likely ones. */
-  readonly readings?: Partial<NomadReadings> | undefined;
-  /** Who asks without it is refused. Default: every client may do everything. */
-  readonly token?: string;
-  /** Default 10,000. */
-  readonly heartbeatMs?: number;
+  /** The program to run. Default: the result of `findServer(nomad)`. */
+  readonly server?: FoundServer | undefined;
+  /** The number of servers. Default 1. */
+  readonly size?: number;
+  /** Whether the first server is also a client that runs `raw_exec` tasks. Default false: jobs stay pending. */
+  readonly client?: boolean;
+  /** Whether ACLs are enabled. Default false. */
+  readonly acl?: boolean;
+  /** The servers' `job_max_source_size`, such as `1KB`. Default: Nomad's. */
+  readonly maxSourceSize?: string;
 }
 
-/** A running one, in this process. */
+/** A running cluster. */
 export interface Nomad extends AsyncDisposable {
-  /** Of its default cluster; with `/NAME` behind it, of another one, which is there once it is asked. */
+  /** The URL of the first agent. */
   readonly address: string;
-  /** The cluster of this name, to look into and to change behind the API's back. */
-  cluster(name?: string): NomadCluster;
-  /** Has one cluster be what another one is now. */
-  copy(from: string, to: string): void;
-  /** Ends every connection and listens no more; jobs stay. */
+  readonly agents: readonly NomadAgent[];
+  /** The secret ID of a management token. Undefined without ACLs. */
+  readonly managementToken: string | undefined;
+  /** Sends a request to the first agent, with the management token. */
+  readonly request: NomadRequest;
+  /** Waits until a running agent is the leader, and returns it. */
+  leader(): Promise<NomadAgent>;
+  /** Kills all agents and keeps their data. */
   stop(): Promise<void>;
-  /** Listens again, at the same address, without the events from before. */
+  /** Starts the agents that are not running, and waits until all of them know the leader. */
   start(): Promise<void>;
-  /** Idempotent. */
+  /** Kills all agents, executors and tasks, and removes their data. Idempotent. */
   close(): Promise<void>;
 }
 
-/** From each client address, by default (documented; 13621). Counted here are requests under way in one cluster. */
-const mostRequests = 100;
-
+/**
+ * Starts a cluster and resolves when it accepts jobs and variables. It stops when it is closed or when this process exits.
+ *
+ * @example
+ * await using cluster = await startNomad({ size: 3 });
+ * await (await cluster.leader()).kill();
+ *
+ * @throws Error With the end of an agent's log.
+ */
 export async function startNomad(options: NomadOptions = {}): Promise<Nomad> {
-  const { token, heartbeatMs = 10_000 } = options;
-  const readings = { ...everyReading[0], ...options.readings };
-  const clusters = new Map<string, NomadCluster>();
-  const underWay = new Map<string, number>();
-  const clusterOf = (name = ""): NomadCluster => {
-    const found = clusters.get(name) ?? new NomadCluster(readings);
-    clusters.set(name, found);
-    return found;
+  const server = options.server ?? (await findServer(nomad));
+  const workspace = await openWorkspace();
+  try {
+    return await startIn(workspace, server, options);
+  } catch (error) {
+    await workspace.close();
+    throw error;
+  }
+}
+
+async function startIn(
+  workspace: Workspace,
+  server: FoundServer,
+  options: NomadOptions,
+): Promise<Nomad> {
+  const agents = await createAgents(workspace, server, options);
+  const address = agents[0]?.address ?? "";
+  const managementToken = options.acl === true ? randomUUID() : undefined;
+  const request = nomadRequest(address, managementToken);
+  const start = async (): Promise<void> => {
+    for (const agent of agents) await agent.start();
+    for (const agent of agents) await untilTrue(agents, "a leader", () => leaderOf(agent));
   };
-  const listen = async (port: number): Promise<Server> => {
-    const server = createServer((request, response) => {
-      const parts = (request.url ?? "").split("?")[0]?.split("/").slice(1) ?? [];
-      const name = parts[0] === "v1" ? "" : (parts.shift() ?? "");
-      const count = underWay.get(name) ?? 0;
-      underWay.set(name, count + 1);
-      response.once("close", () => underWay.set(name, (underWay.get(name) ?? 1) - 1));
-      if (count >= mostRequests) {
-        response.writeHead(429).end("Too many requests");
-        return;
-      }
-      const path = parts.slice(1).map(decodeURIComponent);
-      void answer(clusterOf(name), path, request, response, { token, heartbeatMs });
-    });
-    // A client that writes on a connection as it is closed for being idle cannot know what became of it.
-    server.keepAliveTimeout = 0;
-    server.listen(port, "127.0.0.1");
-    await once(server, "listening");
-    // A test that is over may end.
-    server.unref();
-    return server;
-  };
-  let server = await listen(0);
-  const { port } = server.address() as AddressInfo;
-  const nomad: Nomad = {
-    address: `http://127.0.0.1:${port}`,
-    cluster: clusterOf,
-    copy: (from, to) => void clusters.set(to, clusterOf(from).copy()),
+
+  await start();
+  if (managementToken !== undefined)
+    await request("POST", "acl/bootstrap", { BootstrapSecret: managementToken });
+  // A new leader creates the key that encrypts variables shortly after its election.
+  await untilTrue(agents, "the keyring", async () => {
+    const keys = await request<readonly unknown[]>("GET", "operator/keyring/keys");
+    return keys.length > 0;
+  });
+  if (options.client === true) await untilTrue(agents, "the client", () => hasReadyNode(request));
+
+  return {
+    address,
+    agents,
+    managementToken,
+    request,
+    leader: () => until("a Nomad leader", () => findLeader(agents)),
     async stop() {
-      if (!server.listening) return;
-      const closed = once(server, "close");
-      server.close();
-      server.closeAllConnections();
-      await closed;
+      for (const agent of agents) await agent.kill();
     },
-    async start() {
-      for (const cluster of clusters.values()) cluster.restarted();
-      server = await listen(port);
-    },
-    close: () => nomad.stop(),
-    [Symbol.asyncDispose]: () => nomad.close(),
+    start,
+    close: () => workspace.close(),
+    [Symbol.asyncDispose]: () => workspace.close(),
   };
-  return nomad;
+}
+
+async function createAgents(
+  workspace: Workspace,
+  server: FoundServer,
+  { size = 1, client = false, acl = false, maxSourceSize }: NomadOptions,
+): Promise<readonly NomadAgent[]> {
+  const program = await installProgram(workspace, server.path);
+  const [closedPort = 0] = await freePorts(1);
+  const allPorts: AgentPorts[] = [];
+  while (allPorts.length < size) {
+    const [http = 0, rpc = 0, serf = 0] = await freePorts(3);
+    allPorts.push({ http, rpc, serf });
+  }
+  return Promise.all(
+    allPorts.map((ports, index) =>
+      createAgent(workspace, program, {
+        name: `agent${index}`,
+        dataDirectory: join(workspace.directory, `agent${index}`),
+        ports,
+        serfPorts: allPorts.map(({ serf }) => serf),
+        closedPort,
+        hasClient: client && index === 0,
+        hasAcl: acl,
+        maxSourceSize,
+      }),
+    ),
+  );
+}
+
+/** Polls until the result is truthy. A rejection counts as "not yet". Fails at once if an agent has exited. */
+async function untilTrue(
+  agents: readonly NomadAgent[],
+  what: string,
+  poll: () => Promise<unknown>,
+): Promise<void> {
+  const describe = (): string => `${what} of Nomad; its log: ${agents[0]?.endOfLog()}`;
+  await until(describe, async () => {
+    const exited = agents.find(({ running }) => !running);
+    if (exited !== undefined) throw new Error(`a Nomad agent has exited: ${exited.endOfLog()}`);
+    return (await poll().catch(() => false)) ? true : undefined;
+  });
+}
+
+/** The RPC address of the leader according to this agent. */
+function leaderOf(agent: NomadAgent): Promise<string> {
+  return nomadRequest(agent.address)<string>("GET", "status/leader");
+}
+
+async function findLeader(agents: readonly NomadAgent[]): Promise<NomadAgent | undefined> {
+  for (const agent of agents) {
+    const leader = agent.running ? await leaderOf(agent).catch(() => "") : "";
+    if (leader === agent.rpcAddress) return agent;
+  }
+  return undefined;
+}
+
+interface NodeStub {
+  readonly Status: string;
+  readonly Drivers: Readonly<Record<string, { readonly Healthy: boolean }>> | null;
+}
+
+async function hasReadyNode(request: NomadRequest): Promise<boolean> {
+  const nodes = await request<readonly NodeStub[]>("GET", "nodes");
+  return nodes.some(({ Status, Drivers }) => Status === "ready" && Drivers?.["raw_exec"]?.Healthy);
 }

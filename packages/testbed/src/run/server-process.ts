@@ -15,14 +15,28 @@ export interface ServerProcess {
   signal(signal: NodeJS.Signals): void;
 }
 
-/** Starts a program whose output is added to a file. Rejects if it cannot be started. */
+/** The user and group that a process runs as. */
+export interface ProcessUser {
+  readonly uid: number;
+  readonly gid: number;
+}
+
+/** Starts a program and appends its output to a file. Rejects if it cannot be started. */
 export async function startProcess(
   file: string,
   args: readonly string[],
-  options: { readonly environment: NodeJS.ProcessEnv; readonly logFile: string },
+  options: {
+    readonly environment: NodeJS.ProcessEnv;
+    readonly logFile: string;
+    readonly user?: ProcessUser | undefined;
+  },
 ): Promise<ServerProcess> {
   const log = openSync(options.logFile, "a");
-  const child = spawn(file, args, { env: options.environment, stdio: ["ignore", log, log] });
+  const child = spawn(file, args, {
+    ...options.user,
+    env: options.environment,
+    stdio: ["ignore", log, log],
+  });
   closeSync(log);
   child.unref();
   const ended = new Promise<void>((resolve) => void child.once("exit", () => resolve()));

@@ -7,10 +7,18 @@ import type { Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { endOfLog, type ServerProcess, startProcess } from "./server-process.ts";
+import { endOfLog, type ProcessUser, type ServerProcess, startProcess } from "./server-process.ts";
 import { mark, sweep } from "./sweep.ts";
 
 const keeperFile = fileURLToPath(new URL("./keeper.ts", import.meta.url));
+
+/** How to start a program in a workspace. */
+interface StartOptions {
+  /** Default: the environment of this process. */
+  readonly environment?: NodeJS.ProcessEnv;
+  /** Default: the user of this process. */
+  readonly user?: ProcessUser | undefined;
+}
 
 /** Where servers run. Closing it ends them and removes all that they have. */
 export interface Workspace extends AsyncDisposable {
@@ -19,7 +27,12 @@ export interface Workspace extends AsyncDisposable {
   /** What the process of this name has said last. */
   endOfLog(name: string): string;
   /** Starts a program that ends with the workspace, and all that it starts in turn. */
-  start(name: string, file: string, args: readonly string[]): Promise<ServerProcess>;
+  start(
+    name: string,
+    file: string,
+    args: readonly string[],
+    options?: StartOptions,
+  ): Promise<ServerProcess>;
   /** Idempotent. Resolves when no process, mount or file is left. */
   close(): Promise<void>;
 }
@@ -42,7 +55,6 @@ export async function openWorkspace(): Promise<Workspace> {
   // A process whose own work is done may end: the keeper clears up after it.
   keeper.unref();
   (keeper.stdin as Socket).unref();
-  const environment = { ...process.env, [mark]: directory };
   const close = async (): Promise<void> => {
     await sweep(directory);
     keeper.ref();
@@ -54,7 +66,12 @@ export async function openWorkspace(): Promise<Workspace> {
   const workspace: Workspace = {
     directory,
     endOfLog: (name) => endOfLog(logFile(name)),
-    start: (name, file, args) => startProcess(file, args, { environment, logFile: logFile(name) }),
+    start: (name, file, args, { environment = process.env, user } = {}) =>
+      startProcess(file, args, {
+        environment: { ...environment, [mark]: directory },
+        logFile: logFile(name),
+        user,
+      }),
     close: () => (closed ??= close()),
     [Symbol.asyncDispose]: () => workspace.close(),
   };

@@ -15,7 +15,7 @@ export function cacheDirectory(environment: NodeJS.ProcessEnv): string {
  * Runs the action while no other process of this machine does so in the same directory. The kernel's
  * lock is on our open file, which `flock` inherits, and goes with this process however it ends.
  */
-export async function alone<Result>(
+export async function withDirectoryLock<Result>(
   directory: string,
   action: () => Promise<Result>,
 ): Promise<Result> {

@@ -3,7 +3,7 @@
 import { existsSync } from "node:fs";
 import { mkdtemp, readdir, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { alone, cacheDirectory } from "./cache-directory.ts";
+import { cacheDirectory, withDirectoryLock } from "./cache-directory.ts";
 import { mustRun, runProgram } from "./run-program.ts";
 import type { ServerKind } from "./server-kind.ts";
 
@@ -25,7 +25,7 @@ export async function unpackDebian(
   if (debian === undefined) throw new Error("none");
   const place = join(cacheDirectory(environment), `${kindName}-debian`);
   const unpacked = join(place, version.replaceAll(/[^\w.+-]/g, "_"));
-  await alone(place, async () => {
+  await withDirectoryLock(place, async () => {
     if (existsSync(unpacked)) return;
     const fresh = await mkdtemp(join(place, "unfinished-"));
     try {

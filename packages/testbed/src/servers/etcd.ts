@@ -1,6 +1,14 @@
 /** etcd, for backend-raft. */
 
-import type { ServerKind } from "./server-kind.ts";
+import type { GoBuild, ServerKind } from "./server-kind.ts";
+
+function buildFrom(pins: string): GoBuild {
+  return {
+    directory: new URL(`../../go/${pins}/`, import.meta.url),
+    package: "go.etcd.io/etcd/server/v3",
+    duration: "one or two minutes",
+  };
+}
 
 /**
  * Before 3.5.13 a watch could lose events under compaction (etcd's changelog of 3.5), and recent
@@ -12,11 +20,7 @@ export const etcd: ServerKind = {
   minimumVersion: "3.5.13",
   versionArguments: ["--version"],
   versionPattern: /^etcd Version: (\S+)$/m,
-  go: {
-    directory: new URL("../../go/etcd/", import.meta.url),
-    package: "go.etcd.io/etcd/server/v3",
-    duration: "one or two minutes",
-  },
+  go: buildFrom("etcd"),
   debian: { package: "etcd-server", program: "usr/bin/etcd" },
 };
 
@@ -24,7 +28,7 @@ export const etcd: ServerKind = {
 export const oldestEtcd: ServerKind = {
   ...etcd,
   variable: "ENGENHO_OLDEST_ETCD",
-  go: { ...etcd.go, directory: new URL("../../go/oldest-etcd/", import.meta.url) },
+  go: buildFrom("oldest-etcd"),
 };
 
 /** The same of the next line. */
@@ -32,7 +36,7 @@ export const oldestEtcd36: ServerKind = {
   ...etcd,
   variable: "ENGENHO_OLDEST_ETCD_3_6",
   minimumVersion: "3.6.0",
-  go: { ...etcd.go, directory: new URL("../../go/oldest-etcd-3.6/", import.meta.url) },
+  go: buildFrom("oldest-etcd-3.6"),
 };
 
 /** The newest line of etcd: a cluster may be updated before this package is. */
@@ -40,5 +44,5 @@ export const newestEtcd: ServerKind = {
   ...etcd,
   variable: "ENGENHO_NEWEST_ETCD",
   minimumVersion: "3.7.0",
-  go: { ...etcd.go, directory: new URL("../../go/newest-etcd/", import.meta.url) },
+  go: buildFrom("newest-etcd"),
 };

@@ -1,91 +1,45 @@
-/** Finds a server, or makes it: the first source that has one new enough. */
+/** Finds, builds or installs a server program, using the first source that has a recent enough version. */
 
 import { accessSync, constants, existsSync, statSync } from "node:fs";
 import { delimiter, join } from "node:path";
+import { cachedCondaProgram, installConda } from "./conda-package.ts";
 import { debianVersion, unpackDebian } from "./debian-package.ts";
-import { cachedProgram, goBuild } from "./go-build.ts";
+import { cachedGoProgram, goBuild } from "./go-build.ts";
 import type { ServerKind } from "./server-kind.ts";
 import { isOlder, versionOf } from "./version.ts";
 
-/** A program that is there and new enough. */
+/** A program that exists and is recent enough. */
 export interface FoundServer {
   readonly name: string;
-  /** The path of the program. */
+  /** The path of the executable. */
   readonly path: string;
-  /** As it says itself. */
+  /** The version that the program prints. */
   readonly version: string;
-  /** Where it is from, for people: `the cache`, `a Go build`. */
+  /** Where it came from, for messages: `the cache`, `a Go build`. */
   readonly source: string;
 }
 
-/** No source has a server that is new enough; the message says what each had to say. */
+/** No source has a recent enough version. The message gives the reason for each source. */
 export class ServerMissingError extends Error {
-  /** By which it is told from other errors. */
+  /** Identifies the error. */
   override readonly name = "ServerMissingError";
 }
 
-/** What is asked for. */
-interface Search {
-  readonly kind: ServerKind;
-  readonly minimum: string;
-  readonly environment: NodeJS.ProcessEnv;
-}
-
-/** A place that servers come from. */
+/** A place that a program can come from. */
 interface Source {
-  /** For people. */
+  /** Its name in messages. */
   readonly title: string;
-  /** Whether it takes its time to make one: nothing that only wants to know asks it. */
-  readonly makes: boolean;
-  /** The path of a program. Throws an Error that says why there is none. */
-  find(search: Search): Promise<string>;
+  /** True if it builds or downloads the program. `make: false` skips such sources. */
+  readonly isSlow: boolean;
+  /** Returns the path of the program, or throws an Error that says why there is none. */
+  find(): Promise<string>;
 }
-
-/** In the order in which they are asked, by the names that the variable knows them by. */
-const sources: Readonly<Record<string, Source>> = {
-  cache: {
-    title: "the cache",
-    makes: false,
-    async find({ kind, environment }) {
-      const program = cachedProgram(kind, environment);
-      if (!existsSync(program)) throw new Error("empty");
-      return program;
-    },
-  },
-  go: {
-    title: "a Go build",
-    makes: true,
-    find: ({ kind, environment }) => goBuild(kind, environment),
-  },
-  path: {
-    title: "PATH",
-    makes: false,
-    async find({ kind, environment }) {
-      const directories = (environment["PATH"] ?? "")
-        .split(delimiter)
-        .filter((path) => path !== "");
-      const program = directories.map((path) => join(path, kind.name)).find(isProgram);
-      if (program === undefined) throw new Error("none");
-      return program;
-    },
-  },
-  debian: {
-    title: "Debian's package",
-    makes: true,
-    async find({ kind, minimum, environment }) {
-      const version = await debianVersion(kind);
-      if (version === undefined) throw new Error("none");
-      if (isOlder(version, minimum)) throw new Error(`${version} is too old`);
-      return unpackDebian(kind, version, environment);
-    },
-  },
-};
 
 /**
- * A program that is at least as new as the kind's minimum. What the kind's variable names is taken or
- * nothing is.
+ * Returns a program that is at least as recent as the kind's minimum version. If the kind's environment variable is set,
+ * only the path or source that it names is tried.
  *
- * @param options.make Whether one may be made (default true), which can take minutes.
+ * @param options.make Whether the program may be built or downloaded, which can take minutes. Default true.
  * @throws ServerMissingError
  */
 export async function findServer(
@@ -94,12 +48,11 @@ export async function findServer(
 ): Promise<FoundServer> {
   const { make = true, environment = process.env } = options;
   const minimum = environment[`${kind.variable}_MINIMUM`] ?? kind.minimumVersion;
-  const asked = environment[kind.variable] ?? "";
   const reasons: string[] = [];
-  for (const source of sourcesFor(asked, kind)) {
+  for (const source of selectedSources(kind, minimum, environment)) {
     try {
-      if (source.makes && !make) throw new Error("not tried");
-      const path = await source.find({ kind, minimum, environment });
+      if (source.isSlow && !make) throw new Error("not tried");
+      const path = await source.find();
       const version = await versionOf(kind, path);
       if (version === undefined) throw new Error(`${path} does not run as ${kind.name}`);
       if (isOlder(version, minimum)) throw new Error(`${path} is ${version}, too old`);
@@ -108,19 +61,94 @@ export async function findServer(
       reasons.push(`${source.title}: ${error instanceof Error ? error.message : String(error)}`);
     }
   }
+  const wanted = kind.conda === undefined ? `${minimum} or later` : kind.conda.version;
   throw new ServerMissingError(
-    `no ${kind.name} of version ${minimum} or later (${reasons.join("; ")}); ` +
-      `install Go, or set ${kind.variable} to the path of one`,
+    `no ${kind.name} of version ${wanted} (${reasons.join("; ")}); ` +
+      `install ${installerOf(kind)}, or set ${kind.variable} to the path of the program`,
   );
 }
 
-function sourcesFor(asked: string, kind: ServerKind): readonly Source[] {
-  if (asked === "") return Object.values(sources);
-  const named = Object.hasOwn(sources, asked) ? sources[asked] : undefined;
-  return [named ?? { title: kind.variable, makes: false, find: async () => asked }];
+function installerOf(kind: ServerKind): string {
+  if (kind.go !== undefined) return "Go";
+  return kind.conda === undefined ? kind.name : "micromamba";
 }
 
-function isProgram(path: string): boolean {
+function selectedSources(
+  kind: ServerKind,
+  minimum: string,
+  environment: NodeJS.ProcessEnv,
+): Iterable<Source> {
+  const sources = sourcesOf(kind, minimum, environment);
+  const selected = environment[kind.variable] ?? "";
+  if (selected === "") return sources.values();
+  const explicitPath = { title: kind.variable, isSlow: false, find: async () => selected };
+  return [sources.get(selected) ?? explicitPath];
+}
+
+/** The kind's sources in the order in which they are tried, by the names that its environment variable accepts. */
+function sourcesOf(
+  kind: ServerKind,
+  minimum: string,
+  environment: NodeJS.ProcessEnv,
+): ReadonlyMap<string, Source> {
+  const { go, conda } = kind;
+  const sources = new Map<string, Source>();
+  if (go !== undefined) {
+    sources.set("cache", cacheSource(cachedGoProgram(kind.name, go, environment)));
+    sources.set("go", {
+      title: "a Go build",
+      isSlow: true,
+      find: () => goBuild(kind.name, go, environment),
+    });
+  }
+  if (conda === undefined) {
+    sources.set("path", {
+      title: "PATH",
+      isSlow: false,
+      find: async () => findOnPath(kind.name, environment),
+    });
+  } else {
+    sources.set("cache", cacheSource(cachedCondaProgram(conda, environment)));
+    sources.set("conda", {
+      title: "conda-forge",
+      isSlow: true,
+      find: () => installConda(conda, environment),
+    });
+  }
+  if (kind.debian !== undefined) {
+    sources.set("debian", {
+      title: "Debian's package",
+      isSlow: true,
+      async find() {
+        const version = await debianVersion(kind);
+        if (version === undefined) throw new Error("none");
+        if (isOlder(version, minimum)) throw new Error(`${version} is too old`);
+        return unpackDebian(kind, version, environment);
+      },
+    });
+  }
+  return sources;
+}
+
+function cacheSource(program: string): Source {
+  return {
+    title: "the cache",
+    isSlow: false,
+    async find() {
+      if (!existsSync(program)) throw new Error("empty");
+      return program;
+    },
+  };
+}
+
+function findOnPath(name: string, environment: NodeJS.ProcessEnv): string {
+  const directories = (environment["PATH"] ?? "").split(delimiter).filter((path) => path !== "");
+  const program = directories.map((path) => join(path, name)).find(isExecutable);
+  if (program === undefined) throw new Error("none");
+  return program;
+}
+
+function isExecutable(path: string): boolean {
   try {
     accessSync(path, constants.X_OK);
     return statSync(path).isFile();

@@ -1,37 +1,48 @@
-/** What must be known of a kind of server to find it or make it. */
+/** Describes how to find, build or install a server program. */
 
-/** A kind of server, as data. */
+/** A server program that tests need. */
 export interface ServerKind {
-  /** What people call it, and the name of its program. */
+  /** The name of its executable, which messages also use. */
   readonly name: string;
   /**
-   * The environment variable that says which one to take: the path of a program, or the name of a
-   * source (`cache`, `go`, `path`, `debian`). With `_MINIMUM` behind its name, it lowers `minimumVersion`.
+   * The environment variable that selects the program: a path, or the name of a source (`cache`, `go`, `conda`, `path`,
+   * `debian`). The same name with the suffix `_MINIMUM` overrides `minimumVersion`.
    */
   readonly variable: string;
-  /** The oldest version that tests are written for. */
+  /** The oldest version that the tests support. */
   readonly minimumVersion: string;
-  /** Arguments that make the program say its version. */
+  /** The arguments that make the program print its version. */
   readonly versionArguments: readonly string[];
-  /** Finds the version in what it says; the first group is the version. */
+  /** Matches that output. The first group is the version. */
   readonly versionPattern: RegExp;
-  /** Whether a build takes so long that only `CI=true` begins one: elsewhere it is taken where it is. Default false. */
+  /** If true, only `CI=true` starts a build; other runs use the program only if it is already there. Default false. */
   readonly isSlowToBuild?: boolean;
-  /** How Go builds it. */
-  readonly go: {
-    /** Holds the go.mod and go.sum that pin every module. */
-    readonly directory: URL;
-    /** The import path of its main package. */
-    readonly package: string;
-    /** What its linker is told beside the usual: the version, where the sources do not have it. Default: nothing. */
-    readonly linkerFlags?: string;
-    /** For people: how long a build from nothing takes on two cores. */
-    readonly duration: string;
-  };
-  /** The package of Debian that has it, if there is one. */
+  /** How to build it with Go, if it can be. */
+  readonly go?: GoBuild;
+  /** Its package on conda-forge. A kind that has one is never taken from PATH, where the version is not pinned. */
+  readonly conda?: CondaPackage;
+  /** Its Debian package, if there is one. */
   readonly debian?: {
     readonly package: string;
-    /** Where the program lies in the package: `usr/bin/etcd`. */
+    /** The path of the executable inside the package, such as `usr/bin/etcd`. */
     readonly program: string;
   };
+}
+
+/** A build from pinned Go modules. */
+export interface GoBuild {
+  /** The directory with the go.mod and go.sum that pin every module. */
+  readonly directory: URL;
+  /** The import path of the main package. */
+  readonly package: string;
+  /** Extra linker flags, such as the version if the sources do not contain it. */
+  readonly linkerFlags?: string;
+  /** How long a first build takes on two cores, for the progress message. */
+  readonly duration: string;
+}
+
+/** One exact version of a conda-forge package whose executable has the package's name. */
+export interface CondaPackage {
+  readonly package: string;
+  readonly version: string;
 }

@@ -2,6 +2,7 @@
 
 import { etcd, newestEtcd, oldestEtcd, oldestEtcd36 } from "./etcd.ts";
 import { helm, kubeApiserver, kubeControllerManager, kubectl } from "./kubernetes.ts";
+import { nomad } from "./nomad.ts";
 import type { ServerKind } from "./server-kind.ts";
 
 /** All but one etcd are for `CI=true` only: each build takes as long as the first `npm test`, or longer. */
@@ -16,5 +17,6 @@ export const serverKinds: readonly ServerKind[] =
         kubectl,
         kubeControllerManager,
         helm,
+        nomad,
       ]
-    : [etcd];
+    : [etcd, nomad];

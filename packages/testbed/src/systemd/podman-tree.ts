@@ -3,7 +3,7 @@
 import { existsSync } from "node:fs";
 import { cp, mkdir, mkdtemp, readdir, rename, rm, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { alone, cacheDirectory } from "../servers/cache-directory.ts";
+import { cacheDirectory, withDirectoryLock } from "../servers/cache-directory.ts";
 import { mustRun, runProgram } from "../servers/run-program.ts";
 
 /** podman, docker and what they need beyond a minimal Debian, and busybox, of which an image is made. */
@@ -63,7 +63,7 @@ tar -c . | "$1" import --change 'CMD ["/bin/sleep", "1000d"]' - localhost/busybo
 export async function podmanTree(environment: NodeJS.ProcessEnv = process.env): Promise<string> {
   const place = join(cacheDirectory(environment), "podman-debian");
   const tree = join(place, "tree-2");
-  await alone(place, async () => {
+  await withDirectoryLock(place, async () => {
     if (existsSync(tree)) return;
     const fresh = await mkdtemp(join(place, "unfinished-"));
     try {

@@ -1,0 +1,175 @@
+/**
+ * A lock for each job, held in a Nomad variable during a registration.
+ *
+ * Nomad 1.6 checks `EnforceIndex` before it appends to the Raft log, so simultaneous registrations with the same index all
+ * succeed. The check-and-set of a variable is atomic. Handles that take the lock therefore register one after another, and
+ * `EnforceIndex` refuses all but the first.
+ */
+
+import { createHash } from "node:crypto";
+import { setTimeout as sleep } from "node:timers/promises";
+import { BackendError } from "@engenho/sdk";
+import type { ApiClient } from "../api/api-client.ts";
+import { apiError, type ApiResponse, parseResponse } from "../api/api-error.ts";
+import { type JobKey, keyOf, namespaceOf } from "./job.ts";
+
+/** The path below which the lock variables are stored, in the namespace of their job. */
+const lockDirectory = "engenho/locks";
+
+/**
+ * A lock that has not been renewed for this long is taken over. Each waiting handle measures the time on its own clock, so
+ * the clocks of different hosts need not agree.
+ */
+const leaseMs = 5_000;
+const renewEveryMs = 1_500;
+const maxPollPauseMs = 100;
+/** How long `close` waits for locks to be released. */
+const closeTimeoutMs = 2_000;
+
+/** Statuses with which Nomad's ACLs, or a proxy in front of it, refuse access to variables. */
+const deniedStatuses: ReadonlySet<number> = new Set([403, 404, 405, 501]);
+
+/** The locks of one handle. */
+export class JobLocks {
+  readonly #client: ApiClient;
+  readonly #timeoutMs: number;
+  /** Releases in flight, by job. A write returns without waiting for its release. */
+  readonly #releases = new Map<string, Promise<void>>();
+  /** Namespaces in which the token may not write locks. */
+  readonly #denied = new Set<string>();
+  /** Namespaces in which the token may write locks but not delete them. */
+  readonly #undeletable = new Set<string>();
+
+  constructor(client: ApiClient, timeoutMs: number) {
+    this.#client = client;
+    this.#timeoutMs = timeoutMs;
+  }
+
+  /** What the token's permissions keep the locks from doing, for `diagnostics()`. */
+  get warnings(): readonly string[] {
+    const remedy = `grant read, write and destroy on the variables ${lockDirectory}/*`;
+    return [
+      ...Array.from(
+        this.#denied,
+        (namespace) =>
+          `the token cannot take locks in namespace ${namespace}, so two simultaneous writes with the same ifRevision may both succeed: ${remedy}`,
+      ),
+      ...Array.from(
+        this.#undeletable,
+        (namespace) =>
+          `the token cannot release locks in namespace ${namespace}, so a job's next write waits ${leaseMs} ms: ${remedy}`,
+      ),
+    ];
+  }
+
+  /**
+   * Finds out whether the token may write locks in this namespace, without writing anything. Nomad checks the permission
+   * first, and then refuses the request because `!` is not allowed in a path.
+   */
+  async probe(namespace: string, signal?: AbortSignal): Promise<void> {
+    const { status } = await this.#client.send({
+      method: "POST",
+      path: `var/${lockDirectory}/!`,
+      query: { namespace },
+      body: { Items: { job: "none" } },
+      signal,
+    });
+    if (deniedStatuses.has(status)) this.#denied.add(namespace);
+  }
+
+  /**
+   * Runs `write` while holding the job's lock, or without it if the token may not write locks.
+   *
+   * @throws BackendError `locked` if other handles hold the lock for the whole timeout.
+   */
+  async hold<T>(job: JobKey, write: () => Promise<T>): Promise<T> {
+    await this.#releases.get(keyOf(job));
+    const acquired = await this.#acquire(job);
+    if (acquired === "denied") return await write();
+
+    let index = Promise.resolve(acquired);
+    const renewal = setInterval(() => {
+      index = index.then((current) => this.#renew(job, current));
+    }, renewEveryMs);
+    try {
+      const result = await write();
+      this.#release(job, index);
+      return result;
+    } catch (error) {
+      // Nomad may still be processing a write whose outcome is unknown, so that lock is left to expire.
+      if (BackendError.is(error) && error.outcome === "none") this.#release(job, index);
+      throw error;
+    } finally {
+      clearInterval(renewal);
+    }
+  }
+
+  /** Waits for the releases in flight. */
+  async close(): Promise<void> {
+    if (this.#releases.size === 0) return;
+    const { promise: timedOut, resolve } = Promise.withResolvers<void>();
+    const timer = setTimeout(resolve, closeTimeoutMs);
+    await Promise.race([Promise.all(this.#releases.values()), timedOut]);
+    clearTimeout(timer);
+  }
+
+  /** Returns the index of the lock variable. */
+  async #acquire(job: JobKey): Promise<number | "denied"> {
+    const deadline = performance.now() + leaseMs + this.#timeoutMs;
+    let holder = { index: 0, since: performance.now() };
+    for (let attempt = 1; ; attempt++) {
+      const hasExpired = performance.now() - holder.since > leaseMs;
+      const response = await this.#checkAndSet("POST", job, hasExpired ? holder.index : 0);
+      if (deniedStatuses.has(response.status)) {
+        this.#denied.add(namespaceOf(job));
+        return "denied";
+      }
+      if (response.status !== 200 && response.status !== 409) throw apiError(response, "none");
+      this.#denied.delete(namespaceOf(job));
+      const index = indexOf(response);
+      if (response.status === 200) return index;
+      if (index !== holder.index) holder = { index, since: performance.now() };
+      if (performance.now() > deadline)
+        throw new BackendError("locked", "other handles keep the job locked; retry later");
+      await sleep(Math.random() * Math.min(5 * 2 ** attempt, maxPollPauseMs));
+    }
+  }
+
+  /** Returns the lock's new index. A failure is ignored: the write has been sent and cannot be withdrawn. */
+  async #renew(job: JobKey, index: number): Promise<number> {
+    try {
+      const response = await this.#checkAndSet("POST", job, index);
+      return response.status === 200 ? indexOf(response) : index;
+    } catch {
+      return index;
+    }
+  }
+
+  /** Deletes the lock in the background. If that fails, the lock expires. */
+  #release(job: JobKey, index: Promise<number>): void {
+    const release = async (): Promise<void> => {
+      const response = await this.#checkAndSet("DELETE", job, await index).catch(() => undefined);
+      if (response?.status === 403) this.#undeletable.add(namespaceOf(job));
+      this.#releases.delete(keyOf(job));
+    };
+    this.#releases.set(keyOf(job), release());
+  }
+
+  /** Writes or deletes the lock if it has this index. Index 0 means that it must not exist. */
+  #checkAndSet(method: "POST" | "DELETE", job: JobKey, index: number): Promise<ApiResponse> {
+    // A variable's path allows fewer characters than a job's ID, and at most 128.
+    const name = createHash("sha256").update(job.ID).digest("hex");
+    return this.#client.send({
+      method,
+      path: `var/${lockDirectory}/${name}`,
+      query: { namespace: namespaceOf(job), cas: String(index) },
+      // Nomad skips a write that changes nothing, and a renewal must change the index.
+      body:
+        method === "POST" ? { Items: { job: job.ID, at: new Date().toISOString() } } : undefined,
+    });
+  }
+}
+
+function indexOf({ text }: ApiResponse): number {
+  return (parseResponse(text, "none") as { readonly ModifyIndex: number }).ModifyIndex;
+}

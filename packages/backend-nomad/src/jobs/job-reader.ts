@@ -1,0 +1,134 @@
+/** Turns a job version into the entry that readers see. */
+
+import { inflateSync } from "node:zlib";
+import {
+  BackendError,
+  type DamagedEntry,
+  decodeEnvelope,
+  encodeEnvelope,
+  nomadHcl,
+  referenceKey,
+  type ResourceRef,
+  type Revision,
+  type StoredEntry,
+} from "@engenho/sdk";
+import { readJobAfter, readSource, type Source } from "./job-history.ts";
+import { type Job, namespaceOf, referenceOf, revisionOf, type StoreScope } from "./job.ts";
+import { jobAsJson, markOf, metaKeys } from "./marks.ts";
+import { nomadJson } from "./nomad-json.ts";
+import { describesJob, type SourceCheckOptions } from "./source-check.ts";
+
+/** What readers see of a job. */
+export type JobView = { readonly entry: StoredEntry } | { readonly damaged: DamagedEntry };
+
+/** Limits decompression. No envelope that the backend accepts is this large. */
+const maxEnvelopeBytes = 8 * 1024 * 1024;
+
+/** Reads the jobs of one store. */
+export class JobReader {
+  readonly #options: StoreScope & SourceCheckOptions;
+  /** The sources of this handle's writes in flight, by change ID, so that they need not be read back. */
+  readonly #pending = new Map<string, Source>();
+  /** The revisions of this handle's writes whose source Nomad dropped. */
+  readonly #dropped = new Set<Revision>();
+  /** The size of the largest source that Nomad is known to have kept. Its limit is configurable and cannot be read. */
+  #largestKept = -1;
+
+  constructor(options: StoreScope & SourceCheckOptions) {
+    this.#options = options;
+  }
+
+  /** Call this before the registration is sent, because its event can arrive before the response. */
+  beginWrite(change: string, source: Source): void {
+    this.#pending.set(change, source);
+  }
+
+  /** Call this when the write has ended, whatever its result. */
+  endWrite(change: string): void {
+    this.#pending.delete(change);
+  }
+
+  /** @throws BackendError `too_large` if Nomad registered this write of ours but dropped its source. */
+  checkSourceKept(revision: Revision): void {
+    if (!this.#dropped.delete(revision)) return;
+    const reason =
+      "Nomad runs the job but has dropped its source: shorten the source, or raise job_max_source_size on the servers";
+    throw new BackendError("too_large", reason, { outcome: "unknown" });
+  }
+
+  /**
+   * Returns the source of this version, or the job as JSON if no source describes it. Returns `superseded` if there is no
+   * source and the job has changed again, because Nomad may then have dropped the source along with the version.
+   */
+  async view(job: Job, signal?: AbortSignal): Promise<JobView | "superseded"> {
+    const source = await this.#findSource(job, signal);
+    if (source === "superseded") return source;
+    const ref = referenceOf(job, this.#options);
+    const revision = revisionOf(job);
+    if (source !== undefined) {
+      let envelope: Uint8Array;
+      try {
+        envelope = this.#envelopeOf(job, ref, source);
+      } catch (error) {
+        return { damaged: damagedEntry(job, ref, error as Error) };
+      }
+      if (await describesJob(source, job, this.#options, signal))
+        return { entry: { ref, revision, envelope } };
+    }
+    const payload = new TextEncoder().encode(jobAsJson(job, ref));
+    return { entry: { ref, revision, envelope: encodeEnvelope({ ref, format: "json", payload }) } };
+  }
+
+  async #findSource(job: Job, signal?: AbortSignal): Promise<Source | "superseded" | undefined> {
+    const { client } = this.#options;
+    const mark = markOf(job);
+    const own = mark?.version === job.Version ? this.#pending.get(mark.change) : undefined;
+    if (own !== undefined && sizeOf(own) <= this.#largestKept) return own;
+
+    let source = await readSource(client, job, signal);
+    if (source === undefined) {
+      const current = await readJobAfter(client, job, signal);
+      source = await readSource(client, job, signal);
+      if (source === undefined && current?.JobModifyIndex !== job.JobModifyIndex)
+        return "superseded";
+    }
+    if (source !== undefined) this.#largestKept = Math.max(this.#largestKept, sizeOf(source));
+    else if (own !== undefined) this.#dropped.add(revisionOf(job));
+    return source;
+  }
+
+  /** @throws Error If the source cannot be parsed, or defines another job. */
+  #envelopeOf(job: Job, ref: ResourceRef, source: Source): Uint8Array {
+    const payload = new TextEncoder().encode(source.Source);
+    const stored = storedEnvelope(job, payload);
+    if (stored !== undefined) return stored;
+    const adapter = source.Format === "json" ? nomadJson : nomadHcl;
+    const defined = adapter.reference(payload);
+    const namespace = defined.namespace ?? this.#options.defaultNamespace;
+    if (referenceKey({ ...defined, namespace }) !== referenceKey(ref))
+      throw new Error("it defines a different job");
+    return encodeEnvelope({ ref, format: adapter.format, payload });
+  }
+}
+
+/** The envelope in the job's `meta`. It is ignored if another client has kept it while submitting a different source. */
+function storedEnvelope({ Meta }: Job, source: Uint8Array): Uint8Array | undefined {
+  const text = Meta?.[metaKeys.envelope];
+  if (text === undefined) return undefined;
+  const inflated = inflateSync(Buffer.from(text, "base64"), { maxOutputLength: maxEnvelopeBytes });
+  const envelope = new Uint8Array(inflated);
+  return Buffer.compare(decodeEnvelope(envelope).payload, source) === 0 ? envelope : undefined;
+}
+
+function damagedEntry(job: Job, ref: ResourceRef, error: Error): DamagedEntry {
+  const { kind, name, namespace = null } = ref;
+  return {
+    where: `job ${job.ID} in namespace ${namespaceOf(job)}, version ${job.Version}`,
+    reason: `its source in Nomad is invalid: ${error.message}`,
+    known: { kind, name, namespace },
+  };
+}
+
+function sizeOf(source: Source): number {
+  return Buffer.byteLength(source.Source);
+}

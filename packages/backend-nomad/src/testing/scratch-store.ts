@@ -1,0 +1,144 @@
+/** Throwaway stores for the conformance suite. Each has its own namespaces, so it cannot touch other jobs of the cluster. */
+
+import { createHash } from "node:crypto";
+import { BackendError, type ResourceRef, type StoreBackend } from "@engenho/sdk";
+import { ApiClient } from "../api/api-client.ts";
+import { openWithPrefix } from "../create-nomad-backend.ts";
+import { readJob, readSource, readVersions, type Source } from "../jobs/job-history.ts";
+import { listJobs } from "../jobs/job-list.ts";
+import { type Job, jobEndpoint, namespaceOf, type StoreScope } from "../jobs/job.ts";
+import { isOwn, markOf, mayBeOwn, withMark, withMeta } from "../jobs/marks.ts";
+import type { NomadBackendOptions } from "../nomad-options.ts";
+
+/** A scratch store. With ACLs, its token must be a management token, because it creates namespaces. */
+export interface ScratchStore {
+  readonly options: NomadBackendOptions;
+  /** Any string. Different names give different stores. */
+  readonly name: string;
+}
+
+/** The suite runs many stores at once, so a response can take longer than in normal use. */
+const defaultTimeoutMs = 60_000;
+
+interface SourcedJob {
+  readonly job: Job;
+  readonly source: Source | undefined;
+}
+
+export function openScratch(scratch: ScratchStore): Promise<StoreBackend> {
+  const options = { timeoutMs: defaultTimeoutMs, ...scratch.options, createNamespaces: true };
+  return openWithPrefix(options, scopeOf(scratch).prefix);
+}
+
+/** Purges the store's jobs, and deletes its locks and namespaces. */
+export function destroyScratch(scratch: ScratchStore): Promise<void> {
+  const scope = scopeOf(scratch);
+  return withClient(scratch, async (client) => {
+    const { jobs } = await listJobs(client, scope);
+    await Promise.all(
+      jobs.map((job) =>
+        client.find({ ...jobEndpoint(job, undefined, { purge: "true" }), method: "DELETE" }),
+      ),
+    );
+    type Variable = { readonly Path: string; readonly Namespace: string };
+    const query = { namespace: "*", prefix: "engenho/" };
+    const locks = (await client.find<readonly Variable[]>({ path: "vars", query })) ?? [];
+    for (const { Path, Namespace: namespace } of locks) {
+      if (namespace.startsWith(scope.prefix))
+        await client.find({ method: "DELETE", path: `var/${Path}`, query: { namespace } });
+    }
+    const request = { path: "namespaces", query: { prefix: scope.prefix } };
+    for (const { Name } of (await client.find<readonly { Name: string }[]>(request)) ?? []) {
+      if (Name.startsWith(scope.prefix))
+        await client.find({ method: "DELETE", path: `namespace/${Name}` });
+    }
+  });
+}
+
+/** Copies the jobs that one store has at a single instant into another, empty store. Writes may continue meanwhile. */
+export function copyScratch(from: ScratchStore, to: ScratchStore): Promise<void> {
+  const source = scopeOf(from);
+  const target = scopeOf(to);
+  const moved = (job: Job): string => target.prefix + namespaceOf(job).slice(source.prefix.length);
+  return withClient(from, async (client) => {
+    const jobs = await readInstant(client, source);
+    for (const Name of new Set(jobs.map(({ job }) => moved(job))))
+      await client.find({ method: "POST", path: "namespace", body: { Name } });
+    await Promise.all(
+      jobs.map(({ job, source: submission }) => {
+        // The copy starts at version 0, and its mark must say so.
+        const mark = markOf(job);
+        const copy = withMark({ ...job, Namespace: moved(job) }, mark && { ...mark, version: 0 });
+        return register(client, copy, submission);
+      }),
+    );
+  });
+}
+
+/** Corrupts a resource by registering its job again with only the first half of its source. */
+export function truncateScratch(scratch: ScratchStore, ref: ResourceRef): Promise<void> {
+  const key = { ID: ref.name, Namespace: scopeOf(scratch).prefix + (ref.namespace ?? "default") };
+  return withClient(scratch, async (client) => {
+    const job = await readJob(client, key);
+    const source = job && (await readSource(client, job));
+    if (job === undefined || source === undefined)
+      throw new BackendError("not_found", "the job has no source to truncate");
+    const half = source.Source.slice(0, source.Source.length / 2);
+    // Nomad stores a new source only with a changed job.
+    const changed = withMeta(job, { truncated: String(job.Version) });
+    await register(client, changed, { Format: source.Format, Source: half });
+  });
+}
+
+/** The job list is atomic. Each job is then read in the version that the list shows. */
+async function readInstant(client: ApiClient, scope: StoreScope): Promise<readonly SourcedJob[]> {
+  const readListed = async (listed: Job): Promise<SourcedJob | undefined> => {
+    const versions = await readVersions(client, listed);
+    const job = versions.find(({ JobModifyIndex }) => JobModifyIndex === listed.JobModifyIndex);
+    if (job === undefined) return undefined;
+    const source = await readSource(client, job);
+    const wasDropped =
+      source === undefined &&
+      (await readJob(client, job))?.JobModifyIndex !== listed.JobModifyIndex;
+    return wasDropped ? undefined : { job, source };
+  };
+  // Start again if writers have pushed a listed version out of Nomad's history.
+  for (;;) {
+    const { jobs } = await listJobs(client, scope, { meta: true });
+    const read = await Promise.all(jobs.filter((job) => mayBeOwn(job, scope)).map(readListed));
+    if (read.every((each) => each !== undefined))
+      return read.filter(({ job }) => isOwn(job, scope));
+  }
+}
+
+async function register(client: ApiClient, job: Partial<Job>, source?: Source): Promise<void> {
+  await client.find({
+    method: "POST",
+    path: "jobs",
+    query: { namespace: namespaceOf(job) },
+    body: { Job: job, Submission: source },
+    changesJob: true,
+  });
+}
+
+function scopeOf({ options, name }: ScratchStore): StoreScope {
+  const hash = createHash("sha256").update(name).digest("hex").slice(0, 12);
+  return {
+    store: options.store ?? "engenho",
+    prefix: `engenho-${hash}-`,
+    only: undefined,
+    defaultNamespace: "default",
+  };
+}
+
+async function withClient(
+  { options }: ScratchStore,
+  use: (client: ApiClient) => Promise<void>,
+): Promise<void> {
+  const client = new ApiClient(options, options.timeoutMs ?? defaultTimeoutMs);
+  try {
+    await use(client);
+  } finally {
+    client.close();
+  }
+}

@@ -1,0 +1,82 @@
+/** Tokens on a real Nomad with ACLs. */
+
+import { randomUUID } from "node:crypto";
+import { describe, expect, test } from "vitest";
+import { failureOf, jobFile, open, type Sandbox, sandboxes, server } from "./support.ts";
+
+const sandbox = sandboxes({ acl: true });
+
+const jobRights = 'capabilities = ["list-jobs", "read-job", "submit-job", "parse-job"]';
+const lockRights = (capabilities: readonly string[]): string =>
+  `variables {\npath "engenho/locks/*" { capabilities = ${JSON.stringify(capabilities)} }\n}`;
+
+async function tokenWith(box: Sandbox, rights: string, namespace = box.namespace): Promise<string> {
+  const Name = randomUUID();
+  const Rules = `namespace "${namespace}" {\n${rights}\n}`;
+  await box.cluster.request("POST", `acl/policy/${Name}`, { Name, Rules });
+  const token = { Type: "client", Policies: [Name] };
+  return (await box.cluster.request<{ SecretID: string }>("POST", "acl/token", token)).SecretID;
+}
+
+describe.skipIf(server === undefined)("ACLs", () => {
+  test("a wrong token is refused when the store opens, and is not in the error", async () => {
+    const token = randomUUID();
+    const error = await failureOf((await sandbox()).open({ token }));
+    expect(error).toMatchObject({ code: "permission_denied", verb: "open" });
+    expect(String(error)).not.toContain(token);
+  });
+
+  test("the documented policy allows everything, with no warning", async () => {
+    const box = await sandbox();
+    const token = await tokenWith(box, `${jobRights}\n${lockRights(["read", "write", "destroy"])}`);
+    const store = await box.open({ token });
+    const { ref } = await store.apply("hcl", jobFile("web"));
+    expect(await store.live?.(ref)).toMatchObject({ ready: false });
+    await store.delete(ref);
+    await store.apply("hcl", jobFile("web", { job: 'type = "batch"' }));
+    await store.close();
+    expect(store.diagnostics()["warnings"]).toEqual([]);
+    expect(await box.request("GET", "vars")).toEqual([]);
+  });
+
+  test.each(["one namespace", "all namespaces"])(
+    "a policy without variables works in %s, and warns before the first write",
+    async (scope) => {
+      const box = await sandbox();
+      const { address } = box.cluster;
+      const store =
+        scope === "one namespace"
+          ? await box.open({ token: await tokenWith(box, jobRights) })
+          : await open({ address, store: "all", token: await tokenWith(box, jobRights, "*") });
+      const warnings = [expect.stringMatching(/cannot take locks .* may both succeed/)];
+      expect(store.diagnostics()["warnings"]).toEqual(warnings);
+      const { ref, revision } = await store.apply("hcl", jobFile("web"));
+      await store.apply("hcl", jobFile("web", { job: "# edited" }), { ifRevision: revision });
+      const stale = await failureOf(store.delete(ref, { ifRevision: revision }));
+      expect(stale).toMatchObject({ code: "conflict" });
+      await store.delete(ref);
+      expect(store.diagnostics()["warnings"]).toEqual(warnings);
+    },
+  );
+
+  test("a token that cannot delete locks gets a warning", async () => {
+    const box = await sandbox();
+    const token = await tokenWith(box, `${jobRights}\n${lockRights(["read", "write"])}`);
+    const store = await box.open({ token });
+    await store.apply("hcl", jobFile("web"));
+    await expect
+      .poll(() => store.diagnostics()["warnings"])
+      .toEqual([expect.stringContaining("cannot release locks")]);
+  });
+
+  test("a read-only token can read but not write", async () => {
+    const box = await sandbox();
+    const writer = await box.open({ token: await tokenWith(box, jobRights) });
+    const { ref } = await writer.apply("hcl", jobFile("web"));
+    const token = await tokenWith(box, 'capabilities = ["list-jobs", "read-job"]');
+    const reader = await box.open({ token });
+    expect((await reader.get(ref, "hcl")).body).toEqual(jobFile("web"));
+    const error = await failureOf(reader.delete(ref));
+    expect(error).toMatchObject({ code: "permission_denied", outcome: "none" });
+  });
+});
