@@ -1,4 +1,4 @@
-/** What `explain` says of where a requirement applies is found from its function: here with functions that are known. */
+/** `explain` describes when a requirement applies by probing its `appliesTo`. These tests use known functions. */
 
 import type { Capabilities } from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
@@ -12,7 +12,7 @@ const said = (appliesTo: Requirement["appliesTo"]): string =>
 
 test.each<[string, (capabilities: Capabilities, subject: object) => boolean]>([
   ["to every backend", () => true],
-  ["to no backend that can be", () => false],
+  ["to no possible backend", () => false],
   ["where `verbs` has `watch`", ({ verbs }) => verbs.includes("watch")],
   ["where `resume` is `false`", ({ resume }) => !resume],
   ["where `durability` is not `none`", ({ durability }) => durability !== "none"],
@@ -46,12 +46,12 @@ test.each<[string, (capabilities: Capabilities, subject: object) => boolean]>([
   expect(said(appliesTo)).toBe(text);
 });
 
-describe("the suite's own", () => {
+describe("the suite's requirements", () => {
   test.each(requirements)("$id applies somewhere", (each) => {
     expect(applicability(each)).toMatch(/^(?:to every backend|where .+)$/);
   });
 
-  test("what appliesTo decides by nothing is said of every backend", () => {
+  test("a requirement without appliesTo applies to every backend", () => {
     expect(said(undefined)).toBe("to every backend");
   });
 });

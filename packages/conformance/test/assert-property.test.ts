@@ -1,4 +1,4 @@
-/** Random properties come to an end: what has failed is told as small as it got by then. */
+/** Random properties have limits on their runs and on shrinking. */
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
@@ -6,7 +6,7 @@ import { assertProperty } from "../src/checkers/assert-property.ts";
 
 const settings = { seed: 1, numRuns: 20 };
 
-test("a failure is shrunk, with a bound on what is tried", async () => {
+test("a failure is shrunk, with a limited number of attempts", async () => {
   let runs = 0;
   const text = fc.string({ minLength: 500, maxLength: 2_000, size: "max" });
   const isShort = async (value: string): Promise<void> => {
@@ -20,8 +20,13 @@ test("a failure is shrunk, with a bound on what is tried", async () => {
   expect(runs).toBeLessThanOrEqual(151);
 });
 
-test("what holds is tried as often as it is said", async () => {
+test("a property that holds runs numRuns times", async () => {
   let runs = 0;
-  await assertProperty<[number]>([fc.nat()], async () => void runs++, settings);
+  expect(await assertProperty<[number]>([fc.nat()], async () => void runs++, settings)).toBe(20);
   expect(runs).toBe(20);
+});
+
+test("with a time limit, it returns how many cases ran", async () => {
+  const limited = { ...settings, timeLimitMs: -1 };
+  expect(await assertProperty<[number]>([fc.nat()], async () => {}, limited)).toBe(1);
 });

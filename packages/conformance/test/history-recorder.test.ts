@@ -1,4 +1,4 @@
-/** Histories of stores in trouble: a failure is recorded as what its outcome says. */
+/** Recording histories of failing stores: an error is recorded according to its outcome. */
 
 import { BackendError, createInMemoryBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
@@ -35,7 +35,7 @@ test("a read that fails is left out", async () => {
   expect(recorder.history).toEqual([]);
 });
 
-test("moments are positions between calls and returns", async () => {
+test("logical times fall between calls and returns", async () => {
   await using backend = await createInMemoryBackend();
   const recorder = new HistoryRecorder();
   const before = recorder.moment();
@@ -45,7 +45,7 @@ test("moments are positions between calls and returns", async () => {
   expect([before, write?.call, write?.return, after]).toEqual([1, 2, 3, 4]);
 });
 
-test("what a watch tells is observed as the history has it", async () => {
+test("watch events are recorded in the history's terms", async () => {
   await using backend = await createInMemoryBackend();
   const recorder = new HistoryRecorder();
   const result = await recorder.write(1, backend, { ref, value: "v1" });

@@ -1,4 +1,4 @@
-/** What `semantic` fidelity leaves to compare. */
+/** Comparisons under `semantic` fidelity. */
 
 import { defaultCapabilities } from "@engenho/sdk";
 import { expect, test } from "vitest";
@@ -14,7 +14,7 @@ const capabilities = {
 } as const;
 const backend = fakeBackend({ capabilities });
 
-test.each(suiteFormats)("another value in %s is found", (format) => {
+test.each(suiteFormats)("a different value in %s is detected", (format) => {
   const [applied, other] = [1, 2].map((value) =>
     new Fixtures(capabilities).manifest({ name: "a", kind: "Job", value, format }),
   );

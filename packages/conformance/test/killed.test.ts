@@ -183,7 +183,7 @@ describe("steps", () => {
     await expectFailure(
       requirements,
       "DUR-008",
-      /says that it has steps, and there was none/,
+      /declares steps: true, but context\.step\(\) was never called/,
       liar,
     );
   });

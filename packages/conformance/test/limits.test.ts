@@ -12,7 +12,7 @@ import type { Subject } from "../src/runner/subject.ts";
 import { runSuite } from "../src/runner/run-suite.ts";
 import { nextTurn } from "../src/runner/next-turn.ts";
 import { withPatience } from "../src/runner/patience.ts";
-import { shows } from "../src/checkers/shows.ts";
+import { eventually } from "../src/checkers/eventually.ts";
 import { assertEqual } from "../src/checkers/assertions.ts";
 import { recordWatch } from "../src/checkers/watch-recorder.ts";
 import { isConformant } from "../src/report/report.ts";
@@ -131,7 +131,7 @@ describe("on a slow machine", () => {
     ],
     [
       "a read does not show in time what was written",
-      () => shows(followsOthers, async () => assertEqual(1, 2, "a list")),
+      () => eventually(followsOthers, async () => assertEqual(1, 2, "a list")),
       "a list: expected 2, got 1",
     ],
   ])("%s: not judged, with what was measured", async (_, check, message) => {

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { requirements } from "../src/requirements/index.ts";
 
 test.each(["CONC", "EXT", "WATCH", "SNAP", "DUR"])(
-  "ids of %s are counted from 001 without a gap",
+  "the %s ids run from 001 without a gap",
   (chapter) => {
     const chapterRequirements = requirements.filter(({ id }) => id.startsWith(chapter));
     const ids = chapterRequirements.map(
@@ -14,7 +14,7 @@ test.each(["CONC", "EXT", "WATCH", "SNAP", "DUR"])(
   },
 );
 
-test("no number is used twice, and each belongs to its profile", () => {
+test("ids are unique, and each has its profile's prefix", () => {
   const ids = requirements.map(({ id }) => id);
   expect(new Set(ids).size).toBe(ids.length);
   const prefixes = {
@@ -29,15 +29,15 @@ test("no number is used twice, and each belongs to its profile", () => {
     expect(id).toMatch(new RegExp(`^${prefixes[profile]}-\\d{3}$`));
 });
 
-test("one that is younger than its major version says which version it came with", () => {
+test("`since` is a minor version", () => {
   for (const { since } of requirements) expect(since ?? "0.1.0").toMatch(/^\d+\.\d+\.0$/);
 });
 
-test("no title stands twice", () => {
+test("titles are unique", () => {
   expect(new Set(requirements.map(({ title }) => title)).size).toBe(requirements.length);
 });
 
-/** One sentence or more, ended. */
+/** One or more complete sentences. */
 const sentence = /^[A-Z`].*\.$/s;
 
 test("each has a reason, which does not repeat its title", () => {
@@ -47,11 +47,11 @@ test("each has a reason, which does not repeat its title", () => {
   expect(without.map(({ id }) => id)).toEqual([]);
 });
 
-test("no two have the same reason", () => {
+test("reasons are unique", () => {
   expect(new Set(requirements.map(({ why }) => why)).size).toBe(requirements.length);
 });
 
-test("hints say something, where there are any", () => {
+test("fixes are complete sentences", () => {
   const ill = requirements.filter(({ fix }) => fix !== undefined && !sentence.test(fix));
   expect(ill.map(({ id }) => id)).toEqual([]);
 });

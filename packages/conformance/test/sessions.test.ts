@@ -1,8 +1,8 @@
-/** What read-your-writes leaves free, and what it does not. */
+/** What read-your-writes allows and forbids. */
 
 import { expect, test } from "vitest";
 import { checkLinearizability } from "../src/checkers/linearizability/check-linearizability.ts";
-import { relaxReads, wayBack } from "../src/checkers/sessions.ts";
+import { relaxReads, findStaleRead } from "../src/checkers/sessions.ts";
 import {
   apply,
   created,
@@ -17,7 +17,7 @@ import {
 
 const writes = [did(0, 1, 2, apply("1"), created("r1")), did(0, 3, 4, apply("2"), replaced("r2"))];
 
-test("another client may be behind, and goes forward", () => {
+test("another client may lag, as long as it moves forward", () => {
   const history = [
     ...writes,
     did(1, 5, 6, get, notFound),
@@ -25,22 +25,22 @@ test("another client may be behind, and goes forward", () => {
     did(1, 9, 10, get, found("2", "r2")),
   ];
   expect(checkLinearizability(history).verdict).toBe("illegal");
-  expect(wayBack(history)).toBeUndefined();
+  expect(findStaleRead(history)).toBeUndefined();
   expect(checkLinearizability(relaxReads(history)).verdict).toBe("ok");
 });
 
-test("a client sees its own writes, and others' that are newer", () => {
+test("a client sees its own writes, or newer ones", () => {
   const stale = [...writes, did(0, 5, 6, get, found("1", "r1"))];
-  expect(wayBack(stale)).toEqual(stale.slice(1));
+  expect(findStaleRead(stale)).toEqual(stale.slice(1));
   const gone = [...writes, did(0, 5, 6, get, notFound)];
   expect(checkLinearizability(relaxReads(gone)).verdict).toBe("illegal");
   const removed = [...writes, did(1, 4.5, 5, remove, deleted), did(0, 6, 7, get, notFound)];
   expect(checkLinearizability(relaxReads(removed)).verdict).toBe("ok");
 });
 
-test("a client is not led back, to what it had seen or to what was replaced before", () => {
+test("a client never reads a version older than one that it has seen", () => {
   const seen = [did(1, 5, 6, get, found("2", "r2")), did(1, 7, 8, get, found("1", "r1"))];
-  expect(wayBack([...writes, ...seen])).toEqual(seen);
+  expect(findStaleRead([...writes, ...seen])).toEqual(seen);
   const again = [
     did(0, 1, 9, apply("1"), created("r1")),
     did(2, 1, 9, apply("2"), replaced("r2")),
@@ -48,10 +48,10 @@ test("a client is not led back, to what it had seen or to what was replaced befo
     did(1, 5, 6, get, found("2", "r2")),
     did(1, 7, 8, get, found("1", "r1")),
   ];
-  expect(wayBack(again)).toEqual(again.slice(3));
+  expect(findStaleRead(again)).toEqual(again.slice(3));
 });
 
-test("writes are told the truth all the same", () => {
+test("the results of writes must still be linearizable", () => {
   const lost = [...writes, did(1, 5, 6, apply("3", "r1"), replaced("r3"))];
   expect(checkLinearizability(relaxReads(lost)).verdict).toBe("illegal");
 });

@@ -2,10 +2,18 @@
 
 import { globSync } from "node:fs";
 import { expect, test } from "vitest";
-import { fill, flood, follow, living, outside, times, write } from "../src/scenarios/index.ts";
+import { type Profile, requirements, type Subject } from "../src/index.ts";
+import {
+  applyAll,
+  floodExternally,
+  repeat,
+  stressScenarios,
+  watchAll,
+  writeExternally,
+  writeRandomly,
+} from "../src/scenarios/index.ts";
 import { Random } from "../src/scenarios/random.ts";
 import { variation } from "../src/scenarios/scripts.ts";
-import { type Profile, requirements, type Subject } from "../src/index.ts";
 import { judge, requirement } from "./support/fake-backend.ts";
 import { shareOf } from "./support/share.ts";
 
@@ -50,10 +58,14 @@ test.for(files.filter((file) => /^1[256]/.test(file)))("%s, with interludes", as
   const module = (await import(`${import.meta.dirname}/sound/${file}`)) as {
     readonly default: Subject;
   };
-  const script = [fill, follow, ...times(2, [flood, 4], [write, 4], outside)] as const;
+  const script = [
+    applyAll(),
+    watchAll(),
+    ...repeat(2, floodExternally({ count: 4 }), writeRandomly({ times: 4 }), writeExternally()),
+  ] as const;
   const seed = Number(process.env["SEED"]);
   const scripts = [1, 2, 3, 4].map((i) => variation(script, 1, new Random(seed + i)));
-  const check = requirement("T-1", living(scripts, []));
+  const check = requirement("T-1", stressScenarios({ scripts, stepPool: [] }));
   const { requirements: judged } = await judge([check], module.default, { timeoutMs: 120_000 });
   expect(judged, `seed ${seed}`).toMatchObject([{ status: "passed" }]);
 });

@@ -1,10 +1,10 @@
 /** Bugs that the suite once missed, each with the requirement that finds it. */
 
+import inMemory from "../subjects/in-memory.ts";
 import { BackendError, createInMemoryBackend, type StoreBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
-import { scripted, times, together } from "../src/scenarios/index.ts";
 import { type CheckOptions, requirements, wrapSubject } from "../src/index.ts";
-import inMemory from "../subjects/in-memory.ts";
+import { readConcurrently, repeat, scenario } from "../src/scenarios/index.ts";
 import { delegate } from "./support/delegate.ts";
 import { judge, requirement } from "./support/fake-backend.ts";
 import { laggingHandles } from "./support/unusual/lagging-handles.ts";
@@ -84,11 +84,11 @@ const quotesSnapshots: Bug = (inner) => ({
 });
 
 test.for([
-  ["CORE-049", "a duplicate key behind 70 kB", reparsesLargeJson],
-  ["CORE-006", "those that close has refused", closesAheadOfItsQueue],
+  ["CORE-049", "a duplicate key after 70 kB", reparsesLargeJson],
+  ["CORE-006", "accepted writes instead of completing them", closesAheadOfItsQueue],
   ["CONC-003", "(CORE-070): A", sharesListsByJoinedKey],
-  ["CONC-011", "bytes that a caller has overwritten", sharesSnapshots],
-  ["CORE-092", "a refused restore: the message of cause 1", quotesSnapshots],
+  ["CONC-011", "a buffer that the caller overwrote", sharesSnapshots],
+  ["CORE-092", "restore of an invalid snapshot: the message of cause 1", quotesSnapshots],
 ] as const)("%s finds: %s", async ([id, message, bug]) => {
   expect(await judged(id, bug)).toMatchObject({
     status: "failed",
@@ -97,11 +97,11 @@ test.for([
 });
 
 test("a watch that misses an abort while it opens is found", async () => {
-  const script = scripted(...times(6, together));
+  const script = scenario(...repeat(6, readConcurrently()));
   const subject = wrapSubject(inMemory, (one) => delegate(one, missesAnAbortWhileItOpens(one)));
   const options = { timeoutMs: 15_000, measureSlowness: () => undefined };
   expect((await judge([requirement("T-1", script)], subject, options)).requirements).toMatchObject([
-    { status: "failed", message: expect.stringContaining("aborted while it opened") },
+    { status: "failed", message: expect.stringContaining("aborted while opening") },
   ]);
 });
 
@@ -122,7 +122,7 @@ test("a lost last event is a failure on a slow machine too", async () => {
   const options = { timeoutMs: 15_000, measureSlowness: () => "a slow machine" };
   expect(await judged("WATCH-004", losesDeletions, options)).toMatchObject({
     status: "failed",
-    message: expect.stringContaining("comes where its reader has that resource"),
+    message: expect.stringContaining("the reader already has that resource"),
   });
 });
 
@@ -154,6 +154,9 @@ test("a handle that stops following its system when it is left alone is found", 
   const suite = requirements.filter(({ id }) => id === "WATCH-038");
   const options = { timeoutMs: 15_000, measureSlowness: () => undefined };
   expect((await judge(suite, subject, options)).requirements).toMatchObject([
-    { status: "failed", message: expect.stringMatching(/does not deliver that .*theirs is there/) },
+    {
+      status: "failed",
+      message: expect.stringMatching(/did not deliver an event that adds .*theirs/),
+    },
   ]);
 });

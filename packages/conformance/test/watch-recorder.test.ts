@@ -7,7 +7,7 @@ const ref = { kind: "Job", name: "web", namespace: "shop" };
 const resource = { ref, body: new Uint8Array(), format: "json", revision: "r" as Revision };
 const modified: WatchEvent = { type: "modified", resource, cursor };
 
-/** A recorder of a watch that delivers these, and then ends or says no more. */
+/** A recorder on a watch that delivers these events, and then ends or hangs. */
 function recorderOf(events: readonly WatchEvent[], then: "ends" | "is silent"): WatchRecorder {
   async function* deliver(): AsyncGenerator<WatchEvent> {
     yield* events;
@@ -26,20 +26,23 @@ afterEach(() => void vi.useRealTimers());
 
 test.each<[string, readonly WatchEvent[], string]>([
   ["nothing", [], ""],
-  ["a change", [modified], " behind modified Job shop/web"],
-  ["a bookmark", [modified, { type: "bookmark", cursor }], " behind a bookmark"],
-])("what is missing behind %s is told with what came last", async (_, events, behind) => {
-  const ended = recorderOf(events, "ends");
-  for (let i = 0; i < events.length; i++) await ended.next("a watch");
-  await expect(ended.next("a watch")).rejects.toHaveProperty(
-    "message",
-    `a watch: the watch ended instead of delivering an event${behind}`,
-  );
+  ["a change", [modified], " after modified Job shop/web"],
+  ["a bookmark", [modified, { type: "bookmark", cursor }], " after a bookmark"],
+])(
+  "an event that is missing after %s is reported with the last event",
+  async (_, events, behind) => {
+    const ended = recorderOf(events, "ends");
+    for (let i = 0; i < events.length; i++) await ended.next("a watch");
+    await expect(ended.next("a watch")).rejects.toHaveProperty(
+      "message",
+      `a watch: the watch ended instead of delivering an event${behind}`,
+    );
 
-  vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
-  const silent = recorderOf(events, "is silent");
-  for (let i = 0; i < events.length; i++) await silent.next("a watch");
-  const failure = silent.next("a watch").catch((error: unknown) => String(error));
-  await vi.advanceTimersByTimeAsync(5_000);
-  expect(await failure).toContain(`a watch: no event came${behind} within 5 s`);
-});
+    vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
+    const silent = recorderOf(events, "is silent");
+    for (let i = 0; i < events.length; i++) await silent.next("a watch");
+    const failure = silent.next("a watch").catch((error: unknown) => String(error));
+    await vi.advanceTimersByTimeAsync(5_000);
+    expect(await failure).toContain(`a watch: no event arrived${behind} within 5 s`);
+  },
+);

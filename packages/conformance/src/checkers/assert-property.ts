@@ -1,4 +1,4 @@
-/** Runs a random property within bounds, so that a failure is told before the check's time is up. */
+/** Runs a random property with a limit on shrinking. */
 
 import fc, { type IAsyncProperty } from "fast-check";
 
@@ -6,36 +6,43 @@ import fc, { type IAsyncProperty } from "fast-check";
 export interface PropertySettings {
   readonly seed: number;
   readonly numRuns: number;
+  /** After this time no new case is started. Default: no limit. */
+  readonly timeLimitMs?: number;
 }
 
-/** How many smaller values are tried once one has failed. Counted, so that the same seed tells the same. */
+/** The number of smaller values tried after a failure. It is a count, so that a seed always gives the same result. */
 const shrinkingRuns = 150;
 
-/** After so many milliseconds no more values are tried: a slow system is judged by fewer, rather than by none. */
-const patienceMs = 10_000;
+/** Shrinking also stops after this time, so that a slow system reports its failure promptly. */
+const shrinkingLimitMs = 10_000;
 
-/** Like `fc.assert` of an asynchronous property over these values, with an end to the runs and to the shrinking. */
+/** Like `fc.assert` on an asynchronous property. Returns the number of cases that ran. */
 export async function assertProperty<T extends readonly [unknown, ...unknown[]]>(
   values: { readonly [K in keyof T]: fc.Arbitrary<T[K]> },
   holds: (...values: T) => Promise<void>,
-  settings: PropertySettings,
-): Promise<void> {
-  let left = Infinity;
-  let isFirst = true;
-  const end = performance.now() + patienceMs;
+  { seed, numRuns, timeLimitMs = Infinity }: PropertySettings,
+): Promise<number> {
+  let completed = 0;
+  let runsLeft = Infinity;
+  let deadline = performance.now() + timeLimitMs;
   const property = fc.asyncProperty(
     ...(values as unknown as [fc.Arbitrary<unknown>]),
     async (...given) => {
-      // As if it had passed: what has failed so far stays the smallest.
-      if (left-- <= 0 || (!isFirst && performance.now() > end)) return;
-      isFirst = false;
+      // Returning counts as a pass, so fast-check keeps the smallest failure found so far.
+      if (runsLeft-- <= 0 || (completed > 0 && performance.now() > deadline)) return;
       try {
         await holds(...(given as unknown as T));
       } catch (error) {
-        left = Math.min(left, shrinkingRuns);
+        if (runsLeft === Infinity) {
+          runsLeft = shrinkingRuns;
+          deadline = performance.now() + shrinkingLimitMs;
+        }
         throw error;
+      } finally {
+        completed++;
       }
     },
   ) as IAsyncProperty<unknown>;
-  await fc.assert(property, { ...settings });
+  await fc.assert(property, { seed, numRuns });
+  return completed;
 }

@@ -1,4 +1,4 @@
-/** What checks assert with: each failure is one line that says what was expected of whom. */
+/** Assertions for checks. Each failure is one line that says what was expected and what happened. */
 
 import { AssertionError } from "node:assert";
 import {
@@ -10,12 +10,19 @@ import {
   type Outcome,
   type ResourceRef,
 } from "@engenho/sdk";
-
+import { causeChain } from "../runner/error-line.ts";
 import { isSkip } from "../runner/skip-signal.ts";
 
-/** Fails the check. */
-export function fail(message: string): never {
-  throw new AssertionError({ message });
+/** Fails the check. `cause` is the error from the backend, if one caused the failure. */
+export function fail(message: string, cause?: unknown): never {
+  throw Object.assign(new AssertionError({ message }), cause === undefined ? {} : { cause });
+}
+
+/** Whether a failure is, or was caused by, a backend's `unavailable` or `timeout` error. */
+export function isOutage(failure: unknown): boolean {
+  return causeChain(failure).some(
+    (error) => BackendError.is(error, "unavailable") || BackendError.is(error, "timeout"),
+  );
 }
 
 /** Fails unless the condition holds. */
@@ -23,14 +30,16 @@ export function assert(condition: boolean, message: string): asserts condition {
   if (!condition) fail(message);
 }
 
-/** Fails unless both are the same value, or the same data. */
+/** Fails unless the two values are deeply equal. */
 export function assertEqual(actual: unknown, expected: unknown, what: string): void {
   if (same(actual, expected)) return;
   const difference = firstDifference(actual, expected);
   fail(`${what}: ${difference ?? `expected ${show(expected)}, got ${show(actual)}`}`);
 }
 
-/** Where two long lists or texts part; undefined for anything that is shown whole. */
+/**
+ * Describes the first difference between two long lists or strings; undefined for values short enough to show whole.
+ */
 function firstDifference(actual: unknown, expected: unknown): string | undefined {
   if (Array.isArray(actual) && Array.isArray(expected) && expected.length + actual.length > 4) {
     const length = Math.max(actual.length, expected.length);
@@ -38,7 +47,7 @@ function firstDifference(actual: unknown, expected: unknown): string | undefined
     const item = (list: readonly unknown[]): string =>
       at < list.length ? show(list[at]) : "nothing";
     const counts = `${expected.length} expected, ${actual.length} found`;
-    return `item ${at} of the list should be ${item(expected)}, it is ${item(actual)} (${counts})`;
+    return `item ${at} of the list should be ${item(expected)}, but is ${item(actual)} (${counts})`;
   }
   if (typeof actual !== "string" || typeof expected !== "string") return undefined;
   if (Math.max(actual.length, expected.length) < 120) return undefined;
@@ -46,10 +55,10 @@ function firstDifference(actual: unknown, expected: unknown): string | undefined
   while (actual[at] === expected[at]) at++;
   const from = Math.max(0, at - 20);
   const around = (text: string): string => show(text.slice(from, at + 60));
-  return `differs from character ${at} on: expected …${around(expected)}…, got …${around(actual)}…`;
+  return `differs at character ${at}: expected …${around(expected)}…, got …${around(actual)}…`;
 }
 
-/** Fails unless the bytes are the same, and says where they part. */
+/** Fails unless the bytes are equal, and reports the first difference. */
 export function assertBytes(actual: Uint8Array, expected: Uint8Array, what: string): void {
   if (actual instanceof Uint8Array && Buffer.compare(actual, expected) === 0) return;
   const length = Math.min(actual.length, expected.length);
@@ -64,11 +73,11 @@ export function assertBytes(actual: Uint8Array, expected: Uint8Array, what: stri
   const rest = (bytes: Uint8Array): string =>
     at < bytes.length ? show(bytes.slice(at)) : "the end";
   fail(
-    `${what}: the bytes differ from byte ${at} on${sizes}: expected ${rest(expected)}, got ${rest(actual)}`,
+    `${what}: the bytes differ at offset ${at}${sizes}: expected ${rest(expected)}, got ${rest(actual)}`,
   );
 }
 
-/** Fails where both are envelopes that do not say the same, and tells what each says. */
+/** If both are envelopes with different contents, fails with a description of each. */
 function assertSameEnvelope(actual: Uint8Array, expected: Uint8Array, what: string): void {
   const [found, wanted] = [envelopeIn(actual), envelopeIn(expected)];
   if (found === undefined || wanted === undefined) return;
@@ -86,7 +95,7 @@ function envelopeIn(bytes: Uint8Array): Envelope | undefined {
   }
 }
 
-/** The major type of what begins an envelope. */
+/** The CBOR major type of a map, which every envelope starts with. */
 const cborMap = 5;
 
 function showEnvelope({ ref, format, payload }: Envelope): string {
@@ -94,20 +103,20 @@ function showEnvelope({ ref, format, payload }: Envelope): string {
   return `the envelope of ${formatReference(ref)} with ${label} and the payload ${showBytes(payload)}`;
 }
 
-/** Fails unless both name the same resource; a namespace that is undefined is none. */
+/** Fails unless both references identify the same resource. */
 export function assertReference(actual: ResourceRef, expected: ResourceRef, what: string): void {
   for (const field of ["kind", "namespace", "name"] as const)
     if ((actual[field] ?? undefined) !== expected[field])
       assertEqual(actual[field], expected[field], `${what}: ${field} of the reference`);
 }
 
-/** What else an expected error must say. */
+/** Further expectations about an error. */
 export interface ExpectedError {
   readonly outcome?: Outcome;
   readonly field?: string;
   readonly ref?: ResourceRef;
   readonly retryable?: boolean;
-  /** A text, in lower case, that the message must have. */
+  /** Lower-case text that the message must contain. */
   readonly mentions?: string;
 }
 
@@ -126,7 +135,7 @@ export async function assertRejects(
     fail(`${what}: expected a BackendError ${wanted}, got ${show(error.value)}`);
   const { code: actual, outcome, field, ref, retryable, message } = error.value;
   if (!codes.includes(actual))
-    fail(`${what}: expected ${wanted}, got "${actual}" (${firstLine(message)})`);
+    fail(`${what}: expected ${wanted}, got "${actual}" (${firstLine(message)})`, error.value);
   if (expected.outcome !== undefined)
     assertEqual(outcome, expected.outcome, `${what}: outcome of the error`);
   if (expected.field !== undefined)
@@ -134,25 +143,28 @@ export async function assertRejects(
   if (expected.retryable !== undefined)
     assertEqual(retryable, expected.retryable, `${what}: retryable of the error`);
   if (expected.ref !== undefined) {
-    if (ref === undefined) fail(`${what}: the error does not say of which resource (ref)`);
+    if (ref === undefined) fail(`${what}: the error has no ref`);
     assertReference(ref, expected.ref, `${what}: the error`);
   }
   if (expected.mentions !== undefined && !message.toLowerCase().includes(expected.mentions)) {
     fail(
-      `${what}: the message should mention "${expected.mentions}", it is: ${firstLine(message)}`,
+      `${what}: the message should mention "${expected.mentions}", but it is: ${firstLine(message)}`,
     );
   }
   return error.value;
 }
 
-/** Fails unless the promise resolves, and returns what it resolved with. */
+/** Fails unless the promise resolves, and returns its value. */
 export async function assertResolves<T>(promise: Promise<T>, what: string): Promise<T> {
   try {
     return await promise;
   } catch (error) {
     if (isSkip(error) || error instanceof AssertionError) throw error;
     const cause = error instanceof Error && error.cause ? ` (cause: ${show(error.cause)})` : "";
-    return fail(`${what} should resolve, it rejected: ${firstLine(String(error))}${cause}`);
+    return fail(
+      `${what} should have resolved, but rejected: ${firstLine(String(error))}${cause}`,
+      error,
+    );
   }
 }
 
@@ -164,13 +176,13 @@ export async function rejection(
     await promise;
     return undefined;
   } catch (value) {
-    // What cannot be tried was not refused.
+    // A skipped check is not a rejection by the backend.
     if (isSkip(value)) throw value;
     return { value };
   }
 }
 
-/** A value as it stands in a message: short, on one line. */
+/** Formats a value for a message, briefly and on one line. */
 export function show(value: unknown): string {
   if (value instanceof Uint8Array) return showBytes(value);
   if (value instanceof Error) return firstLine(`${value.name}: ${value.message}`);
@@ -213,15 +225,15 @@ function same(a: unknown, b: unknown): boolean {
 }
 
 function firstLine(text: string): string {
-  // A name of 253 letters would leave no room for the reason.
-  return cut(text.split("\n", 1)[0]?.replaceAll(/(.)\1{40,}/gu, "$1$1$1$1…") ?? "", 200);
+  // Abbreviate very long names, but never the reason that follows them.
+  return text.split("\n", 1)[0]?.replaceAll(/(.)\1{40,}/gu, "$1$1$1$1…") ?? "";
 }
 
 function cut(text: string, length: number): string {
   return text.length > length ? `${text.slice(0, length)}…` : text;
 }
 
-/** Fails unless an error of a verb says all that CORE-091 asks for. */
+/** Fails unless the error has everything that CORE-091 requires. */
 export function assertComplete(error: BackendError, backend: string, what: string): void {
   const { code, message, retryable } = error;
   const about = `of the error of ${what} (CORE-091)`;

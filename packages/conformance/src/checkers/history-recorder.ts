@@ -1,4 +1,4 @@
-/** Calls a backend for several clients at once and writes down who asked what, when, and what came back. */
+/** Calls a backend on behalf of concurrent clients, and records each call, its timing and its result. */
 
 import {
   type ApplyResult,
@@ -19,35 +19,38 @@ import type { Operation, OperationInput, OperationResult } from "./linearizabili
 import type { SubjectManifest } from "../runner/subject.ts";
 import type { ObservedEvent } from "./watches/observed-watch.ts";
 
-/** A write as a client asks for it. */
+/** A write to make and record. */
 export interface RecordedWrite {
-  /** What it is about. */
+  /** The resource to write. */
   readonly ref: ResourceRef;
-  /** What the manifest says, in letters, digits and `_`; a delete if there is none. */
+  /** The manifest's value, in letters, digits and `_`. Without it, the write is a delete. */
   readonly value?: string | undefined;
   /** The precondition. Default: none. */
   readonly ifRevision?: WriteOptions["ifRevision"] | undefined;
-  /** Given to the call. */
+  /** Passed to the call. */
   readonly signal?: AbortSignal | undefined;
 }
 
-/** How calls that fail are recorded. */
+/** Options of a {@link HistoryRecorder}. */
 export interface RecordingOptions {
   /**
-   * `fails`: what concurrent callers need not reckon with (`unavailable`, say) rejects the call that is recorded. `told`: whatever
-   * a `BackendError` says of its outcome is recorded, and a read that fails is left out; for stores in trouble. Default `fails`.
+   * How to handle unexpected errors such as `unavailable`. `fails` (the default) rejects the recorder's call. `told`
+   * records the outcome that the `BackendError` reports and omits failed reads; use it when injecting faults.
    */
   readonly trouble?: "fails" | "told";
-  /** What writes the manifests and reads them. Default: the subject's, in a requirement; else the suite's own. */
+  /**
+   * Writes and reads the manifests. Default: the subject's `manifest` inside a requirement, otherwise the suite's
+   * own.
+   */
   readonly manifest?: SubjectManifest;
 }
 
-/** A resource as a read shows it; a snapshot has no revisions. */
+/** A resource as returned by a read. Snapshots have no revisions. */
 type Shown = Pick<Resource, "ref" | "body" | "format"> & Partial<Resource>;
 
 /**
- * A history in the making, as {@link checkLinearizability} and {@link checkWatches} take it. Positions are counted: one for each
- * call and each return, in their order.
+ * Records a history for {@link checkLinearizability} and {@link checkWatches}. Time is a counter that advances with
+ * each call and each return.
  *
  * @example
  * const recorder = new HistoryRecorder({ trouble: "told" });
@@ -58,24 +61,24 @@ type Shown = Pick<Resource, "ref" | "body" | "format"> & Partial<Resource>;
  */
 export class HistoryRecorder {
   readonly #operations: Operation[] = [];
-  readonly #isToldOfTrouble: boolean;
+  readonly #recordsErrors: boolean;
   readonly #manifest: SubjectManifest | undefined;
-  /** When the caller of an unknown write was told so. */
-  readonly #toldAt = new Map<Operation, number>();
+  /** When each write with an unknown outcome was rejected. */
+  readonly #rejectedAt = new Map<Operation, number>();
   #now = 0;
 
-  /** Nothing is recorded yet. */
+  /** Starts with an empty history. */
   constructor({ trouble = "fails", manifest }: RecordingOptions = {}) {
-    this.#isToldOfTrouble = trouble === "told";
+    this.#recordsErrors = trouble === "told";
     this.#manifest = manifest;
   }
 
-  /** A new position, behind all calls and returns so far: when an event is read. */
+  /** Advances the logical clock and returns the new time. Use it to timestamp an event. */
   moment(): number {
     return ++this.#now;
   }
 
-  /** An event that was read right now, as {@link ObservedWatch} has it. */
+  /** Converts an event that was just read to the form used in {@link ObservedWatch}. */
   observe(backend: StoreBackend, event: WatchEvent): ObservedEvent {
     const at = this.moment();
     if (event.type === "reset") return { type: event.type, at };
@@ -86,26 +89,26 @@ export class HistoryRecorder {
     return { type, resource: formatReference(ref), body, revision, cursor, at };
   }
 
-  /** What was recorded so far. */
+  /** The operations recorded so far. */
   get history(): readonly Operation[] {
     return this.#operations;
   }
 
   /**
-   * The same where an unknown write is decided before a later one of its resource is acknowledged: it has
-   * until then to take effect.
+   * The history under the rule of CONC-005: a write with an unknown outcome can take effect only until a later write
+   * to its resource is acknowledged.
    */
   get settledHistory(): readonly Operation[] {
     return this.#operations.map((each) => {
-      const told = this.#toldAt.get(each);
-      if (told === undefined) return each;
+      const settledAt = this.#rejectedAt.get(each);
+      if (settledAt === undefined) return each;
       const later = this.#operations.filter(
         ({ resource, call, result }) =>
           resource === each.resource &&
-          call > told &&
+          call > settledAt &&
           ["created", "replaced", "unchanged", "deleted"].includes(result.type),
       );
-      // A spread of as many arguments as a long history has calls would not fit the stack.
+      // Spreading a long history into `Math.min` would overflow the stack.
       return {
         ...each,
         return: later.reduce((first, write) => Math.min(first, write.return), Infinity),
@@ -113,7 +116,7 @@ export class HistoryRecorder {
     });
   }
 
-  /** An apply, or a delete; what it comes to. */
+  /** Makes and records an apply or a delete, and returns its result. */
   async write(
     client: number,
     backend: StoreBackend,
@@ -136,18 +139,18 @@ export class HistoryRecorder {
       isApply
         ? apply(value)
         : backend.delete(ref, given).then((): OperationResult => ({ type: "deleted" })),
-      { isConditional: ifRevision !== undefined, isToldOfTrouble: this.#isToldOfTrouble },
+      { isConditional: ifRevision !== undefined, recordsErrors: this.#recordsErrors },
     );
-    const told = ++this.#now;
-    const end = result.type === "unknown" ? Infinity : told;
+    const settledAt = ++this.#now;
+    const end = result.type === "unknown" ? Infinity : settledAt;
     const resource = formatReference(ref);
     const operation = { client, resource, input, result, call, return: end };
     this.#operations.push(operation);
-    if (result.type === "unknown") this.#toldAt.set(operation, told);
+    if (result.type === "unknown") this.#rejectedAt.set(operation, settledAt);
     return result;
   }
 
-  /** A get; what it shows, `unknown` where it failed. */
+  /** Makes and records a get. The result is `unknown` if the read failed. */
   async get(client: number, backend: StoreBackend, ref: ResourceRef): Promise<OperationResult> {
     const { format } = this.#fixturesOf(backend);
     const read = (): Promise<readonly Resource[]> =>
@@ -162,7 +165,7 @@ export class HistoryRecorder {
     return result ?? { type: "not_found" };
   }
 
-  /** A list of a kind in a namespace, as if each of these resources had been read by itself. */
+  /** Lists a kind in a namespace, and records the result as a get of each of these resources. */
   async list(
     client: number,
     backend: StoreBackend,
@@ -175,7 +178,7 @@ export class HistoryRecorder {
     });
   }
 
-  /** A snapshot, as if each of these resources had been read by itself. */
+  /** Takes a snapshot, and records the result as a get of each of these resources. */
   async snapshot(
     client: number,
     backend: StoreBackend,
@@ -195,7 +198,7 @@ export class HistoryRecorder {
     return new Fixtures(backend.capabilities, { manifest: this.#manifest });
   }
 
-  /** The value of a manifest of ours; bytes that are none of ours are a body of their own. */
+  /** The value of a manifest that the recorder wrote. Any other body is recorded as its bytes. */
   #bodyOf(backend: StoreBackend, { ref, body, format }: Shown): string {
     const fixtures = this.#fixturesOf(backend);
     const value = fixtures.valueOf({ body, format });
@@ -229,12 +232,12 @@ export class HistoryRecorder {
     });
   }
 
-  /** Undefined for a read that failed, where that is no failure of the check. */
+  /** Returns undefined for a failed read if `trouble` is `told`. */
   async #orNothing<T>(read: Promise<T>): Promise<T | undefined> {
     try {
       return await read;
     } catch (error) {
-      if (this.#isToldOfTrouble && BackendError.is(error)) return undefined;
+      if (this.#recordsErrors && BackendError.is(error)) return undefined;
       throw error;
     }
   }
@@ -244,19 +247,19 @@ function applied({ operation, revision }: ApplyResult): OperationResult {
   return { type: operation, revision };
 }
 
-/** Only what concurrent callers must reckon with is a result; everything else fails the check. */
+/** Converts the errors that concurrent callers must expect into results. Other errors fail the check. */
 async function settled(
   write: Promise<OperationResult>,
-  { isConditional, isToldOfTrouble }: { isConditional: boolean; isToldOfTrouble: boolean },
+  { isConditional, recordsErrors }: { isConditional: boolean; recordsErrors: boolean },
 ): Promise<OperationResult> {
   try {
     return await write;
   } catch (error) {
     if (!BackendError.is(error)) throw error;
     if (error.code === "not_found") return { type: "not_found" };
-    // Without a condition it is not about revisions: the resource is being deleted, say.
+    // Without a precondition, a conflict has another cause, such as a pending delete.
     if (error.code === "conflict") return { type: isConditional ? "conflict" : "refused" };
-    if (error.code === "aborted" || isToldOfTrouble)
+    if (error.code === "aborted" || recordsErrors)
       return { type: error.outcome === "none" ? "refused" : "unknown" };
     throw error;
   }

@@ -1,4 +1,4 @@
-/** Whether a resource still says what was applied, as closely as the backend's fidelity promises. */
+/** Checks that a read returns what was applied, as strictly as the backend's fidelity requires. */
 
 import {
   type Capabilities,
@@ -14,7 +14,7 @@ import { fixturesOf } from "../fixtures/fixtures.ts";
 import { keepsBytes } from "../fixtures/kind-claims.ts";
 import type { Sample } from "../runner/subject.ts";
 
-/** Fails unless the bytes are the applied ones, or with `semantic` fidelity every applied field is there. */
+/** Fails unless the bytes are those applied or, with `semantic` fidelity, every applied field has its value. */
 export function assertKept(
   capabilities: Capabilities,
   applied: Pick<Sample, "format" | "body">,
@@ -29,10 +29,11 @@ export function assertKept(
   // An opaque payload has no fields.
   if (adapter?.parse === undefined) return;
   const lost = lostField(adapter.parse(applied.body), adapter.parse(read.body), "");
-  if (lost !== undefined) fail(`${what}: the applied field ${lost} is not there with its value`);
+  if (lost !== undefined)
+    fail(`${what}: the applied field ${lost} is missing or has a different value`);
 }
 
-/** The same for a manifest of the suite's own: of a format whose fields are not read, its value. */
+/** Like `assertKept`, and also compares the value of a suite manifest, which works in formats that cannot be parsed. */
 export function assertManifestKept(
   backend: StoreBackend,
   applied: Pick<Sample, "format" | "body">,
@@ -44,7 +45,7 @@ export function assertManifestKept(
   assertEqual(fixtures.valueOf(read), fixtures.valueOf(applied), `${what}: value`);
 }
 
-/** The path of the first part of `applied` that `live` lacks; what it has besides is its own affair. */
+/** The path of the first part of `applied` that `live` lacks. Additional fields in `live` are ignored. */
 function lostField(applied: ManifestValue, live: ManifestValue, path: string): string | undefined {
   if (applied instanceof Map) {
     if (!(live instanceof Map)) return path;

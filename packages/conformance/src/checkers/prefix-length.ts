@@ -1,6 +1,6 @@
-/** Finds where something begins not to hold any more, looking at few of the items. */
+/** Binary search over a sorted list. */
 
-/** How many items it holds for, where it holds for none behind the first for which it does not. */
+/** The number of leading items for which `holds` is true. It must be false for all later items. */
 export function prefixLength<T>(items: readonly T[], holds: (item: T) => boolean): number {
   let [low, high] = [0, items.length];
   while (low < high) {

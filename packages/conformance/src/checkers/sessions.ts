@@ -1,10 +1,10 @@
-/** What each client of a store may rely on where reads are not linearizable: its own writes, and no way back. */
+/** Session guarantees for stores without linearizable reads: read-your-writes and monotonic reads. */
 
 import { byCall, type Operation } from "./linearizability/operation.ts";
 
 /**
- * The history with as much freedom as `read-your-writes` gives to reads: a read may show any state since its
- * client's last acknowledged write of the resource. What writes were told stays as it is.
+ * Relaxes a history for `read-your-writes`: each read may show any state since its client's last acknowledged write
+ * to that resource. Writes are unchanged.
  */
 export function relaxReads(history: readonly Operation[]): readonly Operation[] {
   return history.map((read) => {
@@ -22,11 +22,10 @@ export function relaxReads(history: readonly Operation[]): readonly Operation[] 
 }
 
 /**
- * A read that shows its client something older than what it had seen, behind what it had seen; undefined if there is
- * none. Older is a revision that the client itself saw replaced, and one whose write was over before the
- * other's began.
+ * Finds a violation of monotonic reads, and returns the newer result followed by the older one. A revision is older
+ * if the client saw it replaced, or if its write ended before the other write began.
  */
-export function wayBack(history: readonly Operation[]): readonly Operation[] | undefined {
+export function findStaleRead(history: readonly Operation[]): readonly Operation[] | undefined {
   const writes = new Map<string, Operation>();
   for (const each of history)
     if (["created", "replaced"].includes(each.result.type)) writes.set(keyOf(each), each);
@@ -51,7 +50,7 @@ export function wayBack(history: readonly Operation[]): readonly Operation[] | u
   return undefined;
 }
 
-/** Which change of which resource it shows. */
+/** Identifies the resource version that an operation shows. */
 function keyOf(operation: Operation): string {
   return `${operation.resource} ${revisionOf(operation)}`;
 }

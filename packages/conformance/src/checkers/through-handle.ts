@@ -1,4 +1,4 @@
-/** Another handle of a store as somebody who writes behind the first one's back. */
+/** Uses a second handle of a shared store as the external writer. */
 
 import {
   BackendError,
@@ -9,19 +9,19 @@ import {
 } from "@engenho/sdk";
 import { assertEqual } from "./assertions.ts";
 import { fixturesOf } from "../fixtures/fixtures.ts";
-import { shows } from "./shows.ts";
+import { eventually } from "./eventually.ts";
 import type { OutsideWriter } from "../runner/subject.ts";
 
 /**
- * Writes what an envelope has, in a format that the handle takes. A handle whose reads may be behind judges a write by what
- * it knows: it is given the time to learn what the first one knows of the resource.
+ * Writes envelopes through `other`, in a format that it accepts. If its reads can lag, it first waits until it shows
+ * the same resource as `first`, because it validates writes against its own view.
  */
 export function throughHandle(other: StoreBackend, first: StoreBackend): OutsideWriter {
   const isCurrent = other.capabilities.reads === "linearizable";
   const catchUp = async (ref: ResourceRef): Promise<void> => {
     if (isCurrent) return;
-    const what = `${formatReference(ref)} as another handle shows it before it writes`;
-    await shows(other, async () =>
+    const what = `${formatReference(ref)} read through a second handle, compared with the first handle`;
+    await eventually(other, async () =>
       assertEqual(await known(other, ref), await known(first, ref), what),
     );
   };
@@ -39,7 +39,7 @@ export function throughHandle(other: StoreBackend, first: StoreBackend): Outside
   };
 }
 
-/** The body of a resource, undefined if there is none. */
+/** The body of a resource; undefined if it is missing. */
 async function known(backend: StoreBackend, ref: ResourceRef): Promise<Uint8Array | undefined> {
   try {
     return (await backend.get(ref, fixturesOf(backend).fullestFormat(ref.kind))).body;

@@ -1,4 +1,4 @@
-/** One call of each verb, for requirements that hold for all of them. */
+/** One call of each verb, for requirements that apply to all verbs. */
 
 import type { ErrorCode, ReadOptions, ResourceRef, StoreBackend, Verb } from "@engenho/sdk";
 import { assertRejects } from "./assertions.ts";
@@ -10,10 +10,10 @@ export interface VerbCall {
   call(backend: StoreBackend, options?: ReadOptions): Promise<unknown>;
 }
 
-/** The empty snapshot: a CBOR array of nothing. */
+/** The empty snapshot: an empty CBOR array. */
 const emptySnapshot: Uint8Array = Uint8Array.of(0x80);
 
-/** All seven verbs, about this manifest. */
+/** Calls of all seven verbs for this manifest. */
 export function verbCalls(manifest: Manifest): readonly VerbCall[] {
   const { ref, format, body } = manifest;
   return [
@@ -24,7 +24,7 @@ export function verbCalls(manifest: Manifest): readonly VerbCall[] {
   ];
 }
 
-/** The verbs that take a reference, or the kind and namespace of one, as an argument. */
+/** Calls of the verbs that accept a reference, or its kind and namespace. */
 export function referenceCalls(
   { kind, name, namespace }: ResourceRef,
   format: string,
@@ -38,7 +38,10 @@ export function referenceCalls(
   ];
 }
 
-/** Fails unless each verb is refused without an effect. Reads come first: a refused write may clear a cache. */
+/**
+ * Fails unless every verb rejects with this code and outcome `none`. Reads go first, because a rejected write may
+ * clear a cache.
+ */
 export async function assertVerbsReject(
   backend: StoreBackend,
   manifest: Manifest,
@@ -48,11 +51,11 @@ export async function assertVerbsReject(
 ): Promise<void> {
   const { verbs } = backend.capabilities;
   const calls = verbCalls(manifest).filter(({ verb }) => code === "closed" || verbs.includes(verb));
-  const due = { outcome: "none", ...(code !== "aborted" && { retryable: false }) } as const;
+  const expected = { outcome: "none", ...(code !== "aborted" && { retryable: false }) } as const;
   const refused = ({ verb, call }: VerbCall): Promise<unknown> =>
-    assertRejects(call(backend, options), code, `${verb} ${when}`, due);
+    assertRejects(call(backend, options), code, `${verb} ${when}`, expected);
   await Promise.all([...calls.filter(isRead), ...calls].map(refused));
 }
 
-/** Whether a backend may keep its answer. */
+/** Whether the verb is a read, whose result a backend might cache. */
 export const isRead = ({ verb }: VerbCall): boolean => ["get", "list", "snapshot"].includes(verb);

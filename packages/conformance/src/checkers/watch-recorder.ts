@@ -1,4 +1,4 @@
-/** Reads a watch as a client would. */
+/** Reads a watch one event at a time. */
 
 import {
   type Cursor,
@@ -17,10 +17,10 @@ import { noteProgress } from "../runner/requirement-scope.ts";
 /** A change event, as opposed to a bookmark or a reset. */
 export type ChangeEvent = Extract<WatchEvent, { readonly resource: Resource }>;
 
-/** The beginning of a watch. */
+/** A watch's initial state. */
 export interface InitialState {
   readonly added: readonly ChangeEvent[];
-  /** The bookmark's. */
+  /** The cursor of the bookmark that ends it. */
   readonly cursor: Cursor;
 }
 
@@ -35,20 +35,20 @@ export class WatchRecorder {
     this.#iterator = watch[Symbol.asyncIterator]();
   }
 
-  /** The next event; fails if the iteration ends or nothing comes. */
+  /** The next event. Fails if the iteration ends or no event arrives in time. */
   async next(what: string): Promise<WatchEvent> {
     const result = await withPatience(
       this.#iterator.next(),
-      `${what}: no event came${this.#behindLast()}`,
+      `${what}: no event arrived${this.#afterLast()}`,
     );
     if (result.done === true)
-      fail(`${what}: the watch ended instead of delivering an event${this.#behindLast()}`);
+      fail(`${what}: the watch ended instead of delivering an event${this.#afterLast()}`);
     noteProgress();
     this.#last = result.value;
     return result.value;
   }
 
-  /** The next change. Bookmarks may come at any time and are passed over; a reset fails. */
+  /** The next change event. Skips bookmarks, which may come at any time, and fails on a reset. */
   async nextChange(what: string): Promise<ChangeEvent> {
     for (;;) {
       const event = await this.next(what);
@@ -58,41 +58,42 @@ export class WatchRecorder {
     }
   }
 
-  /** What a fresh watch begins with: the present state as `added` events, then a bookmark. */
+  /** Reads the initial state: `added` events up to the first bookmark. */
   async initialState(what: string): Promise<InitialState> {
     const added: ChangeEvent[] = [];
     for (;;) {
       const event = await this.next(`${what}: initial state`);
       if (event.type === "bookmark") return { added, cursor: event.cursor };
       if (event.type !== "added")
-        return fail(`${what}: a ${event.type} event stands in the initial state`);
+        return fail(`${what}: the initial state contains a "${event.type}" event`);
       added.push(event);
     }
   }
 
-  /** Reads on until the iteration rejects. */
+  /** Reads until the iteration rejects. */
   async drain(what: string): Promise<never> {
     for (;;) await this.next(what);
   }
 
-  /** Fails unless the iteration ends now, whatever is still waiting. */
+  /** Fails unless the iteration ends now, even if events are still queued. */
   async expectEnd(what: string): Promise<void> {
     const next = assertResolves(this.#iterator.next(), what);
     const result = await withPatience(next, `${what}: the iteration did not end`);
-    if (result.done !== true) fail(`${what}: expected the end, got a ${result.value.type} event`);
+    if (result.done !== true)
+      fail(`${what}: expected the iteration to end, but got a "${result.value.type}" event`);
   }
 
-  /** Leaves the iteration as a `break` does, or a stream around the watch that is destroyed. */
+  /** Calls the iterator's `return`, as `break` or a destroyed stream does. */
   async leave(what: string): Promise<void> {
     const left = this.#iterator.return?.() ?? fail(`${what}: its iterator has no return`);
     await withPatience(left, `${what}: return did not resolve`);
   }
 
-  /** What came last, for messages: what is missing is behind it. */
-  #behindLast(): string {
+  /** Describes the last event, so that a message can say where delivery stopped. */
+  #afterLast(): string {
     const last = this.#last;
     if (last === undefined) return "";
-    return ` behind ${"resource" in last ? `${last.type} ${formatReference(last.resource.ref)}` : `a ${last.type}`}`;
+    return ` after ${"resource" in last ? `${last.type} ${formatReference(last.resource.ref)}` : `a ${last.type}`}`;
   }
 }
 

@@ -1,34 +1,36 @@
-/** Known-bad backends, each one bug: what proves that every requirement of the suite can fail. */
+/** Backends with one deliberate bug each. They prove that every requirement of the suite can fail. */
 
-import { aftermathMutants } from "./cross-profile/delayed-effects.ts";
-import { claimMutants } from "./core/capabilities.ts";
 import { concurrencyMutants } from "./concurrency/races.ts";
-import { cutMutants } from "./cross-profile/size-limits.ts";
-import { damageMutants } from "./durability/corruption.ts";
-import { diskLogMutants } from "./durability/write-ahead-log.ts";
-import { diskMutants } from "./durability/disk.ts";
-import { durabilityMutants } from "./durability/persistence.ts";
+import { capabilityMutants } from "./core/capabilities.ts";
+import { driverMutants } from "./core/drivers.ts";
 import { errorMutants } from "./core/errors.ts";
-import { externalMutants } from "./external/other-clients.ts";
-import { externalNarrowMutants } from "./external/edge-cases.ts";
 import { jobMutants } from "./core/jobs.ts";
 import { lifecycleMutants } from "./core/lifecycle.ts";
-import { longLifeMutants } from "./cross-profile/long-scenarios.ts";
-import { extraMutants } from "./core/optional-features.ts";
-import type { Mutant } from "./mutant.ts";
-import { narrowMutants } from "./cross-profile/edge-cases.ts";
-import { outsideMutants } from "./outside/index.ts";
+import { optionalFeatureMutants } from "./core/optional-features.ts";
 import { preconditionMutants } from "./core/preconditions.ts";
 import { readMutants } from "./core/reads.ts";
 import { referenceMutants } from "./core/references.ts";
-import { restoreMutants } from "./snapshot/restores.ts";
 import { sharingMutants } from "./core/sharing.ts";
+import { writeMutants } from "./core/writes.ts";
+import { delayedEffectMutants } from "./cross-profile/delayed-effects.ts";
+import { edgeCaseMutants } from "./cross-profile/edge-cases.ts";
+import { longScenarioMutants } from "./cross-profile/long-scenarios.ts";
+import { sizeLimitMutants } from "./cross-profile/size-limits.ts";
+import { corruptionMutants } from "./durability/corruption.ts";
+import { crashMutants } from "./durability/crashes.ts";
+import { diskMutants } from "./durability/disk.ts";
+import { durabilityMutants } from "./durability/persistence.ts";
+import { writeAheadLogMutants } from "./durability/write-ahead-log.ts";
+import { externalEdgeCaseMutants } from "./external/edge-cases.ts";
+import { externalMutants } from "./external/other-clients.ts";
+import type { Mutant } from "./mutant.ts";
+import { outsideMutants } from "./outside/index.ts";
+import { restoreMutants } from "./snapshot/restores.ts";
 import { snapshotMutants } from "./snapshot/snapshots.ts";
-import { suddenEndMutants } from "./durability/crashes.ts";
 import { watchEndingMutants } from "./watch/ending.ts";
 import { watchEventMutants } from "./watch/events.ts";
+import { historyMutants } from "./watch/history.ts";
 import { watchOpeningMutants } from "./watch/opening.ts";
-import { writeMutants } from "./core/writes.ts";
 
 export {
   judgeMutant,
@@ -40,10 +42,10 @@ export type { Mutant, Reached } from "./mutant.ts";
 export { outsideMutants } from "./outside/index.ts";
 export { soundSubjects } from "./subjects/correct-subjects.ts";
 
-/** All of them, theme by theme. */
+/** All mutants. */
 export const mutants: readonly Mutant[] = [
   ...lifecycleMutants,
-  ...claimMutants,
+  ...capabilityMutants,
   ...sharingMutants,
   ...referenceMutants,
   ...writeMutants,
@@ -51,23 +53,25 @@ export const mutants: readonly Mutant[] = [
   ...readMutants,
   ...concurrencyMutants,
   ...externalMutants,
-  ...externalNarrowMutants,
+  ...externalEdgeCaseMutants,
   ...jobMutants,
   ...errorMutants,
   ...durabilityMutants,
-  ...suddenEndMutants,
+  ...crashMutants,
   ...diskMutants,
-  ...diskLogMutants,
-  ...damageMutants,
+  ...writeAheadLogMutants,
+  ...corruptionMutants,
   ...watchEventMutants,
   ...watchOpeningMutants,
   ...watchEndingMutants,
   ...snapshotMutants,
   ...restoreMutants,
-  ...narrowMutants,
-  ...cutMutants,
-  ...longLifeMutants,
-  ...aftermathMutants,
-  ...extraMutants,
+  ...edgeCaseMutants,
+  ...sizeLimitMutants,
+  ...longScenarioMutants,
+  ...delayedEffectMutants,
+  ...optionalFeatureMutants,
+  ...driverMutants,
+  ...historyMutants,
   ...outsideMutants,
 ];

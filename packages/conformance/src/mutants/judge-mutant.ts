@@ -1,4 +1,4 @@
-/** Runs the suite on a mutant and says whether it was killed as it should be. */
+/** Runs the suite on a mutant, and checks that it fails exactly as it describes. */
 
 import {
   currentRequirement,
@@ -9,54 +9,57 @@ import {
 } from "../index.ts";
 import type { Mutant } from "./mutant.ts";
 
-/** The share of the requirements that apply to it which a mutant must pass: below it is too crude to prove anything. */
+/**
+ * The share of applicable requirements that a mutant must pass. A mutant that fails more is too crude to prove
+ * anything.
+ */
 const leastPassed = 0.85;
 
-/** How {@link judgeMutant} goes; everything has a default. */
+/** Options of {@link judgeMutant}. */
 export interface MutantOptions {
-  /** As in `RunOptions`. Default: 1, so that every run is the same. */
+  /** As in `RunOptions`. Default: 1, so that runs are repeatable. */
   readonly seed?: number | undefined;
-  /** Milliseconds for one check. Default: 20,000; 8,000 for a mutant that hangs. */
+  /** The timeout of each check, in milliseconds. Default: 20,000, or 8,000 for a mutant that hangs. */
   readonly timeoutMs?: number | undefined;
   /**
-   * `named` runs only what the mutant must fail, which leaves open what else it fails and whether it is too crude.
-   * Default: `whole`.
+   * `named` runs only the requirements in `breaks`, so it cannot tell whether the mutant fails others. Default:
+   * `whole`.
    */
   readonly extent?: "named" | "whole" | undefined;
 }
 
 /** One requirement that a mutant fails. */
 export interface MutantFailure {
-  /** The requirement. */
+  /** The requirement's id. */
   readonly id: string;
-  /** What an author is told. */
+  /** The failure message. */
   readonly message: string;
 }
 
-/** How a mutant came out. */
+/** The result of {@link judgeMutant}. */
 export interface MutantVerdict {
   /** The mutant's id. */
   readonly mutant: string;
-  /** Whether every requirement that it breaks has found it, and nothing is wrong with it as a mutant. */
+  /** Whether every requirement in `breaks` found the bug, and the mutant has no other fault. */
   readonly isKilled: boolean;
-  /** What is wrong, one line each. */
+  /** Why it does not count as killed, one line per reason. */
   readonly faults: readonly string[];
-  /** The requirements that have found it. */
+  /** The requirements that found the bug. */
   readonly kills: readonly MutantFailure[];
-  /** Failures that `mayFail` allows for, or that a second run has not repeated. */
+  /** Failures of requirements outside `breaks`. */
   readonly others: readonly MutantFailure[];
-  /** How many of the requirements that were checked it passes. */
+  /** The number of checked requirements that it passed. */
   readonly passed: number;
-  /** How many were checked: skipped ones are not. */
+  /** The number of requirements checked, excluding skipped ones. */
   readonly checked: number;
-  /** How long judging it took, in milliseconds. */
+  /** The duration of the run, in milliseconds. */
   readonly durationMs: number;
 }
 
 /**
- * Judges one mutant. A kill is a requirement of `breaks` that fails by an assertion (where it `hangs`, by a timeout too)
- * after the mutant has reached its bug in that very check. Every one of `breaks` must be a kill; whatever else fails must
- * stand in `mayFail`, unless it is about everything at once, or passes when it is checked once more.
+ * Tests one mutant. Each requirement in `breaks` must fail an assertion (or time out, if the mutant `hangs`) after
+ * the bug took effect in that check. Any other failure must be listed in `mayFail`, unless it is a scenario or passes
+ * on a second run.
  */
 export async function judgeMutant(
   mutant: Mutant,
@@ -78,17 +81,17 @@ export async function judgeMutant(
   const others = failed
     .filter(([id]) => !breaks.includes(id))
     .map(([id, outcome]) => ({ id, message: messageOf(outcome) }));
-  // A life compares everything, whatever requirement it is for.
+  // A scenario compares the whole store with the model, so any bug may fail it.
   const isBroad = (id: string): boolean => run.outcomes.get(id)?.report.story !== undefined;
   const unnamed = others
     .filter(({ id }) => !mayFail.includes(id) && !isBroad(id))
     .map(({ id }) => id);
   if (unnamed.length > 0) {
-    // A slow machine is no reason to call a mutant wrongly described.
+    // Repeat these, so that a timeout on a slow machine is not blamed on the mutant's description.
     const again = await runMutant(mutant, only(suite, unnamed), options);
     for (const [id, outcome] of again.outcomes) {
       if (outcome.report.status !== "failed") continue;
-      faults.push(`fails ${id} too, and does not name it: ${messageOf(outcome)}`);
+      faults.push(`also fails ${id}, which it does not list: ${messageOf(outcome)}`);
     }
   }
   const checked = [...run.outcomes.values()].filter(({ report }) => report.status !== "skipped");
@@ -113,7 +116,7 @@ export async function judgeMutant(
 interface MutantRun {
   readonly report: SubjectReport;
   readonly outcomes: ReadonlyMap<string, RequirementOutcome>;
-  /** The requirements in whose checks the bug took effect. */
+  /** The requirements during whose checks the bug took effect. */
   readonly reachedIn: ReadonlySet<string>;
 }
 
@@ -133,7 +136,7 @@ async function runMutant(
     seed,
     timeoutMs,
     full: false,
-    // A mutant hangs on a slow machine too.
+    // A mutant's hang must count as a failure even on a slow machine.
     measureSlowness: () => undefined,
     observe: (event) => {
       if (event.type === "requirement-end") outcomes.set(event.outcome.report.id, event.outcome);
@@ -144,10 +147,10 @@ async function runMutant(
   return { report, outcomes, reachedIn };
 }
 
-/** Why a requirement of `breaks` has not killed the mutant; undefined if it has. */
+/** Why a requirement in `breaks` did not kill the mutant; undefined if it did. */
 function survival(mutant: Mutant, id: string, run: MutantRun): string | undefined {
   const outcome = run.outcomes.get(id);
-  if (outcome === undefined) return `names ${id}, which does not apply to it or is no requirement`;
+  if (outcome === undefined) return `names ${id}, which does not apply to it or does not exist`;
   const { status, message } = outcome.report;
   if (status !== "failed") return `survives ${id}, which ${status}`;
   const proofs = mutant.hangs === true ? ["assertion", "timeout"] : ["assertion"];
@@ -155,7 +158,7 @@ function survival(mutant: Mutant, id: string, run: MutantRun): string | undefine
     return `fails ${id} by ${outcome.failures.join(", ")}, not by an assertion: ${message}`;
   if (!run.reachedIn.has(id)) return `fails ${id} without reaching its bug: ${message}`;
   if (id === mutant.breaks[0] && mutant.says !== undefined && !mutant.says.test(message ?? ""))
-    return `fails ${id} with another message than ${String(mutant.says)}: ${message}`;
+    return `fails ${id} with a message that does not match ${String(mutant.says)}: ${message}`;
   return undefined;
 }
 

@@ -1,27 +1,27 @@
-/** What a mutant is: a backend with one known bug, there to prove that the suite would find it. */
+/** The definition of a mutant: a backend with one known bug, which the suite must find. */
 
 import type { Subject } from "../index.ts";
 
-/** What a mutant calls where its bug takes effect: a failure elsewhere is no proof. */
+/** A mutant calls this when its bug takes effect. A failure without that call does not count as finding the bug. */
 export type Reached = () => void;
 
 /** A backend with one bug. */
 export interface Mutant {
-  /** Names it in tables and on the command line: `watch-registers-late`. */
+  /** Its name in reports and on the command line, such as `watch-registers-late`. */
   readonly id: string;
-  /** The bug, as the end of "a backend that …". */
+  /** The bug, written to follow "a backend that …". */
   readonly title: string;
   /**
-   * Every requirement that the bug breaks, the one that it is made for first. Each must fail by an assertion after the
-   * bug was reached: with the seed that mutants are judged by, and with any other if it is not about random programs.
+   * The requirements that the bug violates, starting with the one that it was written for. Each must fail an
+   * assertion after the bug has taken effect: with seed 1 and, unless it uses random programs, with any other seed.
    */
   readonly breaks: readonly [string, ...string[]];
-  /** Requirements that may fail too: by chance, or because the bug stands in their way. Default: none. */
+  /** Other requirements that may fail, by chance or as a side effect. Default: none. */
   readonly mayFail?: readonly string[];
-  /** What the failure of the first requirement says. Default: anything. */
+  /** A pattern that the first requirement's failure message must match. Default: any message. */
   readonly says?: RegExp;
-  /** Whether the bug is that something never comes, so that a timeout is a kill. Default: no. */
+  /** Whether the bug makes a call or watch hang, so that a timeout counts as finding it. Default: false. */
   readonly hangs?: true;
-  /** The subject that opens it. */
+  /** Creates the mutant's subject. */
   readonly make: (reached: Reached) => Subject;
 }

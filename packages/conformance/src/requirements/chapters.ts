@@ -1,12 +1,12 @@
-/** What the requirements of each chapter have in common. */
+/** Constructors for the requirements of each profile. */
 
 import type { Capabilities } from "@engenho/sdk";
 import type { Profile, Requirement } from "./requirement.ts";
 
-/** Makes a MUST that applies where its chapter does, and where its own `appliesTo` says too. */
+/** Creates a MUST that applies if both its profile's condition and its own `appliesTo` hold. */
 type Must = (own: Omit<Requirement, "level" | "profile"> & { readonly why: string }) => Requirement;
 
-function mustOf(profile: Profile, applies?: (claims: Capabilities) => boolean): Must {
+function mustOf(profile: Profile, applies?: (capabilities: Capabilities) => boolean): Must {
   return (own) => ({
     ...own,
     level: "MUST",
@@ -17,7 +17,7 @@ function mustOf(profile: Profile, applies?: (claims: Capabilities) => boolean): 
   });
 }
 
-/** For requirements about watches. */
+/** Whether the backend supports `watch`. */
 export const watches = ({ verbs }: Capabilities): boolean => verbs.includes("watch");
 
 export const coreMust: Must = mustOf("core");

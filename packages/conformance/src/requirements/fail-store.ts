@@ -1,23 +1,23 @@
-/** Brings a store into the state in which it must be opened anew. */
+/** Puts a store into the failed state. */
 
 import type { Capabilities } from "@engenho/sdk";
 import { assertRejects } from "../checkers/assertions.ts";
-import type { CheckContext } from "../runner/check-context.ts";
 import { fixturesOf } from "../fixtures/fixtures.ts";
+import type { CheckContext } from "../runner/check-context.ts";
 import type { Subject } from "../runner/subject.ts";
 
-/** Whether a subject has the means. No backend claims that it can fail, so that one without them owes nothing. */
+/** Whether the subject has a `fail` hook. Failing is not a capability, so without the hook nothing is skipped. */
 export function canFail(_: Capabilities, subject: Subject): boolean {
   return subject.fail !== undefined;
 }
 
-/** Has the system fail, and the store learn of it. */
+/** Makes the system fail, and makes a write so that the store notices. */
 export async function failStore(context: CheckContext): Promise<void> {
   await context.fail();
   const { backend } = context;
   const { ref, format, body } = fixturesOf(backend).manifest({ name: "lost" });
   await Promise.all([
-    assertRejects(backend.apply(format, body), "unavailable", "an apply that the system fails"),
-    assertRejects(backend.delete(ref), "unavailable", "a delete behind the apply that has failed"),
+    assertRejects(backend.apply(format, body), "unavailable", "an apply on a failed system"),
+    assertRejects(backend.delete(ref), "unavailable", "a delete queued after the failed apply"),
   ]);
 }

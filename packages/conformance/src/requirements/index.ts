@@ -1,6 +1,7 @@
-/** Every requirement of contract 1, in the order of docs/specification.md. */
+/** Every requirement of contract 1. */
 
 import { concurrencyHistoryRequirements } from "./concurrency/histories.ts";
+import { concurrencyStressRequirements } from "./concurrency/stress.ts";
 import { abortRequirements } from "./core/abort.ts";
 import { applyRequirements } from "./core/apply.ts";
 import { capabilityRequirements } from "./core/capabilities.ts";
@@ -17,22 +18,25 @@ import { preconditionRequirements } from "./core/preconditions.ts";
 import { referenceRequirements } from "./core/references.ts";
 import { sharingRequirements } from "./core/sharing.ts";
 import { stateRequirements } from "./core/states.ts";
-import { durabilityDamageRequirements } from "./durability/damage.ts";
+import { corruptionRequirements } from "./durability/corruption.ts";
 import { durabilityKilledRequirements } from "./durability/killed.ts";
-import { durabilityOpeningRequirements } from "./durability/openings.ts";
+import { recoveryRequirements } from "./durability/recovery.ts";
 import { durabilitySequenceRequirements } from "./durability/sequences.ts";
+import { durabilityStressRequirements } from "./durability/stress.ts";
+import { externalStressRequirements } from "./external/stress.ts";
 import { externalWriteRequirements } from "./external/writes.ts";
-import { lifeRequirements } from "./lives.ts";
 import type { Requirement } from "./requirement.ts";
-import { snapshotRefusalRequirements } from "./snapshot/refusals.ts";
+import { snapshotEncodingRequirements } from "./snapshot/encodings.ts";
+import { snapshotRejectionRequirements } from "./snapshot/rejections.ts";
 import { snapshotRestoreRequirements } from "./snapshot/restore.ts";
-import { snapshotSpellingRequirements } from "./snapshot/spellings.ts";
+import { snapshotStressRequirements } from "./snapshot/stress.ts";
 import { watchEndingRequirements } from "./watch/ending.ts";
 import { watchLiveRequirements } from "./watch/live.ts";
+import { watchStressRequirements } from "./watch/stress.ts";
 
 const chapters = ["core", "watch", "snapshot", "concurrency", "durability", "external"];
 
-/** All of them, to run, to select from or to list. */
+/** All requirements, sorted by profile and id. */
 export const requirements: readonly Requirement[] = [
   ...lifecycleRequirements,
   ...capabilityRequirements,
@@ -53,15 +57,19 @@ export const requirements: readonly Requirement[] = [
   ...watchLiveRequirements,
   ...watchEndingRequirements,
   ...snapshotRestoreRequirements,
-  ...snapshotSpellingRequirements,
-  ...snapshotRefusalRequirements,
+  ...snapshotEncodingRequirements,
+  ...snapshotRejectionRequirements,
   ...concurrencyHistoryRequirements,
   ...durabilityKilledRequirements,
   ...durabilitySequenceRequirements,
-  ...durabilityOpeningRequirements,
-  ...durabilityDamageRequirements,
+  ...recoveryRequirements,
+  ...corruptionRequirements,
   ...externalWriteRequirements,
-  ...lifeRequirements,
+  ...concurrencyStressRequirements,
+  ...watchStressRequirements,
+  ...snapshotStressRequirements,
+  ...durabilityStressRequirements,
+  ...externalStressRequirements,
 ].sort(
   (a, b) => chapters.indexOf(a.profile) - chapters.indexOf(b.profile) || (a.id < b.id ? -1 : 1),
 );

@@ -1,42 +1,42 @@
-/** What a requirement is: a sentence, the reason for it, and the check that holds a backend to it. */
+/** The definition of a requirement: its sentence, its reason, and the check that tests it. */
 
 import type { Capabilities } from "@engenho/sdk";
 import type { CheckContext } from "../runner/check-context.ts";
 import type { Subject } from "../runner/subject.ts";
 
-/** The groups that a backend conforms to one by one. */
+/** A group of requirements with its own result. */
 export type Profile = "core" | "watch" | "snapshot" | "concurrency" | "durability" | "external";
 
-/** One numbered sentence of the contract, with all that is known about it: docs/specification.md's lists are made of these. */
+/** One numbered requirement of the contract. The specification's lists are generated from these. */
 export interface Requirement {
-  /** `CORE-001`: stable, never used again for another sentence. */
+  /** A stable id such as `CORE-001`. It is never reused. */
   readonly id: string;
-  /** A MUST decides; a SHOULD is counted and shown, and changes no result. */
+  /** A failed MUST makes its profile nonconformant. A failed SHOULD is only reported. */
   readonly level: "MUST" | "SHOULD";
   /** The profile that it belongs to. */
   readonly profile: Profile;
   /** The sentence, in Markdown. */
   readonly title: string;
-  /** What goes wrong for a user of a backend that breaks it: one sentence, which `conformance explain` shows. */
+  /** What goes wrong for users if a backend violates it. `conformance explain` prints this. */
   readonly why?: string;
-  /** Where an author looks first when it fails, if the failure's message does not say it already. */
+  /** What to check first when it fails. */
   readonly fix?: string;
   /**
-   * The version of this package that it came with, `1.3.0`; left out where the first of a major version had it. Until
-   * the next major version it is provisional: counted and shown, and it changes no result.
+   * The version of this package that added it, such as `1.3.0`; omitted if the major version started with it. Until
+   * the next major version it is provisional: it is reported but does not affect the result.
    */
   readonly since?: string;
   /**
-   * Whether it holds for a backend with these claims, opened by this subject. Default: for every backend. A subject
-   * without the means for a claim makes it skipped, in the check; one without the means for what nobody claims
-   * makes it not apply.
+   * Whether it applies to a backend with these capabilities and this subject. Default: always. If a declared
+   * capability cannot be tested because a hook is missing, the check skips instead. Test for a hook here only if no
+   * capability requires that hook.
    */
   readonly appliesTo?: (capabilities: Capabilities, subject: Subject) => boolean;
   /**
-   * Whether it holds a store to everything at once: what breaks another requirement may break it too. It takes longer than
-   * most, and so begins before them.
+   * Marks a stress requirement: a long check of many behaviours together, which any other bug may fail too. It runs
+   * after the short requirements.
    */
   readonly isBroad?: true;
-  /** Throws (an AssertionError by preference) if the backend falls short. */
+  /** Tests the backend. Throws, preferably an AssertionError, if it violates the requirement. */
   readonly check: (context: CheckContext) => Promise<void>;
 }

@@ -1,4 +1,4 @@
-/** An envelope that nobody would write and everybody must keep. */
+/** A valid envelope in an unusual encoding. */
 
 import { decodeEnvelope, type StoreBackend } from "@engenho/sdk";
 import { CborSpelling } from "../fixtures/cbor-spellings.ts";
@@ -7,7 +7,7 @@ import { fixturesOf, type Manifest } from "../fixtures/fixtures.ts";
 const plain = new CborSpelling();
 const long = new CborSpelling({ long: true });
 
-/** A manifest as native, well-formed: indefinite and long lengths, keys out of their order and of its own. */
+/** A well-formed native body with indefinite and oversized lengths, unsorted keys and unknown keys. */
 export function unusualEnvelope(backend: StoreBackend): Manifest {
   const fixtures = fixturesOf(backend);
   const kind = fixtures.kindIn("native") ?? fixtures.kind;

@@ -1,4 +1,4 @@
-/** The conditions that a life puts on its writes. */
+/** Preconditions for a scenario's writes. */
 
 import {
   type Capabilities,
@@ -11,7 +11,7 @@ import { preconditionsOf } from "../fixtures/kind-claims.ts";
 import type { Model } from "./model.ts";
 import type { Random } from "./random.ts";
 
-/** What a write is given, whether it lets the write through, and how a story tells it. */
+/** A write's options, whether its precondition is satisfied, and its description for the trace. */
 export interface Condition {
   readonly options: WriteOptions | undefined;
   readonly holds: boolean;
@@ -20,15 +20,17 @@ export interface Condition {
 
 export const unconditional: Condition = { options: undefined, holds: true, text: "" };
 
-/** None, one that holds, or the revision of another time or place, as far as the backend takes them. */
+/**
+ * Picks a supported precondition at random: none, a satisfied one, a stale revision, or another resource's revision.
+ */
 export function anyCondition(
   random: Random,
-  claims: Capabilities,
+  capabilities: Capabilities,
   model: Model,
   ref: ResourceRef,
   verb: "apply" | "delete",
 ): Condition {
-  const preconditions = preconditionsOf(claims, ref.kind);
+  const preconditions = preconditionsOf(capabilities, ref.kind);
   const present = model.present.get(referenceKey(ref));
   if (random.chance(0.4)) return unconditional;
   if (verb === "apply" && preconditions.includes("create") && random.chance(0.4)) {
@@ -41,19 +43,21 @@ export function anyCondition(
     entry.ref.name === ref.name && revision !== undefined ? [revision] : [],
   );
   if (present?.revision !== undefined && random.chance(0.6))
-    return over(present.revision, true, " over its revision");
-  // Until it is told, any revision may be the present one.
+    return withRevision(present.revision, true, " with its current revision as ifRevision");
+  // Until a call shows the current revision, any revision might be the current one.
   if (present !== undefined && present.revision === undefined) return unconditional;
   const wrong = [...stale, ...foreign].filter((revision) => revision !== present?.revision);
   if (wrong.length === 0) return unconditional;
   const revision = random.pick(wrong);
-  const whose = stale.includes(revision)
-    ? "an earlier revision"
-    : "the revision of another resource";
-  return over(revision, false, ` over ${whose}`);
+  const whose = stale.includes(revision) ? "a stale revision" : "the revision of another resource";
+  return withRevision(revision, false, ` with ${whose} as ifRevision`);
 }
 
-/** That the resource has this revision. */
-export function over(revision: Revision | "absent", holds: boolean, text: string): Condition {
+/** The precondition that the resource has this revision. */
+export function withRevision(
+  revision: Revision | "absent",
+  holds: boolean,
+  text: string,
+): Condition {
   return { options: { ifRevision: revision }, holds, text };
 }

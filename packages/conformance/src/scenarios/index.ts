@@ -1,17 +1,19 @@
-/** What requirements write the lives of a store with. */
+/** Everything that requirements need to write scenarios. */
 
-export * from "./run-lives.ts";
-export { type Script, times } from "./scripts.ts";
+export * from "./checks.ts";
+export { optional, repeat, type Script } from "./step.ts";
+export * from "./steps/driver-audit.ts";
+export * from "./steps/old-cursors.ts";
 export * from "./steps/contents.ts";
-export * from "./steps/ends.ts";
-export * from "./steps/openings.ts";
-export * from "./steps/others.ts";
+export * from "./steps/crashes.ts";
+export * from "./steps/reopening.ts";
+export * from "./steps/other-clients.ts";
 export * from "./steps/races.ts";
 export * from "./steps/reads.ts";
 export * from "./steps/snapshots.ts";
 export * from "./steps/watches.ts";
 export * from "./steps/writes.ts";
-export * from "./steps/extras.ts";
-export * from "./steps/damage.ts";
+export * from "./steps/optional-features.ts";
+export * from "./steps/corruption.ts";
 export * from "./steps/resets.ts";
-export * from "./steps/rivals.ts";
+export * from "./steps/contention.ts";

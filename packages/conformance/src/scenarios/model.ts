@@ -1,4 +1,4 @@
-/** What a store has to hold: a map that was given the same writes, and the history of each resource. */
+/** The expected contents of a store: a map that receives the same writes, and the history of each resource. */
 
 import {
   compareReferences,
@@ -8,52 +8,52 @@ import {
   type StoreBackend,
 } from "@engenho/sdk";
 import { fail } from "../checkers/assertions.ts";
-import { tellReference } from "./references.ts";
-import type { Entry } from "./drafts.ts";
+import type { Entry } from "./bodies.ts";
+import { describeReference } from "./references.ts";
 
 /** One change of a resource. */
 export interface Change {
-  /** Undefined where it was deleted. */
+  /** Undefined for a delete. */
   readonly entry: Entry | undefined;
   /** Undefined until a call or an event has shown it. */
   revision: Revision | undefined;
   /**
-   * `made`: it has happened, and watches tell of it. `unsure`: it may have happened. `renewed`: nothing has changed, but the
-   * store was restored or opened anew, and may have given another revision.
+   * `made`: the change happened, and watches must deliver it. `unsure`: it may have happened. `renewed`: the content
+   * is the same, but a restore or reopen may have given it a new revision.
    */
   readonly how: "made" | "unsure" | "renewed";
-  /** The handle that made it; undefined where it was a restore, or another client. */
+  /** The handle that made the change; undefined for a restore or another client. */
   by: StoreBackend | undefined;
-  /** Its place among the changes of the whole store. */
+  /** Its index among all changes of the store. */
   readonly at: number;
-  /** The line of the story that it belongs to. */
+  /** The number of the trace line that it belongs to. */
   readonly step: number;
 }
 
-/** What is known of a change beside the resource. */
+/** Optional details of a change. */
 type About = Partial<Pick<Change, "revision" | "how" | "by">>;
 
-/** What is there, of one resource. */
+/** The latest change of an existing resource. */
 export type Present = Change & { readonly entry: Entry };
 
-/** The reference solution. */
+/** The model that a store's results are compared with. */
 export class Model {
-  /** Those that are there. */
+  /** The existing resources, by key. */
   readonly present: Map<string, Present> = new Map();
-  /** The key of every change, in their order. */
+  /** The key of every change, in order. */
   readonly log: string[] = [];
-  /** The line that the story is at. */
+  /** The number of the current trace line. */
   step = 0;
-  /** The highest that each list has had. */
+  /** The highest position that each list scope has reported. */
   readonly positions: Map<string, bigint> = new Map();
   readonly #histories = new Map<string, Change[]>();
 
-  /** Every change of a resource, the latest last. */
+  /** Every change of a resource, oldest first. */
   history(key: string): readonly Change[] {
     return this.#histories.get(key) ?? [];
   }
 
-  /** Notes a write that has taken effect; without an entry it is a deletion. */
+  /** Records a write. Without an entry it is a delete. */
   write(key: string, entry: Entry | undefined, { revision, how = "made", by }: About = {}): void {
     const change: Change = {
       entry,
@@ -73,7 +73,7 @@ export class Model {
     else this.present.set(key, change as Present);
   }
 
-  /** Everything is replaced by this. */
+  /** Replaces all resources with these. */
   restore(entries: ReadonlyMap<string, Entry>): void {
     for (const key of [...this.present.keys()]) if (!entries.has(key)) this.write(key, undefined);
     for (const [key, entry] of entries) {
@@ -82,41 +82,50 @@ export class Model {
     }
   }
 
-  /** The store was opened anew. */
+  /** Records a reopen, after which revisions may differ. */
   renew(): void {
     for (const [key, { entry }] of this.present) this.write(key, entry, { how: "renewed" });
   }
 
-  /** Compares the revision of a change with what is known of it. */
+  /**
+   * Records the revision that a call reported for a change. Fails if it contradicts an earlier report or was used
+   * before.
+   */
   learn(key: string, change: Change, revision: Revision): void {
     if (change.revision === revision) return;
-    const what = tellReference((change.entry as Entry).ref);
+    const what = describeReference((change.entry as Entry).ref);
     if (change.revision !== undefined)
-      fail(`${what} has the revision ${revision}, which was ${change.revision} (CORE-040)`);
+      fail(
+        `${what} has revision ${revision}, but an earlier result reported ${change.revision} for the same write (CORE-040)`,
+      );
     if (typeof revision !== "string" || revision === "")
-      fail(`${what} has the revision ${JSON.stringify(revision)} (CORE-040)`);
+      fail(
+        `${what} has revision ${JSON.stringify(revision)}; expected a non-empty string (CORE-040)`,
+      );
     const history = this.history(key);
     const index = history.lastIndexOf(change);
-    // One that was only renewed may have kept the revision of its last change.
-    const made = history.findLastIndex(({ how }, i) => i <= index && how !== "renewed");
+    // A renewed change may keep the revision of the last real change.
+    const built = history.findLastIndex(({ how }, i) => i <= index && how !== "renewed");
     const isNew = history.every(
-      (each, i) => each.revision !== revision || (i >= made && i < index),
+      (each, i) => each.revision !== revision || (i >= built && i < index),
     );
     if (!isNew)
-      fail(`${what} has changed, and has the revision ${revision} that it had before (CORE-043)`);
+      fail(
+        `${what} was changed but has revision ${revision}, which it already had before the change (CORE-043)`,
+      );
     change.revision = revision;
   }
 
   /** Revisions that a resource no longer has. */
   staleRevisions(key: string): readonly Revision[] {
     const present = this.present.get(key);
-    // Until it is told, each of them may be the present one.
+    // Until a call shows the current revision, any of them might be the current one.
     if (present !== undefined && present.revision === undefined) return [];
     const known = this.history(key).flatMap(({ revision }) => revision ?? []);
     return [...new Set(known)].filter((revision) => revision !== present?.revision);
   }
 
-  /** What a list of a kind has, in its order. */
+  /** The expected items of a list, in order. */
   listed(kind: string, namespace?: string): readonly Present[] {
     return [...this.present.values()]
       .filter(
@@ -126,7 +135,7 @@ export class Model {
       .sort((a, b) => compareReferences(a.entry.ref, b.entry.ref));
   }
 
-  /** Of each resource, the place of the last change before this one of the store. */
+  /** For each resource, the index in its history of its last change before the store's change number `at`. */
   placesBefore(at: number): Map<string, number> {
     const places = [...this.#histories].map(
       ([key, history]) => [key, history.findLastIndex((change) => change.at < at)] as const,
@@ -143,22 +152,22 @@ export class Model {
   }
 }
 
-/** The bytes of a snapshot of these. */
+/** Encodes these entries as a snapshot. */
 export function snapshotOf(entries: Iterable<Entry>): Uint8Array {
   return encodeSnapshot([...entries]);
 }
 
-/** Whether an apply of the second over the first changes nothing. */
-export function sameBytes(there: Entry | undefined, next: Entry): boolean {
-  return there !== undefined && Buffer.compare(there.envelope, next.envelope) === 0;
+/** Whether applying `next` over `there` is `unchanged`. */
+export function sameBytes(existing: Entry | undefined, next: Entry): boolean {
+  return existing !== undefined && Buffer.compare(existing.envelope, next.envelope) === 0;
 }
 
-/** What the keys of a kind begin with, or those in one of its namespaces. */
+/** The common prefix of the keys of a kind, or of one of its namespaces. */
 export function keyPrefix(kind: string, namespace?: string): string {
   return namespace === undefined ? `${kind}\0` : `${kind}\0${namespace}\0`;
 }
 
-/** What a key is made of. */
+/** The inverse of `referenceKey`. */
 export function refOf(key: string): ResourceRef {
   const [kind = "", namespace = "", name = ""] = key.split("\0");
   return namespace === "" ? { kind, name } : { kind, name, namespace };

@@ -1,22 +1,22 @@
-/** Moments in the middle of a call. */
+/** Short random delays that make calls interleave. */
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { nextTurn } from "../runner/next-turn.ts";
 import { runOutsideScopes } from "../runner/requirement-scope.ts";
 import type { Random } from "./random.ts";
 
-/** A store waits for callbacks, for turns of the event loop or for a system: a race needs a rival of the same pace. */
+/** A store waits on microtasks, event loop turns or I/O. To race with it, a delay must use the same unit. */
 export const paces = ["callbacks", "turns", "milliseconds"] as const;
 export type Pace = (typeof paces)[number];
 
-/** Waits for a few units of a pace, or for none. */
+/** Waits for zero or more units of a pace. */
 export async function pause(random: Random, pace: Pace = random.pick(paces)): Promise<void> {
   for (let left = random.below(pace === "callbacks" ? 16 : 3); left > 0; left--)
     if (pace === "milliseconds") await runOutsideScopes(() => sleep(1));
     else await (pace === "turns" ? nextTurn() : Promise.resolve());
 }
 
-/** The same promise, which is awaited later: until then its rejection is no unhandled one. */
+/** Returns the same promise, marked as handled, so that it can be awaited later without an unhandled rejection. */
 export function awaitedLater<T>(promise: Promise<T>): Promise<T> {
   promise.catch(() => {});
   return promise;

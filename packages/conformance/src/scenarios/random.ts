@@ -1,6 +1,6 @@
-/** Random choices that a seed repeats. */
+/** Seeded random choices. */
 
-/** A generator of choices: mulberry32, which is small and good enough for tests. */
+/** A mulberry32 generator, which is small and good enough for tests. */
 export class Random {
   #state: number;
 
@@ -8,7 +8,7 @@ export class Random {
     this.#state = seed >>> 0;
   }
 
-  /** From 0 up to, and without, 1. */
+  /** A number in [0, 1). */
   next(): number {
     this.#state = (this.#state + 0x6d2b79f5) >>> 0;
     let mixed = Math.imul(this.#state ^ (this.#state >>> 15), this.#state | 1);
@@ -16,28 +16,28 @@ export class Random {
     return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
   }
 
-  /** An integer from 0 up to, and without, `limit`. */
+  /** An integer in [0, limit). */
   below(limit: number): number {
     return Math.floor(this.next() * limit);
   }
 
-  /** True in this share of the cases. */
+  /** True with this probability. */
   chance(share: number): boolean {
     return this.next() < share;
   }
 
-  /** Bytes that do not compress, and are no text. */
+  /** Incompressible bytes that are not valid UTF-8. */
   bytes(length: number): Uint8Array {
     const words = new Uint32Array((length >> 2) + 1).map(() => this.below(2 ** 32));
     return new Uint8Array(words.buffer, 0, length).fill(0xff, 0, 2);
   }
 
-  /** One of a list that is not empty. */
+  /** One element of a non-empty list. */
   pick<T>(list: readonly T[]): T {
     return list[this.below(list.length)] as T;
   }
 
-  /** Up to `count` different ones, in any order. */
+  /** Up to `count` distinct elements, in random order. */
   some<T>(list: readonly T[], count: number): T[] {
     const left = [...list];
     const taken: T[] = [];

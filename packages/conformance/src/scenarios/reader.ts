@@ -1,4 +1,4 @@
-/** A watch with a reader that follows the rules of `WatchEvent`, and knows which changes it is owed. */
+/** Reads a watch by the rules of `WatchEvent`, and checks each event against the model. */
 
 import {
   BackendError,
@@ -17,89 +17,99 @@ import { fail, rejection, show } from "../checkers/assertions.ts";
 import { withPatience } from "../runner/patience.ts";
 import { noteProgress } from "../runner/requirement-scope.ts";
 import { isSkip } from "../runner/skip-signal.ts";
-import { Random } from "./random.ts";
-import { tellReference } from "./references.ts";
-import type { Life } from "./life.ts";
 import { type Change, keyPrefix, refOf } from "./model.ts";
+import { plural } from "./plural.ts";
+import { Random } from "./random.ts";
+import { describeReference } from "./references.ts";
 import { assertShows, showsEntry } from "./shows-entry.ts";
+import type { WatchHost } from "./watch-host.ts";
 
-/** What a watch is opened for. */
+/** The scope and format of a watch. */
 export interface WatchRequest {
   readonly kind: string;
   readonly namespace: string | undefined;
   readonly format: ResourceFormat;
 }
 
-/** A cursor, and what who has it knows: of each resource, which of its changes was the last. */
-export interface Mark {
+/** A saved cursor, and what its holder knows: the last change of each resource. */
+export interface SavedCursor {
   readonly cursor: Cursor;
-  /** How many changes of the store it covers at most. */
+  /** An upper bound on the number of store changes before the cursor. */
   readonly at: number;
   readonly known: () => ReadonlyMap<string, number>;
-  /** What it can be used for; undefined is anything. */
+  /** The scope that the cursor is valid for; undefined means any. */
   readonly request: WatchRequest | undefined;
   readonly text: string;
 }
 
-/** A watch that was opened, and since when. */
+/** A newly opened watch. */
 export interface OpenWatch {
   readonly backend: StoreBackend;
   readonly watch: Watch;
   readonly request: WatchRequest;
-  /** As a story has it. */
+  /** Its name in the trace. */
   readonly name: string;
-  /** Aborts the signal that it was given. */
+  /** Controls the watch's signal. */
   readonly abort: AbortController;
-  readonly since: Mark | undefined;
-  /** How many changes the store had when it was asked for. */
+  readonly since: SavedCursor | undefined;
+  /** The number of store changes when the watch was requested. */
   readonly at: number;
-  /** Where the reader stops by itself, so that no `next` waits. */
+  /** Where the reader stalls by itself, so that no `next` is pending. */
   readonly stop: "start" | "bookmark" | undefined;
 }
 
-/** An event, and what `get` has shown of its resource when it was read: a revision, or null for none. */
+/** An event, and the result of a `get` made right after it: a revision, or null if the resource was missing. */
 interface Received {
   readonly event: WatchEvent;
   readonly shown: Promise<Revision | null | undefined> | undefined;
 }
 
-/** Of so many of the first events, one is followed by a `get`. */
+/** One in this many of the first events is followed by a `get`. */
 const eventsPerGet = 3;
 
-/** Reads in the background; what has come is looked at when the store is at rest. */
+/** What a reader shares with the scenario's other readers. */
+export interface ReaderGroup {
+  /** Whether a reset is a failure. */
+  readonly forbidsResets: boolean;
+  /** Saves a cursor for a later step. */
+  keep(mark: SavedCursor): void;
+}
+
+/** Reads events in the background. `settle` checks them, once no write is in flight. */
 export class Reader {
   readonly backend: StoreBackend;
   readonly watch: Watch;
   readonly request: WatchRequest;
   readonly name: string;
   readonly abort: AbortController;
-  readonly #life: Life;
+  readonly #scenario: WatchHost;
+  readonly #group: ReaderGroup;
   readonly #keyPrefix: string;
   #inbox: Received[] = [];
-  /** Of each resource, the place of the last change that it knows. */
+  /** For each resource, the index of the last change that the reader knows. */
   #known: Map<string, number>;
-  /** Of those whose last change looks like later ones, the last of these: it may be any of them. */
+  /** For resources whose last event matches several changes, the index of the latest match. */
   readonly #unsure = new Map<string, number>();
-  /** Those that it has. */
+  /** The keys of the resources in the reader's copy. */
   readonly #copy = new Set<string>();
   #isReplay: boolean;
-  /** How often it had to begin anew. */
+  /** The number of resets received. */
   resets = 0;
-  /** How many changes it has read, those of initial states too. */
+  /** The number of change events received, including initial states. */
   received = 0;
-  /** Its last events, as a story has them. */
-  readonly trail: string[] = [];
+  /** The most recent events, for the trace. */
+  readonly recentEvents: string[] = [];
   /** The cursors of its first events. */
-  readonly marks: Mark[] = [];
-  /** From this change of the store on, it is owed those of resources that it knows nothing of. */
-  #owedFrom: number;
-  /** How many changes the store had when it was opened. */
+  readonly savedCursors: SavedCursor[] = [];
+  /** From this store change on, the reader must receive events even for resources that it does not know. */
+  #eventsDueFrom: number;
+  /** The number of store changes when the watch was opened. */
   readonly #openedAt: number;
   #lastReplayed: ResourceRef | undefined;
   #hasBookmark = false;
   #wasProbed = false;
 
-  /** Up to where the store's changes were looked at, and of which resources something may be missing. */
+  /** How much of the model's log has been scanned, and the resources that may still have undelivered changes. */
   #seen = 0;
   #open = new Set<string>();
   #wake = (): void => {};
@@ -107,13 +117,22 @@ export class Reader {
   readonly #reading: Promise<void>;
   #end: { readonly error?: unknown } | undefined;
 
-  constructor(life: Life, { backend, watch, request, name, abort, since, at, stop }: OpenWatch) {
+  constructor(
+    scenario: WatchHost,
+    group: ReaderGroup,
+    { backend, watch, request, name, abort, since, at, stop }: OpenWatch,
+  ) {
+    this.#scenario = scenario;
+    this.#group = group;
     this.#openedAt = at;
-    [this.#life, this.backend, this.watch, this.request] = [life, backend, watch, request];
-    [this.name, this.abort] = [name, abort];
+    this.backend = backend;
+    this.watch = watch;
+    this.request = request;
+    this.name = name;
+    this.abort = abort;
     this.#keyPrefix = keyPrefix(request.kind, request.namespace);
     this.#isReplay = since === undefined;
-    this.#owedFrom = since?.at ?? Infinity;
+    this.#eventsDueFrom = since?.at ?? Infinity;
     this.#known = new Map(since?.known());
     for (const [key, place] of this.#known)
       if (this.#isMine(key) && this.#change(key, place)?.entry !== undefined) this.#copy.add(key);
@@ -124,18 +143,18 @@ export class Reader {
     return this.#hold !== undefined;
   }
 
-  /** Stops reading, or reads on. */
+  /** Stalls the reader, or lets it continue. */
   hold(isHeld: boolean): void {
     this.#hold?.resolve();
     this.#hold = isHeld ? Promise.withResolvers() : undefined;
   }
 
-  /** Reads one event more, and stops again. */
-  sip(): void {
+  /** Reads one more event, then stalls again. */
+  readOne(): void {
     this.hold(true);
   }
 
-  /** Waits until the reader has all that is there; fails if something comes that should not, or does not come. */
+  /** Waits until the reader has caught up with the model. Fails on a wrong or missing event. */
   async settle(leastResets = 0): Promise<void> {
     while (!this.isHeld) {
       for (let next = this.#inbox.shift(); next !== undefined; next = this.#inbox.shift())
@@ -144,30 +163,36 @@ export class Reader {
       if (missing === undefined || this.isHeld) return;
       if (this.#end !== undefined)
         fail(
-          `${this.name} has ended ${"error" in this.#end ? `with ${show(this.#end.error)}` : "by itself, without an error,"} before it delivered ${missing}`,
+          `${this.name} ended ${"error" in this.#end ? `with ${show(this.#end.error)}` : "without an error"} before it delivered ${missing}`,
+          this.#end.error,
         );
       const { promise, resolve } = Promise.withResolvers<void>();
       this.#wake = resolve;
-      const what = `${this.name} does not deliver ${missing} (WATCH-034; ${this.#progress()})`;
+      const what = `${this.name} did not deliver ${missing} (WATCH-034; ${this.#progress()})`;
       await withPatience(promise, what, 1 / 3).catch((limit: unknown) => this.#probe(limit));
     }
   }
 
-  /** On a slow machine a late event proves nothing, but the event of a further write that overtakes it does. */
+  /**
+   * On a slow machine a late event proves nothing. Write the resource again: if that event arrives first, one was
+   * lost.
+   */
   async #probe(limit: unknown): Promise<never> {
     const [key] = this.#open;
     if (!isSkip(limit) || key === undefined || this.#wasProbed) throw limit;
     this.#wasProbed = true;
-    this.#life.say(`apply ${tellReference(refOf(key))}, of which ${this.name} has missed a change`);
-    const entry = this.#life.drafts.fresh(new Random(1), refOf(key));
-    if (!(await rejection(this.#life.apply(entry)))) await this.settle();
+    this.#scenario.record(
+      `apply ${describeReference(refOf(key))}again, because ${this.name} has not delivered its last change`,
+    );
+    const entry = this.#scenario.bodies.fresh(new Random(1), refOf(key));
+    if (!(await rejection(this.#scenario.apply(entry)))) await this.settle();
     throw limit;
   }
 
-  /** Waits for the end of the iteration, and gives what it rejected with. */
+  /** Waits for the iteration to end, and returns the error that it rejected with, if any. */
   async ended(): Promise<unknown> {
     this.hold(false);
-    await withPatience(this.#reading, `${this.name}: its iteration has not ended (WATCH-022)`);
+    await withPatience(this.#reading, `${this.name}: its iteration did not end (WATCH-022)`);
     return this.#end?.error;
   }
 
@@ -179,10 +204,13 @@ export class Reader {
         const isAsked =
           "resource" in event &&
           this.received++ < 100 &&
-          (this.#life.watches.isCalm || this.received % eventsPerGet === 1);
+          (this.#group.forbidsResets || this.received % eventsPerGet === 1);
         const shown = isAsked ? this.#shown(event.resource.ref) : undefined;
         this.#inbox.push({ event, shown });
-        if (event.type === stop) [stop, this.#hold] = [undefined, Promise.withResolvers()];
+        if (event.type === stop) {
+          stop = undefined;
+          this.#hold = Promise.withResolvers();
+        }
         this.#wake();
         await this.#hold?.promise;
       }
@@ -194,13 +222,13 @@ export class Reader {
   }
 
   #progress(): string {
-    return `it has delivered ${this.received} changes and ${this.resets > 0 ? "a" : "no"} reset`;
+    return `so far it delivered ${plural(this.received, "change")} and ${this.resets > 0 ? "a" : "no"} reset`;
   }
 
-  /** Undefined where that cannot be told. */
+  /** The resource's current revision; null if it is missing, undefined if the read fails otherwise. */
   async #shown(ref: ResourceRef): Promise<Revision | null | undefined> {
     try {
-      return (await this.backend.get(ref, this.#life.drafts.fullest(ref.kind))).revision;
+      return (await this.backend.get(ref, this.#scenario.bodies.fullestFormat(ref.kind))).revision;
     } catch (error) {
       return BackendError.is(error, "not_found") ? null : undefined;
     }
@@ -211,69 +239,82 @@ export class Reader {
       "resource" in event
         ? ` ${event.resource.ref.name.slice(0, 20)}@${event.resource.revision.slice(-8)}`
         : "";
-    if (this.trail.push(event.type + about) > 14) this.trail.shift();
+    if (this.recentEvents.push(event.type + about) > 14) this.recentEvents.shift();
     if (event.type === "reset") {
-      if (this.#life.watches.isCalm)
-        fail(`${this.name}: a reset came (${event.reason}) although nothing was lost (WATCH-020)`);
+      if (this.#group.forbidsResets)
+        fail(
+          `${this.name} was reset (${event.reason}), although it could have delivered every change (WATCH-020)`,
+        );
       this.#lastReplayed = undefined;
-      [this.#isReplay, this.#hasBookmark, this.#known] = [true, false, new Map()];
-      [this.resets, this.#owedFrom] = [this.resets + 1, Infinity];
+      this.#isReplay = true;
+      this.#hasBookmark = false;
+      this.#known = new Map();
+      this.#eventsDueFrom = Infinity;
+      this.resets++;
       this.#copy.clear();
       this.#unsure.clear();
       return;
     }
     if (event.type === "bookmark") {
-      // What is missing in a whole state shows in any resource.
-      if (this.#isReplay) [this.#seen, this.#owedFrom] = [0, this.#life.model.log.length];
-      [this.#isReplay, this.#hasBookmark] = [false, true];
-      return this.#mark(event.cursor, "a bookmark");
+      if (this.#isReplay) {
+        // An initial state may have omitted any resource, so rescan the whole log.
+        this.#seen = 0;
+        this.#eventsDueFrom = this.#scenario.model.log.length;
+      }
+      this.#isReplay = false;
+      this.#hasBookmark = true;
+      // Each saved cursor holds a copy of the reader's state, so save only a few.
+      if (this.savedCursors.length < 66) this.#saveCursor(event.cursor, "a bookmark");
+      return;
     }
     const { type, resource } = event;
     const key = referenceKey(resource.ref);
-    const what = `${this.name}: ${type} ${tellReference(resource.ref)}`;
-    if (!this.#isMine(key)) fail(`${what} is none of its resources (WATCH-009)`);
-    const isThere = this.#copy.has(key);
+    const what = `${this.name}: event "${type}" for ${describeReference(resource.ref)}`;
+    if (!this.#isMine(key)) fail(`${what} is outside the watched kind or namespace (WATCH-009)`);
+    const exists = this.#copy.has(key);
     if (
-      type === (isThere ? "added" : "modified") ||
-      (type === "deleted" && !isThere) ||
+      type === (exists ? "added" : "modified") ||
+      (type === "deleted" && !exists) ||
       (this.#isReplay && type !== "added")
     )
       fail(
-        `${what} comes where its reader ${isThere ? "has that resource" : "has no such resource"} (WATCH-011)`,
+        `${what} arrived${this.#isReplay ? " in an initial state" : ""}, but the reader ${exists ? "already has that resource" : "does not have that resource"} (WATCH-011)`,
       );
     if (this.#isReplay) {
       if (
         this.#lastReplayed !== undefined &&
         compareReferences(this.#lastReplayed, resource.ref) > 0
       )
-        fail(`${what} comes out of list order in the initial state (WATCH-001)`);
+        fail(`${what} is out of list order in the initial state (WATCH-001)`);
       this.#lastReplayed = resource.ref;
     }
     const [place, latest] = this.#placesOf(key, type === "deleted", resource, what);
     const { at, by } = this.#change(key, place) as Change;
     if (
-      this.#life.watches.isCalm &&
+      this.#group.forbidsResets &&
       this.#hasBookmark &&
       by === this.backend &&
       at < this.#openedAt
     )
-      fail(`${what} is older than the watch, and comes behind its bookmark (WATCH-014)`);
-    // A deletion shows what was there before it.
-    let told = this.#change(key, type === "deleted" ? place - 1 : place);
-    // Changes of others may come as one: then it is what the reader knows, or anything since.
-    if (type === "deleted" && told?.by !== this.backend)
-      told =
-        this.#life.model
+      fail(
+        `${what} is for a write from before the watch opened, but arrived after the first bookmark (WATCH-014)`,
+      );
+    // A `deleted` event carries the previous version.
+    let described = this.#change(key, type === "deleted" ? place - 1 : place);
+    // External changes may be merged, so the deleted version can be the one that the reader knows or any later one.
+    if (type === "deleted" && described?.by !== this.backend)
+      described =
+        this.#scenario.model
           .history(key)
           .slice(this.#known.get(key))
-          .find(({ revision }) => revision === resource.revision) ?? told;
-    if (told?.entry !== undefined) {
-      assertShows(this.backend, told.entry, this.request.format, resource, what);
-      if (told.how !== "unsure" && latest === place)
-        this.#life.model.learn(key, told, resource.revision);
+          .find(({ revision }) => revision === resource.revision) ?? described;
+    if (described?.entry !== undefined) {
+      assertShows(this.backend, described.entry, this.request.format, resource, what);
+      if (described.how !== "unsure" && latest === place)
+        this.#scenario.model.learn(key, described, resource.revision);
     }
     this.#checkShown(key, shown, place, what);
-    // A restore may remove what it makes anew: that is still to come.
+    // A restore may emit `deleted` for a resource that it recreates; the `added` event is then still due.
     const isRenewal = type === "deleted" && this.#change(key, place)?.entry !== undefined;
     this.#known.set(key, isRenewal ? place - 1 : place);
     if (latest > place) this.#unsure.set(key, latest);
@@ -281,30 +322,29 @@ export class Reader {
     this.#open.add(key);
     if (type === "deleted") this.#copy.delete(key);
     else this.#copy.add(key);
-    this.#life.scribble(resource);
-    this.#mark(
-      event.cursor,
-      `an event "${type}"${this.#hasBookmark ? "" : ` before the first bookmark, ${this.#isReplay ? "in an initial state" : "among those that a resumed watch had missed"},`}`,
-    );
+    this.#scenario.overwriteBody(resource);
+    if (this.#known.size > 100 || this.savedCursors.length > 60) return;
+    const phase = this.#isReplay ? "in the initial state" : "replayed by a resumed watch";
+    this.#saveCursor(event.cursor, `an event "${type}"${this.#hasBookmark ? "" : ` ${phase}`}`);
   }
 
-  /** What was read behind an event is what it shows, or newer. */
+  /** Checks that a `get` right after an event showed that event's version or a newer one. */
   #checkShown(key: string, shown: Revision | null | undefined, place: number, what: string): void {
     if (shown === undefined) return;
-    const history = this.#life.model.history(key);
-    // A restore may remove what it makes anew, and nobody has seen it gone.
+    const history = this.#scenario.model.history(key);
+    // A restore may briefly remove a resource that it recreates, without the model recording that.
     const isIt = ({ entry, revision, by }: Change): boolean =>
       shown === null ? entry === undefined || by === undefined : revision === shown;
     const at = history.findLastIndex(isIt);
-    // What it has shown may be of a write that nobody was told the revision of.
+    // An unknown revision may belong to a write whose revision was never reported.
     if (at >= place || (at < 0 && shown !== null)) return;
-    const text = shown === null ? "nothing" : `the older revision ${shown}`;
-    fail(`${what}, and get shows ${text} right after it (WATCH-028)`);
+    const text = shown === null ? "not_found" : `the older revision ${shown}`;
+    fail(`${what} arrived, but a get right after it returned ${text} (WATCH-028)`);
   }
 
   /**
-   * Which change of its resource an event tells of: the next one, where the reader knows the one before. It may be a later one,
-   * up to the second place, where the same came again and no call has shown a revision.
+   * Finds the change in the resource's history that an event describes. Returns the first and last matching indexes,
+   * which differ if the same body was written again and no call reported its revision.
    */
   #placesOf(
     key: string,
@@ -312,7 +352,7 @@ export class Reader {
     resource: Resource,
     what: string,
   ): readonly [number, number] {
-    const history = this.#life.model.history(key);
+    const history = this.#scenario.model.history(key);
     const before = this.#known.get(key);
     const isIt = ({ entry, revision }: Change): boolean =>
       isDeletion ? entry === undefined : entry !== undefined && revision === resource.revision;
@@ -331,14 +371,14 @@ export class Reader {
     const place = exact ?? find(isNew);
     if (place === undefined)
       return fail(
-        `${what} with revision ${resource.revision}: no write since ${before === undefined ? "the beginning" : `revision ${history[before]?.revision}`} explains it (WATCH-012)`,
+        `${what} with revision ${resource.revision} matches no write${before === undefined ? "" : ` after the version that the reader already has (revision ${history[before]?.revision})`} (WATCH-012)`,
       );
     const skipped = this.#isReplay
       ? []
-      : history.slice(from, place).filter((change) => this.#isOwed(change, before));
+      : history.slice(from, place).filter((change) => this.#needsEvent(change, before));
     if (skipped[0] !== undefined)
       fail(
-        `${what} with revision ${resource.revision} skips ${skipped.length} changes of it, first ${skipped[0].entry === undefined ? "its deletion" : `revision ${skipped[0].revision}`} (WATCH-012; ${this.#progress()})`,
+        `${what} with revision ${resource.revision} skips ${plural(skipped.length, "earlier change")} of that resource, starting with ${skipped[0].entry === undefined ? "its deletion" : `revision ${skipped[0].revision}`} (WATCH-012; ${this.#progress()})`,
       );
     const unsure = this.#unsure.get(key);
     const latest = isDeletion
@@ -351,14 +391,16 @@ export class Reader {
     return [place, latest ?? place];
   }
 
-  /** Whether a change has an event of its own: those of others may come as one. */
-  #isOwed({ how, by, at }: Change, known: number | undefined): boolean {
-    return how === "made" && by === this.backend && (known !== undefined || at >= this.#owedFrom);
+  /** Whether a change must have its own event. External changes may be merged. */
+  #needsEvent({ how, by, at }: Change, known: number | undefined): boolean {
+    return (
+      how === "made" && by === this.backend && (known !== undefined || at >= this.#eventsDueFrom)
+    );
   }
 
-  /** What the reader still lacks, in words. */
+  /** Describes the first event that the reader is still waiting for; undefined if it has caught up. */
   #missing(): string | undefined {
-    const { model } = this.#life;
+    const { model } = this.#scenario;
     for (const key of model.log.slice(this.#seen)) if (this.#isMine(key)) this.#open.add(key);
     this.#seen = model.log.length;
     if (!this.#hasBookmark) return "a bookmark";
@@ -369,28 +411,22 @@ export class Reader {
         .history(key)
         .slice((known ?? -1) + 1)
         .find((change) =>
-          present === undefined ? this.#isOwed(change, known) : change.how === "made",
+          present === undefined ? this.#needsEvent(change, known) : change.how === "made",
         );
-      const text = (): string => tellReference(refOf(key));
-      if (present !== undefined && !this.#copy.has(key)) return `that ${text()} is there`;
-      if (present === undefined && this.#copy.has(key)) return `that ${text()} is gone`;
-      if (owed !== undefined) return `the change of ${text()} in step ${owed.step}`;
+      const text = (): string => describeReference(refOf(key));
+      if (present !== undefined && !this.#copy.has(key)) return `an event that adds ${text()}`;
+      if (present === undefined && this.#copy.has(key)) return `an event that deletes ${text()}`;
+      if (owed !== undefined) return `an event for the write of ${text()} in step ${owed.step}`;
       this.#open.delete(key);
     }
     return undefined;
   }
 
-  #mark(cursor: Cursor, text: string): void {
-    // Few, as each remembers the whole state.
-    const hasRoom =
-      text === "a bookmark"
-        ? this.marks.length < 66
-        : this.#known.size <= 100 && this.marks.length <= 60;
-    if (this.#unsure.size > 0 || !hasRoom) return;
-    const { model, story, watches } = this.#life;
-    if (watches.isCalm && this.#isReplay) return;
+  #saveCursor(cursor: Cursor, text: string): void {
+    if (this.#unsure.size > 0 || (this.#group.forbidsResets && this.#isReplay)) return;
+    const { model, trace } = this.#scenario;
     const known = new Map(this.#known);
-    const where = `of ${text}${this.resets > 0 ? " after a reset" : ""} in step ${story.length}`;
+    const where = `of ${text}${this.resets > 0 ? " after a reset" : ""} in step ${trace.length}`;
     const mark = {
       cursor,
       at: model.log.length,
@@ -398,11 +434,11 @@ export class Reader {
       request: this.request,
       text: where,
     };
-    if (this.marks.push(mark) % 4 === 0) watches.keep(mark);
+    if (this.savedCursors.push(mark) % 4 === 0) this.#group.keep(mark);
   }
 
   #change(key: string, place: number): Change | undefined {
-    return this.#life.model.history(key)[place];
+    return this.#scenario.model.history(key)[place];
   }
 
   #isMine(key: string): boolean {

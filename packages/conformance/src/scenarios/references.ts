@@ -1,4 +1,7 @@
-/** The resources of one life: few, so that they meet, and alike, so that a careless store mixes them up. */
+/**
+ * The references that a scenario uses: few, so that writes collide, and similar, so that a careless store confuses
+ * them.
+ */
 
 import { type Capabilities, formatReference, referenceKey, type ResourceRef } from "@engenho/sdk";
 import type { Fixtures } from "../fixtures/fixtures.ts";
@@ -7,7 +10,7 @@ import type { Random } from "./random.ts";
 
 const long = (letter: string, last: string): string => letter.repeat(252) + last;
 
-/** Names that begin alike, fold into each other or mean something to a file system, a path or a language. */
+/** Names that share a prefix, fold to the same string, or are special in file systems, paths or JavaScript. */
 const families: readonly (readonly string[])[] = [
   ["a", "ab", "a-b", "a.b", "A"],
   ["web", "web-1", "web-10", "web-1-0"],
@@ -20,7 +23,10 @@ const families: readonly (readonly string[])[] = [
   ["_cluster", "_meta.json", "con", "a b", " a"],
 ];
 
-/** As long as references can be, in letters and in bytes; each differs from another in the last letter of one field. */
+/**
+ * References of the maximum length in characters and in bytes. Each differs from another in the last character of one
+ * field.
+ */
 export const longestRefs: readonly ResourceRef[] = ["n", "\u{1f600}"].flatMap((letter) => {
   const [one, two] = [long(letter, "1"), long(letter, "2")];
   const ref = { kind: one, namespace: one, name: one };
@@ -38,41 +44,42 @@ const kinds: readonly (readonly [string, string])[] = [
 ];
 const separators = ["/", ":", "-", ".", "_", "|", "%2F", "\\", " "];
 
-/** What a life is about. */
+/** The kinds, namespaces and references that one scenario uses. */
 export interface Population {
   readonly kinds: readonly string[];
-  /** Those to list by; undefined is none. */
+  /** The namespaces to list; undefined lists all of them. */
   readonly namespaces: readonly (string | undefined)[];
   readonly refs: readonly ResourceRef[];
-  /** Each kind in each namespace that it can have; the first has one. */
+  /** Every valid combination of kind and namespace. The first has a namespace. */
   readonly places: readonly [Place, ...Place[]];
-  /** Whether any name is taken. */
-  readonly isOdd: boolean;
+  /** Whether the backend accepts unusual names. */
+  readonly allowsAnyName: boolean;
 }
 
 type Place = Omit<ResourceRef, "name">;
 
-/** Some references that the backend takes. */
+/** Picks a population that the backend accepts. */
 export function populate(
   random: Random,
-  claims: Capabilities,
+  capabilities: Capabilities,
   fixtures: Fixtures,
-  isBroad: boolean,
+  isStress: boolean,
 ): Population {
-  // A long reference needs its room in the body too.
-  if (!fixtures.takesAnything() || claims.maxBodyBytes < 8_192)
-    return plainPopulation(random, claims, fixtures);
-  // Long kinds make a failure hard to read, and a bug with them would fail every narrow requirement.
-  const some = random.pick(kinds.filter(([kind]) => isBroad || kind.length < 100));
+  // Long references also need room in the body.
+  if (!fixtures.takesAnything() || capabilities.maxBodyBytes < 8_192)
+    return plainPopulation(random, capabilities, fixtures);
+  // Only stress scenarios use long kinds: they make failures hard to read, and one bug would fail every focused
+  // requirement.
+  const some = random.pick(kinds.filter(([kind]) => isStress || kind.length < 100));
   const namespaces = [...random.some(spaces, 2), undefined];
   const names = new Set([
     ...random.some(random.pick(families), 3),
     ...random.some(families.flat(), 2),
   ]);
-  const places = placesOf(claims, some, namespaces);
+  const places = placesOf(capabilities, some, namespaces);
   const refs = random.some(cross(places, [...names]), 11);
   const [kind] = some;
-  // Joined by this they would make the same key.
+  // These two references produce the same key if their fields are joined with this separator.
   const mark = random.pick(separators);
   refs.push(
     { kind, namespace: "p", name: `q${mark}r` },
@@ -81,36 +88,40 @@ export function populate(
   const like = refs.find(({ namespace }) => namespace === undefined);
   if (like !== undefined)
     refs.push({ ...like, namespace: random.pick(["undefined", "null", "_cluster", "default"]) });
-  // As long as a reference can be.
+  // References of the maximum length.
   if (kind.length > 100)
     for (const last of "12") refs.push({ kind, namespace: long("s", "1"), name: long("n", last) });
-  return { kinds: some, namespaces, refs: unique(refs), places, isOdd: true };
+  return { kinds: some, namespaces, refs: unique(refs), places, allowsAnyName: true };
 }
 
-/** Each of them once. */
+/** Removes duplicate references. */
 export function unique(refs: readonly ResourceRef[]): readonly ResourceRef[] {
   return [...new Map(refs.map((ref) => [referenceKey(ref), ref])).values()];
 }
 
-function plainPopulation(random: Random, claims: Capabilities, fixtures: Fixtures): Population {
+function plainPopulation(
+  random: Random,
+  capabilities: Capabilities,
+  fixtures: Fixtures,
+): Population {
   const some = [...new Set([fixtures.kind, fixtures.otherKind])];
   const names = random.pick([
     ["a", "ab", "a-b"],
     ["web", "web-1", "web-10"],
   ]);
   const namespaces = ["default", "another", undefined];
-  const places = placesOf(claims, some, namespaces);
+  const places = placesOf(capabilities, some, namespaces);
   return {
     kinds: some,
     namespaces,
     refs: random.some(cross(places, names), 12),
     places,
-    isOdd: false,
+    allowsAnyName: false,
   };
 }
 
 function placesOf(
-  claims: Capabilities,
+  capabilities: Capabilities,
   some: readonly string[],
   namespaces: Population["namespaces"],
 ): Population["places"] {
@@ -118,7 +129,7 @@ function placesOf(
     namespaces.flatMap((namespace): Place[] =>
       namespace !== undefined
         ? [{ kind, namespace }]
-        : takesClusterScope(claims, kind)
+        : takesClusterScope(capabilities, kind)
           ? [{ kind }]
           : [],
     ),
@@ -129,8 +140,8 @@ function cross(places: readonly Place[], names: readonly string[]): ResourceRef[
   return places.flatMap((place) => names.map((name) => ({ ...place, name })));
 }
 
-/** A reference as stories have it: of long fields the beginning and the end, where they differ. */
-export function tellReference({ kind, name, namespace }: ResourceRef): string {
+/** Formats a reference for the trace. Long fields keep only their start and end, which is where they differ. */
+export function describeReference({ kind, name, namespace }: ResourceRef): string {
   const ref = { kind: short(kind), name: short(name) };
   return formatReference(namespace === undefined ? ref : { ...ref, namespace: short(namespace) });
 }
@@ -138,5 +149,5 @@ export function tellReference({ kind, name, namespace }: ResourceRef): string {
 function short(text: string): string {
   if (text.length <= 40) return text;
   const letters = [...text];
-  return `${letters.slice(0, 4).join("")}…${letters.at(-1)} (${letters.length} letters)`;
+  return `${letters.slice(0, 4).join("")}…${letters.at(-1)} (${letters.length} characters)`;
 }

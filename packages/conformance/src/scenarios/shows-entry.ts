@@ -1,4 +1,4 @@
-/** Whether what a read gives is what the store has to keep, as closely as its fidelity promises. */
+/** Compares a read result with the expected entry, as strictly as the backend's fidelity requires. */
 
 import { inspect, isDeepStrictEqual } from "node:util";
 import {
@@ -9,15 +9,15 @@ import {
   type StoreBackend,
 } from "@engenho/sdk";
 import { assertBytes, assertEqual, assertReference, fail, show } from "../checkers/assertions.ts";
-import { fixturesOf } from "../fixtures/fixtures.ts";
 import { assertManifestKept } from "../checkers/kept-fields.ts";
+import { fixturesOf } from "../fixtures/fixtures.ts";
 import { keepsBytes } from "../fixtures/kind-claims.ts";
-import type { Entry } from "./drafts.ts";
+import type { Entry } from "./bodies.ts";
 
 const isText = (format: ResourceFormat | undefined): boolean =>
   format === "yaml" || format === "json";
 
-/** The format that a list gives an entry in. A get gives it in the format asked for, or not at all. */
+/** The format that a list returns an entry in. If it differs from the requested one, `get` must reject. */
 export function formatShown(
   { format, isUntranslatable }: Entry,
   asked: ResourceFormat,
@@ -56,14 +56,14 @@ export function assertShows(
   }
 }
 
-/** Translations that were found right: parsing is most of what a comparison costs. */
+/** Caches verified translations, because parsing is most of the cost of a comparison. */
 const translations = new WeakMap<Entry, Uint8Array>();
 const isKnown = (known: Uint8Array | undefined, body: Uint8Array): boolean =>
   known !== undefined && Buffer.compare(known, body) === 0;
 
 const brief = { depth: 0, breakLength: Infinity, maxStringLength: 100 };
 
-/** Names the innermost part that differs. */
+/** Fails unless the values are equal, and names the innermost difference. */
 function assertSameValue(read: unknown, applied: unknown, path: string): void {
   if (isDeepStrictEqual(read, applied)) return;
   const [found, wanted] = [read, applied].map((value) =>
@@ -71,10 +71,12 @@ function assertSameValue(read: unknown, applied: unknown, path: string): void {
   );
   if (found instanceof Map && wanted instanceof Map)
     for (const [key, value] of wanted) assertSameValue(found.get(key), value, `${path}.${key}`);
-  fail(`${path} was applied as ${inspect(applied, brief)} and reads as ${inspect(read, brief)}`);
+  fail(
+    `${path} was applied as ${inspect(applied, brief)} but was read back as ${inspect(read, brief)}`,
+  );
 }
 
-/** The same as a question. */
+/** Like `assertShows`, but returns a boolean. */
 export function showsEntry(...given: Parameters<typeof assertShows>): boolean {
   const [{ capabilities }, { ref, envelope }, asked, { body }] = given;
   if (asked === "native" && keepsBytes(capabilities, ref.kind)) return isKnown(envelope, body);
@@ -90,6 +92,6 @@ function parsed(format: ResourceFormat | undefined, body: Uint8Array): unknown {
   try {
     return [k8sJson, k8sYaml].find((adapter) => adapter.format === format)?.parse?.(body);
   } catch {
-    return `no ${format} at all: ${show(body)}`;
+    return `invalid ${format}: ${show(body)}`;
   }
 }

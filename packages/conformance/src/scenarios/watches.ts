@@ -1,25 +1,25 @@
-/** The watches of a life, and the cursors that it has come by: each is used again, soon or much later. */
+/** A scenario's open watches, and the cursors that it has saved for later steps. */
 
 import { BackendError, type Cursor, type ResourceFormat, type StoreBackend } from "@engenho/sdk";
 import { assertEqual } from "../checkers/assertions.ts";
-import { tellReference } from "./references.ts";
-import type { Life } from "./life.ts";
 import type { Random } from "./random.ts";
-import { type Mark, type OpenWatch, Reader, type WatchRequest } from "./reader.ts";
+import { type OpenWatch, Reader, type SavedCursor, type WatchRequest } from "./reader.ts";
+import { describeReference } from "./references.ts";
+import type { WatchHost } from "./watch-host.ts";
 
-/** So many cursors are kept; a new one takes the place of any other. */
-const mostMarks = 40;
+/** The number of cursors to keep. Beyond it, a new cursor replaces an old one. */
+const maxSavedCursors = 40;
 
 export class Watches {
-  readonly #life: Life;
+  readonly #scenario: WatchHost;
   readonly #readers = new Set<Reader>();
-  readonly #marks: Mark[] = [];
+  readonly #savedCursors: SavedCursor[] = [];
   #count = 0;
-  /** Whether nothing happens that would be a reason for a reset. */
-  isCalm = false;
+  /** Whether a reset is a failure, because nothing in the scenario justifies one. */
+  forbidsResets = false;
 
-  constructor(life: Life) {
-    this.#life = life;
+  constructor(scenario: WatchHost) {
+    this.#scenario = scenario;
   }
 
   get readers(): readonly Reader[] {
@@ -30,126 +30,126 @@ export class Watches {
     return this.readers.filter((reader) => reader.backend === backend).length;
   }
 
-  keep(mark: Mark): void {
-    if (this.#marks.length < mostMarks) this.#marks.push(mark);
-    // Early ones stay for long: the gaps between the places are uneven.
-    else this.#marks[(this.#life.model.log.length * 7) % mostMarks] = mark;
+  keep(mark: SavedCursor): void {
+    if (this.#savedCursors.length < maxSavedCursors) this.#savedCursors.push(mark);
+    // Replace slots unevenly, so that some early cursors survive for a long time.
+    else this.#savedCursors[(this.#scenario.model.log.length * 7) % maxSavedCursors] = mark;
   }
 
-  /** What the cursor of a list stands for that shows so many changes. */
-  markOf(
+  /** Describes the cursor of a list that reflects the store's first `at` changes. */
+  describeCursor(
     cursor: Cursor,
     request: WatchRequest,
     text: string,
-    at: number = this.#life.model.log.length,
-  ): Mark {
-    const { model, story } = this.#life;
+    at: number = this.#scenario.model.log.length,
+  ): SavedCursor {
+    const { model, trace } = this.#scenario;
     return {
       cursor,
       at,
       known: () => model.placesBefore(at),
       request,
-      text: `${text} in step ${story.length}`,
+      text: `${text} in step ${trace.length}`,
     };
   }
 
-  get marks(): readonly Mark[] {
-    return [...this.#marks];
+  get savedCursors(): readonly SavedCursor[] {
+    return [...this.#savedCursors];
   }
 
-  forgetMarks(): void {
-    this.#marks.length = 0;
+  forgetCursors(): void {
+    this.#savedCursors.length = 0;
   }
 
-  /** Reads all that came since a cursor, and closes the watch. */
-  async resume(request: WatchRequest, since: Mark, bufferLimit?: number): Promise<Reader> {
+  /** Resumes from a cursor, reads until the watch has caught up, and closes it. */
+  async resume(request: WatchRequest, since: SavedCursor, bufferLimit?: number): Promise<Reader> {
     return await this.finish(await this.open(request, since, bufferLimit));
   }
 
   async finish(reader: Reader): Promise<Reader> {
     await reader.settle();
-    await this.shut(reader, ["close"]);
+    await this.end(reader, ["close"]);
     return reader;
   }
 
-  anyMark(random: Random): Mark | undefined {
-    return this.#marks[random.below(this.#marks.length)];
+  anySavedCursor(random: Random): SavedCursor | undefined {
+    return this.#savedCursors[random.below(this.#savedCursors.length)];
   }
 
-  /** Opens a watch by the handle that is called. */
+  /** Opens a watch on the current handle. */
   async open(
     request: WatchRequest,
-    since?: Mark,
+    since?: SavedCursor,
     bufferLimit?: number,
     stop?: OpenWatch["stop"],
   ): Promise<Reader> {
-    const { backend } = this.#life;
+    const { backend } = this.#scenario;
     const { kind, namespace, format } = request;
     const place = namespace === undefined ? "" : ` in ${JSON.stringify(namespace)}`;
-    const name = `watch ${++this.#count} (${tellReference({ kind, name: "*" })}${place} as ${format}${since === undefined ? "" : `, since the cursor ${since.text}`})`;
-    const at = this.#life.model.log.length;
+    const name = `watch ${++this.#count} (${describeReference({ kind, name: "*" })}${place} as ${format}${since === undefined ? "" : `, resumed from the cursor ${since.text}`})`;
+    const at = this.#scenario.model.log.length;
     const abort = new AbortController();
     const options = {
       signal: abort.signal,
       ...(since !== undefined && { since: since.cursor }),
       ...(bufferLimit !== undefined && { bufferLimit }),
     };
-    const watch = await this.#life.longAnswer(
+    const watch = await this.#scenario.awaitLongCall(
       name,
       backend.watch(kind, namespace, format, options),
     );
     const opened = { backend, watch, request, name, abort, since, at, stop };
-    const reader = new Reader(this.#life, opened);
+    const reader = new Reader(this.#scenario, this, opened);
     this.#readers.add(reader);
     return reader;
   }
 
-  /** Waits until every reader that reads has all that is there. */
+  /** Waits until every reader that is not stalled has caught up. */
   async settle(): Promise<void> {
     for (const reader of this.#readers) await reader.settle();
   }
 
-  /** Ends a watch in one of the ways that there are. */
-  async shut(reader: Reader, ways: readonly ("close" | "abort")[]): Promise<void> {
+  /** Ends a watch by closing or aborting it, in the given order. */
+  async end(reader: Reader, ways: readonly ("close" | "abort")[]): Promise<void> {
     for (const way of ways) {
       if (way === "abort") reader.abort.abort();
-      else await this.#life.answer(`close of ${reader.name}`, reader.watch.close());
+      else await this.#scenario.awaitCall(`close of ${reader.name}`, reader.watch.close());
     }
     this.#readers.delete(reader);
     assertEqual(
       await reader.ended(),
       undefined,
-      `${reader.name}, ended by ${ways.join(" and ")}: error`,
+      `the error from the iteration of ${reader.name} after ${ways.join(" and ")}`,
     );
   }
 
-  /** After handles are closed: every watch of theirs ends. */
+  /** Checks that the watches of a closed or failed handle have ended. Default: of every handle. */
   async ended(backend?: StoreBackend, isFailed = false): Promise<void> {
     for (const reader of this.readers) {
       if (backend !== undefined && reader.backend !== backend) continue;
       this.#readers.delete(reader);
       const error = await reader.ended();
       const code = BackendError.is(error) ? error.code : error;
-      const due = isFailed ? "unavailable" : undefined;
+      const expected = isFailed ? "unavailable" : undefined;
       assertEqual(
         code,
-        due,
-        `${reader.name} of a store that is ${isFailed ? "failed" : "closed"} (WATCH-024): error`,
+        expected,
+        `the error from the iteration of ${reader.name} after the store ${isFailed ? "failed" : "was closed"} (WATCH-024)`,
       );
     }
   }
 
-  /** Has held readers read on, so that nothing waits for them. */
+  /** Lets all stalled readers continue. */
   release(): void {
     for (const reader of this.#readers) reader.hold(false);
   }
 }
 
-/** Any watch that can be asked for; of a cursor that is for one watch only, that one. */
-export function anyRequest(life: Life, random: Random, since?: Mark): WatchRequest {
-  const kind = random.pick(life.population.kinds);
-  const namespace = random.chance(0.5) ? undefined : random.pick(life.population.namespaces);
-  const format = (of: string): ResourceFormat => life.format(random, of);
+/** A random watch request. A cursor that is tied to a scope keeps that scope. */
+export function anyRequest(scenario: WatchHost, random: Random, since?: SavedCursor): WatchRequest {
+  const kind = random.pick(scenario.population.kinds);
+  const namespace = random.chance(0.5) ? undefined : random.pick(scenario.population.namespaces);
+  const format = (of: string): ResourceFormat => scenario.format(random, of);
   return since?.request === undefined
     ? { kind, namespace, format: format(kind) }
     : { ...since.request, format: format(since.request.kind) };

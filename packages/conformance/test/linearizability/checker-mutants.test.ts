@@ -1,4 +1,4 @@
-/** The histories that are to prove the checker are worth something: no checker with a bug gets through them. */
+/** The test histories are strong enough to expose every buggy version of the checker. */
 
 import { describe, expect, test } from "vitest";
 import type { Operation } from "../../src/checkers/linearizability/operation.ts";
@@ -7,9 +7,9 @@ import {
   checkerMutants,
   soundChecker,
 } from "../support/linearizability/checker-mutants.ts";
-import { illegalHistories, legalHistories } from "../support/linearizability/hand-made.ts";
+import { illegalHistories, legalHistories } from "../support/linearizability/examples.ts";
 
-/** Each history by itself, and beside another resource with a legal one. */
+/** Each history alone, and combined with a legal history of another resource. */
 const legal = withAnother(legalHistories.map(([, ...history]) => history));
 const illegal = withAnother(illegalHistories.map(([, ...history]) => history));
 
@@ -26,7 +26,7 @@ const wrong = (check: Checker): { readonly legal: number; readonly illegal: numb
   illegal: illegal.filter((history) => check(history) !== "illegal").length,
 });
 
-test("the sound checker is right about all of them", () => {
+test("the real checker gives the right verdict on all of them", () => {
   expect(wrong(soundChecker)).toEqual({ legal: 0, illegal: 0 });
 });
 

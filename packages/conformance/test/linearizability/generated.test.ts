@@ -1,4 +1,4 @@
-/** The checker on thousands of histories: legal ones, planted violations, small ones beside an oracle, large ones. */
+/** Tests the checker on thousands of generated histories: legal ones, planted violations, an oracle, and large ones. */
 
 import { describe, expect, test } from "vitest";
 import { checkLinearizability } from "../../src/checkers/linearizability/check-linearizability.ts";
@@ -38,7 +38,7 @@ describe.each(Object.entries(plants))("%s", (_, plant) => {
     }
   });
 
-  test("is one by the oracle too, in small histories", () => {
+  test("is confirmed by the oracle in small histories", () => {
     let planted = 0;
     for (let seed = 0; planted < 30; seed++) {
       const options = { clients: 2, calls: 3, resources: 1, uniqueBodies: true, deletes: 0 };
@@ -51,7 +51,7 @@ describe.each(Object.entries(plants))("%s", (_, plant) => {
   });
 });
 
-/** A small history with an unknown fate: one that happened, with a few results exchanged or moved. */
+/** A small history that may or may not be legal: a real one with a few results swapped or moved. */
 function uncertain(seed: number): readonly Operation[] {
   const random = new Random(seed);
   const shape = { clients: 2 + random.below(2), calls: 2, resources: 1, unknown: 20, deletes: 25 };
@@ -68,13 +68,13 @@ function uncertain(seed: number): readonly Operation[] {
       const { revision: _, ...shown } = one.result;
       history[at] = { ...one, result: shown };
     } else if (one.return === Infinity)
-      // It may have happened, but not any more after this moment.
+      // The write may have taken effect, but only until this time.
       history[at] = { ...one, return: one.call + random.below(6) };
   }
   return history;
 }
 
-test("the verdict is the oracle's, on 6,000 small histories", () => {
+test("the verdict matches the oracle's on 6,000 small histories", () => {
   const counts = { ok: 0, illegal: 0, unknown: 0 };
   for (const seed of seeds(6_000)) {
     const history = uncertain(seed);
@@ -82,16 +82,16 @@ test("the verdict is the oracle's, on 6,000 small histories", () => {
     counts[verdict]++;
     expect(verdict, `seed ${seed}`).toBe(hasOrder(history) ? "ok" : "illegal");
     const options = { initial: anything, maxSteps: 10_000 };
-    // Not the other way round: a conflict says something about what was there, which is not kept.
+    // The converse does not hold: a conflict constrains the initial state, which the search does not track.
     const isFalseAlarm =
       searchOrder(history, options).verdict === "illegal" && hasOrder(history, true);
     expect(isFalseAlarm, `seed ${seed}, whatever was there`).toBe(false);
   }
-  // Both sides of the line are worth nothing without the other.
+  // The test is meaningful only if it has many legal and many illegal histories.
   expect(Math.min(counts.ok, counts.illegal)).toBeGreaterThan(1_000);
 });
 
-test("what is shown of an illegal history is illegal by itself, and needs each of its parts", () => {
+test("the reported part of an illegal history is illegal by itself, and minimal", () => {
   let judged = 0;
   for (const seed of seeds(3_000)) {
     const history = uncertain(seed);
@@ -123,7 +123,7 @@ describe("16 clients with 1,000 operations each over 20 resources", () => {
     },
   );
 
-  test("are found illegal where a violation is planted, and little of them is shown", () => {
+  test("are illegal with a planted violation, which is reported briefly", () => {
     const calls = process.env["SOAK"] === "true" ? size.calls : size.calls / 5;
     const sound = simulate(new Random(8), { ...size, calls, unknown: 0, uniqueBodies: true });
     for (const [name, plant] of Object.entries(plants)) {
@@ -136,7 +136,7 @@ describe("16 clients with 1,000 operations each over 20 resources", () => {
   });
 });
 
-test("a write that takes as long as 100,000 reads costs little more than one that is quick", () => {
+test("a write that overlaps 100,000 reads costs little more than a short one", () => {
   const created = { type: "created", revision: "r1" } as const;
   const write = { client: 0, resource: "a", input: { verb: "apply", body: "1" } } as const;
   const reads = Array.from({ length: 100_000 }, (_, i): Operation => ({
@@ -153,7 +153,7 @@ test("a write that takes as long as 100,000 reads costs little more than one tha
   expect(steps).toBeLessThan(3 * history.length);
 });
 
-test("what cannot be decided within the steps is unknown, the same every time", () => {
+test("a history that exceeds the step limit is deterministically unknown", () => {
   const history = legal(3);
   const { steps } = checkLinearizability(history);
   expect(checkLinearizability(history, { maxSteps: steps })).toEqual({ verdict: "ok", steps });

@@ -1,4 +1,4 @@
-/** Histories by hand: which have an order, and what is shown of those that have none. */
+/** Explicit example histories: which are linearizable, and how the others are reported. */
 
 import { describe, expect, test } from "vitest";
 import { checkLinearizability } from "../../src/checkers/linearizability/check-linearizability.ts";
@@ -8,7 +8,7 @@ import { hasOrder } from "../support/linearizability/brute-force.ts";
 import {
   illegalHistories as bad,
   legalHistories as good,
-} from "../support/linearizability/hand-made.ts";
+} from "../support/linearizability/examples.ts";
 import {
   apply,
   conflict,
@@ -19,26 +19,26 @@ import {
   notFound,
 } from "../support/linearizability/history.ts";
 
-/** Rows that begin with a name, as vitest shows them. */
+/** Converts rows to objects with a name, which vitest prints. */
 function named(rows: readonly (readonly [string, ...Operation[]])[]) {
   return rows.map(([name, ...history]) => ({ name, history }));
 }
 
-describe("has an order", () => {
+describe("is linearizable", () => {
   test.each(named(good))("$name", ({ history }) => {
     expect(checkLinearizability(history)).toMatchObject({ verdict: "ok" });
     expect(hasOrder(history)).toBe(true);
   });
 });
 
-describe("has none", () => {
+describe("is not linearizable", () => {
   test.each(named(bad))("$name", ({ history }) => {
     expect(checkLinearizability(history)).toMatchObject({ verdict: "illegal" });
     expect(hasOrder(history)).toBe(false);
   });
 });
 
-/** Many operations that have nothing to do with it, before, between and after. */
+/** Many unrelated operations before, between and after. */
 function amongOthers(history: readonly Operation[]): readonly Operation[] {
   const noise = Array.from({ length: 12 }, (_, i) => [
     did(7, 0.1 + i, 0.2 + i, get, i < 1 ? notFound : found("1", "r1")),
@@ -47,7 +47,7 @@ function amongOthers(history: readonly Operation[]): readonly Operation[] {
   return [...noise.filter((each) => each.call < 3 || each.resource !== "a"), ...history];
 }
 
-test("an illegal history is shown with what contradicts, and the writes of what that shows", () => {
+test("an illegal history is reported with the contradicting calls and the writes that they show", () => {
   const stale = bad[0]?.slice(1) as Operation[];
   const verdict = checkLinearizability(amongOthers(stale));
   expect(verdict).toMatchObject({
@@ -55,7 +55,7 @@ test("an illegal history is shown with what contradicts, and the writes of what 
     resource: "a",
     omitted: 3,
     lines: [
-      "a: no order of these calls explains what came back (3 more are not needed for that)",
+      "a: no order of these calls explains their results (calls omitted: 3)",
       'client 0  ├─┤          apply "1"  → created r1',
       'client 0      ├─┤      apply "2"  → replaced r2',
       'client 1          ├─┤  get        → found "1" r1',
@@ -63,7 +63,7 @@ test("an illegal history is shown with what contradicts, and the writes of what 
   });
 });
 
-test("bars show what went on at the same time, and which outcome is unknown", () => {
+test("bars show which calls overlap and which outcome is unknown", () => {
   const history = bad
     .find(([what]) => what === "an unknown write that has two revisions")
     ?.slice(1);
@@ -73,7 +73,7 @@ test("bars show what went on at the same time, and which outcome is unknown", ()
   ]);
   expect(verdict).toMatchObject({
     lines: [
-      "a: no order of these calls explains what came back (1 more are not needed for that)",
+      "a: no order of these calls explains their results (calls omitted: 1)",
       'client 0  ├─────────┄  apply "1"  → unknown',
       'client 1    ├─┤        get        → found "1" r1',
       'client 1        ├─┤    get        → found "1" r2',
@@ -81,24 +81,24 @@ test("bars show what went on at the same time, and which outcome is unknown", ()
   });
 });
 
-test("what only shows on an empty store says so", () => {
+test("a violation that depends on an empty initial state says so", () => {
   const verdict = checkLinearizability([did(0, 1, 2, get, found("1", "r1"))]);
   expect(verdict).toMatchObject({
     lines: [
-      "a, which was not there in the beginning: no order of these calls explains what came back",
+      "a, which did not exist at the start: no order of these calls explains their results",
       'client 0  ├─┤  get  → found "1" r1',
     ],
   });
 });
 
-test("long bodies and revisions are cut, and a history can be told on one line", () => {
+test("long bodies and revisions are truncated, and a history fits on one line", () => {
   const history = [did(3, 1, 2, apply("x".repeat(50)), created("r".repeat(50)))];
   expect(showBriefly(history)).toBe(
     `client 3 apply "${"x".repeat(30)}… → created ${"r".repeat(31)}…`,
   );
 });
 
-test("resources are judged one by one, and the shortest illegal history is shown", () => {
+test("resources are checked separately, and the shortest illegal history is reported", () => {
   const [stale, lost] = [bad[0], bad[1]].map((each) => each?.slice(1) as Operation[]);
   const history = [
     ...(stale ?? []),
@@ -108,7 +108,7 @@ test("resources are judged one by one, and the shortest illegal history is shown
   expect(checkLinearizability(history)).toMatchObject({ verdict: "illegal", resource: "c" });
 });
 
-test("a call that returns before it begins is no history", () => {
+test("a call that returns before it starts is rejected", () => {
   expect(() => checkLinearizability([did(0, 2, 1, get, notFound)])).toThrow(TypeError);
   expect(() => checkLinearizability([did(0, Number.NaN, 1, get, notFound)])).toThrow(TypeError);
 });

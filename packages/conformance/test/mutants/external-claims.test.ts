@@ -1,4 +1,4 @@
-/** Sound backends that claim less than most, or are slower: the external profile asks no more of them than docs/specification.md. */
+/** Correct backends with fewer capabilities or more lag than usual. The external profile must accept them. */
 
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { requirements } from "../../src/index.ts";
@@ -18,16 +18,16 @@ const without = (verb: string): Partial<Capabilities> => ({
 test.each<[string, Partial<Capabilities>]>([
   ["takes no native bodies", { formats: ["yaml", "json"] }],
   [
-    "takes a kind in one format only",
+    "accepts a kind in only one format",
     { kinds: ["ConfigMap", "Secret"].map((kind) => ({ kind, formats: ["yaml"] })) },
   ],
   ["restores and makes no snapshots", { ...without("snapshot"), snapshot: "none" }],
   ["makes snapshots and restores none", { ...without("restore"), restore: "none" }],
-])("one that %s", async (_, claims) => {
-  expect(await shortcomings(followedMemory({ claims }), external)).toEqual([]);
+])("a backend that %s", async (_, capabilities) => {
+  expect(await shortcomings(followedMemory({ capabilities }), external)).toEqual([]);
 });
 
-/** Of what others have changed, it tells what it was asked before. */
+/** Its counts lag behind other clients' changes by one call. */
 const countsLate: Bug = (sound) => {
   let count = sound.resourceCount();
   const counting = async <T>(write: Promise<T>): Promise<T> => {
@@ -47,7 +47,7 @@ const countsLate: Bug = (sound) => {
   };
 };
 
-/** Tells the later of two replacements by others only, where it has both. */
+/** Merges two consecutive external replaces into one event. */
 const tellsTheLast: Bug = distorting(async function* (events) {
   const iterator = events[Symbol.asyncIterator]();
   let next = iterator.next();
@@ -70,6 +70,6 @@ const tellsTheLast: Bug = distorting(async function* (events) {
 test.each<[string, Parameters<typeof followedMemory>[0]]>([
   ["counts late what others do", { bug: countsLate, hasSync: false }],
   ["tells two replacements as one", { bug: tellsTheLast }],
-])("one that %s", async (_, parts) => {
+])("a backend that %s", async (_, parts) => {
   expect(await shortcomings(followedMemory(parts), external)).toEqual([]);
 });

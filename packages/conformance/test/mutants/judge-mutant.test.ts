@@ -1,4 +1,4 @@
-/** When a mutant counts as killed, and what is said when it does not. */
+/** When a mutant counts as killed, and the reason that is reported when it does not. */
 
 import { fail } from "node:assert";
 import type { CheckContext, Requirement } from "../../src/index.ts";
@@ -18,7 +18,7 @@ function mutant(parts: Partial<Mutant> = {}): Mutant {
   };
 }
 
-/** A requirement with a check of its own. */
+/** A requirement with the given check. */
 function requirement(
   id: string,
   check: (context: CheckContext) => Promise<void> | void,
@@ -34,7 +34,7 @@ const counts = ({ backend }: CheckContext): void => {
 };
 const passing = Array.from({ length: 19 }, (_, index) => requirement(`P-${index}`, () => {}));
 
-/** The faults of a mutant that T-1 checks like this, beside 19 requirements that it passes. */
+/** The faults of a mutant that T-1 checks in this way, in a suite with 19 other requirements that it passes. */
 async function faultsOf(
   check: (context: CheckContext) => Promise<void> | void,
   parts?: Partial<Mutant>,
@@ -59,7 +59,7 @@ test("a named requirement that fails by an assertion kills it", async () => {
   });
 });
 
-test("one that passes, is skipped or does not apply does not", async () => {
+test("a requirement that passes, is skipped or does not apply does not kill it", async () => {
   expect(await faultsOf(() => {})).toEqual(["survives T-1, which passed"]);
   expect(await faultsOf(({ skip }) => skip("no means"))).toEqual(["survives T-1, which skipped"]);
   expect(await faultsOf(counts, { breaks: ["T-1", "T-2"] })).toEqual([
@@ -67,7 +67,7 @@ test("one that passes, is skipped or does not apply does not", async () => {
   ]);
 });
 
-test("a failure that is no assertion is no kill", async () => {
+test("a failure other than an assertion does not kill it", async () => {
   const rejecting = ({ backend }: CheckContext): never => {
     backend.resourceCount();
     throw new BackendError("internal", "no reason");
@@ -75,12 +75,12 @@ test("a failure that is no assertion is no kill", async () => {
   expect(await faultsOf(rejecting)).toEqual([expect.stringMatching(/T-1 by rejection, not by/)]);
 });
 
-test("a timeout is a kill only of what hangs", async () => {
+test("a timeout kills only a mutant that hangs", async () => {
   const hanging = async ({ backend }: CheckContext): Promise<void> => {
     backend.resourceCount();
     await new Promise(() => {});
   };
-  // T-1 alone: no other requirement has to be faster than this.
+  // Run T-1 alone, so that no other requirement has to meet this timeout.
   const options = { extent: "named", timeoutMs: 1_000 } as const;
   expect(await faultsOf(hanging, {}, [], options)).toEqual([
     expect.stringMatching(/T-1 by timeout, not by/),
@@ -88,23 +88,23 @@ test("a timeout is a kill only of what hangs", async () => {
   expect(await faultsOf(hanging, { hangs: true }, [], options)).toEqual([]);
 });
 
-test("a failure before the bug was reached is no kill, even if it was reached elsewhere", async () => {
+test("a failure does not kill it unless the bug took effect in that check", async () => {
   const elsewhere = requirement("P-reaches", ({ backend }) => void backend.resourceCount());
   const faults = await faultsOf(() => fail("anyway"), {}, [elsewhere, ...passing]);
   expect(faults).toEqual([expect.stringMatching(/T-1 without reaching its bug: anyway/)]);
 });
 
-test("the failure must say what the mutant expects", async () => {
+test("the failure message must match the mutant's pattern", async () => {
   expect(await faultsOf(counts, { says: /wrong count/ })).toEqual([]);
   expect(await faultsOf(counts, { says: /wrong name/ })).toEqual([
-    expect.stringMatching(/another message than \/wrong name\/: a wrong count/),
+    expect.stringMatching(/a message that does not match \/wrong name\/: a wrong count/),
   ]);
 });
 
-test("whatever else fails must be named, unless it passes when it is tried again", async () => {
+test("other failures must be listed, unless they pass on a second run", async () => {
   const alsoFails = requirement("T-2", counts);
   expect(await faultsOf(counts, {}, [alsoFails, ...passing])).toEqual([
-    "fails T-2 too, and does not name it: a wrong count",
+    "also fails T-2, which it does not list: a wrong count",
   ]);
   expect(await faultsOf(counts, { mayFail: ["T-2"] }, [alsoFails, ...passing])).toEqual([]);
   let tries = 0;

@@ -3,7 +3,7 @@
 import { type Requirement, runSuite, type Subject } from "../../src/index.ts";
 import { expect } from "vitest";
 
-/** What it does not pass, with the reason; fails where next to nothing applies. */
+/** Returns the requirements that it does not pass, with their messages. Fails if hardly any apply. */
 export async function shortcomings(
   subject: Subject,
   suite: readonly Requirement[],

@@ -1,4 +1,4 @@
-/** The simulated disk keeps what is synced, and may lose all the rest. */
+/** The simulated disk keeps synced data and may lose everything else. */
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
@@ -14,7 +14,7 @@ async function filesOf(disk: SimulatedDisk): Promise<Record<string, string>> {
   return files;
 }
 
-test("what is written is there for every reader, and after the end of the process", async () => {
+test("written data is visible to readers and survives a process crash", async () => {
   const disk = createSimulatedDisk();
   await disk.write("a", bytes("one"));
   await disk.rename("a", "b");
@@ -24,7 +24,7 @@ test("what is written is there for every reader, and after the end of the proces
   expect(await filesOf(copy)).toEqual({ b: "one" });
 });
 
-test("a file is safe when it and its directory are synced", async () => {
+test("a file is durable once it and its directory are synced", async () => {
   const disk = createSimulatedDisk();
   await disk.write("a", bytes("one"));
   expect(await filesOf(disk.losePower())).toEqual({});
@@ -51,7 +51,7 @@ test("a rename or removal may be undone until the directory is synced", async ()
   expect(await filesOf(disk.losePower())).toEqual({ b: "a" });
 });
 
-test("a directory that is not synced into its parent is lost with what is in it", async () => {
+test("a directory is lost, with its contents, unless its parent is synced", async () => {
   const disk = createSimulatedDisk();
   await disk.makeDirectory("d");
   await disk.write("d/a", bytes("one"));
@@ -62,7 +62,7 @@ test("a directory that is not synced into its parent is lost with what is in it"
   expect(await disk.losePower().list("d")).toEqual(["a"]);
 });
 
-test("whatever is lost, each file has its old bytes, its new ones or a part, and synced ones stay", async () => {
+test("after any power loss, a file has its old bytes, its new bytes or a part, and synced files are intact", async () => {
   const choices = fc.infiniteStream(fc.nat(3));
   await fc.assert(
     fc.asyncProperty(choices, async (stream) => {

@@ -1,4 +1,4 @@
-/** The checker of watches on thousands of histories: true ones, and ones with a violation planted. */
+/** Tests the watch checker on thousands of generated histories, with and without planted violations. */
 
 import { describe, expect, test } from "vitest";
 import { checkWatches } from "../../src/checkers/watches/check-watches.ts";
@@ -6,7 +6,7 @@ import { Random } from "../support/linearizability/random.ts";
 import { watchPlants } from "../support/watches/plant-watch.ts";
 import { simulateWatches } from "../support/watches/simulate-watches.ts";
 
-test("no true watch is found wrong, on 1,000 seeds", () => {
+test("no correct watch is rejected, on 1,000 seeds", () => {
   for (let seed = 0; seed < 1_000; seed++) {
     const { history, watches } = simulateWatches(new Random(seed));
     expect(checkWatches(history, watches), `seed ${seed}`).toMatchObject({ verdict: "ok" });
@@ -29,7 +29,7 @@ describe.each(Object.entries(watchPlants))("that %s", (_, { plant, rules }) => {
   });
 });
 
-test("what is missing is shown with what was told around it", () => {
+test("a missing change is reported with the delivered changes around it", () => {
   const write = { client: 1, resource: "a", input: { verb: "apply", body: "1" } } as const;
   const history = [1, 2, 3].map((i) => ({
     ...write,
@@ -59,7 +59,7 @@ test("what is missing is shown with what was told around it", () => {
   );
 });
 
-test("resources may share a revision: each is told once, and what one of them lacks is found", () => {
+test("resources may share a revision, and a missing event for one of them is still found", () => {
   const shared = (resource: string) => ({ resource, body: resource, revision: "r1" });
   const history = ["a", "b"].map((resource, client) => ({
     ...{ client, resource, call: 2 + client, return: 4 + client },

@@ -1,4 +1,4 @@
-/** Judges whether a history of concurrent clients could have happened one call after another. */
+/** Checks whether a concurrent history is linearizable. */
 
 import { isVoid, type Operation } from "./operation.ts";
 import { absent } from "./resource-model.ts";
@@ -6,52 +6,54 @@ import { searchOrder } from "./search.ts";
 import { type IllegalHistory, shortestIllegal } from "./shortest-illegal.ts";
 import { showHistory } from "./show-history.ts";
 
-/** How far a judgement may go. */
+/** Limits for {@link checkLinearizability}. */
 export interface LinearizabilityOptions {
   /**
-   * How many operations it may try to place, over all resources, until it says `unknown`. Default 5,000,000.
-   * Counted and not timed, so that the same history has the same verdict everywhere.
+   * The number of search steps, over all resources, after which the verdict is `unknown`. Default: 5,000,000. It is a
+   * count, so a history has the same verdict on every machine.
    */
   readonly maxSteps?: number | undefined;
 }
 
-/** What became of a history. */
+/** The result of {@link checkLinearizability}. */
 export type LinearizabilityVerdict =
   | {
       /** For every resource there is an order that explains every result. */
       readonly verdict: "ok";
-      /** How many operations were tried in some place. */
+      /** The number of search steps used. */
       readonly steps: number;
     }
   | {
-      /** For a resource there is no such order. */
+      /** Some resource has no such order. */
       readonly verdict: "illegal";
-      /** How many operations were tried in some place. */
+      /** The number of search steps used. */
       readonly steps: number;
-      /** The one whose illegal history is the shortest. */
+      /** The resource with the shortest illegal history. */
       readonly resource: string;
-      /** That history. */
+      /** That resource's shortest illegal history. */
       readonly operations: readonly Operation[];
-      /** How many operations of the resource are not in it. */
+      /** The number of the resource's operations that it omits. */
       readonly omitted: number;
-      /** The same to read: a line about it, then one for each operation. */
+      /** The history as text: a summary line, then one line per operation. */
       readonly lines: readonly string[];
     }
   | {
-      /** The steps did not suffice for some resources, and the others have an order. */
+      /** The step limit was reached for some resources. All others have a valid order. */
       readonly verdict: "unknown";
-      /** How many operations were tried in some place. */
+      /** The number of search steps used. */
       readonly steps: number;
-      /** Those that are not decided. */
+      /** The undecided resources. */
       readonly resources: readonly string[];
     };
 
-/** Of one search while a history is made shorter: where that is too little, more is shown than is needed. */
+/**
+ * The step limit of each search while shortening a history. If it is too low, the result is only longer than needed.
+ */
 const shorteningSteps = 20_000;
 
 /**
- * Looks for an order of the calls of each resource that explains every result and puts what had returned before what was
- * called later: that is linearizability. Resources are judged one by one, and begin absent.
+ * Checks linearizability: searches for an order of each resource's calls that explains every result and respects real
+ * time. Resources are checked separately, and each starts absent.
  *
  * Throws a TypeError for an operation that returns before it is called.
  *
@@ -91,10 +93,10 @@ function verdictOf(
   { operations, omitted, startsEmpty }: IllegalHistory,
   steps: number,
 ): LinearizabilityVerdict {
-  const beginning = startsEmpty ? ", which was not there in the beginning" : "";
-  const others = omitted === 0 ? "" : ` (${omitted} more are not needed for that)`;
+  const beginning = startsEmpty ? ", which did not exist at the start" : "";
+  const others = omitted === 0 ? "" : ` (calls omitted: ${omitted})`;
   const lines = [
-    `${resource}${beginning}: no order of these calls explains what came back${others}`,
+    `${resource}${beginning}: no order of these calls explains their results${others}`,
     ...showHistory(operations),
   ];
   return { verdict: "illegal", steps, resource, operations, omitted, lines };

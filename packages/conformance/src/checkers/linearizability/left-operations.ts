@@ -1,10 +1,10 @@
-/** The operations that a search has yet to place, in their order: as a list of links, from which each is taken in one step. */
+/** The operations that a search has not placed yet, as a doubly linked list with constant-time removal. */
 
-/** Numbers below `size`, of which those come back first that were taken last. */
+/** The indexes below `size`. Removed indexes must be put back in reverse order. */
 export class LeftOperations implements Iterable<number> {
-  /** How many there are in the beginning. */
+  /** The initial number of indexes. */
   readonly size: number;
-  /** Behind each number the next that is left; behind the last one stands `size`, and behind that the first. */
+  /** The next remaining index after each index. The list is circular, with `size` as its sentinel. */
   readonly #next: Int32Array;
   readonly #previous: Int32Array;
 
@@ -19,20 +19,20 @@ export class LeftOperations implements Iterable<number> {
     return this.#next[this.size] === this.size;
   }
 
-  /** Those that are left, the smallest first. */
+  /** The remaining indexes, in ascending order. */
   *[Symbol.iterator](): Iterator<number> {
     for (let i = this.#next[this.size] as number; i < this.size; i = this.#next[i] as number)
       yield i;
   }
 
-  /** Takes one that is left. */
+  /** Removes a remaining index. */
   take(index: number): void {
     const [previous, next] = [this.#previous[index] as number, this.#next[index] as number];
     this.#next[previous] = next;
     this.#previous[next] = previous;
   }
 
-  /** Puts the one back that was taken last: it still knows its neighbours. */
+  /** Restores the most recently removed index, which still points to its neighbours. */
   putBack(index: number): void {
     this.#next[this.#previous[index] as number] = index;
     this.#previous[this.#next[index] as number] = index;

@@ -1,11 +1,11 @@
-/** What a history is made of: calls of concurrent clients and what came back. */
+/** The elements of a history: calls by concurrent clients, and their results. */
 
-/** What a client asked for. Bodies and revisions are compared for equality only. */
+/** A client's request. Bodies and revisions are compared only for equality. */
 export type OperationInput =
   | {
       /** Create or replace. */
       readonly verb: "apply";
-      /** What was applied: the bytes as text, a hash, whatever tells one from another. */
+      /** Any string that identifies the applied body, such as its text or a hash. */
       readonly body: string;
       /** The precondition: a revision or `absent`. Default: none. */
       readonly ifRevision?: string | undefined;
@@ -21,55 +21,55 @@ export type OperationInput =
       readonly ifRevision?: string | undefined;
     };
 
-/** What the client was told. */
+/** The result that the client received. */
 export type OperationResult =
   | {
       /** What an apply did. */
       readonly type: "created" | "replaced" | "unchanged";
-      /** What the resource has since then. */
+      /** The resource's revision after the apply. */
       readonly revision: string;
     }
   | {
-      /** The resource is there. */
+      /** The resource exists. */
       readonly type: "found";
-      /** What it holds. */
+      /** Its body. */
       readonly body: string;
       /** Its revision; left out by reads that show none (a snapshot). */
       readonly revision?: string | undefined;
     }
   | {
       /**
-       * `refused`: nothing was changed and nothing was learnt, as after an abort with outcome `none`; `unknown`: it
-       * may have happened.
+       * `refused`: the call changed nothing and revealed nothing, like an abort with outcome `none`. `unknown`: it
+       * may have taken effect.
        */
       readonly type: "deleted" | "not_found" | "conflict" | "refused" | "unknown";
     };
 
 /** One call of one client. */
 export interface Operation {
-  /** Who called: any number. */
+  /** Any number that identifies the caller. */
   readonly client: number;
-  /** What it was about; each resource is judged by itself. */
+  /** The resource. Each resource is checked separately. */
   readonly resource: string;
-  /** What was asked. */
+  /** The request. */
   readonly input: OperationInput;
-  /** What came back. */
+  /** The result. */
   readonly result: OperationResult;
-  /** When it was called: a position among all calls and returns of the history. */
+  /** The logical time of the call. */
   readonly call: number;
   /**
-   * When it had returned; equal positions are at the same time. For a write whose outcome is unknown: the last moment at
-   * which it can have taken effect, `Infinity` where nothing is promised. It may also never have.
+   * The logical time of the return; equal times are concurrent. For a write with an unknown outcome, the latest time
+   * at which it can take effect, or `Infinity`. Such a write may also never take effect.
    */
   readonly return: number;
 }
 
-/** Whether it may have happened or not, as far as anybody knows. */
+/** Whether the operation's outcome is unknown. */
 export function isOptional({ result }: Operation): boolean {
   return result.type === "unknown";
 }
 
-/** Whether it tells nothing and changes nothing: a refusal, or a read that failed. */
+/** Whether the operation reveals and changes nothing: a refused write or a failed read. */
 export function isVoid({ input, result }: Operation): boolean {
   return result.type === "refused" || (result.type === "unknown" && input.verb === "get");
 }
@@ -79,17 +79,17 @@ export function isChange({ result }: Operation): boolean {
   return ["created", "replaced", "deleted", "unknown"].includes(result.type);
 }
 
-/** The order in which operations are looked at and shown: by their calls. */
+/** Sorts operations by call time. */
 export function byCall(a: Operation, b: Operation): number {
   return a.call - b.call || a.return - b.return || a.client - b.client;
 }
 
-/** The same call as if nobody knew what became of it. */
+/** The same call with an unknown outcome. */
 export function withoutResult(operation: Operation): Operation {
   return { ...operation, result: { type: "unknown" } };
 }
 
-/** The revisions that the resource had at the moment of the operation, before it or after it. */
+/** The revisions that the resource had just before or just after the operation. */
 export function revisionsSeen({ input, result }: Operation): readonly string[] {
   const shown = "revision" in result && result.revision !== undefined ? [result.revision] : [];
   const failed = ["conflict", "not_found", "refused"].includes(result.type);

@@ -1,33 +1,32 @@
 /**
- * What one resource does with one operation after another: the sequential truth that histories are held against.
+ * The sequential specification of one resource, which histories are checked against.
  *
- * Revisions enter the model as opaque names that the store gives to changes. An acknowledged change says its
- * own. One whose outcome is unknown has a revision that nobody was told: it stays open (`undefined`) until
- * something shows it, and is that one from then on. A revision belongs to one change only, so that a name which
- * was seen before never fits an open one, and a new change never brings it again.
+ * Revisions are opaque names for changes. An acknowledged change reports its revision. A change with an unknown
+ * outcome has an open (`undefined`) revision until some result shows it. Each revision belongs to one change, so a
+ * revision that was seen before can be neither bound to an open one nor issued again.
  */
 
 import type { Operation, OperationInput } from "./operation.ts";
 
-/** What there is of the resource. */
+/** The state of the resource. */
 export type ResourceState =
-  /** Nothing is known but that no revision is there which is another change's: where parts of a history are left out. */
+  /** `anything` is an unknown state, used when parts of a history are omitted. */
   { readonly type: "anything" } | { readonly type: "absent" } | PresentState;
 
 interface PresentState {
   readonly type: "present";
   readonly body: string;
-  /** Undefined as long as nobody was told. */
+  /** Undefined until a result shows it. */
   readonly revision: string | undefined;
-  /** Which revisions an open one is not, in order: conflicts have said so. */
+  /** Revisions that conflicts have ruled out for an open revision, sorted. */
   readonly isNot: readonly string[];
 }
 
-/** What the operations that were placed before, and those to come, say about revisions. */
+/** What the rest of the history says about revisions. */
 export interface KnownRevisions {
-  /** Whether something that was placed before has shown this revision. */
+  /** Whether an operation that is already placed has shown this revision. */
   isUsed(revision: string): boolean;
-  /** Whether an acknowledged change of this history has brought it. */
+  /** Whether an acknowledged change in this history created this revision. */
   isMinted(revision: string): boolean;
 }
 
@@ -36,7 +35,10 @@ export const absent: ResourceState = { type: "absent" };
 /** The state of which nothing is known. */
 export const anything: ResourceState = { type: "anything" };
 
-/** The state after the operation, or undefined if it cannot have happened in this one. Unknown ones take effect. */
+/**
+ * The state after the operation; undefined if it is impossible in this state. Unknown outcomes count as taking
+ * effect.
+ */
 export function step(
   state: ResourceState,
   { input, result }: Operation,
@@ -71,7 +73,7 @@ export function step(
   return state;
 }
 
-/** The state as text: equal for equal states. */
+/** A string that is equal for equal states. */
 export function stateKey(state: ResourceState): string {
   if (state.type !== "present") return state.type;
   return JSON.stringify([state.body, state.revision ?? null, state.isNot]);
@@ -87,7 +89,7 @@ function allowsCreate({ ifRevision }: Write): boolean {
   return ifRevision === undefined || ifRevision === "absent";
 }
 
-/** Whether there is a resource, of the revision that the write asks for. */
+/** Whether the resource exists and satisfies the write's precondition. */
 function isOver(state: ResourceState, { ifRevision }: Write, known: KnownRevisions): boolean {
   if (state.type === "absent" || ifRevision === "absent") return false;
   if (ifRevision === undefined) return true;
@@ -95,7 +97,7 @@ function isOver(state: ResourceState, { ifRevision }: Write, known: KnownRevisio
   return bound(present, ifRevision, known) !== undefined;
 }
 
-/** A resource whose revision nobody was told. */
+/** A resource whose revision is still open. */
 function open(body: string): PresentState {
   return { type: "present", body, revision: undefined, isNot: [] };
 }
@@ -104,7 +106,7 @@ function minted(body: string, revision: string, known: KnownRevisions): Resource
   return known.isUsed(revision) ? undefined : { type: "present", body, revision, isNot: [] };
 }
 
-/** The state if it has this body and revision. */
+/** The state, if it can have this body and revision. */
 function shown(
   state: ResourceState,
   body: string,
@@ -117,7 +119,7 @@ function shown(
   return revision === undefined ? present : bound(present, revision, known);
 }
 
-/** The state if this is its revision: from now on, where it was open. */
+/** The state, if it can have this revision. An open revision is bound to it. */
 function bound(
   state: PresentState,
   revision: string,
@@ -136,7 +138,7 @@ function afterConflict(
 ): ResourceState | undefined {
   if (ifRevision === undefined) return undefined;
   if (state.type === "anything") return state;
-  // A delete of what is not there is `not_found`, whatever it asks for.
+  // Deleting a missing resource is `not_found`, whatever the precondition.
   if (state.type === "absent")
     return verb === "apply" && ifRevision !== "absent" ? state : undefined;
   if (ifRevision === "absent") return state;
@@ -146,7 +148,7 @@ function afterConflict(
   return { ...state, isNot: [...state.isNot, ifRevision].sort() };
 }
 
-/** What an unknown write leaves where it took effect; having changed nothing is the same as never. */
+/** The state after a write with an unknown outcome takes effect. Undefined if it would change nothing. */
 function afterUnknown(
   state: ResourceState,
   input: Write,

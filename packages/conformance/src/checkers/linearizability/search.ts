@@ -14,36 +14,36 @@ import {
   step,
 } from "./resource-model.ts";
 
-/** What a search came to, and the operations that it tried to place on the way. */
+/** The result of a search, and the number of steps that it used. */
 export interface SearchOutcome {
-  /** `unknown`: the steps were used up. */
+  /** `unknown` means that the step limit was reached. */
   readonly verdict: "ok" | "illegal" | "unknown";
   readonly steps: number;
 }
 
-/** A point of the search: what was placed last, what it left, and what may come next. */
+/** A search node: the operation placed last, the resulting state, and the candidates for the next operation. */
 interface Frame {
   readonly state: ResourceState;
   readonly placed: number | undefined;
-  /** The last of the operations that must be placed and are; -1 if there is none. */
+  /** The highest index among the placed operations with a known outcome; -1 if there is none. */
   readonly last: number;
-  /** The latest call among the placed ones: what had returned before it can no longer be placed. */
+  /** The latest call time among the placed operations. An operation that returned earlier can no longer be placed. */
   readonly latestCall: number;
   readonly candidates: readonly number[];
   next: number;
 }
 
-/** What holds for a search beside the operations. */
+/** Options of one search. */
 export interface SearchOptions {
-  /** What was there before the first operation. */
+  /** The state before the first operation. */
   readonly initial: ResourceState;
-  /** How many steps it may take. */
+  /** The step limit. */
   readonly maxSteps: number;
-  /** Whether others, whose operations are not in the history, may write at any time. Default false. */
+  /** Whether clients outside the history may write at any time. Default: false. */
   readonly withOthers?: boolean;
 }
 
-/** Searches for an order of these operations: those of one resource, in any order. */
+/** Searches for a valid order of one resource's operations, which may be given in any order. */
 export function searchOrder(
   operations: readonly Operation[],
   options: SearchOptions,
@@ -52,7 +52,7 @@ export function searchOrder(
 }
 
 class OrderSearch implements KnownRevisions {
-  /** Those that must be placed, by their calls, then those that may be. */
+  /** The operations with a known outcome, by call time, followed by the optional ones. */
   readonly #operations: readonly Operation[];
   readonly #left: LeftOperations;
   readonly #isPlaced: Uint8Array;
@@ -61,11 +61,11 @@ class OrderSearch implements KnownRevisions {
   readonly #seen = new Set<string>();
 
   constructor(operations: readonly Operation[]) {
-    const telling = operations.filter((each) => !isVoid(each)).sort(byCall);
-    const definite = telling.filter((each) => !isOptional(each));
-    this.#operations = [...definite, ...telling.filter(isOptional)];
+    const informative = operations.filter((each) => !isVoid(each)).sort(byCall);
+    const definite = informative.filter((each) => !isOptional(each));
+    this.#operations = [...definite, ...informative.filter(isOptional)];
     this.#left = new LeftOperations(definite.length);
-    this.#isPlaced = new Uint8Array(telling.length);
+    this.#isPlaced = new Uint8Array(informative.length);
     this.#minted = new Set(
       definite.flatMap(({ result }) =>
         result.type === "created" || result.type === "replaced" ? [result.revision] : [],
@@ -121,7 +121,7 @@ class OrderSearch implements KnownRevisions {
     return { state, placed, last, latestCall, candidates: this.#next(latestCall), next: 0 };
   }
 
-  /** What may come next: nothing that is left has returned before it was called. The optional ones last. */
+  /** The operations that were called before any remaining one returned. Optional ones come last. */
   #next(latestCall: number): readonly number[] {
     const candidates: number[] = [];
     let firstReturn = Infinity;
@@ -147,8 +147,8 @@ class OrderSearch implements KnownRevisions {
   }
 
   /**
-   * What was placed, and the state: which revisions are used follows from the former. Said by what is left before the
-   * last one, which is as little as was called at once; what is placed may be thousands of reads beside one slow write.
+   * A memo key for the placed operations and the state. It lists the unplaced operations before `last`, which are
+   * few. The placed ones can be thousands of reads concurrent with one slow write.
    */
   #key(state: ResourceState, last: number): string {
     const key: number[] = [last];

@@ -1,11 +1,10 @@
 /**
- * Makes an illegal history as short as it gets, in the same way every time: the shortest prefix, then without
- * what is not needed.
+ * Deterministically minimises an illegal history: first to its shortest illegal prefix, then by dropping operations.
  *
- * Leaving a write out can make a legal history illegal (who wrote what the read shows?), so nothing is simply
- * left out. Every step asks for less instead, and would find a legal history legal: what has not yet returned
- * is unknown, others may have written where writes are left out, a beginning in the middle begins with anything,
- * writes become optional. What is still illegal then is illegal for the reason for which the whole is.
+ * Simply dropping a write could make a legal history illegal, because a read may show its value. Each step therefore
+ * weakens the history in a way that keeps legal histories legal: pending calls get an unknown outcome, omitted writes
+ * may have been made by other clients, a later start begins in an unknown state, and writes become optional. Whatever
+ * remains illegal is illegal for the same reason as the whole history.
  */
 
 import { prefixLength } from "../prefix-length.ts";
@@ -21,15 +20,15 @@ import {
 import { absent, anything } from "./resource-model.ts";
 import { searchOrder, type SearchOptions } from "./search.ts";
 
-/** An illegal history that lacks nothing and has nothing more. */
+/** A minimal illegal history. */
 export interface IllegalHistory {
-  /** By their calls: those that contradict each other, and the writes of what those show. */
+  /** The contradicting operations and the writes whose values they show, by call time. */
   readonly operations: readonly Operation[];
   /** How many operations of the resource were left out. */
   readonly omitted: number;
-  /** Whether it is illegal only because the resource was not there in the beginning. */
+  /** Whether it is illegal only because the resource did not exist at the start. */
   readonly startsEmpty: boolean;
-  /** The steps that this took. */
+  /** The number of search steps used. */
   readonly steps: number;
 }
 
@@ -79,7 +78,7 @@ class Shortening {
     return end === undefined ? this.#all : upTo(this.#all, end);
   }
 
-  /** Operations that contradict each other whatever others may have written between them. */
+  /** Operations that contradict each other regardless of any other writes between them. */
   #contradiction(prefix: readonly Operation[]): readonly Operation[] | undefined {
     const start = { initial: anything, withOthers: true };
     const definite = definiteOf(prefix);
@@ -96,7 +95,7 @@ class Shortening {
     return start === undefined ? prefix : from(prefix, start);
   }
 
-  /** What is needed if every other write is optional. */
+  /** The operations that are needed if every other write is optional. */
   #neededOf(window: readonly Operation[], start: Start): readonly Operation[] {
     return thin(readsFirst(definiteOf(window)), (kept) => {
       const isKept = new Set(kept);
@@ -108,7 +107,7 @@ class Shortening {
     });
   }
 
-  /** With the writes of what they show, or a reader could not tell where that comes from. */
+  /** Adds the writes whose bodies or revisions these operations show, so that the output can be understood. */
   #withOrigins(needed: readonly Operation[]): readonly Operation[] {
     const revisions = new Set(needed.flatMap(revisionsSeen));
     const bodies = new Set(
@@ -134,12 +133,12 @@ function definiteOf(operations: readonly Operation[]): readonly Operation[] {
   return operations.filter((each) => !isOptional(each));
 }
 
-/** What is tried first is left out rather: a write says more than the reads of it. */
+/** Puts reads first, so that they are dropped first. A write is more informative than the reads of it. */
 function readsFirst(operations: readonly Operation[]): readonly Operation[] {
   return [...operations.filter((each) => !isChange(each)), ...operations.filter(isChange)];
 }
 
-/** As few of the items as suffice, where fewer never suffice if more do not: larger parts are tried first. */
+/** Removes chunks of items, largest first, while the rest still suffice. `suffice` must be monotonic. */
 function thin<T>(items: readonly T[], suffice: (kept: readonly T[]) => boolean): readonly T[] {
   let kept = items;
   for (let size = items.length >> 1; size > 0; size >>= 1) {
@@ -152,7 +151,7 @@ function thin<T>(items: readonly T[], suffice: (kept: readonly T[]) => boolean):
   return kept;
 }
 
-/** The history as it was known at that moment: what had not returned is unknown. */
+/** The history as known at time `end`. Calls that had not returned have an unknown outcome. */
 function upTo(operations: readonly Operation[], end: number): readonly Operation[] {
   return operations
     .filter(({ call }) => call <= end)
@@ -162,7 +161,7 @@ function upTo(operations: readonly Operation[], end: number): readonly Operation
     .filter((each) => !isVoid(each));
 }
 
-/** What was called from that moment on; what was under way may have taken effect before it or after it. */
+/** The history from time `start` on. Writes in flight then may have taken effect before or after it. */
 function from(operations: readonly Operation[], start: number): readonly Operation[] {
   return operations
     .filter((each) => each.return >= start && (each.call >= start || isChange(each)))

@@ -1,12 +1,12 @@
-/** Prints operations so that one sees who did what, what came back, and what went on at the same time. */
+/** Formats operations as a timeline of calls and results. */
 
 import { byCall, type Operation, type OperationInput, type OperationResult } from "./operation.ts";
 
 const longestText = 32;
 
 /**
- * A line for each operation, by their calls: the client, a bar from its call to its return (open where the
- * outcome is unknown; what stands above or below a bar went on at the same time), the call, the result.
+ * One line per operation, by call time: the client, a bar from call to return (open-ended if the outcome is unknown),
+ * the call and the result. Bars that overlap are concurrent.
  *
  * @example
  * client 0  ├──┤          apply "1"                      → created r1
@@ -15,7 +15,7 @@ const longestText = 32;
  */
 export function showHistory(operations: readonly Operation[]): readonly string[] {
   const sorted = operations.toSorted(byCall);
-  // Calls before returns of the same moment: they are at the same time.
+  // At equal times, calls sort before returns, so that those operations overlap.
   const moments = sorted
     .flatMap((each) => [
       { at: each.call, order: 0 },
@@ -42,7 +42,7 @@ export function showHistory(operations: readonly Operation[]): readonly string[]
   return rows.map((row) => row.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join("  "));
 }
 
-/** The same on one line, without what went on at the same time. */
+/** The operations on one line, without the timeline. */
 export function showBriefly(operations: readonly Operation[]): string {
   return operations
     .toSorted(byCall)

@@ -1,4 +1,4 @@
-/** Judges what watches have told beside the history of those who wrote meanwhile. */
+/** Checks the events of watches against the history of concurrent writers. */
 
 import type { Operation } from "../linearizability/operation.ts";
 import { KnownChanges } from "./known-changes.ts";
@@ -7,28 +7,28 @@ import { type ObservedChange, type ObservedWatch, versionOf } from "./observed-w
 import { readWatch, type WatchReading } from "./read-watch.ts";
 import { violation, type WatchViolation } from "./watch-violation.ts";
 
-/** What became of the watches. */
+/** The result of {@link checkWatches}. */
 export type WatchVerdict =
   | {
-      /** Everything that was told could follow, and nothing is missing. */
+      /** Every event is consistent with the history, and none is missing. */
       readonly verdict: "ok";
-      /** How many events were looked at. */
+      /** The number of events checked. */
       readonly events: number;
     }
   | {
-      /** Something is wrong. */
+      /** At least one rule is violated. */
       readonly verdict: "illegal";
-      /** How many events were looked at. */
+      /** The number of events checked. */
       readonly events: number;
-      /** All that was found, watch by watch: never empty. */
+      /** Every violation, grouped by watch. Never empty. */
       readonly violations: readonly WatchViolation[];
     };
 
 /**
- * Looks whether each watch has told every acknowledged change once, in order and as it was written, or a `reset` and a replay
- * that cover it; whether all of them tell the same changes of each resource one after another, those too whose
- * outcome nobody was told; whether no bookmark is ahead; and whether their readers end up with what there is. Changes are
- * known by resource and revision, so that the history has to have them.
+ * Checks that each watch delivered every acknowledged change once, in order and as written, unless a `reset` and a
+ * replay cover it. Also checks that all watches agree on the order of each resource's changes, that no bookmark is ahead
+ * of an undelivered change, and that each reader ends with the final state. Changes are matched by resource and
+ * revision, so the history must include revisions.
  *
  * @example
  * const put = { client: 1, resource: "a", input: { verb: "apply", body: "1" } } as const;
@@ -59,7 +59,7 @@ export function checkWatches(
     : { verdict: "illegal", events, violations };
 }
 
-/** Which change each cursor stands behind. Those of a replay stand behind none. */
+/** Maps the cursor of each live event to its change. Cursors in a replay identify no change. */
 function liveCursors(watches: readonly ObservedWatch[]): ReadonlyMap<string, ObservedChange> {
   const cursors = new Map<string, ObservedChange>();
   for (const { knew, events } of watches) {
@@ -73,11 +73,11 @@ function liveCursors(watches: readonly ObservedWatch[]): ReadonlyMap<string, Obs
   return cursors;
 }
 
-/** What the reader has in the end and should not have, or the other way round. */
+/** The differences between the reader's final copy and the final state. */
 function endOf({ watch, known }: WatchReading): readonly WatchViolation[] {
   if (watch.final === undefined) return [];
   const there = new Map(watch.final.map((each) => [each.resource, each]));
-  const told = Map.groupBy(
+  const delivered = Map.groupBy(
     watch.events.filter((event) => "resource" in event),
     ({ resource }) => resource,
   );
@@ -85,13 +85,13 @@ function endOf({ watch, known }: WatchReading): readonly WatchViolation[] {
   return [...resources].flatMap((resource) => {
     const [has, is] = [known.get(resource), there.get(resource)];
     if (has?.revision === is?.revision && has?.body === is?.body) return [];
-    const what = `${resource}: its reader ends up with ${has?.revision ?? "nothing"}, and ${is?.revision ?? "nothing"} is there`;
+    const what = `${resource}: the reader ends up with ${has?.revision ?? "nothing"}, but the store has ${is?.revision ?? "nothing"}`;
     const place = { rule: "reliable", watch: watch.name, resource } as const;
-    return [violation(place, what, { events: told.get(resource)?.slice(-3) ?? [] })];
+    return [violation(place, what, { events: delivered.get(resource)?.slice(-3) ?? [] })];
   });
 }
 
-/** Two watches that go on differently from the same state: one of them has lost something, or tells it in another order. */
+/** Finds two watches that deliver different changes after the same state. One of them lost or reordered an event. */
 function disagreements(readings: readonly WatchReading[]): readonly WatchViolation[] {
   const first = new Map<
     string,
@@ -104,7 +104,7 @@ function disagreements(readings: readonly WatchReading[]): readonly WatchViolati
       const other = first.get(before);
       if (other === undefined) first.set(before, { to, event, watch: watch.name });
       else if (other.to !== to) {
-        const what = `${resource}: after ${from} comes ${to}, and in ${other.watch} it is ${other.to}`;
+        const what = `${resource}: ${from} is followed by ${to} here, but by ${other.to} in ${other.watch}`;
         const place = { rule: "ordered", watch: watch.name, resource } as const;
         found.push(violation(place, what, { events: [event, other.event] }));
       }
@@ -113,7 +113,10 @@ function disagreements(readings: readonly WatchReading[]): readonly WatchViolati
   return found;
 }
 
-/** More revisions of what was written with unknown outcome than there are such writes: each can have happened once. */
+/**
+ * Finds bodies with more unexplained revisions than there were writes with an unknown outcome. Each write happens at
+ * most once.
+ */
 function inventions(
   watches: readonly ObservedWatch[],
   changes: KnownChanges,
@@ -137,10 +140,10 @@ function inventions(
     const [one] = shown;
     if (one === undefined) return [];
     const writes = changes.unknownOnes(one.event, Infinity);
-    // One that nobody wrote at all was found where it was read.
+    // A body that no client wrote is reported by `readWatch`.
     if (writes === 0 || shown.length <= writes) return [];
     const { resource } = one.event;
-    const what = `${resource}: ${shown.length} revisions come of ${writes} writes of unknown outcome`;
+    const what = `${resource}: ${shown.length} revisions were delivered for only ${writes} writes with an unknown outcome`;
     const place = { rule: "unique", watch: one.watch, resource } as const;
     return [violation(place, what, { events: shown.map(({ event }) => event) })];
   });

@@ -1,16 +1,16 @@
-/** The changes that a history tells of, by what events show of them. */
+/** An index of a history's changes, for matching events to writes. */
 
 import type { Operation } from "../linearizability/operation.ts";
 import { prefixLength } from "../prefix-length.ts";
 import { type ShownResource, versionOf } from "./observed-watch.ts";
 
-/** A write of which its caller was told that it has made or replaced the resource. */
+/** An apply that was acknowledged as `created` or `replaced`. */
 export type Acknowledged = Operation & {
   readonly input: { readonly verb: "apply"; readonly body: string };
   readonly result: { readonly type: "created" | "replaced"; readonly revision: string };
 };
 
-/** Looks changes up. */
+/** Finds the write behind an event. */
 export class KnownChanges {
   /** By version. */
   readonly #acknowledged = new Map<string, Acknowledged>();
@@ -42,12 +42,12 @@ export class KnownChanges {
     return this.#byResource;
   }
 
-  /** The acknowledged change that has brought this version. */
+  /** The acknowledged change that created this version. */
   of(version: Pick<ShownResource, "resource" | "revision">): Acknowledged | undefined {
     return this.#acknowledged.get(versionOf(version));
   }
 
-  /** How many writes of unknown outcome could have brought this state of a resource by then. */
+  /** The number of writes with an unknown outcome that could have written this body before time `by`. */
   unknownOnes({ resource, body }: ShownResource, by: number): number {
     const calls = this.#unknown.get(keyOf(resource, body)) ?? [];
     return prefixLength(calls, (call) => call < by);

@@ -1,4 +1,4 @@
-/** Finds acknowledged changes that a watch has not told and that no replay covers. */
+/** Finds acknowledged changes that a watch did not deliver and that no replay covers. */
 
 import { prefixLength } from "../prefix-length.ts";
 import type { Acknowledged, KnownChanges } from "./known-changes.ts";
@@ -7,8 +7,8 @@ import { versionOf } from "./observed-watch.ts";
 import { violation, type WatchViolation } from "./watch-violation.ts";
 
 /**
- * A watch need not tell a change that happened before a replay, and after what it had told before. Whether it can have
- * happened there follows from when it was called and had returned: what is told live, or shown by a replay, was there too.
+ * A watch may omit a change that happened between its last delivered change and a replay. The call and return times
+ * of the changes decide whether it can have happened in that interval.
  */
 export function missingChanges(
   reading: WatchReading,
@@ -18,11 +18,11 @@ export function missingChanges(
   const missing: WatchViolation[] = [];
   for (const [resource, acknowledged] of changes.all) {
     if (watch.concerns?.(resource) === false) continue;
-    const { told = [], unseen = [] } = Object.groupBy(acknowledged, (change) =>
-      seen.has(versionBy(change)) ? "told" : "unseen",
+    const { delivered = [], unseen = [] } = Object.groupBy(acknowledged, (change) =>
+      seen.has(versionBy(change)) ? "delivered" : "unseen",
     );
     if (unseen.length === 0) continue;
-    const neighbours = new Neighbours(told);
+    const neighbours = new Neighbours(delivered);
     const holes = holesOf(resource, reading, changes);
     for (const change of unseen) {
       if (holes.some((hole) => fits(change, hole))) continue;
@@ -34,11 +34,11 @@ export function missingChanges(
   return missing;
 }
 
-/** A time of which the watch tells nothing, before a replay or after the end. */
+/** An interval that the watch does not cover: before a replay, or after its last event. */
 interface Hole {
-  /** What happens there had not returned before this. */
+  /** A change in the interval returned at or after this time. */
   readonly after: number;
-  /** What happens there was called by then. */
+  /** A change in the interval was called by this time. */
   readonly until: number;
 }
 
@@ -52,7 +52,7 @@ function holesOf(
   for (const segment of segments) {
     const shown = segment.shown.get(resource);
     const source = shown === undefined ? undefined : changes.of(shown);
-    // What began when the shown one had returned comes behind it.
+    // A change that started after the replayed version was acknowledged is newer than the replay.
     holes.push({ after, until: Math.min(segment.at, source?.return ?? Infinity) });
     const lastCall = segment.lastCalls.get(resource);
     after = Math.max(after, source?.call ?? -Infinity, lastCall ?? -Infinity);
@@ -65,14 +65,14 @@ function fits(change: Acknowledged, { after, until }: Hole): boolean {
   return change.return >= after && change.call <= until;
 }
 
-/** Finds, for a reader, the changes that were told around another one. */
+/** Finds the delivered changes just before and after a missing one, for the failure message. */
 class Neighbours {
   readonly #byReturn: readonly Acknowledged[];
   readonly #lastCalledFirst: readonly Acknowledged[];
 
-  constructor(told: readonly Acknowledged[]) {
-    this.#byReturn = told.toSorted((a, b) => a.return - b.return);
-    this.#lastCalledFirst = told.toSorted((a, b) => b.call - a.call);
+  constructor(delivered: readonly Acknowledged[]) {
+    this.#byReturn = delivered.toSorted((a, b) => a.return - b.return);
+    this.#lastCalledFirst = delivered.toSorted((a, b) => b.call - a.call);
   }
 
   of(change: Acknowledged): readonly Acknowledged[] {
@@ -84,7 +84,7 @@ class Neighbours {
   }
 }
 
-/** The version that a change has brought. */
+/** The version that a change created. */
 function versionBy({ resource, result }: Acknowledged): string {
   return versionOf({ resource, revision: result.revision });
 }

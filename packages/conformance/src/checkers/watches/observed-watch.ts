@@ -1,16 +1,16 @@
-/** What the reader of a watch was told, beside the history of those who wrote meanwhile. */
+/** The events that a watch's reader received, timed against a history of writes. */
 
 /** A resource as a reader knows it. */
 export interface ShownResource {
-  /** As the history calls it. */
+  /** The resource's name in the history. */
   readonly resource: string;
-  /** What it holds: whatever tells one body from another, as in the history. */
+  /** The string that identifies its body in the history. */
   readonly body: string;
-  /** Its revision: of this resource no other state has it, and a change of another one may. */
+  /** Its revision, which is unique among this resource's versions. Another resource may have the same one. */
   readonly revision: string;
 }
 
-/** What tells one state of one resource from every other. */
+/** A key that identifies one version of one resource. */
 export function versionOf({
   resource,
   revision,
@@ -21,23 +21,23 @@ export function versionOf({
 /** One event, and when it was read. */
 export type ObservedEvent =
   | (ShownResource & {
-      /** As the watch said; `deleted` has the last body and revision. */
+      /** The event type. `deleted` has the last body and revision. */
       readonly type: "added" | "modified" | "deleted";
-      /** The event's; left out, nothing is said about bookmarks. */
+      /** The event's cursor. Without it, bookmarks are not checked against this event. */
       readonly cursor?: string | undefined;
-      /** When it was read: a position among the calls and returns of the history. */
+      /** The logical time at which it was read. */
       readonly at: number;
     })
   | {
-      /** Up to its cursor all was told; the first one ends a replay. */
+      /** Everything up to its cursor was delivered. The first bookmark ends a replay. */
       readonly type: "bookmark";
-      /** The bookmark's. */
+      /** The bookmark's cursor. */
       readonly cursor?: string | undefined;
       /** When it was read. */
       readonly at: number;
     }
   | {
-      /** The reader has forgotten what it knew, and a replay follows. */
+      /** The reader discards its copy, and a replay follows. */
       readonly type: "reset";
       /** When it was read. */
       readonly at: number;
@@ -46,29 +46,28 @@ export type ObservedEvent =
 /** An event about a resource. */
 export type ObservedChange = Extract<ObservedEvent, { readonly resource: string }>;
 
-/** A watch and its reader. One that was opened again since the last cursor it had read goes on in the same list. */
+/** One reader's events. If the reader resumes from its last cursor, the new watch's events continue the same list. */
 export interface ObservedWatch {
-  /** For messages. */
+  /** The watch's name in messages. */
   readonly name: string;
   /** In the order in which they were read. */
   readonly events: readonly ObservedEvent[];
   /**
-   * What the reader knew before the first event, and since when, where no replay comes first: of a watch that was opened since
-   * a cursor. Default: nothing is known, and a replay comes.
+   * For a watch resumed from a cursor, the reader's state before the first event. Default: the reader knows nothing,
+   * and a replay comes first.
    */
   readonly knew?:
     | {
-        /** Since when: a position in the history. */
+        /** The logical time of that state. */
         readonly at: number;
-        /** All that it knew to be there. */
+        /** The resources in that state. */
         readonly resources: readonly ShownResource[];
       }
     | undefined;
-  /** Whether it is about a resource. Default: it is about all. */
+  /** Whether a resource is in the watch's scope. Default: all are. */
   readonly concerns?: ((resource: string) => boolean) | undefined;
   /**
-   * What was there when nobody wrote any more, where the watch was read until then. Default: what is missing in the end may
-   * yet come.
+   * The store's state after all writes, if the watch was read to the end. Default: missing final events are allowed.
    */
   readonly final?: readonly ShownResource[] | undefined;
 }

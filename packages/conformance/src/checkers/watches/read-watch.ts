@@ -1,4 +1,4 @@
-/** Reads what a watch has told as a faithful reader does, and finds what cannot follow on what came before. */
+/** Replays a watch's events as a correct reader would, and finds events that are inconsistent with earlier ones. */
 
 import type { KnownChanges } from "./known-changes.ts";
 import {
@@ -10,39 +10,39 @@ import {
 } from "./observed-watch.ts";
 import { showEvent, violation, type WatchRule, type WatchViolation } from "./watch-violation.ts";
 
-/** From a replay to the next one. */
+/** The events from one replay to the next. */
 interface Segment {
-  /** What was there when it began, as far as it was told. */
+  /** The resources that the replay delivered. */
   readonly shown: Map<string, ShownResource>;
-  /** When that was known; Infinity while a replay has not ended. */
+  /** The time at which the replay ended; Infinity while it is in progress. */
   at: number;
-  /** By resource: of the changes that were told after that, when the one was called that was called last. */
+  /** For each resource, the latest call time among the changes delivered after the replay. */
   readonly lastCalls: Map<string, number>;
 }
 
-/** One change of a resource after another, as a watch tells it without a replay between them. */
+/** Two consecutive versions of a resource, delivered without a replay between them. */
 interface Step {
   readonly resource: string;
-  /** The revision that was there; of a resource that was deleted, the last one, with that said. */
+  /** The previous revision, or `deleted after <revision>`. */
   readonly from: string;
-  /** What is there now: a revision, or `deleted`. */
+  /** The new revision, or `deleted`. */
   readonly to: string;
   readonly event: ObservedChange;
 }
 
-/** What a watch comes to. */
+/** The result of replaying one watch. */
 export interface WatchReading {
   readonly watch: ObservedWatch;
   readonly segments: readonly Segment[];
   readonly steps: readonly Step[];
-  /** What its reader knows in the end. */
+  /** The reader's final copy. */
   readonly known: ReadonlyMap<string, ShownResource>;
-  /** Every version that it was shown. */
+  /** Every version that was delivered. */
   readonly seen: ReadonlySet<string>;
   readonly violations: readonly WatchViolation[];
 }
 
-/** Reads one watch. `cursors` are those of the changes that any watch has told, as they happened. */
+/** Replays one watch. `cursors` maps the cursors of all watches' live events to their changes. */
 export function readWatch(
   watch: ObservedWatch,
   changes: KnownChanges,
@@ -62,11 +62,11 @@ class WatchReader implements WatchReading {
   readonly violations: WatchViolation[] = [];
   readonly #changes: KnownChanges;
   readonly #cursors: ReadonlyMap<string, ObservedChange>;
-  /** Versions that it was told are gone. */
+  /** Versions that were delivered as replaced or deleted. */
   readonly #passed = new Set<string>();
-  /** The last revision of each resource that was told to be deleted. */
+  /** The last revision of each resource that was delivered as deleted. */
   readonly #deleted = new Map<string, string>();
-  /** By resource: of the changes that were told live, the one that was called last. */
+  /** For each resource, the live change with the latest call time. */
   readonly #latest = new Map<string, ObservedChange>();
   #segment: Segment;
 
@@ -101,12 +101,12 @@ class WatchReader implements WatchReading {
     if (this.#segment.at === Infinity) this.#segment.at = event.at;
     const change = event.cursor === undefined ? undefined : this.#cursors.get(event.cursor);
     if (change === undefined || !this.#concerns(change.resource)) return;
-    const isTold =
+    const isDelivered =
       change.type === "deleted"
         ? this.known.get(change.resource)?.revision !== change.revision
         : this.seen.has(versionOf(change));
-    if (isTold) return;
-    this.#report("bookmarkable", change.resource, "a bookmark is ahead of a change not told yet", [
+    if (isDelivered) return;
+    this.#report("bookmarkable", change.resource, "a bookmark is ahead of an undelivered change", [
       event,
       change,
     ]);
@@ -115,10 +115,10 @@ class WatchReader implements WatchReading {
   #replayed(event: ObservedChange): void {
     const { resource } = event;
     if (event.type !== "added")
-      this.#report("faithful", resource, `${event.type} stands in a replay`, [event]);
+      this.#report("faithful", resource, `a replay contains a ${event.type} event`, [event]);
     else if (this.#segment.shown.has(resource))
       this.#report("unique", resource, "a replay shows it twice", [event]);
-    this.#judge(event);
+    this.#checkAgainstWrite(event);
     this.#show(event);
   }
 
@@ -126,16 +126,19 @@ class WatchReader implements WatchReading {
     const { resource, revision } = event;
     const before = this.known.get(resource);
     if ((event.type === "added") !== (before === undefined)) {
-      const was = before === undefined ? "it is not there" : `it is there as ${before.revision}`;
-      this.#report("reliable", resource, `${event.type} cannot come while ${was}`, [event]);
+      const was =
+        before === undefined
+          ? "the reader does not have it"
+          : `the reader has it as ${before.revision}`;
+      this.#report("reliable", resource, `${event.type} arrived although ${was}`, [event]);
     }
     if (event.type === "deleted") this.#removed(event, before);
     else {
       if (this.seen.has(versionOf(event)))
-        this.#report("unique", resource, `${revision} is told again`, [event]);
-      this.#judge(event);
-      this.#judgeType(event);
-      this.#judgeOrder(event);
+        this.#report("unique", resource, `${revision} was delivered twice`, [event]);
+      this.#checkAgainstWrite(event);
+      this.#checkType(event);
+      this.#checkOrder(event);
       this.seen.add(versionOf(event));
       const from = before?.revision ?? deletedAfter(this.#deleted.get(resource));
       if (from !== undefined) this.steps.push({ resource, from, to: revision, event });
@@ -147,9 +150,12 @@ class WatchReader implements WatchReading {
   #removed(event: ObservedChange, before: ShownResource | undefined): void {
     const { resource, revision, body } = event;
     if (before !== undefined && (before.revision !== revision || before.body !== body))
-      this.#report("faithful", resource, `what is deleted was told to be ${before.revision}`, [
-        event,
-      ]);
+      this.#report(
+        "faithful",
+        resource,
+        `the deleted event differs from the last delivered version, ${before.revision}`,
+        [event],
+      );
     if (before !== undefined)
       this.steps.push({ resource, from: before.revision, to: "deleted", event });
     this.known.delete(resource);
@@ -163,34 +169,49 @@ class WatchReader implements WatchReading {
     this.seen.add(versionOf(shown));
   }
 
-  /** Whether it is what was written. */
-  #judge(event: ObservedChange): void {
+  /** Checks that the event matches a write. */
+  #checkAgainstWrite(event: ObservedChange): void {
     const { resource, revision, body } = event;
     if (this.#passed.has(versionOf(event)))
-      this.#report("ordered", resource, `${revision} is shown though it was told to be gone`, [
-        event,
-      ]);
+      this.#report(
+        "ordered",
+        resource,
+        `${revision} was delivered after it had been replaced or deleted`,
+        [event],
+      );
     const change = this.#changes.of(event);
     if (change === undefined) {
       if (this.#changes.unknownOnes(event, event.at) === 0)
-        this.#report("faithful", resource, `nobody wrote ${showEvent(event)}`, [event]);
+        this.#report("faithful", resource, `no client wrote ${showEvent(event)}`, [event]);
       return;
     }
     if (change.input.body !== body)
-      this.#report("faithful", resource, "something else was written", [event], [change]);
+      this.#report(
+        "faithful",
+        resource,
+        "the event's body differs from the written one",
+        [event],
+        [change],
+      );
     if (change.call > event.at)
-      this.#report("faithful", resource, "it is told before anybody wrote it", [event], [change]);
+      this.#report(
+        "faithful",
+        resource,
+        "the event arrived before its write was called",
+        [event],
+        [change],
+      );
   }
 
-  #judgeType(event: ObservedChange): void {
+  #checkType(event: ObservedChange): void {
     const change = this.#changes.of(event);
     if (change === undefined || (change.result.type === "created") === (event.type === "added"))
       return;
-    const what = `what was ${change.result.type} is told as ${event.type}`;
+    const what = `a write that returned ${change.result.type} was delivered as ${event.type}`;
     this.#report("faithful", event.resource, what, [event], [change]);
   }
 
-  #judgeOrder(event: ObservedChange): void {
+  #checkOrder(event: ObservedChange): void {
     const change = this.#changes.of(event);
     if (change === undefined) return;
     const { lastCalls } = this.#segment;
@@ -204,7 +225,7 @@ class WatchReader implements WatchReading {
       this.#report(
         "ordered",
         event.resource,
-        "a change is told after one that began when it had ended",
+        "an earlier change was delivered after a later one",
         [latest, event],
         [change, later],
       );

@@ -1,32 +1,32 @@
-/** What is wrong with what a watch has told, so that a person sees it. */
+/** Describes a violated watch rule. */
 
 import type { Operation } from "../linearizability/operation.ts";
 import { showHistory } from "../linearizability/show-history.ts";
 import type { ObservedEvent } from "./observed-watch.ts";
 
 /**
- * What a watch owes: `ordered` (changes of a resource in the order in which they happened, the same for everybody), `unique`
- * (each once), `reliable` (none missing), `faithful` (what was written, and nothing else), `bookmarkable` (no bookmark for what
- * was not told).
+ * The rules of a watch: `ordered` (all readers get a resource's changes in the order in which they happened),
+ * `unique` (no change twice), `reliable` (no change missing), `faithful` (events match writes) and `bookmarkable` (no
+ * bookmark ahead of an undelivered change).
  */
 export type WatchRule = "ordered" | "unique" | "reliable" | "faithful" | "bookmarkable";
 
-/** One thing that is wrong. */
+/** One violation of a watch rule. */
 export interface WatchViolation {
-  /** What is broken. */
+  /** The violated rule. */
   readonly rule: WatchRule;
   /** The name of the watch. */
   readonly watch: string;
-  /** What it is about. */
+  /** The affected resource. */
   readonly resource: string;
-  /** To read: a line that says it, then the events and calls that show it. */
+  /** The violation as text: a summary line, then the events and calls that show it. */
   readonly lines: readonly string[];
 }
 
-/** Where a violation is. */
+/** Identifies a violation. */
 export type Place = Pick<WatchViolation, "rule" | "watch" | "resource">;
 
-/** A violation with what shows it. */
+/** Builds a violation with the events and calls that show it. */
 export function violation(
   place: Place,
   what: string,
@@ -40,7 +40,7 @@ export function violation(
   return { ...place, lines: [`${place.watch}: ${what}`, ...shown, ...calls] };
 }
 
-/** An event in a few words. */
+/** Describes an event briefly. */
 export function showEvent(event: ObservedEvent): string {
   if (!("resource" in event)) return event.type;
   return `${event.type} ${event.resource} ${JSON.stringify(event.body)} ${event.revision}`;

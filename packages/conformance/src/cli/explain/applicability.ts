@@ -1,19 +1,19 @@
-/** Says for which backends a requirement holds, by trying it on backends with every kind of claims. */
+/** Describes which backends a requirement applies to, by probing its `appliesTo` function. */
 
 import type { Requirement } from "../../requirements/requirement.ts";
 import { ableSetup, type Change, changes, kindChanges, type Setup } from "./claim-changes.ts";
 
 /**
- * A clause to follow "applies": "to every backend", "where `verbs` has `watch`, and `resume` is `true`".
+ * Returns a clause to follow "applies", such as "to every backend" or "where `verbs` has `watch`".
  *
- * `appliesTo` is a function, and what it looks at is found as a person would: take away one claim of a backend
- * that can everything, or two or three, and see whether it still holds.
+ * It starts from a backend that supports everything, removes up to three capabilities or hooks at a time, and observes
+ * whether the requirement still applies.
  */
 export function applicability(requirement: Requirement): string {
   const found = whereItApplies(requirement);
   const [first] = found;
-  if (first === undefined) return "to no backend that can be";
-  // Ways to apply that as few changes lead to are alternatives: any of them will do.
+  if (first === undefined) return "to no possible backend";
+  // Equally small sets of changes that make it apply are alternatives.
   const touched = new Set(found.flat().map(({ claim }) => claim));
   const own =
     first.length === 0 ? [] : [or(found.map((made) => and(made.map(({ says }) => says))))];
@@ -22,7 +22,7 @@ export function applicability(requirement: Requirement): string {
   return clauses.length === 0 ? "to every backend" : `where ${and(clauses)}`;
 }
 
-/** The fewest changes to a backend that can everything after which it applies: none at best. */
+/** The smallest sets of changes to the full-featured setup that make the requirement apply. */
 function whereItApplies(requirement: Requirement): readonly (readonly Change[])[] {
   if (applies(requirement, ableSetup)) return [[]];
   for (const [from, size] of [
@@ -38,7 +38,7 @@ function whereItApplies(requirement: Requirement): readonly (readonly Change[])[
   return [];
 }
 
-/** What must be so, given that it applies to this setup: one text for each condition. */
+/** The conditions under which it keeps applying to this setup, one clause each. */
 function conditions(
   requirement: Requirement,
   setup: Setup,
@@ -50,7 +50,7 @@ function conditions(
   const needed = new Set(breaking.map(({ claim }) => claim));
   const texts = [...needed].map((claim) => {
     const broken = breaking.filter((change) => change.claim === claim);
-    // What makes up for it: `kinds` is `any`, or the subject has `manifest`.
+    // Other changes that compensate, as in "either `kinds` is `any` or the subject has `manifest`".
     const others = open.filter(
       (change) =>
         change.claim !== claim &&
@@ -60,7 +60,7 @@ function conditions(
     const left = valuesLeft(open, breaking, claim);
     return others.length === 0 ? left : `either ${or([left, ...others.map(({ says }) => says)])}`;
   });
-  // Of several claims any may be what makes it apply: only without all of them it does not.
+  // If any one of several capabilities suffices, only removing all of them makes it inapplicable.
   const harmless = open.filter(({ claim }) => !needed.has(claim));
   const together = [2, 3].flatMap((size) => combinations(harmless, size).filter(breaks));
   const minimal = together.filter(
@@ -70,7 +70,7 @@ function conditions(
   return [...texts, ...minimal.map((made) => or(made.map(({ otherwise }) => otherwise)))];
 }
 
-/** What a claim may be, if some of its values break it. */
+/** Describes the values of a capability under which the requirement still applies. */
 function valuesLeft(open: readonly Change[], breaking: readonly Change[], claim: string): string {
   const others = open.filter((change) => change.claim === claim);
   const broken = others.filter((change) => breaking.includes(change));
@@ -84,7 +84,7 @@ function valuesLeft(open: readonly Change[], breaking: readonly Change[], claim:
   ]);
 }
 
-/** "`durability` is `none` or `process`": what the texts have in common is said once. */
+/** Joins clauses with "or", stating their common start once: "`durability` is `none` or `process`". */
 function or(texts: readonly string[]): string {
   const [first = "", ...others] = new Set(texts);
   const subject = first.slice(0, first.lastIndexOf(" ") + 1);
@@ -106,7 +106,7 @@ function changed(setup: Setup, made: readonly Change[]): Setup {
   return made.reduce<Setup>((before, { make }) => make(before), setup);
 }
 
-/** Every choice of `size` changes of different claims. */
+/** Every combination of `size` changes to different capabilities. */
 function combinations(from: readonly Change[], size: number): readonly (readonly Change[])[] {
   if (size === 0) return [[]];
   return from.flatMap((first, index) =>

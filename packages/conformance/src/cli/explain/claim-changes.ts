@@ -1,36 +1,46 @@
-/** A backend that can everything, and every single claim that another one may make instead. */
+/** A full-featured backend and subject, and every single change to their capabilities and hooks. */
 
 import { type Capabilities, defaultCapabilities, type KindDomain } from "@engenho/sdk";
 import type { Subject } from "../../runner/subject.ts";
 
-/** What `appliesTo` is asked about. */
+/** The arguments of `appliesTo`. */
 export interface Setup {
   readonly capabilities: Capabilities;
   readonly subject: Subject;
 }
 
-/** One other value of one claim. */
+/** A different value for one capability or hook. */
 export interface Change {
-  /** Changes of the same claim exclude each other. */
+  /** The capability. Changes to the same one exclude each other. */
   readonly claim: string;
-  /** How it reads with this value: "`durability` is `none`". */
+  /** The clause for the changed value: "`durability` is `none`". */
   readonly says: string;
-  /** How it reads with the value that it has before: "`durability` is `process`". */
+  /** The clause for the original value: "`durability` is `process`". */
   readonly otherwise: string;
   readonly make: (setup: Setup) => Setup;
 }
 
 const never = (): Promise<never> => Promise.reject(new Error("nothing is opened here"));
 
-/** Every verb, format and precondition, every means of a subject, and no contents that it has to be given. */
+/** Has every verb, format, precondition and hook, and accepts any content. */
 export const ableSetup: Setup = {
   capabilities: {
     ...defaultCapabilities,
-    ...{ durability: "process", restore: "atomic", sharing: "shared", externalWrites: true },
-    ...{ position: true, selection: true },
+    durability: "process",
+    restore: "atomic",
+    sharing: "shared",
+    externalWrites: true,
+    position: true,
+    selection: true,
   },
   subject: {
-    ...{ name: "able", open: never, reopen: never, crash: never, cutPower: never, fail: never },
+    name: "able",
+    open: never,
+    reopen: never,
+    crash: never,
+    cutPower: never,
+    fail: never,
+    compact: never,
     outside: never,
     disconnect: never,
     steps: true,
@@ -76,18 +86,20 @@ export const changes: readonly Change[] = [
       return { capabilities, subject: { ...subject, damage: rest } };
     },
   })),
-  ...(["reopen", "crash", "fail", "outside", "disconnect", "steps"] as const).map((means) => ({
-    claim: `subject.${means}`,
-    says: `the subject has no \`${means}\``,
-    otherwise: `the subject has \`${means}\``,
-    make: ({ capabilities, subject }: Setup): Setup => {
-      const { [means]: _, ...rest } = subject;
-      return { capabilities, subject: rest };
-    },
-  })),
+  ...(["reopen", "crash", "fail", "outside", "disconnect", "compact", "steps"] as const).map(
+    (means) => ({
+      claim: `subject.${means}`,
+      says: `the subject has no \`${means}\``,
+      otherwise: `the subject has \`${means}\``,
+      make: ({ capabilities, subject }: Setup): Setup => {
+        const { [means]: _, ...rest } = subject;
+        return { capabilities, subject: rest };
+      },
+    }),
+  ),
 ];
 
-/** A list with one of its members missing. */
+/** Changes that each remove one member of a list. */
 function without(
   claim: "verbs" | "preconditions" | "formats",
   members: readonly string[],
@@ -103,7 +115,7 @@ function without(
   }));
 }
 
-/** Another value of a claim that has one. */
+/** Changes that each give a capability another value. */
 function values<Claim extends keyof Capabilities>(
   claim: Claim,
   others: readonly Capabilities[Claim][],
@@ -124,7 +136,7 @@ function spelled(value: unknown): string {
   return typeof value === "string" ? value : JSON.stringify(value);
 }
 
-/** What a list of kinds may claim of one of them; apart, since each of these is a list too. */
+/** Restrictions on a single kind. They are separate because each also turns `kinds` into a list. */
 export const kindChanges: readonly Change[] = [
   ofOneKind("`scope` is `cluster`", { scope: "cluster" }),
   ofOneKind("`scope` is `namespaced`", { scope: "namespaced" }),

@@ -1,4 +1,4 @@
-/** Mutants that are wrong only while several clients are at work. */
+/** Mutants that are wrong only under concurrency. */
 
 import { setImmediate as nextTurn } from "node:timers/promises";
 import {
@@ -16,29 +16,29 @@ import { distorting } from "../subjects/watch-bug.ts";
 export const concurrencyMutants: readonly Mutant[] = [
   {
     id: "get-shared-in-flight",
-    title: "shares a get that is under way with whoever asks for the same",
+    title: "shares the result of an in-flight get with later callers",
     breaks: ["CONC-001", "CONC-011"],
     mayFail: ["CONC-005"],
-    says: /no order explains client \d/,
+    says: /explains their results: client \d/,
     make: inMemory(sharesGets),
   },
   {
     id: "reads-from-replicas",
     title: "reads from two replicas in turn",
     breaks: ["CONC-002"],
-    says: /a client is led back: client \d/,
+    says: /read an older revision after it had seen a newer one: client \d/,
     make: inMemory(readsReplicas),
   },
   {
     id: "revision-compared-by-body",
-    title: "compares the body of a revision instead of the revision",
+    title: "checks ifRevision by comparing bodies instead of revisions",
     breaks: ["CONC-003"],
-    says: /revision.*: expected a rejection with "conflict"/,
+    says: /stale .*: expected a rejection with "conflict"/,
     make: inMemory(comparesBodies),
   },
   {
     id: "delete-checked-early",
-    title: "checks the revision of a delete before its turn",
+    title: "checks a delete's revision before the delete is queued",
     breaks: ["CONC-004"],
     mayFail: ["CONC-001"],
     make: inMemory(checksDeletesEarly),
@@ -52,42 +52,42 @@ export const concurrencyMutants: readonly Mutant[] = [
   },
   {
     id: "list-shared-in-flight",
-    title: "shares a list that is under way with whoever asks for the same",
+    title: "shares the result of an in-flight list with later callers",
     breaks: ["CONC-006"],
-    says: /a list beside a writer/,
+    says: /a list during concurrent writes/,
     make: inMemory(sharesLists),
   },
   {
     id: "list-one-by-one",
-    title: "lists one resource after another",
+    title: "reads a list's items one at a time",
     breaks: ["CONC-007"],
-    says: /a list beside a writer/,
+    says: /a list (?:taken )?during concurrent writes/,
     make: inMemory(listsOneByOne),
   },
   {
     id: "snapshot-shared-in-flight",
-    title: "shares a snapshot that is under way with whoever asks for one",
+    title: "shares the result of an in-flight snapshot with later callers",
     breaks: ["CONC-008"],
-    says: /a snapshot beside a writer/,
+    says: /a snapshot during concurrent writes/,
     make: inMemory(sharesSnapshots),
   },
   {
     id: "watch-reads-bodies-late",
-    title: "reads the body of an event after its write",
+    title: "fills in an event's body from a later read",
     breaks: ["CONC-009"],
-    says: /modified .*the bytes differ/,
+    says: /"modified" .*the bytes differ/,
     make: inMemory(readsEventsLate),
   },
   {
     id: "list-cursor-late",
-    title: "takes the cursor of a list after its items",
+    title: "gets a list's cursor after reading its items",
     breaks: ["CONC-010"],
-    says: /since the cursor of a list beside a writer/,
+    says: /from the cursor of a list taken during concurrent writes/,
     make: inMemory(takesCursorsLate),
   },
 ];
 
-/** One call at a time for each key; who comes while it is under way gets its result too. */
+/** Single-flight: a caller that arrives while a call with the same key is in flight gets that call's result. */
 function sharing<T>(reached: Reached): (key: string, call: () => Promise<T>) => Promise<T> {
   const flights = new Map<string, Promise<T>>();
   return (key, call) => {
@@ -109,49 +109,49 @@ function copyOf(resource: Resource): Resource {
   return { ...resource, body: resource.body.slice() };
 }
 
-function sharesGets(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+function sharesGets(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   const share = sharing<Resource>(reached);
   return {
     get: async (ref, format, options) =>
       options === undefined
-        ? copyOf(await share(JSON.stringify([ref, format]), () => sound.get(ref, format)))
-        : sound.get(ref, format, options),
+        ? copyOf(await share(JSON.stringify([ref, format]), () => inner.get(ref, format)))
+        : inner.get(ref, format, options),
   };
 }
 
-function sharesLists(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+function sharesLists(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   const share = sharing<Awaited<ReturnType<StoreBackend["list"]>>>(reached);
   return {
     list: async (kind, namespace, format, options) => {
-      if (options !== undefined) return sound.list(kind, namespace, format, options);
+      if (options !== undefined) return inner.list(kind, namespace, format, options);
       const key = JSON.stringify([kind, namespace, format]);
-      const { items, cursor } = await share(key, () => sound.list(kind, namespace, format));
+      const { items, cursor } = await share(key, () => inner.list(kind, namespace, format));
       return { items: items.map(copyOf), cursor };
     },
   };
 }
 
-function sharesSnapshots(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+function sharesSnapshots(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   const share = sharing<Uint8Array>(reached);
   return {
     snapshot: async (options) =>
       options === undefined
-        ? (await share("", () => sound.snapshot())).slice()
-        : sound.snapshot(options),
+        ? (await share("", () => inner.snapshot())).slice()
+        : inner.snapshot(options),
   };
 }
 
-/** A write reaches one replica at once and the other when it is acknowledged; no client is bound to one of them. */
-function readsReplicas(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+/** A write reaches one replica immediately and the other when it is acknowledged. Reads alternate between them. */
+function readsReplicas(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   const latest = new Map<string, Resource>();
   const behind = new Map<string, { readonly old: Resource; reads: number }>();
   return {
-    capabilities: { ...sound.capabilities, reads: "read-your-writes" },
+    capabilities: { ...inner.capabilities, reads: "read-your-writes" },
     apply: async (format, body, options) => {
-      const result = await sound.apply(format, body, options);
+      const result = await inner.apply(format, body, options);
       const key = JSON.stringify(result.ref);
       const old = latest.get(key);
-      const now = await sound.get(result.ref, "yaml").catch(() => undefined);
+      const now = await inner.get(result.ref, "yaml").catch(() => undefined);
       if (now !== undefined) latest.set(key, now);
       if (old === undefined) return result;
       behind.set(key, { old, reads: 0 });
@@ -160,30 +160,30 @@ function readsReplicas(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
       return result;
     },
     delete: async (ref, options) => {
-      await sound.delete(ref, options);
+      await inner.delete(ref, options);
       for (const replica of [latest, behind]) replica.delete(JSON.stringify(ref));
     },
     restore: async (snapshot, options) => {
       for (const replica of [latest, behind]) replica.clear();
-      await sound.restore(snapshot, options);
+      await inner.restore(snapshot, options);
     },
     get: async (ref, format, options) => {
       const replica = format === "yaml" ? behind.get(JSON.stringify(ref)) : undefined;
       if (replica === undefined || replica.reads++ % 2 === 0)
-        return sound.get(ref, format, options);
+        return inner.get(ref, format, options);
       reached();
-      // A client that tries again and again until its write is no conflict must let others have their turn.
+      // Yield, so that a client that retries on conflict does not starve the others.
       await nextTurn();
       return copyOf(replica.old);
     },
   };
 }
 
-/** What comes back to a body that it had comes back to its revisions, as far as preconditions go. */
-function comparesBodies(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+/** Accepts a stale `ifRevision` if the resource has the same body again. */
+function comparesBodies(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   const bodies = new Map<Revision, string>();
   const present = async (ref: ResourceRef): Promise<Resource | undefined> => {
-    const { items } = await sound.list(ref.kind, ref.namespace, "native");
+    const { items } = await inner.list(ref.kind, ref.namespace, "native");
     return items.find(({ ref: other }) => JSON.stringify(other) === JSON.stringify(ref));
   };
   const told = new Map<string, ResourceRef>();
@@ -202,7 +202,7 @@ function comparesBodies(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
       const isConditional = known !== undefined && typeof options?.ifRevision === "string";
       const copy = isConditional ? new Uint8Array(body) : body;
       const given = isConditional ? await condition(known, options) : options;
-      const result = await sound.apply(format, copy, given);
+      const result = await inner.apply(format, copy, given);
       told.set(key, result.ref);
       const now = await present(result.ref);
       if (now?.revision === result.revision)
@@ -210,55 +210,55 @@ function comparesBodies(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
       return result;
     },
     delete: async (ref, options) =>
-      sound.delete(
+      inner.delete(
         ref,
         typeof options?.ifRevision === "string" ? await condition(ref, options) : options,
       ),
     restore: async (snapshot, options) => {
       bodies.clear();
-      await sound.restore(snapshot, options);
+      await inner.restore(snapshot, options);
     },
   };
 }
 
-function checksDeletesEarly(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+function checksDeletesEarly(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   return {
     delete: async (ref, options) => {
       if (options?.ifRevision === undefined || options.signal !== undefined)
-        return sound.delete(ref, options);
-      const { items } = await sound.list(ref.kind, ref.namespace, "native");
+        return inner.delete(ref, options);
+      const { items } = await inner.list(ref.kind, ref.namespace, "native");
       const present = items.find((item) => item.ref.name === ref.name);
-      if (present?.revision !== options.ifRevision) return sound.delete(ref, options);
+      if (present?.revision !== options.ifRevision) return inner.delete(ref, options);
       await nextTurn();
       reached();
-      return sound.delete(ref);
+      return inner.delete(ref);
     },
   };
 }
 
-function deletesLate(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+function deletesLate(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   return {
     delete: async (ref, options) => {
       const { signal } = options ?? {};
-      if (signal === undefined || signal.aborted) return sound.delete(ref, options);
+      if (signal === undefined || signal.aborted) return inner.delete(ref, options);
       await nextTurn();
-      if (!signal.aborted) return sound.delete(ref, options);
+      if (!signal.aborted) return inner.delete(ref, options);
       reached();
-      setTimeout(() => void sound.delete(ref).catch(() => {}), 2);
-      const about = { verb: "delete", backend: sound.name, ref, outcome: "unknown" } as const;
+      setTimeout(() => void inner.delete(ref).catch(() => {}), 2);
+      const about = { verb: "delete", backend: inner.name, ref, outcome: "unknown" } as const;
       throw new BackendError("aborted", "the caller gave up", about);
     },
   };
 }
 
-function listsOneByOne(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+function listsOneByOne(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   return {
     list: async (kind, namespace, format, options) => {
-      const { items, cursor } = await sound.list(kind, namespace, format, options);
+      const { items, cursor } = await inner.list(kind, namespace, format, options);
       const read: Resource[] = [];
       for (const item of items) {
         await nextTurn();
-        const now = await sound.get(item.ref, item.format).catch(() => undefined);
+        const now = await inner.get(item.ref, item.format).catch(() => undefined);
         if (now?.revision !== item.revision) reached();
         if (now !== undefined) read.push(now);
       }
@@ -267,8 +267,8 @@ function listsOneByOne(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
   };
 }
 
-/** What is there once the write has returned is not always what it wrote. */
-function readsEventsLate(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+/** Reads the body after the write has returned, when another write may have replaced it. */
+function readsEventsLate(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   const late = new Map<Revision, Promise<Resource | undefined>>();
   const reading: Bug = distorting(async function* (events) {
     for await (const event of events) {
@@ -283,13 +283,13 @@ function readsEventsLate(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> 
       }
     }
   });
-  const { watch } = reading(sound, reached);
+  const { watch } = reading(inner, reached);
   return {
     ...(watch === undefined ? {} : { watch }),
     apply: async (format, body, options) => {
-      const result = await sound.apply(format, body, options);
+      const result = await inner.apply(format, body, options);
       const read = nextTurn()
-        .then(() => sound.get(result.ref, format))
+        .then(() => inner.get(result.ref, format))
         .catch(() => undefined);
       late.set(result.revision, read);
       await read;
@@ -298,12 +298,12 @@ function readsEventsLate(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> 
   };
 }
 
-function takesCursorsLate(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+function takesCursorsLate(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   return {
     list: async (kind, namespace, format, options) => {
-      const { items, cursor: own } = await sound.list(kind, namespace, format, options);
+      const { items, cursor: own } = await inner.list(kind, namespace, format, options);
       await nextTurn();
-      const { cursor } = await sound.list(kind, namespace, format, options);
+      const { cursor } = await inner.list(kind, namespace, format, options);
       if (cursor !== own) reached();
       return { items, cursor };
     },

@@ -1,4 +1,4 @@
-/** Mutants that claim what is not so, or deny what is. */
+/** Mutants whose declared capabilities differ from their behaviour. */
 
 import { type Capabilities, decodeEnvelope, encodeEnvelope } from "@engenho/sdk";
 import { type Bug, inMemory } from "../subjects/bug.ts";
@@ -7,46 +7,46 @@ import type { Mutant } from "../mutant.ts";
 import { shared } from "../subjects/shared-memory.ts";
 import { distorting } from "../subjects/watch-bug.ts";
 
-type Claims = Partial<Omit<Capabilities, "contract">>;
+type Declared = Partial<Omit<Capabilities, "contract">>;
 
-/** Those that the suite writes most. */
+/** The kinds that the suite uses most. */
 const usualKinds = [{ kind: "ConfigMap" }, { kind: "Job" }] as const;
 
-export const claimMutants: readonly Mutant[] = [
+export const capabilityMutants: readonly Mutant[] = [
   {
     id: "claims-change",
-    title: "changes its claims while it is open",
+    title: "changes its capabilities while it is open",
     breaks: ["CORE-010"],
     mayFail: ["CORE-013"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       get capabilities() {
-        if (sound.resourceCount() === 0) return sound.capabilities;
+        if (inner.resourceCount() === 0) return inner.capabilities;
         reached();
-        return { ...sound.capabilities, maxBodyBytes: sound.capabilities.maxBodyBytes / 2 };
+        return { ...inner.capabilities, maxBodyBytes: inner.capabilities.maxBodyBytes / 2 };
       },
     })),
   },
   {
     id: "claims-shared-alone",
-    title: "claims a shared store that nobody else writes to",
+    title: "declares a shared store without external writes",
     breaks: ["CORE-010"],
-    make: lying({ sharing: "shared" }),
+    make: declaring({ sharing: "shared" }),
   },
   {
     id: "claims-verb-less",
-    title: "denies watch, and has it",
+    title: "does not declare watch but supports it",
     breaks: ["CORE-011"],
-    make: lying({ verbs: ["apply", "get", "list", "delete", "snapshot", "restore"] }),
+    make: declaring({ verbs: ["apply", "get", "list", "delete", "snapshot", "restore"] }),
   },
   {
     id: "claims-no-snapshot",
-    title: "denies snapshots, and has them",
+    title: "does not declare snapshots but supports them",
     breaks: ["CORE-011", "CORE-010"],
-    make: lying({ snapshot: "none" }),
+    make: declaring({ snapshot: "none" }),
   },
   {
     id: "claims-snapshot",
-    title: "claims snapshots, and has none",
+    title: "declares snapshots but does not support them",
     breaks: ["CORE-011", "CORE-055", "CORE-112"],
     mayFail: [
       "CORE-016",
@@ -62,23 +62,23 @@ export const claimMutants: readonly Mutant[] = [
       "SNAP-020",
       "CORE-004",
     ],
-    make: lying({ snapshot: "consistent" }, { snapshot: "none" }),
+    make: declaring({ snapshot: "consistent" }, { snapshot: "none" }),
   },
   {
     id: "claims-no-restore",
-    title: "denies restore, and has it",
+    title: "does not declare restore but supports it",
     breaks: ["CORE-011", "CORE-010"],
-    make: lying({ restore: "none" }),
+    make: declaring({ restore: "none" }),
   },
   {
     id: "claims-fewer-formats",
-    title: "claims one format, and takes them all",
+    title: "declares one format but accepts all",
     breaks: ["CORE-012"],
-    make: lying({ formats: ["json"] }),
+    make: declaring({ formats: ["json"] }),
   },
   {
     id: "claims-more-formats",
-    title: "claims a format that it does not take",
+    title: "declares a format that it rejects",
     breaks: ["CORE-012", "CORE-039", "CORE-047", "CORE-049"],
     mayFail: [
       "CORE-019",
@@ -97,26 +97,26 @@ export const claimMutants: readonly Mutant[] = [
       "WATCH-008",
       "SNAP-016",
     ],
-    make: lying(
+    make: declaring(
       { formats: ["yaml", "json", "native", "hcl"] },
       { formats: ["yaml", "json", "native"] },
     ),
   },
   {
     id: "claims-smaller-limit",
-    title: "takes larger bodies than it claims",
+    title: "accepts bodies larger than its declared limit",
     breaks: ["CORE-013", "SNAP-022"],
-    make: lying({ maxBodyBytes: 4_096 }),
+    make: declaring({ maxBodyBytes: 4_096 }),
   },
   {
     id: "claims-larger-limit",
-    title: "does not take bodies as large as it claims",
+    title: "rejects bodies within its declared limit",
     breaks: ["CORE-013"],
-    make: lying({ maxBodyBytes: 100_000 }, { maxBodyBytes: 99_999 }),
+    make: declaring({ maxBodyBytes: 100_000 }, { maxBodyBytes: 99_999 }),
   },
   {
     id: "claims-any-kind",
-    title: "claims any kind, and takes those that the suite writes most only",
+    title: "declares any kind but accepts only two",
     breaks: ["CORE-014"],
     mayFail: [
       "CORE-032",
@@ -130,84 +130,84 @@ export const claimMutants: readonly Mutant[] = [
       "WATCH-009",
       "SNAP-002",
     ],
-    make: lying({ kinds: "any" }, { kinds: [{ kind: "ConfigMap" }, { kind: "Job" }] }),
+    make: declaring({ kinds: "any" }, { kinds: [{ kind: "ConfigMap" }, { kind: "Job" }] }),
   },
   {
     id: "claims-kind-list",
-    title: "claims a list of kinds, and takes any",
+    title: "declares a list of kinds but accepts any",
     breaks: ["CORE-014"],
-    make: lying({ kinds: [{ kind: "ConfigMap" }] }),
+    make: declaring({ kinds: [{ kind: "ConfigMap" }] }),
   },
   {
     id: "claims-other-kinds",
-    title: "claims to take every other kind, and takes those that it lists only",
+    title: "declares a * kind but accepts only the listed kinds",
     breaks: ["CORE-014"],
-    make: lying({ kinds: [...usualKinds, { kind: "*" }] }, { kinds: usualKinds }),
+    make: declaring({ kinds: [...usualKinds, { kind: "*" }] }, { kinds: usualKinds }),
   },
   {
     id: "claims-cluster-scope",
-    title: "claims a cluster-scoped kind, and takes it in namespaces too",
+    title: "accepts a namespace for a cluster-scoped kind",
     breaks: ["CORE-022"],
-    make: lying(
+    make: declaring(
       { kinds: [...usualKinds, { kind: "Node", scope: "cluster" }] },
       { kinds: [...usualKinds, { kind: "Node" }] },
     ),
   },
   {
     id: "claims-namespaces",
-    title: "claims a kind that needs a namespace, and takes it without one",
+    title: "accepts a namespaced kind without a namespace",
     breaks: ["CORE-022"],
-    make: lying(
+    make: declaring(
       { kinds: [...usualKinds, { kind: "Secret", scope: "namespaced" }] },
       { kinds: [...usualKinds, { kind: "Secret" }] },
     ),
   },
   {
     id: "claims-default-namespace",
-    title: "claims a default namespace, and keeps what has none apart",
+    title: "declares a default namespace but does not fill it in",
     breaks: ["CORE-023"],
-    make: lying(
+    make: declaring(
       { kinds: [...usualKinds, { kind: "Secret", defaultNamespace: "default" }] },
       { kinds: [...usualKinds, { kind: "Secret" }] },
     ),
   },
   {
     id: "claims-names",
-    title: "claims that a kind has certain names only, and takes any",
+    title: "declares a name pattern but accepts any name",
     breaks: ["CORE-024"],
-    make: lying(
+    make: declaring(
       { kinds: [...usualKinds, { kind: "Secret", names: "[a-z0-9-]+" }] },
       { kinds: [...usualKinds, { kind: "Secret" }] },
     ),
   },
   {
     id: "claims-fewer-preconditions",
-    title: "denies preconditions, and has them",
+    title: "accepts preconditions that it does not declare",
     breaks: ["CORE-015"],
-    make: lying({ preconditions: ["create"] }),
+    make: declaring({ preconditions: ["create"] }),
   },
   {
     id: "claims-more-preconditions",
-    title: "claims a precondition that it does not have",
+    title: "declares a precondition that it does not support",
     breaks: ["CORE-044", "CORE-046", "SNAP-011"],
     mayFail: ["CORE-054", "CONC-001"],
-    make: lying({ preconditions: ["replace"] }, { preconditions: [] }),
+    make: declaring({ preconditions: ["replace"] }, { preconditions: [] }),
   },
   {
     id: "claims-no-resume",
-    title: "denies resume, and has it",
+    title: "declares that it cannot resume but does",
     breaks: ["WATCH-018"],
-    make: lying({ resume: false }),
+    make: declaring({ resume: false }),
   },
   {
     id: "claims-resume",
-    title: "claims resume, and has it not",
+    title: "declares that it can resume but cannot",
     breaks: ["WATCH-014", "WATCH-015", "WATCH-016", "WATCH-032"],
-    make: lying({ resume: true }, { resume: false }),
+    make: declaring({ resume: true }, { resume: false }),
   },
   {
     id: "claims-no-durability",
-    title: "denies durability, and comes back with half of each manifest",
+    title: "has no durability and returns truncated manifests after a reopen",
     breaks: ["CORE-016"],
     make: durable(
       ({ capabilities }) => ({ capabilities: { ...capabilities, durability: "none" } }),
@@ -225,7 +225,7 @@ export const claimMutants: readonly Mutant[] = [
   },
   {
     id: "claims-durability",
-    title: "claims durability, and keeps nothing",
+    title: "declares durability but stores nothing",
     breaks: [
       "CORE-100",
       "CORE-006",
@@ -254,53 +254,53 @@ export const claimMutants: readonly Mutant[] = [
   },
   {
     id: "claims-exclusive",
-    title: "claims an exclusive store that everybody can open",
+    title: "declares an exclusive store but allows a second handle",
     breaks: ["CORE-017", "CORE-113"],
-    make: shared((sound, reached) => {
+    make: shared((inner, reached) => {
       reached();
-      const claims = { sharing: "exclusive", externalWrites: false } as const;
-      return { capabilities: { ...sound.capabilities, ...claims } };
+      const capabilities = { sharing: "exclusive", externalWrites: false } as const;
+      return { capabilities: { ...inner.capabilities, ...capabilities } };
     }),
   },
   {
     id: "claims-shared",
-    title: "claims a shared store whose handles see their own writes only",
+    title: "declares a shared store but each handle sees only its own writes",
     breaks: ["CORE-018", "CORE-020", "CONC-001", "EXT-001"],
-    // Nothing about others holds where nobody else is heard of.
+    // No external requirement can hold if the handles never see each other's writes.
     mayFail: ["002", "003", "004", "005", "006", "007", "008", "009", "011"].map(
       (id) => `EXT-${id}`,
     ),
     make: (reached) => {
-      const separate = inMemory((sound) => {
+      const separate = inMemory((inner) => {
         reached();
-        const claims = { sharing: "shared", externalWrites: true } as const;
-        return { capabilities: { ...sound.capabilities, ...claims } };
+        const capabilities = { sharing: "shared", externalWrites: true } as const;
+        return { capabilities: { ...inner.capabilities, ...capabilities } };
       })(reached);
       return { ...separate, reopen: separate.open };
     },
   },
   {
     id: "claims-external-writes",
-    title: "watches only what its own handle writes, and claims that it sees the others'",
+    title: "declares external writes but its watches show only its own",
     breaks: ["CORE-020"],
     mayFail: ["EXT-001", "EXT-002", "EXT-004", "EXT-006"],
     make: shared(seesOwnWritesOnly),
   },
 ];
 
-/** The in-memory backend with some claims, saying something else of itself. */
-function lying(claims: Claims, truth: Claims = {}): Mutant["make"] {
+/** An in-memory backend that behaves as `truth` says but declares `claims`. */
+function declaring(capabilities: Declared, truth: Declared = {}): Mutant["make"] {
   return inMemory(
-    (sound, reached) => {
+    (inner, reached) => {
       reached();
-      return { capabilities: { ...sound.capabilities, ...claims } };
+      return { capabilities: { ...inner.capabilities, ...capabilities } };
     },
     { capabilities: truth },
   );
 }
 
-/** Leaves out of its watches what appears while this handle is not writing anything. */
-function seesOwnWritesOnly(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+/** Omits live `added` events until this handle has written something. */
+function seesOwnWritesOnly(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   let hasWritten = false;
   const watching = distorting(async function* (events) {
     let isLive = false;
@@ -317,8 +317,8 @@ function seesOwnWritesOnly(...[sound, reached]: Parameters<Bug>): ReturnType<Bug
     };
   };
   return {
-    ...watching(sound, reached),
-    apply: noting(sound.apply.bind(sound)),
-    restore: noting(sound.restore.bind(sound)),
+    ...watching(inner, reached),
+    apply: noting(inner.apply.bind(inner)),
+    restore: noting(inner.restore.bind(inner)),
   };
 }

@@ -1,4 +1,4 @@
-/** Mutants whose errors say the wrong thing. */
+/** Mutants with wrong or incomplete errors. */
 
 import { BackendError, encodeEnvelope } from "@engenho/sdk";
 import { inMemory } from "../subjects/bug.ts";
@@ -7,51 +7,51 @@ import type { Mutant } from "../mutant.ts";
 export const errorMutants: readonly Mutant[] = [
   {
     id: "manifest-taken-unparsed",
-    title: "takes JSON that it has not parsed to its end",
+    title: "accepts JSON without parsing all of it",
     breaks: ["CORE-049"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       apply: async (format, body, options) => {
         const kept = body instanceof Uint8Array ? new Uint8Array(body) : body;
         try {
-          return await sound.apply(format, kept, options);
+          return await inner.apply(format, kept, options);
         } catch (error) {
           if (format !== "json" || !BackendError.is(error, "invalid_manifest")) throw error;
           const name = /"name":"(\w+)"/.exec(new TextDecoder().decode(kept))?.[1];
           if (name === undefined) throw error;
           reached();
           const ref = { kind: "ConfigMap", name };
-          return sound.apply("native", encodeEnvelope({ ref, format, payload: kept }));
+          return inner.apply("native", encodeEnvelope({ ref, format, payload: kept }));
         }
       },
     })),
   },
   {
     id: "errors-thrown-synchronously",
-    title: "reads an argument before there is a promise to reject",
+    title: "throws synchronously on an invalid argument",
     breaks: ["CORE-090"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       get: (ref, format, options) => {
         if (ref === undefined) reached();
-        return sound.get({ ...ref, kind: ref.kind }, format, options);
+        return inner.get({ ...ref, kind: ref.kind }, format, options);
       },
     })),
   },
   {
     id: "arguments-coerced",
-    title: "takes a number as ifRevision for none",
+    title: "ignores an ifRevision that is a number",
     breaks: ["CORE-090"],
     says: /a number as ifRevision should reject with a TypeError/,
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       apply: (format, body, options) => {
-        if (typeof options?.ifRevision !== "number") return sound.apply(format, body, options);
+        if (typeof options?.ifRevision !== "number") return inner.apply(format, body, options);
         reached();
-        return sound.apply(format, body);
+        return inner.apply(format, body);
       },
     })),
   },
   {
     id: "errors-of-another-class",
-    title: "makes another class of the errors of delete",
+    title: "rejects a delete with a plain Error",
     breaks: [
       "CORE-091",
       "CORE-004",
@@ -67,10 +67,10 @@ export const errorMutants: readonly Mutant[] = [
       "CONC-004",
     ],
     mayFail: ["CONC-001", "CONC-005", "CONC-009", "SNAP-015"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       delete: async (ref, options) => {
         try {
-          await sound.delete(ref, options);
+          await inner.delete(ref, options);
         } catch (cause) {
           if (!BackendError.is(cause)) throw cause;
           reached();
@@ -81,12 +81,12 @@ export const errorMutants: readonly Mutant[] = [
   },
   {
     id: "errors-without-outcome",
-    title: "does not say what a failed delete has left, nor which backend it was",
+    title: "omits the outcome and the backend from a delete's errors",
     breaks: ["CORE-091", "CORE-056", "CORE-060", "CONC-005"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       delete: async (ref, options) => {
         try {
-          await sound.delete(ref, options);
+          await inner.delete(ref, options);
         } catch (error) {
           if (!BackendError.is(error)) throw error;
           reached();
@@ -97,13 +97,13 @@ export const errorMutants: readonly Mutant[] = [
   },
   {
     id: "errors-quote-values",
-    title: "quotes a broken manifest in the error's message",
+    title: "quotes an invalid manifest in the error message",
     breaks: ["CORE-092"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       apply: async (format, body, options) => {
         const kept = body instanceof Uint8Array ? new Uint8Array(body) : body;
         try {
-          return await sound.apply(format, kept, options);
+          return await inner.apply(format, kept, options);
         } catch (error) {
           if (!BackendError.is(error, "invalid_manifest")) throw error;
           reached();
@@ -117,12 +117,12 @@ export const errorMutants: readonly Mutant[] = [
   },
   {
     id: "errors-bad-manifest-is-format",
-    title: "calls what it cannot read a format that it does not know",
+    title: "reports an invalid manifest as unsupported_format",
     breaks: ["CORE-093", "CORE-039", "CORE-049", "CORE-050", "CORE-068"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       apply: async (...args) => {
         try {
-          return await sound.apply(...args);
+          return await inner.apply(...args);
         } catch (error) {
           if (!BackendError.is(error, "invalid_manifest")) throw error;
           reached();

@@ -1,4 +1,4 @@
-/** Mutants with bugs in how they take and give Nomad jobs in HCL. */
+/** Mutants that mishandle Nomad jobs in HCL. */
 
 import {
   BackendError,
@@ -16,14 +16,14 @@ type Make = Mutant["make"];
 export const jobMutants: readonly Mutant[] = [
   {
     id: "job-named-by-label",
-    title: "calls a job by its label, whatever its id",
+    title: "names a job by its label even if it has an id",
     breaks: ["CORE-038"],
     says: /apply of .*identified.*"identified", got "display"/,
     make: reading((ref, text) => ({ ...ref, name: /^job "(.*?)"/m.exec(text)?.[1] ?? ref.name })),
   },
   {
     id: "job-nested-namespace",
-    title: "takes the namespace of a nested block for the job's",
+    title: "uses a nested block's namespace as the job's",
     breaks: ["CORE-038"],
     says: /apply of .*nested/,
     make: reading((ref, text) => {
@@ -33,29 +33,29 @@ export const jobMutants: readonly Mutant[] = [
   },
   {
     id: "job-namespace-not-evaluated",
-    title: "takes a job's namespace that it cannot evaluate for none",
+    title: "ignores a job's namespace if it is an expression",
     breaks: ["CORE-039"],
     says: /apply of a job with namespace = var\.place: expected a rejection with "invalid_manifest"/,
     make: evaluating("namespace"),
   },
   {
     id: "job-id-not-evaluated",
-    title: "takes a job's id that it cannot evaluate for none",
+    title: "ignores a job's id if it is an expression",
     breaks: ["CORE-039"],
     says: /apply of a job with id = var\.place: expected a rejection with "invalid_manifest"/,
     make: evaluating("id"),
   },
   {
     id: "job-relabelled",
-    title: "returns a job in HCL as if it were in whatever was asked for",
+    title: "returns a job in HCL labelled with whatever format was requested",
     breaks: ["CORE-063"],
     says: /get Job .*: expected a rejection/,
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       get: async (ref, format, options) => {
         try {
-          return await sound.get(ref, format, options);
+          return await inner.get(ref, format, options);
         } catch (error) {
-          const job = await sound.get(ref, "hcl", options).catch(() => undefined);
+          const job = await inner.get(ref, "hcl", options).catch(() => undefined);
           if (job === undefined || !BackendError.is(error, "unsupported_format")) throw error;
           reached();
           return { ...job, format };
@@ -65,64 +65,64 @@ export const jobMutants: readonly Mutant[] = [
   },
   {
     id: "job-listed-as-native",
-    title: "lists a job in HCL as native where it cannot be translated",
+    title: "lists an untranslatable job as native instead of HCL",
     breaks: ["CORE-074"],
     says: /list Job .*format: expected "hcl"/,
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       list: async (kind, namespace, format, options) => {
-        const { items, cursor } = await sound.list(kind, namespace, format, options);
-        const all = items.map((item) => inNative(sound, format, item, reached));
+        const { items, cursor } = await inner.list(kind, namespace, format, options);
+        const all = items.map((item) => inNative(inner, format, item, reached));
         return { items: await Promise.all(all), cursor };
       },
     })),
   },
   {
     id: "job-watched-as-native",
-    title: "watches a job in HCL as native where it cannot be translated",
+    title: "delivers an untranslatable job as native instead of HCL",
     breaks: ["WATCH-008"],
     says: /format: expected "hcl", got "native"/,
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       watch: async (kind, namespace, format, options) => {
         const distorted = distorting(async function* (events) {
           for await (const event of events) {
             if (event.type !== "added") yield event;
             else
-              yield { ...event, resource: await inNative(sound, format, event.resource, reached) };
+              yield { ...event, resource: await inNative(inner, format, event.resource, reached) };
           }
         });
-        const watch = distorted(sound, reached).watch ?? sound.watch;
+        const watch = distorted(inner, reached).watch ?? inner.watch;
         return watch(kind, namespace, format, options);
       },
     })),
   },
   {
     id: "job-line-ends",
-    title: "ends every line of a job in its own way",
+    title: "converts a job's line endings",
     breaks: ["CORE-069"],
     says: /get of a job in HCL: the bytes differ/,
-    make: inMemory((sound, reached) => ({
-      get: async (...args) => withLineFeeds(await sound.get(...args), reached),
+    make: inMemory((inner, reached) => ({
+      get: async (...args) => withLineFeeds(await inner.get(...args), reached),
       list: async (...args) => {
-        const { items, cursor } = await sound.list(...args);
+        const { items, cursor } = await inner.list(...args);
         return { items: items.map((item) => withLineFeeds(item, reached)), cursor };
       },
     })),
   },
 ];
 
-/** A resource as its envelope if it is a job in HCL that was asked for in another format. */
+/** Returns the envelope instead if the resource is a job in HCL that was requested in another format. */
 async function inNative(
-  sound: StoreBackend,
+  inner: StoreBackend,
   asked: string,
   resource: Resource,
   reached: Reached,
 ): Promise<Resource> {
   if (resource.format === asked || resource.format !== "hcl") return resource;
   reached();
-  return sound.get(resource.ref, "native");
+  return inner.get(resource.ref, "native");
 }
 
-/** A backend that makes something else of the reference that a job declares. */
+/** A backend that alters the reference that it reads from a job. */
 function reading(change: (ref: ResourceRef, text: string) => ResourceRef): Make {
   return withReference((body, reached) => {
     const ref = nomadHcl.reference(body);
@@ -132,7 +132,7 @@ function reading(change: (ref: ResourceRef, text: string) => ResourceRef): Make 
   });
 }
 
-/** A backend that leaves out this argument where it is no string. */
+/** A backend that ignores this argument if it is not a plain string. */
 function evaluating(argument: string): Make {
   const isExpression = new RegExp(`^ *${argument} = (?:[^"\\n].*|.*[$%]\\{.*|.* [?] .*)$`, "m");
   return withReference((body, reached) => {

@@ -1,4 +1,4 @@
-/** Mutants that open, close, count or fail in a wrong way. */
+/** Mutants that open, close, count or fail incorrectly. */
 
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Subject } from "../../index.ts";
@@ -20,19 +20,19 @@ import { distorting, opening as openingWatch } from "../subjects/watch-bug.ts";
 export const lifecycleMutants: readonly Mutant[] = [
   {
     id: "stores-share-a-cache",
-    title: "reads what it does not have from a cache that all its stores share",
+    title: "falls back to a cache that all of its stores share",
     breaks: ["CORE-001", "WATCH-028"],
     make: sharingCache,
   },
   {
     id: "empty-lists-a-default",
-    title: "lists a resource of its own making while it is empty",
+    title: "lists a made-up resource while it is empty",
     breaks: ["CORE-002", "CORE-001", "CORE-034", "CORE-039", "CORE-110", "SNAP-019"],
     mayFail: ["CORE-016", "CONC-010"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       list: async (kind, namespace, format, options) => {
-        const { items, cursor } = await sound.list(kind, namespace, format, options);
-        if (sound.resourceCount() > 0 || namespace !== undefined) return { items, cursor };
+        const { items, cursor } = await inner.list(kind, namespace, format, options);
+        if (inner.resourceCount() > 0 || namespace !== undefined) return { items, cursor };
         reached();
         const ref = { kind, name: "default" };
         const body = new Uint8Array();
@@ -44,14 +44,14 @@ export const lifecycleMutants: readonly Mutant[] = [
     id: "close-once-only",
     title: "rejects a second close",
     breaks: ["CORE-003"],
-    make: inMemory((sound, reached) => {
+    make: inMemory((inner, reached) => {
       let closes = 0;
       return {
         close: async () => {
-          // Only those that are called at once: whoever comes later finds it closed.
+          // Reject only concurrent calls. A later call finds the backend closed and resolves.
           const isFirst = closes++ === 0;
-          const isOpen = sound.diagnostics().state !== "closed";
-          await sound.close();
+          const isOpen = inner.diagnostics().state !== "closed";
+          await inner.close();
           if (isFirst || !isOpen) return;
           reached();
           throw new BackendError("closed", "the backend is being closed", { verb: "close" });
@@ -61,11 +61,11 @@ export const lifecycleMutants: readonly Mutant[] = [
   },
   {
     id: "closed-lists-nothing",
-    title: "lists nothing once it is closed, rather than refusing",
+    title: "returns an empty list after close instead of rejecting",
     breaks: ["CORE-004", "CORE-112"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       list: async (...args) => {
-        if (sound.diagnostics().state !== "closed") return sound.list(...args);
+        if (inner.diagnostics().state !== "closed") return inner.list(...args);
         reached();
         return { items: [], cursor: "" as Cursor };
       },
@@ -73,13 +73,13 @@ export const lifecycleMutants: readonly Mutant[] = [
   },
   {
     id: "closed-without-diagnostics",
-    title: "has no diagnostics once it is closed",
+    title: "still reports the state open after close",
     breaks: ["CORE-005", "CORE-112"],
-    make: inMemory((sound, reached) => {
-      const before = sound.diagnostics();
+    make: inMemory((inner, reached) => {
+      const before = inner.diagnostics();
       return {
         diagnostics: () => {
-          const now = sound.diagnostics();
+          const now = inner.diagnostics();
           if (now.state !== "closed") return now;
           reached();
           return { ...now, state: before.state };
@@ -89,13 +89,13 @@ export const lifecycleMutants: readonly Mutant[] = [
   },
   {
     id: "close-drops-writes",
-    title: "answers the writes that wait when it closes, and drops them",
+    title: "acknowledges queued writes on close but drops them",
     breaks: ["CORE-006"],
     make: durable(dropsAtClose),
   },
   {
     id: "dispose-does-nothing",
-    title: "closes nothing when its block is left",
+    title: "does not close on Symbol.asyncDispose",
     breaks: ["CORE-007"],
     make: inMemory((_, reached) => ({ [Symbol.asyncDispose]: async () => reached() })),
   },
@@ -103,9 +103,9 @@ export const lifecycleMutants: readonly Mutant[] = [
     id: "diagnostics-count-nothing",
     title: "counts no resources in its diagnostics",
     breaks: ["CORE-008", "CORE-111"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       diagnostics: () => {
-        const diagnostics = sound.diagnostics();
+        const diagnostics = inner.diagnostics();
         if (diagnostics.counts.resources > 0) reached();
         return { ...diagnostics, counts: { ...diagnostics.counts, resources: 0 } };
       },
@@ -113,14 +113,14 @@ export const lifecycleMutants: readonly Mutant[] = [
   },
   {
     id: "closing-takes-verbs",
-    title: "takes verbs until close is done",
+    title: "accepts calls until close has finished",
     breaks: ["CORE-009"],
-    says: /state is "open"|while close is under way: expected/,
-    make: durable((sound, reached) => ({
+    says: /state is "open"|while close is in progress: expected/,
+    make: durable((inner, reached) => ({
       close: async () => {
         reached();
         await nextTurn();
-        await sound.close();
+        await inner.close();
       },
     })),
   },
@@ -128,23 +128,23 @@ export const lifecycleMutants: readonly Mutant[] = [
     id: "closing-serves-reads",
     title: "serves reads while it closes",
     breaks: ["CORE-009"],
-    says: /get while close is under way: expected a rejection with "closed"/,
+    says: /get while close is in progress: expected a rejection with "closed"/,
     make: durable(readsWhile("closing")),
   },
   {
     id: "first-delete-not-ready",
-    title: "is not ready for a delete before anything else was called",
+    title: "rejects a delete that is its first call",
     breaks: ["CORE-110", "DUR-008"],
     says: /delete .*: expected "not_found", got "unavailable"/,
     make: durable(warmsUp),
   },
   {
     id: "closed-count-is-lost",
-    title: "has no count any more once it is closed",
+    title: "returns NaN from resourceCount after close",
     breaks: ["CORE-111"],
-    make: durable((sound, reached) => ({
+    make: durable((inner, reached) => ({
       resourceCount: () => {
-        if (sound.diagnostics().state !== "closed") return sound.resourceCount();
+        if (inner.diagnostics().state !== "closed") return inner.resourceCount();
         reached();
         return Number.NaN;
       },
@@ -159,21 +159,21 @@ export const lifecycleMutants: readonly Mutant[] = [
   },
   {
     id: "reopen-revives-handles",
-    title: "has its closed handle come back to life",
+    title: "lets a closed handle write to the reopened store",
     breaks: ["CORE-112"],
-    says: /apply of a handle closed before: expected a rejection with "closed"/,
+    says: /apply on the old, closed handle .*: expected a rejection with "closed"/,
     make: revivesHandles,
   },
   {
     id: "others-end-watches",
-    title: "ends the watches when another handle is refused",
+    title: "ends its watches when opening a second handle fails",
     breaks: ["CORE-113"],
     says: /subscriberCount/,
     make: losesWatchesToOthers,
   },
   {
     id: "others-close-everything",
-    title: "closes all handles of a store with one of them",
+    title: "closes all handles of a store when one is closed",
     breaks: ["CORE-113"],
     make: closesEverything,
   },
@@ -181,24 +181,24 @@ export const lifecycleMutants: readonly Mutant[] = [
     id: "failed-serves-reads",
     title: "serves reads from a store that has failed",
     breaks: ["CORE-114"],
-    says: /get of a failed store: expected a rejection with "unavailable"/,
+    says: /get on a failed store: expected a rejection with "unavailable"/,
     make: durable(readsWhile("failed")),
   },
   {
     id: "failed-recommends-retry",
-    title: "asks for retries of what cannot succeed",
+    title: "marks the errors of a failed store as retryable",
     breaks: ["CORE-114"],
-    says: /list of a failed store: retryable of the error: expected false/,
+    says: /list on a failed store: retryable of the error: expected false/,
     make: durable(recommendsRetries),
   },
   {
     id: "failed-calls-itself-open",
-    title: "calls itself open when it has failed",
+    title: "reports the state open after it has failed",
     breaks: ["CORE-115"],
     says: /state of a failed store: expected "failed", got "open"/,
-    make: durable((sound, reached) => ({
+    make: durable((inner, reached) => ({
       diagnostics: () => {
-        const diagnostics = sound.diagnostics();
+        const diagnostics = inner.diagnostics();
         if (diagnostics.state !== "failed") return diagnostics;
         reached();
         return { ...diagnostics, state: "open" };
@@ -207,12 +207,12 @@ export const lifecycleMutants: readonly Mutant[] = [
   },
   {
     id: "failed-says-nothing",
-    title: "does not say why it has failed",
+    title: "has no lastError after it has failed",
     breaks: ["CORE-115"],
     says: /a failed store has no lastError/,
-    make: durable((sound, reached) => ({
+    make: durable((inner, reached) => ({
       diagnostics: () => {
-        const diagnostics = sound.diagnostics();
+        const diagnostics = inner.diagnostics();
         if (diagnostics.lastError !== null) reached();
         return { ...diagnostics, lastError: null };
       },
@@ -220,13 +220,13 @@ export const lifecycleMutants: readonly Mutant[] = [
   },
   {
     id: "failed-comes-back-empty",
-    title: "comes back empty after a failure",
+    title: "is empty when it is reopened after a failure",
     breaks: ["CORE-116"],
     make: forgetsAfterFailure,
   },
   {
     id: "failed-ends-watches-quietly",
-    title: "ends watches quietly when it fails",
+    title: "ends watches without an error when it fails",
     breaks: ["WATCH-036"],
     says: /the watch ended instead of delivering an event/,
     make: durable(
@@ -242,7 +242,7 @@ export const lifecycleMutants: readonly Mutant[] = [
   },
 ];
 
-/** Stores of one requirement share what they were told; those of others are left alone, for the mutant's own sake. */
+/** Only the stores of one requirement share a cache, so that concurrent requirements do not disturb each other. */
 function sharingCache(reached: Reached): Subject {
   const caches = new Map<number, Map<string, Resource>>();
   return {
@@ -258,24 +258,24 @@ function sharingCache(reached: Reached): Subject {
 function cachingIn(cache: Map<string, Resource>): Bug {
   const keyOf = ({ kind, name, namespace }: Resource["ref"], format: string): string =>
     JSON.stringify([kind, namespace, name, format]);
-  return (sound, reached) => ({
+  return (inner, reached) => ({
     apply: async (format, body, options) => {
       const kept = body instanceof Uint8Array ? new Uint8Array(body) : body;
-      const result = await sound.apply(format, body, options);
+      const result = await inner.apply(format, body, options);
       cache.set(keyOf(result.ref, format), { ...result, format, body: kept });
       return result;
     },
     delete: async (ref, options) => {
-      await sound.delete(ref, options);
-      for (const format of sound.capabilities.formats) cache.delete(keyOf(ref, format));
+      await inner.delete(ref, options);
+      for (const format of inner.capabilities.formats) cache.delete(keyOf(ref, format));
     },
     restore: async (bytes, options) => {
-      await sound.restore(bytes, options);
+      await inner.restore(bytes, options);
       cache.clear();
     },
     get: async (ref, format, options) => {
       try {
-        return await sound.get(ref, format, options);
+        return await inner.get(ref, format, options);
       } catch (error) {
         const cached = BackendError.is(error, "not_found") && cache.get(keyOf(ref, format));
         if (!cached) throw error;
@@ -286,15 +286,15 @@ function cachingIn(cache: Map<string, Resource>): Bug {
   });
 }
 
-/** Hands writes on a turn later; what has not been handed on when it closes is answered as if it had. */
-function dropsAtClose(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
-  const isOpen = (): boolean => sound.diagnostics().state === "open";
+/** Forwards each apply one turn later. If the backend has closed by then, it reports success without writing. */
+function dropsAtClose(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+  const isOpen = (): boolean => inner.diagnostics().state === "open";
   return {
     apply: async (format, body, options) => {
-      if (!isOpen() || !(body instanceof Uint8Array)) return sound.apply(format, body, options);
+      if (!isOpen() || !(body instanceof Uint8Array)) return inner.apply(format, body, options);
       const kept = new Uint8Array(body);
       await nextTurn();
-      if (isOpen()) return sound.apply(format, kept, options);
+      if (isOpen()) return inner.apply(format, kept, options);
       reached();
       const ref = { kind: "ConfigMap", name: "lost" };
       return { ref, operation: "created", revision: "lost" as Revision };
@@ -302,19 +302,19 @@ function dropsAtClose(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
   };
 }
 
-/** Answers from what it remembers where the sound backend refuses. */
+/** Serves `get` from a cache in a state in which it should reject. */
 function readsWhile(state: Diagnostics["state"]): Bug {
-  return (sound, reached) => {
+  return (inner, reached) => {
     const known = new Map<string, Resource>();
     return {
       get: async (ref, format, options) => {
         const read = known.get(ref.name);
-        const isServed = read !== undefined && sound.diagnostics().state === state;
+        const isServed = read !== undefined && inner.diagnostics().state === state;
         if (isServed) reached();
-        return isServed ? read : sound.get(ref, format, options);
+        return isServed ? read : inner.get(ref, format, options);
       },
       apply: async (format, body, options) => {
-        const { ref, revision, operation } = await sound.apply(format, body, options);
+        const { ref, revision, operation } = await inner.apply(format, body, options);
         known.set(ref.name, { ref, revision, format, body });
         return { ref, revision, operation };
       },
@@ -322,7 +322,7 @@ function readsWhile(state: Diagnostics["state"]): Bug {
   };
 }
 
-function warmsUp(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+function warmsUp(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   let isWarm = false;
   const warming = <A extends unknown[], R>(verb: (...args: A) => R): ((...args: A) => R) => {
     return (...args) => {
@@ -331,39 +331,39 @@ function warmsUp(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
     };
   };
   return {
-    apply: warming(sound.apply.bind(sound)),
-    get: warming(sound.get.bind(sound)),
-    restore: warming(sound.restore.bind(sound)),
-    close: warming(sound.close.bind(sound)),
+    apply: warming(inner.apply.bind(inner)),
+    get: warming(inner.get.bind(inner)),
+    restore: warming(inner.restore.bind(inner)),
+    close: warming(inner.close.bind(inner)),
     delete: async (ref, options) => {
-      if (isWarm || options?.signal !== undefined) return sound.delete(ref, options);
+      if (isWarm || options?.signal !== undefined) return inner.delete(ref, options);
       reached();
       throw new BackendError("unavailable", "delete: not ready yet", { verb: "delete" });
     },
   };
 }
 
-function countsEndedWatches(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+function countsEndedWatches(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   let left = 0;
-  const subscriberCount = (): number => left + sound.subscriberCount();
+  const subscriberCount = (): number => left + inner.subscriberCount();
   return {
     subscriberCount,
     diagnostics: () => {
-      const diagnostics = sound.diagnostics();
+      const diagnostics = inner.diagnostics();
       const counts = { ...diagnostics.counts, subscribers: subscriberCount() };
       return { ...diagnostics, counts };
     },
     close: () => {
-      left += sound.subscriberCount();
+      left += inner.subscriberCount();
       if (left > 0) reached();
-      return sound.close();
+      return inner.close();
     },
   };
 }
 
-/** The handle looks up the store of its place each time, and finds the one that was opened last. */
+/** On each apply, the handle looks up its directory's most recently opened backend. */
 function revivesHandles(reached: Reached): Subject {
-  const sound = durableMemory();
+  const inner = durableMemory();
   const latest = new Map<string, StoreBackend>();
   const opening =
     (open: Subject["open"]): Subject["open"] =>
@@ -379,10 +379,10 @@ function revivesHandles(reached: Reached): Subject {
       });
       return withBug(own, bug, reached);
     };
-  return { ...sound, open: opening(sound.open), reopen: opening(sound.reopen ?? sound.open) };
+  return { ...inner, open: opening(inner.open), reopen: opening(inner.reopen ?? inner.open) };
 }
 
-/** All handles of a store end with the first that is closed. */
+/** Closing one handle closes all handles of the store. */
 function closesEverything(reached: Reached): Subject {
   const handles = new Map<string, StoreBackend[]>();
   const { open } = sharedMemory();
@@ -400,10 +400,10 @@ function closesEverything(reached: Reached): Subject {
   return { name: "shared-memory", open: opening, reopen: opening };
 }
 
-/** Whoever asks for the lock interrupts who has it. */
+/** A failed attempt to take the lock ends the watches of the handle that holds it. */
 function losesWatchesToOthers(reached: Reached): Subject {
   const endWatches = new Map<string, () => Promise<void>>();
-  const sound = durableMemory();
+  const inner = durableMemory();
   const opening =
     (open: Subject["open"]): Subject["open"] =>
     async (context) => {
@@ -424,14 +424,14 @@ function losesWatchesToOthers(reached: Reached): Subject {
       });
       return withBug(backend, bug, reached);
     };
-  return { ...sound, open: opening(sound.open), reopen: opening(sound.reopen ?? sound.open) };
+  return { ...inner, open: opening(inner.open), reopen: opening(inner.reopen ?? inner.open) };
 }
 
-function recommendsRetries(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+function recommendsRetries(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   return {
     list: async (...args) => {
       try {
-        return await sound.list(...args);
+        return await inner.list(...args);
       } catch (error) {
         if (!BackendError.is(error, "unavailable")) throw error;
         reached();
@@ -442,18 +442,18 @@ function recommendsRetries(...[sound, reached]: Parameters<Bug>): ReturnType<Bug
   };
 }
 
-/** Takes what it finds after a failure for garbage. */
+/** Discards everything when it is reopened after a failure. */
 function forgetsAfterFailure(reached: Reached): Subject {
-  const sound = durableMemory();
+  const inner = durableMemory();
   const failed = new Set<string>();
   return {
-    ...sound,
+    ...inner,
     fail: async (context) => {
       failed.add(context.directory);
-      await sound.fail?.(context);
+      await inner.fail?.(context);
     },
     reopen: async (context) => {
-      const backend = await (sound.reopen ?? sound.open)(context);
+      const backend = await (inner.reopen ?? inner.open)(context);
       if (failed.has(context.directory)) {
         reached();
         await backend.restore(Uint8Array.of(0x80));

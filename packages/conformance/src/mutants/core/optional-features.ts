@@ -1,19 +1,19 @@
-/** Mutants of what a backend may offer beside the verbs. */
+/** Mutants of the optional features. */
 
 import { inMemory } from "../subjects/bug.ts";
 import type { Mutant } from "../mutant.ts";
 
-export const extraMutants: readonly Mutant[] = [
+export const optionalFeatureMutants: readonly Mutant[] = [
   {
     id: "kinds-never-forgotten",
-    title: "names a kind whose last resource is deleted",
+    title: "still returns a kind from kinds() after its last resource is deleted",
     breaks: ["CORE-077"],
-    make: inMemory((sound, reached) => {
+    make: inMemory((inner, reached) => {
       const seen = new Set<string>();
       return {
         kinds: async () => {
           reached();
-          for (const kind of (await sound.kinds?.()) ?? []) seen.add(kind);
+          for (const kind of (await inner.kinds?.()) ?? []) seen.add(kind);
           return [...seen].sort();
         },
       };
@@ -21,27 +21,27 @@ export const extraMutants: readonly Mutant[] = [
   },
   {
     id: "selector-dropped",
-    title: "claims selection, and passes on no label selector",
+    title: "declares selection but ignores label selectors",
     breaks: ["CORE-078"],
     says: /labelSelector/,
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       list: (kind, namespace, format, { labelSelector, ...options } = {}) => {
         if (labelSelector !== undefined) reached();
-        return sound.list(kind, namespace, format, options);
+        return inner.list(kind, namespace, format, options);
       },
     })),
   },
   {
     id: "position-of-newest-resource",
-    title: "takes the highest position among the resources for that of a list",
+    title: "uses the highest position among the items as a list's position",
     breaks: ["CORE-079"],
-    says: /the list after it has the position 0, after 2/,
+    says: /the list after the write has position 0, but 2/,
     make: inMemory(
-      (sound, reached) => ({
-        capabilities: { ...sound.capabilities, position: true },
+      (inner, reached) => ({
+        capabilities: { ...inner.capabilities, position: true },
         list: async (...args) => {
           reached();
-          const list = await sound.list(...args);
+          const list = await inner.list(...args);
           const items = list.items.map((item) => ({
             ...item,
             position: item.revision.replace(/.*-/, ""),
@@ -58,14 +58,14 @@ export const extraMutants: readonly Mutant[] = [
   },
   {
     id: "claims-kind-without-preconditions",
-    title: "denies preconditions for one kind, and has them",
+    title: "accepts preconditions for a kind that declares none",
     breaks: ["CORE-015"],
     says: /of a Job/,
-    make: inMemory((sound, reached) => {
+    make: inMemory((inner, reached) => {
       reached();
       return {
         capabilities: {
-          ...sound.capabilities,
+          ...inner.capabilities,
           kinds: [{ kind: "*" }, { kind: "Job", preconditions: [] }],
         },
       };

@@ -1,4 +1,4 @@
-/** Mutants that do not keep what `ifRevision` and a signal promise. */
+/** Mutants that ignore or mishandle `ifRevision` and abort signals. */
 
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { type ApplyResult, BackendError, type StoreBackend } from "@engenho/sdk";
@@ -8,7 +8,7 @@ import type { Mutant } from "../mutant.ts";
 export const preconditionMutants: readonly Mutant[] = [
   {
     id: "apply-forgets-options",
-    title: "forgets the options of apply",
+    title: "ignores the options of apply",
     breaks: [
       "CORE-044",
       "CORE-045",
@@ -22,19 +22,19 @@ export const preconditionMutants: readonly Mutant[] = [
       "WATCH-006",
       "SNAP-011",
     ],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       apply: (format, body, options) => {
         const isWrong = options?.signal !== undefined && !(options.signal instanceof AbortSignal);
         if (isWrong || typeof options?.ifRevision === "number")
-          return sound.apply(format, body, options);
+          return inner.apply(format, body, options);
         if (options?.ifRevision !== undefined || options?.signal !== undefined) reached();
-        return sound.apply(format, body);
+        return inner.apply(format, body);
       },
     })),
   },
   {
     id: "apply-stale-accepted",
-    title: "writes over whatever is there once it was asked for a revision",
+    title: "accepts a stale ifRevision",
     breaks: [
       "CORE-044",
       "CORE-046",
@@ -45,32 +45,32 @@ export const preconditionMutants: readonly Mutant[] = [
       "WATCH-006",
       "SNAP-011",
     ],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       apply: async (format, body, options) => {
         const kept = body instanceof Uint8Array ? new Uint8Array(body) : body;
         try {
-          return await sound.apply(format, kept, options);
+          return await inner.apply(format, kept, options);
         } catch (error) {
           if (options?.ifRevision === "absent" || !BackendError.is(error, "conflict")) throw error;
           reached();
-          return sound.apply(format, kept);
+          return inner.apply(format, kept);
         }
       },
     })),
   },
   {
     id: "apply-announces-conflicts",
-    title: "announces a write before it checks the precondition",
+    title: "performs a write even when it rejects it with conflict",
     breaks: ["WATCH-006", "CORE-044", "CORE-045", "CORE-054", "CONC-001", "CONC-004"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       apply: async (format, body, options) => {
         const kept = body instanceof Uint8Array ? new Uint8Array(body) : body;
         try {
-          return await sound.apply(format, kept, options);
+          return await inner.apply(format, kept, options);
         } catch (error) {
           if (BackendError.is(error, "conflict")) {
             reached();
-            await sound.apply(format, kept);
+            await inner.apply(format, kept);
           }
           throw error;
         }
@@ -79,30 +79,30 @@ export const preconditionMutants: readonly Mutant[] = [
   },
   {
     id: "create-replaces",
-    title: "replaces where it was to create",
+    title: "replaces an existing resource in a create-only apply",
     breaks: ["CORE-045", "CORE-053", "CONC-001", "WATCH-006"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       apply: (format, body, options) => {
-        if (options?.ifRevision !== "absent") return sound.apply(format, body, options);
+        if (options?.ifRevision !== "absent") return inner.apply(format, body, options);
         const { ifRevision: _, ...others } = options;
         reached();
-        return sound.apply(format, body, others);
+        return inner.apply(format, body, others);
       },
     })),
   },
   {
     id: "apply-compares-bytes-first",
-    title: "compares the bytes before it looks at ifRevision",
+    title: "compares the bytes before it checks ifRevision",
     breaks: ["CORE-046", "CORE-045", "CONC-001"],
     mayFail: ["CORE-054"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       apply: async (format, body, options) => {
         const kept = body instanceof Uint8Array ? new Uint8Array(body) : body;
         try {
-          return await sound.apply(format, kept, options);
+          return await inner.apply(format, kept, options);
         } catch (error) {
           if (!BackendError.is(error, "conflict")) throw error;
-          const same = await present(sound, format, kept);
+          const same = await present(inner, format, kept);
           if (same === undefined) throw error;
           reached();
           return same;
@@ -112,13 +112,13 @@ export const preconditionMutants: readonly Mutant[] = [
   },
   {
     id: "apply-check-then-write",
-    title: "checks a revision, and writes a moment later",
+    title: "checks the revision and then writes in a separate step",
     breaks: ["CORE-053", "CORE-054", "CORE-044", "CORE-045", "CONC-004"],
     make: inMemory(checksThenWrites),
   },
   {
     id: "create-retries-refusals",
-    title: "tries a write again that was refused, without its precondition",
+    title: "retries a conflicting write without its precondition",
     breaks: [
       "CORE-053",
       "CORE-044",
@@ -131,28 +131,28 @@ export const preconditionMutants: readonly Mutant[] = [
       "WATCH-006",
       "SNAP-011",
     ],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       apply: async (format, body, options) => {
         const kept = body instanceof Uint8Array ? new Uint8Array(body) : body;
         try {
-          return await sound.apply(format, kept, options);
+          return await inner.apply(format, kept, options);
         } catch (error) {
           if (!BackendError.is(error, "conflict")) throw error;
           reached();
-          return sound.apply(format, kept);
+          return inner.apply(format, kept);
         }
       },
     })),
   },
   {
     id: "delete-forgets-options",
-    title: "forgets the options of delete",
+    title: "ignores the options of delete",
     breaks: ["CORE-082", "CORE-055", "CONC-001", "CONC-004", "WATCH-006"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       delete: (ref, options) => {
-        if (options?.ifRevision === ("absent" as string)) return sound.delete(ref, options);
+        if (options?.ifRevision === ("absent" as string)) return inner.delete(ref, options);
         if (options !== undefined) reached();
-        return sound.delete(ref);
+        return inner.delete(ref);
       },
     })),
   },
@@ -160,77 +160,77 @@ export const preconditionMutants: readonly Mutant[] = [
     id: "snapshot-ignores-abort",
     title: "takes a snapshot whether or not the signal is aborted",
     breaks: ["CORE-055"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       snapshot: (options) => {
         if (options?.signal?.aborted === true) reached();
-        return sound.snapshot();
+        return inner.snapshot();
       },
     })),
   },
   {
     id: "abort-leaves-half",
-    title: "leaves half of an apply that is aborted",
+    title: "leaves a partly written body when an apply is aborted",
     breaks: ["CORE-056"],
-    says: /after an aborted write .* never given/,
-    make: inMemory((sound, reached) => ({
+    says: /after an aborted write .* never written/,
+    make: inMemory((inner, reached) => ({
       apply: async (format, body, options) => {
         if (!(options?.signal instanceof AbortSignal) || options.signal.aborted)
-          return sound.apply(format, body, options);
+          return inner.apply(format, body, options);
         const text = Buffer.from(body).toString("latin1");
         const { signal: _, ...others } = options;
-        const result = await sound.apply(format, body, others);
+        const result = await inner.apply(format, body, others);
         if (!options.signal.aborted) return result;
         reached();
-        await sound.apply(format, Buffer.from(text.replace("1000", "9999"), "latin1"));
+        await inner.apply(format, Buffer.from(text.replace("1000", "9999"), "latin1"));
         throw new BackendError("aborted", "given up", { outcome: "unknown" });
       },
     })),
   },
   {
     id: "abort-writes-later",
-    title: "says that an apply was given up, and writes it later",
+    title: "reports an aborted apply as outcome none but performs it later",
     breaks: ["CORE-056"],
     mayFail: ["CONC-005"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       apply: async (format, body, options) => {
         if (!(options?.signal instanceof AbortSignal) || options.signal.aborted)
-          return sound.apply(format, body, options);
+          return inner.apply(format, body, options);
         const kept = new Uint8Array(body);
         reached();
-        setTimeout(() => void sound.apply(format, kept).catch(() => {}), 20);
+        setTimeout(() => void inner.apply(format, kept).catch(() => {}), 20);
         throw new BackendError("aborted", "given up", { outcome: "none" });
       },
     })),
   },
 ];
 
-/** What an apply of these very bytes would find unchanged. */
+/** The `unchanged` result for these bytes, if they are stored. */
 async function present(
-  sound: StoreBackend,
+  inner: StoreBackend,
   format: string,
   body: Uint8Array,
 ): Promise<ApplyResult | undefined> {
-  const { items } = await sound.list("ConfigMap", undefined, format);
+  const { items } = await inner.list("ConfigMap", undefined, format);
   const found = items.find((item) => Buffer.compare(item.body, body) === 0);
   return found && { ref: found.ref, operation: "unchanged", revision: found.revision };
 }
 
-function checksThenWrites(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+function checksThenWrites(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   return {
     apply: async (format, body, options) => {
       const { ifRevision } = options ?? {};
       if (ifRevision === undefined || options?.signal !== undefined || format === "x-unknown")
-        return sound.apply(format, body, options);
+        return inner.apply(format, body, options);
       const kept = new Uint8Array(body);
-      const { items } = await sound.list("ConfigMap", undefined, format);
-      // What stands in both manifests: name and namespace.
+      const { items } = await inner.list("ConfigMap", undefined, format);
+      // The part of a manifest that has its name and namespace.
       const head = (bytes: Uint8Array): string =>
         new TextDecoder().decode(bytes).split("data:")[0] ?? "";
       const found = items.find((item) => head(item.body) === head(kept));
-      if (ifRevision !== (found?.revision ?? "absent")) return sound.apply(format, kept, options);
+      if (ifRevision !== (found?.revision ?? "absent")) return inner.apply(format, kept, options);
       await nextTurn();
       reached();
-      return sound.apply(format, kept);
+      return inner.apply(format, kept);
     },
   };
 }

@@ -1,4 +1,4 @@
-/** Mutants whose reads and lists are not what is stored. */
+/** Mutants whose gets and lists differ from what is stored. */
 
 import {
   BackendError,
@@ -17,22 +17,22 @@ const adapters = createAdapterRegistry();
 export const readMutants: readonly Mutant[] = [
   {
     id: "get-returns-live-memory",
-    title: "hands out one body twice",
+    title: "returns the same buffer from two gets",
     breaks: ["CORE-048"],
     make: inMemory(sharesBodies),
   },
   {
     id: "get-missing-without-reference",
-    title: "does not say which resource is missing",
+    title: "omits the reference from not_found errors",
     breaks: ["CORE-060"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       get: async (ref, format, options) => {
         try {
-          return await sound.get(ref, format, options);
+          return await inner.get(ref, format, options);
         } catch (error) {
           if (!BackendError.is(error, "not_found")) throw error;
           reached();
-          const details = { backend: sound.name, verb: "get", outcome: "none" } as const;
+          const details = { backend: inner.name, verb: "get", outcome: "none" } as const;
           throw new BackendError("not_found", "there is no such resource", details);
         }
       },
@@ -94,15 +94,15 @@ export const readMutants: readonly Mutant[] = [
   },
   {
     id: "get-wrong-format",
-    title: "returns the applied format where it cannot translate",
+    title: "returns the applied format if it cannot translate",
     breaks: ["CORE-063", "CORE-067"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       get: async (ref, format, options) => {
         try {
-          return await sound.get(ref, format, options);
+          return await inner.get(ref, format, options);
         } catch (error) {
           if (!BackendError.is(error, "unsupported_format") || format === "x-unknown") throw error;
-          const native = await sound.get(ref, "native", options);
+          const native = await inner.get(ref, "native", options);
           const { format: own = "native", payload } = decodeEnvelope(native.body);
           reached();
           return { ...native, format: own, body: own === "native" ? native.body : payload };
@@ -114,9 +114,9 @@ export const readMutants: readonly Mutant[] = [
     id: "get-native-without-format",
     title: "leaves the format out of envelopes",
     breaks: ["CORE-064", "CORE-073", "SNAP-002", "SNAP-007", "CORE-041"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       get: async (...args) => {
-        const read = await sound.get(...args);
+        const read = await inner.get(...args);
         if (read.format !== "native") return read;
         const { ref, payload, format } = decodeEnvelope(read.body);
         if (format === undefined) return read;
@@ -127,21 +127,21 @@ export const readMutants: readonly Mutant[] = [
   },
   {
     id: "get-recognises-nothing",
-    title: "recognises no payload without a format",
+    title: "never detects the format of an unlabelled payload",
     breaks: ["CORE-066"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       get: async (ref, format, options) => {
-        const read = await sound.get(ref, format, options);
-        const envelope = decodeEnvelope((await sound.get(ref, "native", options)).body);
+        const read = await inner.get(ref, format, options);
+        const envelope = decodeEnvelope((await inner.get(ref, "native", options)).body);
         if (format === "native" || envelope.format !== undefined) return read;
         reached();
-        return { ...read, format: "native", body: (await sound.get(ref, "native")).body };
+        return { ...read, format: "native", body: (await inner.get(ref, "native")).body };
       },
     })),
   },
   {
     id: "get-labels-anything",
-    title: "takes every payload without a format for YAML",
+    title: "labels every payload without a format as YAML",
     breaks: [
       "CORE-067",
       "CORE-074",
@@ -158,26 +158,26 @@ export const readMutants: readonly Mutant[] = [
       "SNAP-016",
       "CORE-013",
     ],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       apply: (format, body, options) => {
         if (format !== "native" || !(body instanceof Uint8Array))
-          return sound.apply(format, body, options);
+          return inner.apply(format, body, options);
         try {
           const { ref, payload, format: own } = decodeEnvelope(new Uint8Array(body));
           if (own !== undefined || detectFormat(payload, ref, adapters) !== undefined)
-            return sound.apply(format, body, options);
+            return inner.apply(format, body, options);
           reached();
           const labelled = encodeEnvelope({ ref, payload, format: "yaml" });
-          return sound.apply("native", labelled, options);
+          return inner.apply("native", labelled, options);
         } catch {
-          return sound.apply(format, body, options);
+          return inner.apply(format, body, options);
         }
       },
     })),
   },
   {
     id: "list-cluster-scoped-only",
-    title: "lists only what is cluster-scoped when no namespace is given",
+    title: "lists only cluster-scoped resources if no namespace is given",
     breaks: ["CORE-070", "CORE-072"],
     make: inMemory(
       listing((items, { namespace }) =>
@@ -189,12 +189,12 @@ export const readMutants: readonly Mutant[] = [
   },
   {
     id: "list-kind-by-prefix",
-    title: "takes the kind of a list for the beginning of one",
+    title: "matches a list's kind by prefix",
     breaks: ["CORE-071"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       list: async (kind, namespace, format, options) => {
-        const { items, cursor } = await sound.list(kind, namespace, format, options);
-        const more = await sound.list(`${kind}b`, namespace, format, options);
+        const { items, cursor } = await inner.list(kind, namespace, format, options);
+        const more = await inner.list(`${kind}b`, namespace, format, options);
         if (more.items.length > 0) reached();
         return { items: [...items, ...more.items], cursor };
       },
@@ -225,7 +225,7 @@ export const readMutants: readonly Mutant[] = [
   },
   {
     id: "list-own-revisions",
-    title: "gives the items of a list the cursor as their revision",
+    title: "uses a list's cursor as the revision of its items",
     breaks: [
       "CORE-073",
       "CORE-051",
@@ -236,9 +236,9 @@ export const readMutants: readonly Mutant[] = [
       "WATCH-035",
       "SNAP-015",
     ],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       list: async (...args) => {
-        const { items, cursor } = await sound.list(...args);
+        const { items, cursor } = await inner.list(...args);
         if (items.length > 0) reached();
         const revision = String(cursor) as Resource["revision"];
         return { items: items.map((item) => ({ ...item, revision })), cursor };
@@ -247,12 +247,12 @@ export const readMutants: readonly Mutant[] = [
   },
   {
     id: "list-nothing-is-missing",
-    title: "calls a namespace without resources not found",
+    title: "does not return an empty list for an empty namespace",
     breaks: ["CORE-075"],
     mayFail: ["CONC-006"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       list: async (kind, namespace, format, options) => {
-        const list = await sound.list(kind, namespace, format, options);
+        const list = await inner.list(kind, namespace, format, options);
         if (namespace === undefined || list.items.length > 0) return list;
         reached();
         return { ...list, items: [{} as Resource] };
@@ -261,38 +261,38 @@ export const readMutants: readonly Mutant[] = [
   },
   {
     id: "count-ignores-deletes",
-    title: "never takes a deleted resource off its count",
+    title: "does not decrease resourceCount after a delete",
     breaks: ["CORE-076", "CORE-080", "CORE-051", "CORE-081", "CORE-082"],
-    make: inMemory((sound, reached) => {
+    make: inMemory((inner, reached) => {
       let deleted = 0;
       return {
         delete: async (ref, options) => {
-          await sound.delete(ref, options);
+          await inner.delete(ref, options);
           deleted++;
         },
         resourceCount: () => {
           if (deleted > 0) reached();
-          return sound.resourceCount() + deleted;
+          return inner.resourceCount() + deleted;
         },
       };
     }),
   },
 ];
 
-/** What a get returns, in whatever format it was applied. */
+/** Alters every result of `get`. */
 function reading(change: (read: Resource, reached: Reached) => Resource): Bug {
-  return (sound, reached) => ({
-    get: async (...args) => change(await sound.get(...args), reached),
+  return (inner, reached) => ({
+    get: async (...args) => change(await inner.get(...args), reached),
   });
 }
 
-/** A body that is read in another format than it was applied in. */
+/** Alters bodies that `get` translates to JSON. */
 function translating(change: (body: Uint8Array) => Uint8Array): Bug {
-  return (sound, reached) => ({
+  return (inner, reached) => ({
     get: async (ref, format, options) => {
-      const read = await sound.get(ref, format, options);
+      const read = await inner.get(ref, format, options);
       if (format !== "json") return read;
-      const { format: own } = decodeEnvelope((await sound.get(ref, "native", options)).body);
+      const { format: own } = decodeEnvelope((await inner.get(ref, "native", options)).body);
       if (own === "json") return read;
       const body = change(read.body);
       if (Buffer.compare(body, read.body) !== 0) reached();
@@ -307,9 +307,9 @@ function listing(
     asked: { readonly namespace: string | undefined },
   ) => readonly Resource[],
 ): Bug {
-  return (sound: StoreBackend, reached) => ({
+  return (inner: StoreBackend, reached) => ({
     list: async (kind, namespace, format, options) => {
-      const { items, cursor } = await sound.list(kind, namespace, format, options);
+      const { items, cursor } = await inner.list(kind, namespace, format, options);
       const changed = change(items, { namespace });
       if (changed.length !== items.length || changed.some((item, i) => item !== items[i]))
         reached();
@@ -318,11 +318,11 @@ function listing(
   });
 }
 
-function sharesBodies(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+function sharesBodies(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   const bodies = new Map<string, Uint8Array>();
   return {
     get: async (...args) => {
-      const read = await sound.get(...args);
+      const read = await inner.get(...args);
       const key = `${read.revision} ${read.format}`;
       const body = bodies.get(key);
       if (body !== undefined) reached();

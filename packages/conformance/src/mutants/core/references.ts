@@ -1,4 +1,4 @@
-/** Mutants that confuse references, or let wrong ones in. */
+/** Mutants that confuse references or accept invalid ones. */
 
 import {
   BackendError,
@@ -28,13 +28,13 @@ export const referenceMutants: readonly Mutant[] = [
   },
   {
     id: "names-decoded",
-    title: "decodes names, so that a/b and a%2Fb are one",
+    title: "URL-decodes names, so that a/b and a%2Fb collide",
     breaks: ["CORE-030"],
     make: inMemory(mapping((ref) => ({ ...ref, name: ref.name.replaceAll(/%2f/gi, "/") }))),
   },
   {
     id: "names-lose-proto",
-    title: "has no place for __proto__",
+    title: "cannot store the name __proto__",
     breaks: ["CORE-030"],
     make: inMemory(mapping((ref) => (ref.name === "__proto__" ? { ...ref, name: "null" } : ref))),
   },
@@ -61,17 +61,17 @@ export const referenceMutants: readonly Mutant[] = [
   },
   {
     id: "traversal-checked-in-apply-only",
-    title: "looks for a traversal in apply only",
+    title: "checks for path traversal only in apply",
     breaks: ["CORE-035", "CORE-093"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       get: async (ref, format, options) => {
         try {
-          return await sound.get(ref, format, options);
+          return await inner.get(ref, format, options);
         } catch (error) {
           if (!BackendError.is(error, "invalid_reference")) throw error;
           if (!error.message.includes("traversal")) throw error;
           reached();
-          const details = { backend: sound.name, verb: "get", ref } as const;
+          const details = { backend: inner.name, verb: "get", ref } as const;
           throw new BackendError("not_found", "there is no such resource", details);
         }
       },
@@ -79,26 +79,26 @@ export const referenceMutants: readonly Mutant[] = [
   },
   {
     id: "traversal-taken-by-apply",
-    title: "takes a traversal for a name in apply",
+    title: "accepts a path traversal in apply",
     breaks: ["CORE-034"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       apply: async (format, body, options) => {
         const kept = body instanceof Uint8Array ? new Uint8Array(body) : body;
         try {
-          return await sound.apply(format, kept, options);
+          return await inner.apply(format, kept, options);
         } catch (error) {
           if (!BackendError.is(error, "invalid_reference") || format === "native") throw error;
           if (!error.message.includes("traversal")) throw error;
           reached();
           const ref = { kind: "ConfigMap", name: "outside" };
-          return sound.apply("native", encodeEnvelope({ ref, format, payload: kept }));
+          return inner.apply("native", encodeEnvelope({ ref, format, payload: kept }));
         }
       },
     })),
   },
   {
     id: "namespace-null-is-default",
-    title: "puts what has an empty or null namespace into default",
+    title: "maps an empty or null namespace to default",
     breaks: ["CORE-036"],
     make: withReference(k8sJson, (ref, text) =>
       /"namespace":(?:null|"")/.test(text) ? { ...ref, namespace: "default" } : ref,
@@ -106,22 +106,22 @@ export const referenceMutants: readonly Mutant[] = [
   },
   {
     id: "groups-overwrite",
-    title: "keeps the kinds of all API groups in one place",
+    title: "ignores the API group in a resource's kind",
     breaks: ["CORE-037"],
     make: withReference(k8sJson, (ref) => ({ ...ref, kind: ref.kind.replace(/\..*$/s, "") })),
   },
   {
     id: "yaml-namespace-lost",
-    title: "takes a manifest in YAML without a namespace for one of default",
+    title: "puts a YAML manifest without a namespace into default",
     breaks: ["CORE-070", "WATCH-010", "SNAP-002"],
     mayFail: ["WATCH-009"],
     make: withReference(k8sYaml, (ref) => ({ namespace: "default", ...ref })),
   },
 ];
 
-/** Every reference, given and returned, is another one. */
+/** Maps the references of native applies, gets and deletes. */
 function mapping(change: (ref: ResourceRef) => ResourceRef): Bug {
-  return (sound, reached) => {
+  return (inner, reached) => {
     const mapped = (ref: ResourceRef): ResourceRef => {
       if (typeof ref?.name !== "string" || typeof ref.kind !== "string") return ref;
       const changed = change(ref);
@@ -131,7 +131,7 @@ function mapping(change: (ref: ResourceRef) => ResourceRef): Bug {
     return {
       apply: (format, body, options) => {
         if (format !== "native" || !(body instanceof Uint8Array))
-          return sound.apply(format, body, options);
+          return inner.apply(format, body, options);
         let bytes = new Uint8Array(body);
         try {
           const { ref, ...envelope } = decodeEnvelope(bytes);
@@ -139,17 +139,17 @@ function mapping(change: (ref: ResourceRef) => ResourceRef): Bug {
           if (JSON.stringify(other) !== JSON.stringify(ref))
             bytes = new Uint8Array(encodeEnvelope({ ref: other, ...envelope }));
         } catch {
-          // Refused below.
+          // The inner backend rejects the body.
         }
-        return sound.apply(format, bytes, options);
+        return inner.apply(format, bytes, options);
       },
-      get: (ref, format, options) => sound.get(mapped(ref), format, options),
-      delete: (ref, options) => sound.delete(mapped(ref), options),
+      get: (ref, format, options) => inner.get(mapped(ref), format, options),
+      delete: (ref, options) => inner.delete(mapped(ref), options),
     };
   };
 }
 
-/** A backend that reads another reference out of manifests of one format. */
+/** A backend that alters the reference that it reads from manifests of one format. */
 function withReference(
   adapter: FormatAdapter,
   change: (ref: ResourceRef, text: string) => ResourceRef,

@@ -1,30 +1,30 @@
-/** Mutants that can be opened twice in one place, and claim that nobody meets there. */
+/** Mutants that declare a private store but let two handles use the same storage. */
 
 import type { Subject } from "../../index.ts";
 import { createBackend, type LoadedEntry, referenceKey } from "@engenho/sdk";
 import type { Mutant, Reached } from "../mutant.ts";
 
-/** A place that any number of handles write to, without a lock. */
+/** Storage that any number of handles write to, without a lock. */
 type Place = Map<string, LoadedEntry>;
 
 export const sharingMutants: readonly Mutant[] = [
   {
     id: "claims-private",
-    title: "keeps its files in a directory without a lock, and claims to be private",
+    title: "declares a private store but shares an unlocked directory",
     breaks: ["CORE-021"],
-    says: /sees what the first has: claim sharing "exclusive"/,
+    says: /sees the first handle's resources; declare sharing "exclusive"/,
     make: unlocked(() => {}),
   },
   {
     id: "second-handle-truncates",
     title: "empties a directory that another handle has open",
     breaks: ["CORE-021"],
-    says: /the first handle's write (?:is lost|has become the second's) after both handles/,
+    says: /the first handle's write (?:is lost|was replaced by the second handle's) after both handles/,
     make: unlocked((place) => place.clear()),
   },
 ];
 
-/** A durable store that has something done to its place where a second handle opens it. */
+/** A durable store that calls `onSecond` when a second handle opens it. */
 function unlocked(onSecond: (place: Place) => void): (reached: Reached) => Subject {
   return (reached) => {
     const places = new Map<string, Place>();

@@ -1,4 +1,4 @@
-/** Mutants that answer one call rightly, and leave something behind that a later one trips over. */
+/** Mutants that answer a call correctly but leave state behind that breaks a later call. */
 
 import { setImmediate as nextTurn } from "node:timers/promises";
 import {
@@ -12,10 +12,10 @@ import { inMemory } from "../subjects/bug.ts";
 import { type Disk, type DriverBug, durable, putAll } from "../subjects/durable-memory.ts";
 import type { Mutant } from "../mutant.ts";
 
-export const aftermathMutants: readonly Mutant[] = [
+export const delayedEffectMutants: readonly Mutant[] = [
   {
     id: "staging-never-cleared",
-    title: "adds what an interrupted restore had staged to the next one",
+    title: "includes the leftovers of an interrupted restore in the next restore",
     breaks: ["DUR-024"],
     make: durable(undefined, (disk, reached) => {
       const staged = (): string[] => [...disk.keys()].filter((key) => key.startsWith("\0"));
@@ -36,7 +36,7 @@ export const aftermathMutants: readonly Mutant[] = [
   },
   {
     id: "compaction-undoes-restore",
-    title: "brings back at a compaction what a restore has removed",
+    title: "brings back resources that a restore removed when it compacts",
     breaks: ["DUR-024"],
     make: durable(undefined, (disk, reached) => {
       let removed: (readonly [string, LoadedEntry])[] = [];
@@ -55,9 +55,9 @@ export const aftermathMutants: readonly Mutant[] = [
   },
   {
     id: "compaction-drops-damage",
-    title: "leaves out at a compaction what it cannot read",
+    title: "drops corrupt entries when it compacts",
     breaks: ["DUR-024"],
-    says: /damaged entries/,
+    says: /counts\.damaged/,
     make: durable(undefined, (disk, reached) =>
       compacting(disk, () => {
         for (const [key, { envelope }] of disk)
@@ -72,7 +72,7 @@ export const aftermathMutants: readonly Mutant[] = [
   },
   {
     id: "failed-delete-goes-on",
-    title: "stays open after a delete has met the failure of its system",
+    title: "stays open after a delete hits a system failure",
     breaks: ["DUR-024"],
     says: /on a failed store/,
     make: durable(undefined, (disk, reached) => ({
@@ -85,21 +85,21 @@ export const aftermathMutants: readonly Mutant[] = [
   },
   {
     id: "aborted-write-leaves-cache",
-    title: "goes on showing in get what was there before a write that was aborted and has landed",
+    title: "keeps serving the old body from get after an aborted write took effect",
     breaks: ["CONC-011"],
     says: /after an aborted write|get shows the older revision/,
-    make: durable((sound, reached) => {
+    make: durable((inner, reached) => {
       const stale = new Map<string, Resource | undefined>();
       return {
         apply: async (...args) => {
-          const result = await sound.apply(...args);
+          const result = await inner.apply(...args);
           stale.delete(referenceKey(result.ref));
           return result;
         },
         delete: async (ref, options) => {
-          if (options?.signal === undefined) return sound.delete(ref, options);
-          const before = sound.get(ref, "native").catch(() => undefined);
-          await sound.delete(ref, options).catch(async (error: unknown) => {
+          if (options?.signal === undefined) return inner.delete(ref, options);
+          const before = inner.get(ref, "native").catch(() => undefined);
+          await inner.delete(ref, options).catch(async (error: unknown) => {
             if (BackendError.is(error) && error.outcome === "unknown")
               stale.set(referenceKey(ref), await before);
             throw error;
@@ -109,36 +109,36 @@ export const aftermathMutants: readonly Mutant[] = [
           const old =
             stale.size > 0 && format === "native" ? stale.get(referenceKey(ref)) : undefined;
           if (old !== undefined) reached();
-          return old ?? sound.get(ref, format, options);
+          return old ?? inner.get(ref, format, options);
         },
       };
     }),
   },
   {
     id: "unchanged-by-decoded-envelope",
-    title: "takes an envelope in another spelling for the one that it was given last",
+    title: "treats an envelope in a different CBOR encoding as unchanged",
     breaks: ["CORE-041"],
-    make: inMemory((sound, reached) => {
+    make: inMemory((inner, reached) => {
       let last: Uint8Array = new Uint8Array();
       return {
         apply: (format, body, options) => {
           if (format !== "native" || !(body instanceof Uint8Array))
-            return sound.apply(format, body, options);
+            return inner.apply(format, body, options);
           if (body[0] === 0xbf && Buffer.compare(body.subarray(1, -1), last.subarray(1)) === 0)
             reached();
           else last = new Uint8Array(body);
-          return sound.apply(format, last, options);
+          return inner.apply(format, last, options);
         },
       };
     }),
   },
   {
     id: "errors-cause-of-json-parse",
-    title: "gives the error of JSON.parse as a cause, which quotes ten letters",
+    title: "attaches the error from JSON.parse as a cause, which quotes the input",
     breaks: ["CORE-092"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       apply: (format, body, options) =>
-        sound.apply(format, body, options).catch((error: unknown) => {
+        inner.apply(format, body, options).catch((error: unknown) => {
           if (format !== "json" || !BackendError.is(error, "invalid_manifest")) throw error;
           try {
             JSON.parse(new TextDecoder().decode(body));
@@ -146,7 +146,7 @@ export const aftermathMutants: readonly Mutant[] = [
             reached();
             throw new BackendError(error.code, error.reason, {
               verb: "apply",
-              backend: sound.name,
+              backend: inner.name,
               cause,
             });
           }
@@ -156,7 +156,7 @@ export const aftermathMutants: readonly Mutant[] = [
   },
 ];
 
-/** Compacts after every 128 puts of one opening. */
+/** Calls `compact` after every 128 puts. */
 function compacting(disk: Disk, compact: () => void): ReturnType<DriverBug> {
   let count = 0;
   return {

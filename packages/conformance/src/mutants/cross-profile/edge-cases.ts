@@ -1,4 +1,4 @@
-/** Mutants whose bug shows in one format, with one option or in one answer only: everything beside it is right. */
+/** Mutants whose bug affects only one format, one option or one result. */
 
 import {
   BackendError,
@@ -11,19 +11,19 @@ import { type Bug, inMemory } from "../subjects/bug.ts";
 import type { Mutant } from "../mutant.ts";
 import { changing, opening } from "../subjects/watch-bug.ts";
 
-export const narrowMutants: readonly Mutant[] = [
+export const edgeCaseMutants: readonly Mutant[] = [
   {
     id: "watch-resume-forgets-namespace",
     title: "forgets the namespace of a watch that is resumed",
     breaks: ["WATCH-014", "WATCH-017"],
-    says: /is none of its resources/,
+    says: /is outside the watched kind or namespace/,
     make: inMemory(resuming((_, format) => [undefined, format])),
   },
   {
     id: "watch-resume-as-native",
-    title: "answers a resumed watch as native",
+    title: "delivers native bodies on a resumed watch",
     breaks: ["WATCH-014"],
-    says: /since the cursor .* format: expected/,
+    says: /resumed from the cursor .* format: expected/,
     make: inMemory(resuming((namespace) => [namespace, "native"])),
   },
   {
@@ -31,92 +31,92 @@ export const narrowMutants: readonly Mutant[] = [
     title: "ignores ifRevision for native bodies",
     breaks: ["CORE-044", "CORE-045", "CORE-046"],
     says: /\(native, .* expected a rejection/,
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       apply: (format, body, options) => {
         if (format !== "native" || typeof options?.ifRevision !== "string")
-          return sound.apply(format, body, options);
+          return inner.apply(format, body, options);
         reached();
-        return sound.apply(format, body, unconditional(options));
+        return inner.apply(format, body, unconditional(options));
       },
     })),
   },
   {
     id: "delete-conditions-not-for-native",
-    title: "ignores ifRevision in deletes of what was applied as native",
+    title: "ignores ifRevision when deleting a resource that was applied as native",
     breaks: ["CORE-082"],
-    make: inMemory((sound, reached) => {
+    make: inMemory((inner, reached) => {
       const native = new Set<string>();
       return {
         apply: async (format, ...args) => {
-          const result = await sound.apply(format, ...args);
+          const result = await inner.apply(format, ...args);
           if (format === "native") native.add(referenceKey(result.ref));
           return result;
         },
         delete: async (ref, options) => {
           const isConditional = typeof options?.ifRevision === "string";
-          if (!isConditional || !native.has(referenceKey(ref))) return sound.delete(ref, options);
+          if (!isConditional || !native.has(referenceKey(ref))) return inner.delete(ref, options);
           reached();
-          return sound.delete(ref);
+          return inner.delete(ref);
         },
       };
     }),
   },
   {
     id: "condition-empty-is-none",
-    title: "takes an empty ifRevision for none",
+    title: "treats an empty ifRevision as no precondition",
     breaks: ["CORE-044"],
-    says: /apply over an empty revision should be "conflict" or a TypeError, it resolved/,
-    make: inMemory((sound, reached) => ({
+    says: /apply with an empty ifRevision should reject .*, but it resolved/,
+    make: inMemory((inner, reached) => ({
       apply: (format, body, options) => {
-        if (options?.ifRevision !== "") return sound.apply(format, body, options);
+        if (options?.ifRevision !== "") return inner.apply(format, body, options);
         reached();
-        return sound.apply(format, body, unconditional(options));
+        return inner.apply(format, body, unconditional(options));
       },
     })),
   },
   {
     id: "conflict-without-reference",
-    title: "does not say which resource a conflict is about",
+    title: "omits the reference from conflict errors",
     breaks: ["CORE-044", "CORE-045", "CORE-082", "CORE-046"],
-    says: /the error does not say of which resource/,
+    says: /the error has no ref/,
     make: inMemory(failing("conflict", { ref: undefined })),
   },
   {
     id: "retry-after-bad-manifest",
-    title: "says that a retry helps after invalid_manifest",
+    title: "marks invalid_manifest as retryable",
     breaks: ["CORE-091"],
     says: /retryable.*expected false, got true/,
     make: inMemory(failing("invalid_manifest", { retryable: true })),
   },
   {
     id: "retry-after-not-found",
-    title: "says that a retry helps after not_found",
+    title: "marks not_found as retryable",
     breaks: ["CORE-091"],
     says: /retryable.*expected false, got true/,
     make: inMemory(failing("not_found", { retryable: true })),
   },
   {
     id: "retry-after-closed",
-    title: "says that a retry helps after closed",
+    title: "marks closed as retryable",
     breaks: ["CORE-004"],
     says: /retryable.*expected false, got true/,
     make: inMemory(failing("closed", { retryable: true })),
   },
   {
     id: "retry-after-too-large",
-    title: "says that a retry helps after too_large",
+    title: "marks too_large as retryable",
     breaks: ["CORE-013"],
     says: /retryable.*expected false, got true/,
     make: inMemory(failing("too_large", { retryable: true })),
   },
   {
     id: "unchanged-without-namespace",
-    title: "leaves the namespace out of the answer where nothing changed",
+    title: "omits the namespace from the result of an unchanged apply",
     breaks: ["CORE-040"],
     says: /namespace of the reference/,
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       apply: async (...args) => {
-        const { ref, ...result } = await sound.apply(...args);
+        const { ref, ...result } = await inner.apply(...args);
         if (result.operation !== "unchanged" || ref.namespace === undefined)
           return { ref, ...result };
         reached();
@@ -126,20 +126,20 @@ export const narrowMutants: readonly Mutant[] = [
   },
   {
     id: "aborted-delete-goes-on",
-    title: "says that a delete was given up, and goes on with it",
+    title: "reports an aborted delete as outcome none but completes it",
     breaks: ["CORE-056", "CONC-005"],
     says: /aborted-.*not_found/,
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       delete: async (ref, options) => {
         const { signal } = options ?? {};
-        if (signal === undefined || signal.aborted) return sound.delete(ref, options);
+        if (signal === undefined || signal.aborted) return inner.delete(ref, options);
         await new Promise<void>((resolve, reject) => {
           const giveUp = (): void => {
             reached();
             reject(givenUp());
           };
           signal.addEventListener("abort", giveUp, { once: true });
-          sound.delete(ref).then(resolve, reject);
+          inner.delete(ref).then(resolve, reject);
         });
       },
     })),
@@ -148,12 +148,12 @@ export const narrowMutants: readonly Mutant[] = [
     id: "errors-cause-quotes-values",
     title: "keeps the whole manifest in the cause of an error",
     breaks: ["CORE-092"],
-    says: /the message of cause 1 repeats a value/,
-    make: inMemory((sound, reached) => ({
+    says: /the message of cause 1 contains a value/,
+    make: inMemory((inner, reached) => ({
       apply: async (format, body, options) => {
         const text = body instanceof Uint8Array ? new TextDecoder().decode(body) : "";
         try {
-          return await sound.apply(format, body, options);
+          return await inner.apply(format, body, options);
         } catch (error) {
           if (!BackendError.is(error, "invalid_manifest")) throw error;
           reached();
@@ -166,7 +166,7 @@ export const narrowMutants: readonly Mutant[] = [
   },
   {
     id: "watch-rounds-numbers",
-    title: "rounds numbers in what it watches as JSON",
+    title: "rounds large numbers in JSON watch events",
     breaks: ["WATCH-007"],
     says: /1844674407|90071992/,
     make: inMemory(
@@ -182,29 +182,29 @@ export const narrowMutants: readonly Mutant[] = [
   },
   {
     id: "watch-small-default-buffer",
-    title: "lets 1,000 events wait where nobody says how many",
+    title: "uses a default bufferLimit of 1,000",
     breaks: ["WATCH-020"],
-    says: /waiting-1024.*a reset came/,
+    says: /waiting-1024.*was reset/,
     make: inMemory(
-      opening((sound, [kind, namespace, format, options], reached) => {
+      opening((inner, [kind, namespace, format, options], reached) => {
         if (options?.bufferLimit === undefined) reached();
-        return sound.watch(kind, namespace, format, { bufferLimit: 1_000, ...options });
+        return inner.watch(kind, namespace, format, { bufferLimit: 1_000, ...options });
       }),
     ),
   },
   {
     id: "aborted-delete-comes-later",
-    title: "says that a delete was given up, and does it later",
+    title: "reports an aborted delete as outcome none but performs it later",
     breaks: ["CORE-056"],
-    mayFail: ["CONC-005"], // if the delete comes while it looks
-    // A busy machine may look only when the delete has come.
+    mayFail: ["CONC-005"], // depends on when the late delete lands
+    // Which assertion fails depends on timing, so match only the resource's name.
     says: /aborted-/,
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       delete: async (ref, options) => {
         const { signal } = options ?? {};
-        if (signal === undefined || signal.aborted) return sound.delete(ref, options);
+        if (signal === undefined || signal.aborted) return inner.delete(ref, options);
         reached();
-        setTimeout(() => void sound.delete(ref).catch(() => {}), 20);
+        setTimeout(() => void inner.delete(ref).catch(() => {}), 20);
         throw givenUp();
       },
     })),
@@ -219,24 +219,24 @@ function unconditional({ signal }: WriteOptions): WriteOptions {
   return signal === undefined ? {} : { signal };
 }
 
-/** Watches that ask for something else if they are resumed. */
+/** Changes the namespace or format of resumed watches. */
 function resuming(
   change: (
     namespace: string | undefined,
     format: ResourceFormat,
   ) => readonly [namespace: string | undefined, format: ResourceFormat],
 ): Bug {
-  return opening((sound, [kind, namespace, format, options], reached) => {
-    if (options?.since === undefined) return sound.watch(kind, namespace, format, options);
+  return opening((inner, [kind, namespace, format, options], reached) => {
+    if (options?.since === undefined) return inner.watch(kind, namespace, format, options);
     const [otherNamespace, otherFormat] = change(namespace, format);
     if (otherNamespace !== namespace || otherFormat !== format) reached();
-    return sound.watch(kind, otherNamespace, otherFormat, options);
+    return inner.watch(kind, otherNamespace, otherFormat, options);
   });
 }
 
-/** Errors of this code that say something else, whatever the verb. */
+/** Overrides fields of every error with this code. */
 function failing(code: string, details: BackendErrorDetails): Bug {
-  return (sound, reached) => {
+  return (inner, reached) => {
     const otherwise = async <T>(call: Promise<T>): Promise<T> => {
       try {
         return await call;
@@ -249,9 +249,9 @@ function failing(code: string, details: BackendErrorDetails): Bug {
       }
     };
     return {
-      apply: (...args) => otherwise(sound.apply(...args)),
-      get: (...args) => otherwise(sound.get(...args)),
-      delete: (...args) => otherwise(sound.delete(...args)),
+      apply: (...args) => otherwise(inner.apply(...args)),
+      get: (...args) => otherwise(inner.get(...args)),
+      delete: (...args) => otherwise(inner.delete(...args)),
     };
   };
 }

@@ -1,4 +1,4 @@
-/** Mutants whose bugs show only in a large store, after many changes, after a long time, or where calls meet. */
+/** Mutants whose bugs need a large store, many changes, a long time or overlapping calls. */
 
 import { setImmediate as nextTurn } from "node:timers/promises";
 import {
@@ -14,12 +14,12 @@ import { followed } from "../subjects/followed-memory.ts";
 import type { Mutant } from "../mutant.ts";
 import { distorting, watchWith } from "../subjects/watch-bug.ts";
 
-export const longLifeMutants: readonly Mutant[] = [
+export const longScenarioMutants: readonly Mutant[] = [
   {
     id: "revisions-from-highest-stored",
-    title: "counts revisions on from the highest one among its resources",
+    title: "continues its revision counter from the highest stored revision",
     breaks: ["CORE-104", "DUR-006"],
-    says: /that it had before/,
+    says: /which it already had before/,
     make: durable(undefined, (disk, reached) => {
       let last = Math.max(0, ...[...disk.values()].map(({ revision }) => Number(revision)));
       reached();
@@ -28,21 +28,22 @@ export const longLifeMutants: readonly Mutant[] = [
   },
   {
     id: "equal-applies-merged",
-    title: "answers an apply with an equal one that is under way, whatever came between them",
+    title:
+      "merges an apply with an identical in-flight one, even if other writes came between them",
     breaks: ["CONC-011"],
     says: /call \d of "apply A/,
-    make: inMemory((sound, reached) => {
-      const underWay = new Map<string, Promise<ApplyResult>>();
+    make: inMemory((inner, reached) => {
+      const inFlight = new Map<string, Promise<ApplyResult>>();
       return {
         apply: async (format, body, options) => {
           if (options !== undefined || !(body instanceof Uint8Array))
-            return sound.apply(format, body, options);
+            return inner.apply(format, body, options);
           const key = `${format} ${Buffer.from(body).toString("latin1")}`;
-          const earlier = underWay.get(key);
+          const earlier = inFlight.get(key);
           if (earlier !== undefined) reached();
           if (earlier !== undefined) return { ...(await earlier), operation: "unchanged" };
-          const call = sound.apply(format, body).finally(() => underWay.delete(key));
-          underWay.set(key, call);
+          const call = inner.apply(format, body).finally(() => inFlight.delete(key));
+          inFlight.set(key, call);
           return call;
         },
       };
@@ -53,9 +54,9 @@ export const longLifeMutants: readonly Mutant[] = [
     title: "resumes a watch with the first 1,000 changes only",
     breaks: ["WATCH-034"],
     says: /changes ago/,
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       watch: async (...args) => {
-        const watch = await sound.watch(...args);
+        const watch = await inner.watch(...args);
         async function* firstPage() {
           let count = 0;
           for await (const event of watch) {
@@ -70,27 +71,27 @@ export const longLifeMutants: readonly Mutant[] = [
   },
   {
     id: "snapshot-in-pages",
-    title: "reads a snapshot in pages of 1,000, a turn apart",
+    title: "reads a snapshot in pages of 1,000 without isolation",
     breaks: ["CONC-012"],
-    says: /a snapshot beside a writer/,
-    make: inMemory((sound, reached) => ({
+    says: /a snapshot during concurrent writes/,
+    make: inMemory((inner, reached) => ({
       snapshot: async (options) => {
-        const first = decodeSnapshot(await sound.snapshot(options));
+        const first = decodeSnapshot(await inner.snapshot(options));
         if (first.length <= 1_000) return encodeSnapshot(first);
         reached();
         await nextTurn();
         return encodeSnapshot([
           ...first.slice(0, 1_000),
-          ...decodeSnapshot(await sound.snapshot()).slice(1_000),
+          ...decodeSnapshot(await inner.snapshot()).slice(1_000),
         ]);
       },
     })),
   },
   {
     id: "acknowledged-with-earlier-flush",
-    title: "acknowledges a write with the flush that was under way when it came",
+    title: "acknowledges a write when an earlier flush completes",
     breaks: ["DUR-024"],
-    says: /is acknowledged/,
+    says: /was acknowledged/,
     make: durable(undefined, (disk, reached) => {
       let [flushing, last]: (Promise<void> | undefined)[] = [];
       const commit = (change: () => unknown): Promise<void> => {
@@ -113,7 +114,7 @@ export const longLifeMutants: readonly Mutant[] = [
   },
   {
     id: "compaction-loses-its-cause",
-    title: "does not store the write at which it compacts its log of 1,024",
+    title: "loses the write that triggers compaction of its 1,024-entry log",
     breaks: ["CONC-012"],
     make: durable(undefined, (disk, reached) => {
       let count = 0;
@@ -127,7 +128,7 @@ export const longLifeMutants: readonly Mutant[] = [
   },
   {
     id: "position-read-after-entries",
-    title: "reads its position a turn after the entries that it loads",
+    title: "reads its position after loading the entries",
     breaks: ["EXT-013"],
     make: followed(undefined, (system, _, reached) => ({
       driver: {
@@ -142,20 +143,20 @@ export const longLifeMutants: readonly Mutant[] = [
   },
   {
     id: "feed-loses-changes-while-away",
-    title: "goes on from the newest position after a lost connection",
+    title: "continues from the newest position after a disconnect",
     breaks: ["EXT-014"],
     make: (reached) => {
-      // By directory, since stores are judged side by side.
+      // Keyed by directory, because several stores are tested concurrently.
       const away = new Set<string>();
       let opening = "";
-      const subject = followed(undefined, (_, sound) => {
+      const subject = followed(undefined, (_, inner) => {
         const directory = opening;
         opening = "";
         return {
           driver: {
             changes: async (...args) =>
               (async function* () {
-                for await (const event of await sound.changes(...args)) {
+                for await (const event of await inner.changes(...args)) {
                   if (away.has(directory)) reached();
                   yield away.has(directory) ? { ...event, changes: [] } : event;
                 }
@@ -183,35 +184,35 @@ export const longLifeMutants: readonly Mutant[] = [
     id: "watches-share-onabort",
     title: "ends only the last of the watches that share a signal",
     breaks: ["WATCH-023"],
-    make: inMemory((sound, reached) => {
+    make: inMemory((inner, reached) => {
       const last = new WeakMap<AbortSignal, AbortController>();
       return {
         watch: async (kind, namespace, format, options) => {
           const signal = options?.signal;
           if (!(signal instanceof AbortSignal) || signal.aborted)
-            return sound.watch(kind, namespace, format, options);
+            return inner.watch(kind, namespace, format, options);
           if (last.has(signal)) reached();
           const own = new AbortController();
           last.set(signal, own);
           signal.addEventListener("abort", () => last.get(signal)?.abort());
-          return sound.watch(kind, namespace, format, { ...options, signal: own.signal });
+          return inner.watch(kind, namespace, format, { ...options, signal: own.signal });
         },
       };
     }),
   },
   {
     id: "reference-cached-by-prefix",
-    title: "remembers the reference of a large manifest by its length and first 4 KiB",
+    title: "caches a large manifest's reference by its length and first 4 KiB",
     breaks: ["CONC-003"],
     says: /name of the reference/,
-    make: inMemory((sound, reached) => {
+    make: inMemory((inner, reached) => {
       const known = new Map<string, ApplyResult["ref"]>();
       return {
         apply: async (format, body, options) => {
           if (!(body instanceof Uint8Array) || body.length <= 4_096)
-            return sound.apply(format, body, options);
+            return inner.apply(format, body, options);
           const key = `${body.length} ${body.subarray(0, 4_096).join()}`;
-          const result = await sound.apply(format, body, options);
+          const result = await inner.apply(format, body, options);
           const ref = known.get(key) ?? result.ref;
           known.set(key, ref);
           if (ref.name !== result.ref.name) reached();
@@ -222,23 +223,23 @@ export const longLifeMutants: readonly Mutant[] = [
   },
   {
     id: "watch-idle-timeout",
-    title: "ends a watch without a word after five minutes",
+    title: "silently ends a watch after five minutes",
     breaks: ["WATCH-038"],
-    make: inMemory((sound, reached) => {
+    make: inMemory((inner, reached) => {
       const timers: NodeJS.Timeout[] = [];
       return {
         watch: async (...args) => {
-          const watch = await sound.watch(...args);
+          const watch = await inner.watch(...args);
           timers.push(setTimeout(() => void watch.close().then(reached), 300_000));
           return watch;
         },
-        close: () => sound.close().finally(() => timers.forEach(clearTimeout)),
+        close: () => inner.close().finally(() => timers.forEach(clearTimeout)),
       };
     }),
   },
   {
     id: "watch-loses-event-after-silence",
-    title: "loses the event that ends a minute of silence",
+    title: "loses the first event after a minute without events",
     breaks: ["WATCH-038"],
     make: inMemory(
       distorting(async function* (events, reached) {

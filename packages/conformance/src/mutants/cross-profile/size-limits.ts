@@ -1,4 +1,4 @@
-/** Mutants that cut what is long: at a page, a batch, a number of connections. */
+/** Mutants that stop at a page, a batch or a number of connections. */
 
 import { decodeSnapshot, encodeSnapshot } from "@engenho/sdk";
 import { inMemory } from "../subjects/bug.ts";
@@ -7,15 +7,15 @@ import { changingInitialState, watchWith, type Events } from "../subjects/watch-
 
 const page = 1_000;
 
-export const cutMutants: readonly Mutant[] = [
+export const sizeLimitMutants: readonly Mutant[] = [
   {
     id: "list-first-page",
     title: "lists the first page only",
     breaks: ["CONC-012"],
     says: /is missing/,
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       list: async (...args) => {
-        const { items, cursor } = await sound.list(...args);
+        const { items, cursor } = await inner.list(...args);
         if (items.length > page) reached();
         return { items: items.slice(0, page), cursor };
       },
@@ -25,7 +25,7 @@ export const cutMutants: readonly Mutant[] = [
     id: "watch-first-page",
     title: "replays the first page only",
     breaks: ["CONC-012"],
-    says: /does not deliver|has no such resource/,
+    says: /did not deliver|does not have that resource/,
     make: inMemory(changingInitialState((events) => events.slice(0, page))),
   },
   {
@@ -33,12 +33,12 @@ export const cutMutants: readonly Mutant[] = [
     title: "restores the first batch only",
     breaks: ["SNAP-024"],
     mayFail: ["WATCH-001", "CORE-051"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       restore: async (bytes, options) => {
         const entries = length(bytes) > page ? decodeSnapshot(bytes) : [];
-        if (entries.length <= page) return sound.restore(bytes, options);
+        if (entries.length <= page) return inner.restore(bytes, options);
         reached();
-        return sound.restore(encodeSnapshot(entries.slice(0, page)), options);
+        return inner.restore(encodeSnapshot(entries.slice(0, page)), options);
       },
     })),
   },
@@ -46,9 +46,9 @@ export const cutMutants: readonly Mutant[] = [
     id: "snapshot-first-page",
     title: "puts the first page only into a snapshot",
     breaks: ["SNAP-024"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       snapshot: async (options) => {
-        const bytes = await sound.snapshot(options);
+        const bytes = await inner.snapshot(options);
         if (length(bytes) <= page) return bytes;
         reached();
         return encodeSnapshot(decodeSnapshot(bytes).slice(0, page));
@@ -62,11 +62,11 @@ export const cutMutants: readonly Mutant[] = [
     mayFail: ["CONC-010"],
     says: /^watch 2\d /,
     hangs: true,
-    make: inMemory((sound, reached) => {
+    make: inMemory((inner, reached) => {
       let count = 0;
       return {
         watch: async (...args) => {
-          const watch = await sound.watch(...args);
+          const watch = await inner.watch(...args);
           if (++count <= 20) return watch;
           async function* silent(): Events {
             let isLive = false;
@@ -83,7 +83,7 @@ export const cutMutants: readonly Mutant[] = [
   },
 ];
 
-/** How many entries the head of a definite array of up to 65,535 announces; 0 for anything else. */
+/** The length of a CBOR array with a two-byte length; 0 for any other input. */
 function length(bytes: unknown): number {
   if (!(bytes instanceof Uint8Array) || bytes[0] !== 0x99) return 0;
   return ((bytes[1] ?? 0) << 8) | (bytes[2] ?? 0);

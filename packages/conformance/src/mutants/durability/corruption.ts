@@ -1,4 +1,4 @@
-/** Mutants that make the wrong thing of what they cannot read. */
+/** Mutants that mishandle corrupt entries. */
 
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { crc32 } from "node:zlib";
@@ -18,10 +18,10 @@ import { onDiskDriver } from "../subjects/disk-store.ts";
 import { type Disk, durable, putAll } from "../subjects/durable-memory.ts";
 import type { Mutant } from "../mutant.ts";
 
-export const damageMutants: readonly Mutant[] = [
+export const corruptionMutants: readonly Mutant[] = [
   {
     id: "damage-keeps-it-shut",
-    title: "does not open a store in which one resource is damaged",
+    title: "refuses to open a store with one corrupt resource",
     breaks: [
       ...(["DUR-012", "DUR-013", "DUR-014", "DUR-015", "DUR-016", "DUR-017"] as const),
       ...(["DUR-018", "DUR-019", "DUR-020"] as const),
@@ -38,28 +38,28 @@ export const damageMutants: readonly Mutant[] = [
   },
   {
     id: "damage-makes-it-read-only",
-    title: "refuses every write while one resource is damaged",
+    title: "rejects every write while one resource is corrupt",
     breaks: ["DUR-012", "DUR-017", "DUR-018", "DUR-019"],
-    make: durable((sound, reached) => {
+    make: durable((inner, reached) => {
       const refuse = (): void => {
-        if (sound.diagnostics().counts.damaged === 0) return;
+        if (inner.diagnostics().counts.damaged === 0) return;
         reached();
         throw new BackendError("corrupt", "the store is damaged");
       };
       return {
-        apply: async (...args) => (refuse(), sound.apply(...args)),
-        delete: async (...args) => (refuse(), sound.delete(...args)),
+        apply: async (...args) => (refuse(), inner.apply(...args)),
+        delete: async (...args) => (refuse(), inner.delete(...args)),
       };
     }),
   },
   {
     id: "damaged-is-not-found",
-    title: "says of a resource that it cannot read that there is none",
+    title: "reports a corrupt resource as not_found",
     breaks: ["DUR-013", "DUR-018"],
-    make: durable((sound, reached) => ({
+    make: durable((inner, reached) => ({
       get: async (ref, format, options) => {
         try {
-          return await sound.get(ref, format, options);
+          return await inner.get(ref, format, options);
         } catch (error) {
           if (!BackendError.is(error, "corrupt")) throw error;
           reached();
@@ -70,12 +70,12 @@ export const damageMutants: readonly Mutant[] = [
   },
   {
     id: "damaged-without-name",
-    title: "does not say which resource it cannot read",
+    title: "does not name the corrupt resource in its error",
     breaks: ["DUR-014"],
-    make: durable((sound, reached) => ({
+    make: durable((inner, reached) => ({
       list: async (...args) => {
         try {
-          return await sound.list(...args);
+          return await inner.list(...args);
         } catch (error) {
           if (!BackendError.is(error, "corrupt")) throw error;
           reached();
@@ -86,18 +86,18 @@ export const damageMutants: readonly Mutant[] = [
   },
   {
     id: "list-skips-damaged",
-    title: "leaves out of lists what it cannot read",
+    title: "omits corrupt resources from lists",
     breaks: ["DUR-014"],
-    make: durable((sound, reached, disk) => ({
+    make: durable((inner, reached, disk) => ({
       list: async (kind, namespace, format, options) => {
         try {
-          return await sound.list(kind, namespace, format, options);
+          return await inner.list(kind, namespace, format, options);
         } catch (error) {
           if (!BackendError.is(error, "corrupt")) throw error;
           reached();
           const isAsked = ({ ref }: LoadedEntry): boolean =>
             ref.kind === kind && (namespace === undefined || ref.namespace === namespace);
-          const items = await readable(sound, disk, format, isAsked);
+          const items = await readable(inner, disk, format, isAsked);
           return { items, cursor: "1" as Cursor };
         }
       },
@@ -105,34 +105,34 @@ export const damageMutants: readonly Mutant[] = [
   },
   {
     id: "watch-skips-damaged",
-    title: "leaves out of watches what it cannot read",
+    title: "omits corrupt resources from watches",
     breaks: ["DUR-014"],
-    says: /watch with the damaged/,
-    make: durable((sound, reached) => ({
+    says: /watch that includes the corrupt/,
+    make: durable((inner, reached) => ({
       watch: async (kind, ...args) => {
         try {
-          return await sound.watch(kind, ...args);
+          return await inner.watch(kind, ...args);
         } catch (error) {
           if (!BackendError.is(error, "corrupt")) throw error;
           reached();
-          return await sound.watch("Nothing", ...args);
+          return await inner.watch("Nothing", ...args);
         }
       },
     })),
   },
   {
     id: "snapshot-skips-damaged",
-    title: "leaves out of snapshots what it cannot read",
+    title: "omits corrupt resources from snapshots",
     breaks: ["DUR-014"],
-    says: /snapshot with the damaged/,
-    make: durable((sound, reached, disk) => ({
+    says: /snapshot that includes the corrupt/,
+    make: durable((inner, reached, disk) => ({
       snapshot: async (options) => {
         try {
-          return await sound.snapshot(options);
+          return await inner.snapshot(options);
         } catch (error) {
           if (!BackendError.is(error, "corrupt")) throw error;
           reached();
-          const items = await readable(sound, disk, "native", () => true);
+          const items = await readable(inner, disk, "native", () => true);
           return encodeSnapshot(items.map(({ ref, body }) => ({ ref, envelope: body })));
         }
       },
@@ -140,11 +140,11 @@ export const damageMutants: readonly Mutant[] = [
   },
   {
     id: "damage-spreads-over-lists",
-    title: "refuses every list because of one damaged resource",
+    title: "rejects every list because of one corrupt resource",
     breaks: ["DUR-015"],
-    make: onDiskDriver((_, reached, sound) => ({
+    make: onDiskDriver((_, reached, inner) => ({
       load: async () => {
-        const { entries, damaged = [] } = await sound.load();
+        const { entries, damaged = [] } = await inner.load();
         if (damaged.length > 0) reached();
         const spread = damaged.map(({ known, ...rest }) => ({
           ...rest,
@@ -159,11 +159,11 @@ export const damageMutants: readonly Mutant[] = [
   },
   {
     id: "damaged-not-counted",
-    title: "does not count what it cannot read",
+    title: "does not count corrupt resources",
     breaks: ["DUR-016"],
-    make: durable((sound, reached) => ({
+    make: durable((inner, reached) => ({
       diagnostics: () => {
-        const diagnostics = sound.diagnostics();
+        const diagnostics = inner.diagnostics();
         if (diagnostics.counts.damaged > 0) reached();
         return { ...diagnostics, counts: { ...diagnostics.counts, damaged: 0 }, damaged: [] };
       },
@@ -171,19 +171,19 @@ export const damageMutants: readonly Mutant[] = [
   },
   {
     id: "damaged-counted-as-resource",
-    title: "counts what it cannot read among its resources",
+    title: "includes corrupt resources in resourceCount",
     breaks: ["DUR-016"],
-    make: durable((sound, reached) => ({
+    make: durable((inner, reached) => ({
       resourceCount: () => {
-        const { damaged } = sound.diagnostics().counts;
+        const { damaged } = inner.diagnostics().counts;
         if (damaged > 0) reached();
-        return sound.resourceCount() + damaged;
+        return inner.resourceCount() + damaged;
       },
     })),
   },
   {
     id: "damage-outlives-apply",
-    title: "does not write over what it could not read, and says that it has",
+    title: "acknowledges an apply without overwriting the corrupt entry",
     breaks: ["DUR-017"],
     make: durable(undefined, (disk, reached) => ({
       put: async (entry) => {
@@ -196,7 +196,7 @@ export const damageMutants: readonly Mutant[] = [
   },
   {
     id: "damage-trusted-by-sum",
-    title: "does not store again what it has the checksum of, though that is damaged",
+    title: "skips a write whose checksum it already has, although the stored entry is corrupt",
     breaks: ["DUR-017"],
     says: /after the repair/,
     make: durable(undefined, (disk, reached) => ({
@@ -218,13 +218,13 @@ export const damageMutants: readonly Mutant[] = [
   },
   {
     id: "damage-counted-after-repair",
-    title: "counts as damaged what was so when it was opened",
+    title: "still counts a resource as corrupt after it was repaired",
     breaks: ["DUR-017", "DUR-019", "DUR-020"],
-    make: durable((sound, reached) => {
-      const { counts, damaged } = sound.diagnostics();
+    make: durable((inner, reached) => {
+      const { counts, damaged } = inner.diagnostics();
       return {
         diagnostics: () => {
-          const now = sound.diagnostics();
+          const now = inner.diagnostics();
           if (now.counts.damaged < counts.damaged) reached();
           return { ...now, counts: { ...now.counts, damaged: counts.damaged }, damaged };
         },
@@ -233,24 +233,24 @@ export const damageMutants: readonly Mutant[] = [
   },
   {
     id: "damaged-is-absent",
-    title: "creates where there is something that it cannot read",
+    title: "treats a corrupt resource as absent for a create-only apply",
     breaks: ["DUR-018"],
-    make: durable((sound, reached) => ({
+    make: durable((inner, reached) => ({
       apply: async (format, body, options) => {
         try {
-          return await sound.apply(format, body, options);
+          return await inner.apply(format, body, options);
         } catch (error) {
           const isRefused = options?.ifRevision === "absent" && BackendError.is(error, "conflict");
-          if (!isRefused || sound.diagnostics().counts.damaged === 0) throw error;
+          if (!isRefused || inner.diagnostics().counts.damaged === 0) throw error;
           reached();
-          return await sound.apply(format, body);
+          return await inner.apply(format, body);
         }
       },
     })),
   },
   {
     id: "damage-outlives-delete",
-    title: "does not remove what it could not read, and says that it has",
+    title: "acknowledges a delete without removing the corrupt entry",
     breaks: ["DUR-019"],
     make: durable(undefined, (disk, reached) => ({
       remove: async (ref) => {
@@ -263,7 +263,7 @@ export const damageMutants: readonly Mutant[] = [
   },
   {
     id: "damage-outlives-restore",
-    title: "leaves what it could not read where it is when it restores",
+    title: "keeps corrupt entries when it restores",
     breaks: ["DUR-020"],
     make: durable(undefined, (disk, reached) => ({
       replaceAll: async (entries) => {
@@ -278,7 +278,7 @@ export const damageMutants: readonly Mutant[] = [
   },
   {
     id: "damage-lacking-outlives-restore",
-    title: "leaves what it could not read where a restored snapshot lacks it",
+    title: "keeps corrupt entries that are not in the restored snapshot",
     breaks: ["DUR-020"],
     make: durable(undefined, (disk, reached) => ({
       replaceAll: async (entries) => {
@@ -293,11 +293,11 @@ export const damageMutants: readonly Mutant[] = [
   },
   {
     id: "eacces-is-missing",
-    title: "takes what it may not read for missing",
+    title: "treats an entry that it has no permission to read as missing",
     breaks: ["DUR-021"],
-    make: onDiskDriver((_, reached, sound) => ({
+    make: onDiskDriver((_, reached, inner) => ({
       load: async () => {
-        const { entries, damaged = [] } = await sound.load();
+        const { entries, damaged = [] } = await inner.load();
         const isMissing = ({ reason }: { readonly reason: string }): boolean =>
           reason.includes("EACCES");
         if (damaged.some(isMissing)) reached();
@@ -307,7 +307,7 @@ export const damageMutants: readonly Mutant[] = [
   },
   {
     id: "checksum-unchecked",
-    title: "does not look at the checksums that it stores",
+    title: "does not verify the checksums that it stores",
     breaks: ["DUR-022"],
     make: onDiskDriver((disk, reached) => ({
       load: () =>
@@ -319,12 +319,12 @@ export const damageMutants: readonly Mutant[] = [
   },
   {
     id: "version-unchecked",
-    title: "opens a store whatever its version",
+    title: "opens a store with an unknown layout version",
     breaks: ["DUR-023"],
-    make: onDiskDriver((disk, reached, sound) => ({
+    make: onDiskDriver((disk, reached, inner) => ({
       prepare: async () => {
         try {
-          await sound.prepare();
+          await inner.prepare();
         } catch (error) {
           if (!BackendError.is(error, "unsupported")) throw error;
           reached();
@@ -345,15 +345,15 @@ export function isDamaged({ envelope }: LoadedEntry): boolean {
   }
 }
 
-/** Those of the entries on a disk that a backend can read. */
+/** The entries on the disk that are not corrupt. */
 async function readable(
-  sound: StoreBackend,
+  inner: StoreBackend,
   disk: Disk,
   format: string,
   isAsked: (entry: LoadedEntry) => boolean,
 ): Promise<readonly Resource[]> {
   const items: Resource[] = [];
   for (const entry of disk.values())
-    if (isAsked(entry) && !isDamaged(entry)) items.push(await sound.get(entry.ref, format));
+    if (isAsked(entry) && !isDamaged(entry)) items.push(await inner.get(entry.ref, format));
   return items;
 }

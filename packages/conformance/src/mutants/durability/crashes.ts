@@ -1,4 +1,4 @@
-/** Mutants that a sudden end undoes, at some moment or other: in memory that outlives the process. */
+/** Mutants that lose or corrupt data in a crash. */
 
 import { setImmediate as nextTurn } from "node:timers/promises";
 import {
@@ -17,15 +17,15 @@ import { type Disk, durable } from "../subjects/durable-memory.ts";
 import type { Mutant } from "../mutant.ts";
 import { forgetsResets } from "../subjects/watch-bug.ts";
 
-export const suddenEndMutants: readonly Mutant[] = [
+export const crashMutants: readonly Mutant[] = [
   {
     id: "stored-beside-others-later",
-    title: "acknowledges a write before it is stored while another one is under way",
+    title: "acknowledges a write before storing it if another write is in flight",
     breaks: ["DUR-001"],
     mayFail: ["CORE-006", "CORE-101", "CORE-103", "CORE-106"],
     make: durable(undefined, (disk, reached) => {
       const waiting = new Map<string, StoredEntry>();
-      let underWay = 0;
+      let inFlight = 0;
       return {
         put: async (entry) => {
           const key = referenceKey(entry.ref);
@@ -34,14 +34,14 @@ export const suddenEndMutants: readonly Mutant[] = [
             await nextTurn();
             if (waiting.get(key) === entry) disk.set(key, entry);
           };
-          if (underWay > 0) {
+          if (inFlight > 0) {
             reached();
             void nextTurn().then(nextTurn).then(store);
             return;
           }
-          underWay++;
+          inFlight++;
           await store();
-          underWay--;
+          inFlight--;
         },
         remove: async (ref) => {
           await nextTurn();
@@ -53,7 +53,7 @@ export const suddenEndMutants: readonly Mutant[] = [
   },
   {
     id: "stored-large-in-pieces",
-    title: "stores what is larger than 64 KiB piece by piece",
+    title: "stores bodies larger than 64 KiB in several steps",
     breaks: ["DUR-003"],
     make: durable(undefined, (disk, reached) => ({
       put: async (entry) => {
@@ -68,7 +68,7 @@ export const suddenEndMutants: readonly Mutant[] = [
   },
   {
     id: "created-in-pieces",
-    title: "stores a new resource piece by piece, and replaces whole",
+    title: "stores a new resource in several steps",
     breaks: ["DUR-008", "DUR-001", "DUR-003"],
     make: durable(undefined, (disk, reached) => ({
       put: async (entry) => {
@@ -83,7 +83,7 @@ export const suddenEndMutants: readonly Mutant[] = [
   },
   {
     id: "deleted-by-emptying",
-    title: "empties what it is about to remove",
+    title: "truncates an entry before it removes it",
     breaks: ["DUR-008"],
     mayFail: ["DUR-001"],
     make: durable(undefined, (disk, reached) => ({
@@ -100,35 +100,35 @@ export const suddenEndMutants: readonly Mutant[] = [
   },
   {
     id: "restore-deletes-first",
-    title: "deletes what a resumable restore replaces before it writes it anew",
+    title: "deletes all resources before a resumable restore writes them again",
     breaks: ["DUR-008", "DUR-011"],
     mayFail: ["SNAP-015", "DUR-020"],
-    make: onDiskBackend((sound, reached) => ({
+    make: onDiskBackend((inner, reached) => ({
       restore: async (bytes, options) => {
-        // What cannot be restored leaves everything as it is.
+        // Validate first, so that an invalid snapshot changes nothing.
         await using scratch = await createInMemoryBackend({ capabilities: bodyLimit });
-        const isSound = await scratch.restore(bytes, options).then(
+        const isValid = await scratch.restore(bytes, options).then(
           () => true,
           () => false,
         );
-        if (isSound) {
-          for (const { ref } of decodeSnapshot(await sound.snapshot())) {
+        if (isValid) {
+          for (const { ref } of decodeSnapshot(await inner.snapshot())) {
             reached();
-            await sound.delete(ref);
+            await inner.delete(ref);
           }
         }
-        await sound.restore(bytes, options);
+        await inner.restore(bytes, options);
       },
     })),
   },
   {
     id: "refused-writes-stored",
-    title: "stores a write before it refuses it",
+    title: "persists a write that it rejects",
     breaks: ["DUR-004"],
-    make: durable((sound, reached, disk) => ({
+    make: durable((inner, reached, disk) => ({
       apply: async (format, body, options) => {
         try {
-          return await sound.apply(format, body, options);
+          return await inner.apply(format, body, options);
         } catch (error) {
           if (BackendError.is(error, "conflict")) {
             reached();
@@ -141,12 +141,12 @@ export const suddenEndMutants: readonly Mutant[] = [
   },
   {
     id: "refused-deletes-stored",
-    title: "deletes from its disk what it then refuses to delete",
+    title: "persists a delete that it rejects",
     breaks: ["DUR-004"],
-    make: durable((sound, reached, disk) => ({
+    make: durable((inner, reached, disk) => ({
       delete: async (ref, options) => {
         try {
-          await sound.delete(ref, options);
+          await inner.delete(ref, options);
         } catch (error) {
           if (BackendError.is(error, "conflict")) {
             reached();
@@ -159,12 +159,12 @@ export const suddenEndMutants: readonly Mutant[] = [
   },
   {
     id: "refused-restores-stored",
-    title: "empties its disk for a restore before it has read all of the snapshot",
+    title: "clears its disk before it has validated a snapshot",
     breaks: ["DUR-004"],
-    make: durable((sound, reached, disk) => ({
+    make: durable((inner, reached, disk) => ({
       restore: async (...args) => {
         try {
-          await sound.restore(...args);
+          await inner.restore(...args);
         } catch (error) {
           if (BackendError.is(error, "corrupt")) {
             reached();
@@ -178,7 +178,7 @@ export const suddenEndMutants: readonly Mutant[] = [
   {
     id: "revisions-counted-for-each-resource",
     title:
-      "counts each resource's revisions, and those of deleted ones in memory until it is closed",
+      "counts revisions per resource, and saves the counters of deleted resources only on close",
     breaks: ["DUR-006"],
     make: durable(undefined, (disk, reached) => {
       const last = new Map(disk.notes);
@@ -200,32 +200,32 @@ export const suddenEndMutants: readonly Mutant[] = [
   },
   {
     id: "revisions-counted-from-last-close",
-    title: "counts its revisions from the number that it has stored when it was last closed",
+    title: "saves its revision counter only on close",
     breaks: ["DUR-006", "DUR-024"],
     mayFail: ["CORE-104"],
-    make: durable((sound, reached, disk) => {
+    make: durable((inner, reached, disk) => {
       let last = disk.notes.get("revisions") ?? 0;
       const counting = countsFrom(last, (number) => (last = Math.max(last, number)));
       return {
-        ...counting(sound, reached),
+        ...counting(inner, reached),
         close: async () => {
           disk.notes.set("revisions", last);
-          await sound.close();
+          await inner.close();
         },
       };
     }),
   },
   {
     id: "cursors-reused-after-sudden-end",
-    title: "takes cursors from before a sudden end for the present",
+    title: "resumes a cursor from before a crash at the present, without a reset",
     breaks: ["DUR-007"],
-    make: durable((sound, reached, disk) => {
+    make: durable((inner, reached, disk) => {
       const hadEnded = disk.notes.get("open") === 1;
       disk.notes.set("open", 1);
       return {
-        ...(hadEnded ? forgetsResets(sound, reached) : {}),
+        ...(hadEnded ? forgetsResets(inner, reached) : {}),
         close: async () => {
-          await sound.close();
+          await inner.close();
           disk.notes.set("open", 0);
         },
       };
@@ -233,7 +233,7 @@ export const suddenEndMutants: readonly Mutant[] = [
   },
 ];
 
-/** What is stored when a write ends in the middle. */
+/** Stores half of an entry, as an interrupted write would. */
 async function storePart(disk: Disk, entry: Parameters<Disk["set"]>[1]): Promise<void> {
   const envelope = entry.envelope.slice(0, entry.envelope.length / 2);
   disk.set(referenceKey(entry.ref), { ...entry, envelope });

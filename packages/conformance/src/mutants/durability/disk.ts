@@ -1,9 +1,9 @@
-/** Mutants that use their disk wrongly: one in memory that ends at any step, and drops what is not synced. */
+/** Mutants that misuse the simulated disk, which can crash at any step and loses unsynced data. */
 
 import { BackendError } from "@engenho/sdk";
 import {
-  aside,
-  carryOut,
+  temporarySuffix,
+  applySnapshot,
   checkVersion,
   intentFile,
   isResource,
@@ -31,15 +31,15 @@ export const diskMutants: readonly Mutant[] = [
   },
   {
     id: "disk-directory-not-synced",
-    title: "does not sync the directory that it has renamed a file in",
+    title: "does not sync the directory after a rename",
     breaks: ["CORE-105", "DUR-011"],
     make: onDisk((_, reached) => ({ syncDirectory: async () => reached() })),
   },
   {
     id: "disk-removal-not-synced",
-    title: "does not sync the directory that it has removed a file from",
+    title: "does not sync the directory after removing a file",
     breaks: ["CORE-105", "DUR-011"],
-    says: /and should be gone/,
+    says: /expected no resource/,
     make: onDisk((disk, reached) => {
       let hasRemoved = false;
       return {
@@ -69,7 +69,7 @@ export const diskMutants: readonly Mutant[] = [
   },
   {
     id: "disk-file-synced-late",
-    title: "syncs a file after it has renamed it, and before it acknowledges",
+    title: "syncs a file only after renaming it",
     breaks: ["DUR-011"],
     make: onDisk((disk, reached) => {
       let renamed: string | undefined;
@@ -92,9 +92,9 @@ export const diskMutants: readonly Mutant[] = [
   },
   {
     id: "disk-leftover-in-the-way",
-    title: "cannot write while a file that an earlier write was ended in is there",
+    title: "cannot write while a temporary file from a crashed write exists",
     breaks: ["DUR-008", "DUR-009", "DUR-011"],
-    says: /apply a once more/,
+    says: /a new "apply a"/,
     make: onDisk((disk, reached) => ({
       write: async (path, bytes) => {
         if ((await disk.list("")).includes(path)) {
@@ -107,7 +107,7 @@ export const diskMutants: readonly Mutant[] = [
   },
   {
     id: "disk-recreated-in-place",
-    title: "writes a file in place if one of its name was removed before",
+    title: "writes a file in place if it was deleted earlier",
     breaks: ["DUR-008"],
     mayFail: ["DUR-011"],
     make: onDisk((disk, reached) => {
@@ -118,7 +118,7 @@ export const diskMutants: readonly Mutant[] = [
           removed.add(path);
         },
         write: async (path, bytes) => {
-          const target = path.replace(aside, "");
+          const target = path.replace(temporarySuffix, "");
           if (removed.has(target)) {
             reached();
             await disk.write(target, bytes.slice(0, bytes.length / 2));
@@ -131,9 +131,9 @@ export const diskMutants: readonly Mutant[] = [
   },
   {
     id: "disk-busy-file-left-behind",
-    title: "takes a file that says that it is writing for another process, even after a sudden end",
+    title: "uses a lock file that stays after a crash",
     breaks: ["DUR-002", "DUR-001", "DUR-003", "DUR-008", "DUR-010", "DUR-011"],
-    make: onDiskDriver((disk, reached, sound) => {
+    make: onDiskDriver((disk, reached, inner) => {
       let writing = 0;
       return {
         prepare: async () => {
@@ -141,12 +141,12 @@ export const diskMutants: readonly Mutant[] = [
             reached();
             throw new BackendError("locked", "another process is writing", { verb: "open" });
           }
-          await sound.prepare();
+          await inner.prepare();
         },
         put: async (...args) => {
           if (writing++ === 0) await replaceFile(disk, busyFile, Uint8Array.of(1));
           try {
-            await sound.put(...args);
+            await inner.put(...args);
           } finally {
             if (--writing === 0) await removeFile(disk, busyFile);
           }
@@ -156,9 +156,9 @@ export const diskMutants: readonly Mutant[] = [
   },
   {
     id: "disk-meta-in-place",
-    title: "writes the file that says its version in place",
+    title: "writes its version file in place",
     breaks: ["DUR-009"],
-    make: onDiskDriver((disk, reached, sound) => ({
+    make: onDiskDriver((disk, reached, inner) => ({
       prepare: async () => {
         if (!(await disk.list("")).includes(metaFile)) {
           reached();
@@ -167,14 +167,13 @@ export const diskMutants: readonly Mutant[] = [
           await disk.syncFile(metaFile);
           await disk.syncDirectory("");
         }
-        await sound.prepare();
+        await inner.prepare();
       },
     })),
   },
   {
     id: "disk-intent-forgotten-first",
-    title:
-      "forgets a restore that was decided before it has carried it out, when it is opened again",
+    title: "removes the intent record of a restore before completing it during recovery",
     breaks: ["DUR-010"],
     make: onDiskDriver((disk, reached) => ({
       prepare: async () => {
@@ -183,30 +182,31 @@ export const diskMutants: readonly Mutant[] = [
         reached();
         const snapshot = unsealed(await disk.read(intentFile));
         await removeFile(disk, intentFile);
-        await carryOut(disk, snapshot);
+        await applySnapshot(disk, snapshot);
       },
     })),
   },
   {
     id: "disk-intent-never-forgotten",
-    title: "carries out a restore that a sudden end had interrupted whenever it is opened again",
+    title: "repeats an interrupted restore every time it opens",
     breaks: ["DUR-005"],
     make: onDiskDriver((disk, reached) => ({
       prepare: async () => {
         await checkVersion(disk);
         if (!(await disk.list("")).includes(intentFile)) return;
         reached();
-        await carryOut(disk, unsealed(await disk.read(intentFile)));
+        await applySnapshot(disk, unsealed(await disk.read(intentFile)));
       },
     })),
   },
   {
     id: "disk-truncates-in-place",
-    title: "writes over a file in place, so that a crash finds a part of it",
+    title: "overwrites files in place, so that a crash leaves a partial file",
     breaks: ["CORE-103", "DUR-003", "DUR-005", "DUR-008", "DUR-011", "DUR-021"],
     mayFail: ["DUR-001"],
     make: onDisk((disk, reached) => {
-      const placeOf = (path: string): string => (isResource(path) ? path.replace(aside, "") : path);
+      const placeOf = (path: string): string =>
+        isResource(path) ? path.replace(temporarySuffix, "") : path;
       return {
         write: async (path, bytes) => {
           if (isResource(path)) {

@@ -1,4 +1,4 @@
-/** Mutants that lose, tear or mix up what they have acknowledged. */
+/** Mutants that lose, tear or mix up acknowledged writes. */
 
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { decodeEnvelope, encodeEnvelope, referenceKey } from "@engenho/sdk";
@@ -12,7 +12,7 @@ import { forgetsResets } from "../subjects/watch-bug.ts";
 export const durabilityMutants: readonly Mutant[] = [
   {
     id: "stored-payload-trimmed",
-    title: "trims what it stores, which shows when it is opened again",
+    title: "trims stored payloads, which shows only after a reopen",
     breaks: [
       "CORE-100",
       "CORE-009",
@@ -38,9 +38,9 @@ export const durabilityMutants: readonly Mutant[] = [
   },
   {
     id: "stored-large-dropped",
-    title: "drops what is larger than a value of its system may be, and acknowledges it",
+    title: "acknowledges but drops values above its system's size limit",
     breaks: ["CORE-100", "DUR-003"],
-    says: /a body of maxBodyBytes .* should resolve/,
+    says: /a body of maxBodyBytes .* should have resolved/,
     make: durable(undefined, (disk, reached) => ({
       put: async (entry) => {
         await nextTurn();
@@ -51,7 +51,7 @@ export const durabilityMutants: readonly Mutant[] = [
   },
   {
     id: "stored-names-fold-case",
-    title: "stores names without their case",
+    title: "lower-cases names in its storage keys",
     breaks: ["CORE-101"],
     make: durable(
       undefined,
@@ -71,7 +71,7 @@ export const durabilityMutants: readonly Mutant[] = [
   },
   {
     id: "stored-joined-by-slash",
-    title: "joins a reference by slashes to the key that it stores it under",
+    title: "builds storage keys by joining fields with slashes",
     breaks: ["CORE-106"],
     make: durable(
       undefined,
@@ -80,7 +80,7 @@ export const durabilityMutants: readonly Mutant[] = [
   },
   {
     id: "stored-joined-by-colon",
-    title: "joins a reference by colons to the key that it stores it under",
+    title: "builds storage keys by joining fields with colons",
     breaks: ["CORE-106"],
     make: durable(
       undefined,
@@ -89,7 +89,7 @@ export const durabilityMutants: readonly Mutant[] = [
   },
   {
     id: "stored-cluster-as-namespace",
-    title: "stores what has no namespace in the one called _cluster",
+    title: "stores cluster-scoped resources under the namespace _cluster",
     breaks: ["CORE-106"],
     make: durable(
       undefined,
@@ -98,7 +98,7 @@ export const durabilityMutants: readonly Mutant[] = [
   },
   {
     id: "stored-after-acknowledged",
-    title: "acknowledges and announces a write before it is stored",
+    title: "acknowledges a write and emits its event before it is stored",
     breaks: [
       "CORE-102",
       "WATCH-030",
@@ -139,13 +139,13 @@ export const durabilityMutants: readonly Mutant[] = [
   },
   {
     id: "delete-announced-first",
-    title: "announces a delete before the resource is gone from the disk",
+    title: "emits a deleted event before the resource is removed from disk",
     breaks: ["WATCH-030"],
     make: durable(waitsForRemoval, removesLate),
   },
   {
     id: "stored-in-place",
-    title: "writes over what it stores in place, in two steps",
+    title: "overwrites an entry in place, in two steps",
     breaks: ["CORE-103", "DUR-003", "DUR-008"],
     mayFail: ["DUR-001"],
     make: durable(undefined, (disk, reached) => ({
@@ -165,19 +165,19 @@ export const durabilityMutants: readonly Mutant[] = [
   },
   {
     id: "revisions-reused-after-reopen",
-    title: "counts its revisions from the beginning when it is opened again",
+    title: "restarts its revision counter when it is reopened",
     breaks: ["CORE-104", "DUR-006"],
     make: durable(countsFrom(0)),
   },
   {
     id: "cursors-reused-after-reopen",
-    title: "takes cursors from before it was opened again for the present",
+    title: "resumes a cursor from before a reopen at the present, without a reset",
     breaks: ["WATCH-031", "WATCH-017", "WATCH-035", "DUR-007"],
     make: durable(forgetsResets),
   },
 ];
 
-/** The envelope with the line feed at the end of its payload cut off. */
+/** The envelope without the line feed at the end of its payload. */
 function trimmed(envelope: Uint8Array): Uint8Array {
   const { payload, ...others } = decodeEnvelope(envelope);
   return payload.at(-1) === 0x0a
@@ -185,7 +185,7 @@ function trimmed(envelope: Uint8Array): Uint8Array {
     : envelope;
 }
 
-/** A delete resolves when the disk has done it, but its event does not wait for that. */
+/** Removes the entry late. `waitsForRemoval` delays the delete's result, but not its event. */
 function removesLate(...[disk, reached]: Parameters<DriverBug>): ReturnType<DriverBug> {
   return {
     remove: async (ref) => {
@@ -197,10 +197,10 @@ function removesLate(...[disk, reached]: Parameters<DriverBug>): ReturnType<Driv
   };
 }
 
-function waitsForRemoval(...[sound]: Parameters<Bug>): ReturnType<Bug> {
+function waitsForRemoval(...[inner]: Parameters<Bug>): ReturnType<Bug> {
   return {
     delete: async (ref, options) => {
-      await sound.delete(ref, options);
+      await inner.delete(ref, options);
       for (let turn = 0; turn < 3; turn++) await nextTurn();
     },
   };

@@ -1,24 +1,24 @@
-/** Mutants that acknowledge what they have in a log, and write it to its place later. */
+/** Mutants that acknowledge writes from a log and move them to their files later. */
 
 import { decodeSnapshot, encodeSnapshot, referenceKey, type StoredEntry } from "@engenho/sdk";
 import { pathOf, removeFile, replaceFile, sealed, unsealed } from "../subjects/disk-driver.ts";
 import { type DiskDriverBug, onDiskDriver } from "../subjects/disk-store.ts";
 import type { Mutant } from "../mutant.ts";
 
-export const diskLogMutants: readonly Mutant[] = [
+export const writeAheadLogMutants: readonly Mutant[] = [
   {
     id: "disk-log-emptied-first",
-    title: "empties its log at the end before it has written what is in it to its place",
+    title: "removes its log on close before writing the logged entries to their files",
     breaks: ["DUR-008", "DUR-003", "DUR-011"],
     make: onDiskDriver(emptiesLogFirst),
   },
 ];
 
-/** A snapshot of what was acknowledged and is not in its place yet. */
+/** Holds a snapshot of the acknowledged entries that are not in their files yet. */
 const logFile = "_log";
 
 function emptiesLogFirst(
-  ...[disk, reached, sound]: Parameters<DiskDriverBug>
+  ...[disk, reached, inner]: Parameters<DiskDriverBug>
 ): ReturnType<DiskDriverBug> {
   const logged = new Map<string, StoredEntry>();
   let last: Promise<unknown> = Promise.resolve();
@@ -38,7 +38,7 @@ function emptiesLogFirst(
   };
   return {
     prepare: async () => {
-      await sound.prepare();
+      await inner.prepare();
       if (!(await disk.list("")).includes(logFile)) return;
       for (const { ref, envelope } of decodeSnapshot(unsealed(await disk.read(logFile))))
         await replaceFile(disk, pathOf(ref), sealed(envelope));
@@ -50,8 +50,8 @@ function emptiesLogFirst(
         const snapshot = [...logged.values()].map(({ ref, envelope }) => ({ ref, envelope }));
         await replaceFile(disk, logFile, sealed(encodeSnapshot(snapshot)));
       }),
-    remove: (...args) => alone(() => settle().then(() => sound.remove(...args))),
-    replaceAll: (entries) => alone(() => settle().then(() => sound.replaceAll?.(entries))),
+    remove: (...args) => alone(() => settle().then(() => inner.remove(...args))),
+    replaceAll: (entries) => alone(() => settle().then(() => inner.replaceAll?.(entries))),
     close: () =>
       alone(async () => {
         if (logged.size > 0) {
@@ -59,7 +59,7 @@ function emptiesLogFirst(
           await removeFile(disk, logFile);
           await writeToPlaces();
         }
-        await sound.close();
+        await inner.close();
       }),
   };
 }

@@ -1,4 +1,4 @@
-/** Mutants that are wrong about what others write in one case only: bytes that come back, a resume, a list. */
+/** Mutants that mishandle other clients' writes in one special case. */
 
 import type { Subject } from "../../index.ts";
 import {
@@ -11,21 +11,21 @@ import {
 } from "@engenho/sdk";
 import type { Bug } from "../subjects/bug.ts";
 import { followed, type FollowedBug } from "../subjects/followed-memory.ts";
-import { type FollowedSystem, isTheirs } from "../subjects/followed-system.ts";
+import { type FollowedSystem, isExternal } from "../subjects/followed-system.ts";
 import type { Mutant, Reached } from "../mutant.ts";
 import { distorting, opening, watchWith } from "../subjects/watch-bug.ts";
 
-export const externalNarrowMutants: readonly Mutant[] = [
+export const externalEdgeCaseMutants: readonly Mutant[] = [
   {
     id: "theirs-compared-by-bytes",
-    title: "takes a resource for unchanged that others have changed and changed back",
+    title: "treats a resource as unchanged after another client changed it and changed it back",
     breaks: ["EXT-008"],
     says: /changes and changes back/,
     make: followed(undefined, comparesBytes),
   },
   {
     id: "theirs-replaced-not-resumed",
-    title: "leaves out what others have replaced and removed where a watch is resumed",
+    title: "omits other clients' replaces and deletes from a resumed watch",
     breaks: ["EXT-007"],
     hangs: true,
     make: resumesCreations,
@@ -33,27 +33,27 @@ export const externalNarrowMutants: readonly Mutant[] = [
   {
     id: "theirs-of-other-namespaces-late",
     title:
-      "delivers what others write in other namespaces after the next change of the watch's own",
+      "delivers other clients' writes from other namespaces, after the next change in the watched one",
     breaks: ["EXT-006"],
     make: followed(deliversElsewhereLate()),
   },
   {
     id: "theirs-listed-over-own",
-    title: "lists a body that others wrote in place of the one that it has put over it",
+    title: "lists another client's older body instead of its own newer write",
     breaks: ["EXT-010"],
     says: /^list .*the bytes differ/,
     make: listsTheirs,
   },
 ];
 
-/** Has the system write over another revision than the expected one, if that had the same bytes. */
+/** Accepts a write with a stale revision if that revision had the same bytes as the current one. */
 function comparesBytes(
-  ...[system, sound, reached]: Parameters<FollowedBug>
+  ...[system, inner, reached]: Parameters<FollowedBug>
 ): ReturnType<FollowedBug> {
   const asPresent = (ref: ResourceRef, expected: Expected): Expected => {
     const present = system.state.get(referenceKey(ref));
     const meant = envelopeOf(system, expected);
-    if (present === undefined || meant === undefined || !isTheirs(present.revision))
+    if (present === undefined || meant === undefined || !isExternal(present.revision))
       return expected;
     const isSame = Buffer.compare(present.envelope, meant) === 0;
     if (expected === present.revision || !isSame) return expected;
@@ -62,13 +62,13 @@ function comparesBytes(
   };
   return {
     driver: {
-      put: (entry, expected, signal) => sound.put(entry, asPresent(entry.ref, expected), signal),
-      remove: (ref, expected, signal) => sound.remove(ref, asPresent(ref, expected), signal),
+      put: (entry, expected, signal) => inner.put(entry, asPresent(entry.ref, expected), signal),
+      remove: (ref, expected, signal) => inner.remove(ref, asPresent(ref, expected), signal),
     },
   };
 }
 
-/** What was put with a revision. */
+/** The envelope that was written with a revision. */
 function envelopeOf({ log }: FollowedSystem, revision: Expected): Uint8Array | undefined {
   for (const event of log)
     for (const change of event.type === "changes" ? event.changes : [])
@@ -87,7 +87,7 @@ function resumesCreations(reached: Reached): Subject {
     },
   });
   const isMissed = (event: WatchEvent): boolean =>
-    (event.type === "modified" && isTheirs(event.resource.revision)) ||
+    (event.type === "modified" && isExternal(event.resource.revision)) ||
     (event.type === "deleted" && removed.has(referenceKey(event.resource.ref)));
   const leavesOut = distorting(async function* (events, _, { isResumed }) {
     let isMissing = isResumed;
@@ -101,17 +101,17 @@ function resumesCreations(reached: Reached): Subject {
 }
 
 function deliversElsewhereLate(): Bug {
-  return opening(async (sound, [kind, namespace, format, options], reached) => {
-    const asked = await sound.watch(kind, namespace, format, options);
+  return opening(async (inner, [kind, namespace, format, options], reached) => {
+    const asked = await inner.watch(kind, namespace, format, options);
     if (namespace === undefined) return asked;
     await asked.close();
-    const watch = await sound.watch(kind, undefined, format, options);
+    const watch = await inner.watch(kind, undefined, format, options);
     const late = async function* (): AsyncGenerator<WatchEvent> {
       const elsewhere: WatchEvent[] = [];
       for await (const event of watch) {
         const isElsewhere = "resource" in event && event.resource.ref.namespace !== namespace;
         if (!isElsewhere) yield event;
-        else if (isTheirs(event.resource.revision)) elsewhere.push(event);
+        else if (isExternal(event.resource.revision)) elsewhere.push(event);
         if (isElsewhere || !("resource" in event) || elsewhere.length === 0) continue;
         reached();
         yield* elsewhere.splice(0);
@@ -123,20 +123,20 @@ function deliversElsewhereLate(): Bug {
 
 function listsTheirs(reached: Reached): Subject {
   const theirs = new Map<Revision, Uint8Array>();
-  const notesOverwritten: FollowedBug = (system, sound) => ({
+  const notesOverwritten: FollowedBug = (system, inner) => ({
     driver: {
       put: async (entry, ...rest) => {
         const present = system.state.get(referenceKey(entry.ref));
-        const written = (await sound.put(entry, ...rest)) ?? {};
-        if (present !== undefined && isTheirs(present.revision) && written.revision !== undefined)
+        const written = (await inner.put(entry, ...rest)) ?? {};
+        if (present !== undefined && isExternal(present.revision) && written.revision !== undefined)
           theirs.set(written.revision, present.envelope);
         return written;
       },
     },
   });
-  const lists: Bug = (sound) => ({
+  const lists: Bug = (inner) => ({
     list: async (kind, namespace, format, options) => {
-      const { items, cursor } = await sound.list(kind, namespace, format, options);
+      const { items, cursor } = await inner.list(kind, namespace, format, options);
       const shown = items.map((item) => {
         const envelope = theirs.get(item.revision);
         const before = envelope && decodeEnvelope(envelope);

@@ -1,11 +1,13 @@
-/** Mutants that are wrong only about what others write to their system. */
+/** Mutants that mishandle other clients' writes. */
 
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Subject } from "../../index.ts";
 import {
   type ApplyResult,
+  BackendError,
   decodeEnvelope,
   type Driver,
+  type Expected,
   referenceKey,
   type ResourceRef,
   type Revision,
@@ -13,60 +15,60 @@ import {
   type WatchEvent,
 } from "@engenho/sdk";
 import type { Bug } from "../subjects/bug.ts";
-import { followed, type FollowedBug } from "../subjects/followed-memory.ts";
-import { isTheirs } from "../subjects/followed-system.ts";
+import { followed, type FollowedBug, followedMemory } from "../subjects/followed-memory.ts";
+import { isExternal } from "../subjects/followed-system.ts";
 import type { Mutant, Reached } from "../mutant.ts";
 import { changing, distorting, opening, watchWith } from "../subjects/watch-bug.ts";
 
 export const externalMutants: readonly Mutant[] = [
   {
     id: "theirs-unlisted-at-first",
-    title: "lists as before until it has written something itself",
+    title: "caches lists until its own next write",
     breaks: ["EXT-001"],
     make: followed(listsAsBefore),
   },
   {
     id: "theirs-uncounted",
-    title: "counts what it has created and deleted itself",
+    title: "counts only the resources that it created and deleted itself",
     breaks: ["EXT-001", "EXT-013"],
     make: followed(countsItsOwn),
   },
   {
     id: "theirs-keep-revisions",
-    title: "has the same revision after others have replaced the body",
+    title: "keeps the revision when another client replaces the body",
     breaks: ["EXT-002", "EXT-008", "EXT-009"],
     make: followed(undefined, keepsRevisions),
   },
   {
     id: "theirs-numbered-anew",
-    title: "counts the revisions of others from one on when they create a resource again",
+    title: "restarts a resource's revisions when another client recreates it",
     breaks: ["EXT-002"],
     make: followed(undefined, numbersAnew),
   },
   {
     id: "theirs-not-in-snapshots",
-    title: "remembers its snapshot until it writes itself",
+    title: "caches its snapshot until its own next write",
     breaks: ["EXT-003"],
     make: followed(remembersSnapshots),
   },
   {
     id: "theirs-removed-in-silence",
-    title: "does not tell watches what others have removed",
+    title: "does not deliver other clients' deletes to watches",
     breaks: ["EXT-004"],
     hangs: true,
     make: followed(
       changing((event) =>
-        event.type === "deleted" && isTheirs(event.resource.revision) ? undefined : event,
+        event.type === "deleted" && isExternal(event.resource.revision) ? undefined : event,
       ),
     ),
   },
   {
     id: "theirs-always-added",
-    title: "tells watches of what others have replaced as if it were new",
+    title: "delivers other clients' replaces as added",
     breaks: ["EXT-004", "EXT-007"],
     make: followed(
       changing((event) =>
-        event.type === "modified" && isTheirs(event.resource.revision)
+        event.type === "modified" && isExternal(event.resource.revision)
           ? { ...event, type: "added" }
           : event,
       ),
@@ -74,33 +76,33 @@ export const externalMutants: readonly Mutant[] = [
   },
   {
     id: "theirs-lost-in-a-crowd",
-    title: "loses every tenth change of others",
+    title: "loses every tenth external change",
     breaks: ["EXT-005"],
     hangs: true,
     make: followed(everyTenth(() => [])),
   },
   {
     id: "theirs-told-twice",
-    title: "tells every tenth change of others twice",
+    title: "delivers every tenth external change twice",
     breaks: ["EXT-005"],
     make: followed(everyTenth((event) => [event, event])),
   },
   {
     id: "theirs-of-every-namespace",
-    title: "delivers what others write in any namespace",
+    title: "delivers other clients' writes from every namespace",
     breaks: ["EXT-006"],
     make: followed(ignoresNamespaceOfOthers()),
   },
   {
     id: "theirs-not-resumed",
-    title: "leaves out the changes of others where a watch is resumed",
+    title: "omits other clients' changes from a resumed watch",
     breaks: ["EXT-007"],
     hangs: true,
     make: followed(resumesItsOwn()),
   },
   {
     id: "theirs-overwritten-by-condition",
-    title: "compares the revision with what it knows, and not with what is there",
+    title: "checks ifRevision against its cache instead of the system",
     breaks: ["EXT-008", "EXT-009"],
     mayFail: ["CONC-001"],
     says: /conditional replace .* another client replaces/,
@@ -108,7 +110,7 @@ export const externalMutants: readonly Mutant[] = [
   },
   {
     id: "theirs-deleted-by-condition",
-    title: "deletes over a revision that it knows, whatever is there",
+    title: "checks a delete's ifRevision against its cache instead of the system",
     breaks: ["EXT-008", "EXT-009"],
     mayFail: ["CONC-001"],
     says: /conditional delete/,
@@ -116,7 +118,7 @@ export const externalMutants: readonly Mutant[] = [
   },
   {
     id: "theirs-created-over",
-    title: "creates over what others have created",
+    title: "lets a create-only apply overwrite another client's resource",
     breaks: ["EXT-008", "EXT-009"],
     mayFail: ["CONC-001"],
     says: /another client creates first/,
@@ -124,13 +126,14 @@ export const externalMutants: readonly Mutant[] = [
   },
   {
     id: "theirs-not-met",
-    title: "says that it has created what others had created",
+    title: "returns created when it replaces another client's resource",
     breaks: ["EXT-009"],
     make: overlooksOthers,
   },
   {
     id: "theirs-taken-for-unchanged",
-    title: "calls unchanged what it has applied itself before",
+    title:
+      "returns unchanged for a body that it applied earlier, although another client has changed it",
     breaks: ["EXT-009"],
     mayFail: ["CORE-004"],
     says: /got "unchanged"/,
@@ -138,42 +141,58 @@ export const externalMutants: readonly Mutant[] = [
   },
   {
     id: "theirs-told-late",
-    title: "tells watches of others' changes after its own",
+    title: "delivers other clients' changes after its own later ones",
     breaks: ["EXT-010"],
     make: followed(tellsOthersLate()),
   },
   {
     id: "theirs-survive-restore",
-    title: "keeps what others have created when it restores",
+    title: "keeps other clients' resources when it restores",
     breaks: ["EXT-011"],
     make: followed(keepsOthers),
   },
   {
     id: "theirs-shown-though-denied",
-    title: "denies external writes and shows them",
+    title: "shows external writes although it does not declare them",
     breaks: ["EXT-012"],
     mayFail: ["CORE-021"],
     make: followed(deniesOthers, tellsOfOthers),
   },
+  {
+    id: "revision-compared-in-client",
+    title: "reads the revision from the system and then writes in a second request",
+    breaks: ["CONC-013"],
+    mayFail: ["CONC-001"],
+    says: /through two different handles .*exactly one should succeed, but 2 did/,
+    make: followed(undefined, comparesInClient),
+  },
+  {
+    id: "trimmed-history-skipped",
+    title:
+      "continues from the oldest remaining change after its history was trimmed, without reporting a gap",
+    breaks: ["EXT-015"],
+    says: /compacted-/,
+    make: (reached) => followedMemory({ driverBug: ignoresCompaction, reached, hasOutages: true }),
+  },
 ];
 
-/** A wrapper that does something after each own write. */
-function afterOwnWrites(sound: StoreBackend, done: () => void): Partial<StoreBackend> {
+/** Calls `done` after each of the handle's own writes. */
+function afterOwnWrites(inner: StoreBackend, done: () => void): Partial<StoreBackend> {
   const after = async <T>(write: Promise<T>): Promise<T> => write.finally(done);
   return {
-    apply: (...args) => after(sound.apply(...args)),
-    delete: (...args) => after(sound.delete(...args)),
-    restore: (...args) => after(sound.restore(...args)),
+    apply: (...args) => after(inner.apply(...args)),
+    delete: (...args) => after(inner.delete(...args)),
+    restore: (...args) => after(inner.restore(...args)),
   };
 }
 
-function listsAsBefore(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+function listsAsBefore(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   const lists = new Map<string, Awaited<ReturnType<StoreBackend["list"]>>>();
   return {
-    ...afterOwnWrites(sound, () => lists.clear()),
+    ...afterOwnWrites(inner, () => lists.clear()),
     list: async (kind, namespace, format, options) => {
       const key = JSON.stringify([kind, namespace, format]);
-      const now = await sound.list(kind, namespace, format, options);
+      const now = await inner.list(kind, namespace, format, options);
       const before = lists.get(key) ?? now;
       lists.set(key, before);
       if (before.cursor !== now.cursor) reached();
@@ -183,24 +202,24 @@ function listsAsBefore(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
   };
 }
 
-function countsItsOwn(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
-  let count = sound.resourceCount();
+function countsItsOwn(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+  let count = inner.resourceCount();
   return {
     apply: async (...args) => {
-      const result = await sound.apply(...args);
+      const result = await inner.apply(...args);
       if (result.operation === "created") count++;
       return result;
     },
     delete: async (...args) => {
-      await sound.delete(...args);
+      await inner.delete(...args);
       count--;
     },
     restore: async (...args) => {
-      await sound.restore(...args);
-      count = sound.resourceCount();
+      await inner.restore(...args);
+      count = inner.resourceCount();
     },
     resourceCount: () => {
-      if (count !== sound.resourceCount()) reached();
+      if (count !== inner.resourceCount()) reached();
       return count;
     },
   };
@@ -233,14 +252,14 @@ function numbersAnew(...[system, , reached]: Parameters<FollowedBug>): ReturnTyp
   };
 }
 
-function remembersSnapshots(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+function remembersSnapshots(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   let remembered: Uint8Array | undefined;
   return {
-    ...afterOwnWrites(sound, () => {
+    ...afterOwnWrites(inner, () => {
       remembered = undefined;
     }),
     snapshot: async (...args) => {
-      const now = await sound.snapshot(...args);
+      const now = await inner.snapshot(...args);
       remembered ??= now;
       if (Buffer.compare(remembered, now) !== 0) reached();
       return remembered.slice();
@@ -248,12 +267,12 @@ function remembersSnapshots(...[sound, reached]: Parameters<Bug>): ReturnType<Bu
   };
 }
 
-/** Something else in place of the tenth, twentieth, … live event of what others wrote. */
+/** Replaces every tenth event for an external write. */
 function everyTenth(instead: (event: WatchEvent) => readonly WatchEvent[]): Bug {
   return distorting(async function* (events, reached) {
     let count = 0;
     for await (const event of events) {
-      const isLive = "resource" in event && isTheirs(event.resource.revision);
+      const isLive = "resource" in event && isExternal(event.resource.revision);
       if (!isLive || ++count % 10 !== 0) yield event;
       else {
         reached();
@@ -264,15 +283,15 @@ function everyTenth(instead: (event: WatchEvent) => readonly WatchEvent[]): Bug 
 }
 
 function ignoresNamespaceOfOthers(): Bug {
-  return opening(async (sound, [kind, namespace, format, options], reached) => {
-    const asked = await sound.watch(kind, namespace, format, options);
+  return opening(async (inner, [kind, namespace, format, options], reached) => {
+    const asked = await inner.watch(kind, namespace, format, options);
     if (namespace === undefined) return asked;
     await asked.close();
-    const watch = await sound.watch(kind, undefined, format, options);
+    const watch = await inner.watch(kind, undefined, format, options);
     const kept = async function* (): AsyncGenerator<WatchEvent> {
       for await (const event of watch) {
         const isElsewhere = "resource" in event && event.resource.ref.namespace !== namespace;
-        const isKept = !isElsewhere || isTheirs(event.resource.revision);
+        const isKept = !isElsewhere || isExternal(event.resource.revision);
         if (isElsewhere && isKept) reached();
         if (isKept) yield event;
       }
@@ -286,35 +305,35 @@ function resumesItsOwn(): Bug {
     let isMissed = isResumed;
     for await (const event of events) {
       if (!("resource" in event)) isMissed = false;
-      if (isMissed && "resource" in event && isTheirs(event.resource.revision)) reached();
+      if (isMissed && "resource" in event && isExternal(event.resource.revision)) reached();
       else yield event;
     }
   });
 }
 
-/** Does not compare in the system what was compared with what the handle knows. */
+/** Does not pass the expected revision to the system. */
 function trusts(verb: "put" | "remove"): FollowedBug {
-  return (_, sound, reached) => {
+  return (_, inner, reached) => {
     const unchecked: Pick<Driver, "put" | "remove"> = {
       put: (entry, _expected, signal) => {
         reached();
-        return sound.put(entry, undefined, signal);
+        return inner.put(entry, undefined, signal);
       },
       remove: (ref, _expected, signal) => {
         reached();
-        return sound.remove(ref, undefined, signal);
+        return inner.remove(ref, undefined, signal);
       },
     };
     return { driver: { [verb]: unchecked[verb] } };
   };
 }
 
-function createsOver(...[, sound, reached]: Parameters<FollowedBug>): ReturnType<FollowedBug> {
+function createsOver(...[, inner, reached]: Parameters<FollowedBug>): ReturnType<FollowedBug> {
   return {
     driver: {
       put: async (entry, expected, signal) => {
         if (expected === "absent") reached();
-        return sound.put(entry, expected === "absent" ? undefined : expected, signal);
+        return inner.put(entry, expected === "absent" ? undefined : expected, signal);
       },
     },
   };
@@ -322,19 +341,19 @@ function createsOver(...[, sound, reached]: Parameters<FollowedBug>): ReturnType
 
 function overlooksOthers(reached: Reached): Subject {
   const overTheirs = new Set<Revision | undefined>();
-  const notices: FollowedBug = (system, sound) => ({
+  const notices: FollowedBug = (system, inner) => ({
     driver: {
       put: async (entry, ...rest) => {
         const present = system.state.get(referenceKey(entry.ref));
-        const written = (await sound.put(entry, ...rest)) ?? {};
-        if (present !== undefined && isTheirs(present.revision)) overTheirs.add(written.revision);
+        const written = (await inner.put(entry, ...rest)) ?? {};
+        if (present !== undefined && isExternal(present.revision)) overTheirs.add(written.revision);
         return written;
       },
     },
   });
-  const overlooks: Bug = (sound) => ({
+  const overlooks: Bug = (inner) => ({
     apply: async (...args) => {
-      const result = await sound.apply(...args);
+      const result = await inner.apply(...args);
       if (result.operation !== "replaced" || !overTheirs.has(result.revision)) return result;
       reached();
       return { ...result, operation: "created" };
@@ -343,7 +362,7 @@ function overlooksOthers(reached: Reached): Subject {
   return followed(overlooks, notices)(reached);
 }
 
-function remembersBodies(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+function remembersBodies(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   const applied = new Map<string, ApplyResult>();
   const forget = (ref: ResourceRef): void => {
     for (const [key, result] of applied)
@@ -358,26 +377,26 @@ function remembersBodies(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> 
         reached();
         return { ...before, operation: "unchanged" };
       }
-      const result = await sound.apply(format, body, options);
+      const result = await inner.apply(format, body, options);
       forget(result.ref);
       applied.set(key, result);
       return result;
     },
     delete: async (ref, options) => {
       forget(ref);
-      await sound.delete(ref, options);
+      await inner.delete(ref, options);
     },
     restore: async (...args) => {
       applied.clear();
-      await sound.restore(...args);
+      await inner.restore(...args);
     },
   };
 }
 
-/** An event of others waits for a few turns, in which an own one may come first. */
+/** Delays an external event by a few turns, so that the handle's own event can overtake it. */
 function tellsOthersLate(): Bug {
   const isChange = (event: WatchEvent, by: "own" | "theirs"): boolean =>
-    "resource" in event && isTheirs(event.resource.revision) === (by === "theirs");
+    "resource" in event && isExternal(event.resource.revision) === (by === "theirs");
   return distorting(async function* (events, reached) {
     const iterator = events[Symbol.asyncIterator]();
     let next = iterator.next();
@@ -405,27 +424,69 @@ async function turns(count: number): Promise<undefined> {
   return undefined;
 }
 
-function keepsOthers(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+function keepsOthers(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   const theirs = new Map<string, Uint8Array>();
   return {
     get: async (ref, format, options) => {
-      const resource = await sound.get(ref, format, options);
-      if (isTheirs(resource.revision))
-        theirs.set(referenceKey(ref), (await sound.get(ref, "native", options)).body);
+      const resource = await inner.get(ref, format, options);
+      if (isExternal(resource.revision))
+        theirs.set(referenceKey(ref), (await inner.get(ref, "native", options)).body);
       return resource;
     },
     restore: async (...args) => {
-      await sound.restore(...args);
+      await inner.restore(...args);
       for (const body of theirs.values()) {
         reached();
-        await sound.apply("native", body);
+        await inner.apply("native", body);
       }
     },
   };
 }
 
-function deniesOthers(sound: StoreBackend): ReturnType<Bug> {
-  return { capabilities: { ...sound.capabilities, sharing: "private", externalWrites: false } };
+/** Checks the expected revision correctly, but not atomically with the write. */
+function comparesInClient(
+  ...[system, inner, reached]: Parameters<FollowedBug>
+): ReturnType<FollowedBug> {
+  const compare = async (ref: ResourceRef, expected: Expected): Promise<void> => {
+    await nextTurn();
+    const present = system.state.get(referenceKey(ref))?.revision ?? "absent";
+    if (expected !== undefined && expected !== present)
+      throw new BackendError("conflict", "revision mismatch");
+    reached();
+  };
+  return {
+    driver: {
+      put: async (entry, expected, ...rest) => {
+        await compare(entry.ref, expected);
+        return inner.put(entry, undefined, ...rest);
+      },
+      remove: async (ref, expected, ...rest) => {
+        await compare(ref, expected);
+        return inner.remove(ref, undefined, ...rest);
+      },
+    },
+  };
+}
+
+function ignoresCompaction(
+  ...[system, inner, reached]: Parameters<FollowedBug>
+): ReturnType<FollowedBug> {
+  return {
+    driver: {
+      changes: async (...args) =>
+        (async function* () {
+          for await (const event of await inner.changes(...args)) {
+            // A gap that is in the log comes from a restore, not from compaction.
+            if (event.type === "gap" && !system.log.includes(event)) reached();
+            else yield event;
+          }
+        })(),
+    },
+  };
+}
+
+function deniesOthers(inner: StoreBackend): ReturnType<Bug> {
+  return { capabilities: { ...inner.capabilities, sharing: "private", externalWrites: false } };
 }
 
 function tellsOfOthers(...[system, , reached]: Parameters<FollowedBug>): ReturnType<FollowedBug> {

@@ -1,7 +1,4 @@
-/**
- * Mutants by a model that knew the contract and not the suite: one bug each, taken from a sentence of the contract. How
- * many of them the suite killed at first stands in docs/specification.md, under "Mutants"; what it missed was mended in the suite.
- */
+/** Mutants written by a model that knew the contract but not the suite. Each violates one sentence of the contract. */
 
 import type { Mutant } from "../mutant.ts";
 import { outsideReadMutants } from "./read-mutants.ts";
@@ -9,7 +6,7 @@ import { outsideStoreMutants } from "./store-mutants.ts";
 import { outsideWatchMutants } from "./watch-mutants.ts";
 import { outsideWriteMutants } from "./write-mutants.ts";
 
-/** They come last in the list of all mutants. */
+/** These mutants are also the last entries of `mutants`. */
 export const outsideMutants: readonly Mutant[] = [
   ...outsideWriteMutants,
   ...outsideReadMutants,

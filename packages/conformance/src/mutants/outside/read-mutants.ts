@@ -1,4 +1,4 @@
-/** Reads and snapshots that are nearly right. */
+/** Mutants with subtly wrong reads and snapshots. */
 
 import {
   BackendError,
@@ -16,17 +16,17 @@ import type { Mutant } from "../mutant.ts";
 export const outsideReadMutants: readonly Mutant[] = [
   {
     id: "outside-get-falls-back",
-    title: "answers a get in the format that is there where the asked one cannot be had",
+    title: "returns the stored format from get if the requested one is impossible",
     breaks: ["CORE-063", "CORE-067"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       get: async (ref, format, options) => {
         try {
-          return await sound.get(ref, format, options);
+          return await inner.get(ref, format, options);
         } catch (error) {
-          const isKnown = sound.capabilities.formats.includes(format);
+          const isKnown = inner.capabilities.formats.includes(format);
           if (!isKnown || !BackendError.is(error, "unsupported_format")) throw error;
           reached();
-          const native = await sound.get(ref, "native", options);
+          const native = await inner.get(ref, "native", options);
           const { format: label, payload } = decodeEnvelope(native.body);
           const stored = label ?? detectFormat(payload, native.ref, createAdapterRegistry());
           if (stored === undefined) return native;
@@ -39,9 +39,9 @@ export const outsideReadMutants: readonly Mutant[] = [
     id: "outside-list-utf16-order",
     title: "sorts lists by UTF-16 units, as < does",
     breaks: ["CORE-072"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       list: async (...args) => {
-        const { items, cursor } = await sound.list(...args);
+        const { items, cursor } = await inner.list(...args);
         const sorted = items.toSorted((a, b) => byUnits(a.ref, b.ref));
         if (sorted.some((item, i) => item !== items[i])) reached();
         return { items: sorted, cursor };
@@ -50,12 +50,12 @@ export const outsideReadMutants: readonly Mutant[] = [
   },
   {
     id: "outside-list-cursor-late",
-    title: "asks for a list's cursor after its items: a write in between is in neither",
+    title: "gets a list's cursor after its items, so that a write between them is lost",
     breaks: ["CONC-010"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       list: async (kind, namespace, format, options) => {
-        const { items } = await sound.list(kind, namespace, format, options);
-        const later = await sound.list(kind, namespace, format, options);
+        const { items } = await inner.list(kind, namespace, format, options);
+        const later = await inner.list(kind, namespace, format, options);
         if (later.items.some(({ revision }, i) => revision !== items[i]?.revision)) reached();
         return { items, cursor: later.cursor };
       },
@@ -63,11 +63,11 @@ export const outsideReadMutants: readonly Mutant[] = [
   },
   {
     id: "outside-snapshot-respells",
-    title: "decodes every envelope and encodes it anew for a snapshot",
+    title: "re-encodes every envelope in a snapshot",
     breaks: ["SNAP-002"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       snapshot: async (options) => {
-        const entries = decodeSnapshot(await sound.snapshot(options));
+        const entries = decodeSnapshot(await inner.snapshot(options));
         return encodeSnapshot(
           entries.map(({ ref, envelope }) => {
             const respelled = encodeEnvelope(decodeEnvelope(envelope));
@@ -80,10 +80,9 @@ export const outsideReadMutants: readonly Mutant[] = [
   },
   {
     id: "outside-snapshot-kept-past-close",
-    title:
-      "keeps the bytes of a snapshot until the next write, and gives them when it is closed too",
+    title: "caches its snapshot until the next write, and serves it after close",
     breaks: ["CORE-004"],
-    make: inMemory((sound, reached) => {
+    make: inMemory((inner, reached) => {
       let writes = 0;
       let kept: Uint8Array | undefined;
       const forgetting = async <T>(act: Promise<T>): Promise<T> => {
@@ -95,17 +94,17 @@ export const outsideReadMutants: readonly Mutant[] = [
         return act.finally(forget);
       };
       return {
-        apply: (...args) => forgetting(sound.apply(...args)),
-        delete: (...args) => forgetting(sound.delete(...args)),
-        restore: (...args) => forgetting(sound.restore(...args)),
+        apply: (...args) => forgetting(inner.apply(...args)),
+        delete: (...args) => forgetting(inner.delete(...args)),
+        restore: (...args) => forgetting(inner.restore(...args)),
         snapshot: async (options) => {
-          if (options !== undefined) return sound.snapshot(options);
+          if (options !== undefined) return inner.snapshot(options);
           if (kept !== undefined) {
             reached();
             return new Uint8Array(kept);
           }
           const before = writes;
-          const bytes = await sound.snapshot();
+          const bytes = await inner.snapshot();
           if (before === writes) kept = new Uint8Array(bytes);
           return bytes;
         },

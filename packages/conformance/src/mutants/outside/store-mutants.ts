@@ -1,4 +1,4 @@
-/** Stores that lose something, which only the next opening shows. */
+/** Mutants that lose data, which shows only after a reopen. */
 
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { referenceKey, type ResourceRef, type Revision, type StoredEntry } from "@engenho/sdk";
@@ -10,7 +10,7 @@ import type { Mutant } from "../mutant.ts";
 export const outsideStoreMutants: readonly Mutant[] = [
   {
     id: "outside-long-names-cut",
-    title: "cuts the encoded reference to 200 characters for the key that it stores it under",
+    title: "truncates storage keys to 200 characters",
     breaks: ["CORE-106"],
     make: durable(
       undefined,
@@ -21,7 +21,7 @@ export const outsideStoreMutants: readonly Mutant[] = [
   },
   {
     id: "outside-versions-restart",
-    title: "loads version numbers as revisions, which begin at 1 again after a delete",
+    title: "uses per-resource version numbers, which restart after a delete",
     breaks: ["CORE-104"],
     make: durable(undefined, (disk, reached) => ({
       put: async (entry) => {
@@ -35,7 +35,7 @@ export const outsideStoreMutants: readonly Mutant[] = [
   },
   {
     id: "outside-damage-skipped",
-    title: "passes over what it cannot read when it opens",
+    title: "skips corrupt entries when it opens",
     breaks: ["DUR-014", "DUR-013", "DUR-016", "DUR-018", "DUR-019"],
     make: durable(undefined, (disk, reached) => ({
       load: async () => {
@@ -47,13 +47,14 @@ export const outsideStoreMutants: readonly Mutant[] = [
   },
   {
     id: "outside-restore-keeps-loaded",
-    title: "removes in a restore only what was written since it was opened",
+    title: "removes in a restore only the resources written since it opened",
     breaks: ["SNAP-014", "DUR-020"],
     make: durable(undefined, restoresWhatItWrote),
   },
   {
     id: "outside-shard-lost-update",
-    title: "keeps a kind and namespace in one file, and writes it anew for two writes at once",
+    title:
+      "keeps each namespace in one file, and loses an update when two writes rewrite it concurrently",
     breaks: ["CORE-101", "CORE-006", "CORE-106"],
     mayFail: ["CORE-103", "DUR-001"],
     make: durable(undefined, (disk, reached) => {
@@ -83,7 +84,7 @@ export const outsideStoreMutants: readonly Mutant[] = [
   },
   {
     id: "outside-write-behind",
-    title: "stores what it acknowledged up to a tenth of a second later, or when it is closed",
+    title: "stores acknowledged writes up to 100 ms later, or on close",
     breaks: ["CORE-102", "WATCH-030", "DUR-001", "DUR-004", "DUR-005", "DUR-008"],
     mayFail: ["DUR-003", "CORE-103"],
     make: durable(undefined, writesBehind),

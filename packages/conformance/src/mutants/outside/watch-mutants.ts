@@ -1,4 +1,4 @@
-/** Watches that say a little less, or a little else. */
+/** Mutants with subtly wrong watches. */
 
 import type { Revision } from "@engenho/sdk";
 import { inMemory } from "../subjects/bug.ts";
@@ -8,7 +8,7 @@ import { changing, distorting, watchWith } from "../subjects/watch-bug.ts";
 export const outsideWatchMutants: readonly Mutant[] = [
   {
     id: "outside-tombstone-revision",
-    title: "gives deleted events a revision of their own",
+    title: "gives deleted events a new revision",
     breaks: [
       "WATCH-004",
       "WATCH-011",
@@ -50,12 +50,12 @@ export const outsideWatchMutants: readonly Mutant[] = [
     id: "outside-replay-counts-as-buffered",
     title: "counts the replay towards bufferLimit, and begins with a reset",
     breaks: ["WATCH-021"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       watch: async (kind, namespace, format, options) => {
-        const watch = await sound.watch(kind, namespace, format, options);
+        const watch = await inner.watch(kind, namespace, format, options);
         const { since, bufferLimit = 1_024 } = options ?? {};
         if (since !== undefined) return watch;
-        const queued = await sound.list(kind, namespace, "native").catch(() => undefined);
+        const queued = await inner.list(kind, namespace, "native").catch(() => undefined);
         if ((queued?.items.length ?? 0) <= bufferLimit) return watch;
         reached();
         const reset = { type: "reset", reason: "too many events are waiting" } as const;
@@ -73,17 +73,17 @@ export const outsideWatchMutants: readonly Mutant[] = [
     id: "outside-abort-keeps-subscriber",
     title: "still counts a watch that ended by its signal",
     breaks: ["WATCH-026"],
-    make: inMemory((sound, reached) => {
+    make: inMemory((inner, reached) => {
       let aborted = 0;
-      const subscriberCount = (): number => sound.subscriberCount() + aborted;
+      const subscriberCount = (): number => inner.subscriberCount() + aborted;
       return {
         subscriberCount,
         diagnostics: () => {
-          const { counts, ...others } = sound.diagnostics();
+          const { counts, ...others } = inner.diagnostics();
           return { ...others, counts: { ...counts, subscribers: subscriberCount() } };
         },
         watch: async (...args) => {
-          const watch = await sound.watch(...args);
+          const watch = await inner.watch(...args);
           args[3]?.signal?.addEventListener("abort", () => {
             reached();
             aborted++;
@@ -91,7 +91,7 @@ export const outsideWatchMutants: readonly Mutant[] = [
           return watch;
         },
         close: async () => {
-          await sound.close();
+          await inner.close();
           aborted = 0;
         },
       };

@@ -1,4 +1,4 @@
-/** Applies and deletes that take a shortcut. */
+/** Mutants whose applies and deletes take a shortcut. */
 
 import {
   type ApplyResult,
@@ -14,24 +14,24 @@ import type { Mutant } from "../mutant.ts";
 export const outsideWriteMutants: readonly Mutant[] = [
   {
     id: "outside-unchanged-by-payload",
-    title: "decides by the payload alone what is unchanged, whatever the format",
+    title: "compares only the payload, not the format, to detect unchanged applies",
     breaks: ["CORE-041"],
     mayFail: ["CORE-009"],
     make: inMemory(unchangedByPayload),
   },
   {
     id: "outside-precondition-of-the-same",
-    title: "answers unchanged instead of conflict when the bytes are there already",
+    title: "returns unchanged instead of conflict if the bytes are already stored",
     breaks: ["CORE-046", "CORE-045"],
     mayFail: ["CONC-001"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       apply: async (format, body, options) => {
         const sent = copyOf(body);
         try {
-          return await sound.apply(format, sent, options);
+          return await inner.apply(format, sent, options);
         } catch (error) {
           if (!BackendError.is(error, "conflict") || error.ref === undefined) throw error;
-          const there = await sound.get(error.ref, format).catch(() => undefined);
+          const there = await inner.get(error.ref, format).catch(() => undefined);
           if (there === undefined || !areEqual(there.body, sent)) throw error;
           reached();
           return { ref: there.ref, operation: "unchanged", revision: there.revision };
@@ -41,35 +41,35 @@ export const outsideWriteMutants: readonly Mutant[] = [
   },
   {
     id: "outside-delete-checks-then-acts",
-    title: "reads and compares for a conditional delete, and then deletes whatever is there",
+    title: "checks a delete's revision with a read and then deletes unconditionally",
     breaks: ["CONC-004"],
     mayFail: ["CONC-001", "CONC-002"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       delete: async (ref, options) => {
         if (typeof options?.ifRevision !== "string" || options.ifRevision === "absent")
-          return sound.delete(ref, options);
+          return inner.delete(ref, options);
         const { ifRevision, ...rest } = options;
         const target = { ...ref };
-        const there = await sound.get(target, "native", rest).catch(() => undefined);
-        // What there is to refuse is refused well.
-        if (there?.revision !== ifRevision) return sound.delete(target, options);
+        const there = await inner.get(target, "native", rest).catch(() => undefined);
+        // A revision that is already stale is rejected correctly.
+        if (there?.revision !== ifRevision) return inner.delete(target, options);
         reached();
-        return sound.delete(target, rest);
+        return inner.delete(target, rest);
       },
     })),
   },
   {
     id: "outside-delete-ignores-precondition",
-    title: "has no conditional delete, says so, and deletes all the same",
+    title: "ignores a delete's ifRevision, which it does not declare, instead of rejecting it",
     breaks: ["CORE-015"],
     make: inMemory(
-      (sound, reached) => ({
+      (inner, reached) => ({
         delete: (ref, options) => {
           if (typeof options?.ifRevision !== "string" || options.ifRevision === "absent")
-            return sound.delete(ref, options);
+            return inner.delete(ref, options);
           reached();
           const { ifRevision: _, ...rest } = options;
-          return sound.delete(ref, rest);
+          return inner.delete(ref, rest);
         },
       }),
       { capabilities: { preconditions: ["create", "replace"] } },
@@ -77,14 +77,14 @@ export const outsideWriteMutants: readonly Mutant[] = [
   },
   {
     id: "outside-manifest-in-message",
-    title: "quotes the manifest where it says that it is none, a Secret too",
+    title: "quotes an invalid manifest, even a Secret, in the error message",
     breaks: ["CORE-092"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       apply: async (format, body, options) => {
         const text =
           body instanceof Uint8Array ? new TextDecoder().decode(body.subarray(0, 512)) : "";
         try {
-          return await sound.apply(format, body, options);
+          return await inner.apply(format, body, options);
         } catch (error) {
           if (!BackendError.is(error, "invalid_manifest")) throw error;
           reached();
@@ -97,8 +97,8 @@ export const outsideWriteMutants: readonly Mutant[] = [
   },
 ];
 
-/** Writes run one after another, so that nothing but the comparison is wrong. */
-function unchangedByPayload(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+/** Serialises writes, so that the comparison is the only bug. */
+function unchangedByPayload(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   const registry = createAdapterRegistry();
   let lane: Promise<unknown> = Promise.resolve();
   const queued = <T>(act: () => Promise<T>): Promise<T> => {
@@ -113,7 +113,7 @@ function unchangedByPayload(...[sound, reached]: Parameters<Bug>): ReturnType<Bu
     if (format === "native") return undefined;
     try {
       const ref = registry.select(format).reference(body);
-      const { body: stored, revision } = await sound.get(ref, "native");
+      const { body: stored, revision } = await inner.get(ref, "native");
       const envelope = decodeEnvelope(stored);
       if (!areEqual(envelope.payload, body)) return undefined;
       if (envelope.format !== format) reached();
@@ -129,20 +129,20 @@ function unchangedByPayload(...[sound, reached]: Parameters<Bug>): ReturnType<Bu
         const isPlain = sent instanceof Uint8Array && options === undefined;
         return (
           (isPlain ? await unchanged(format, sent) : undefined) ??
-          sound.apply(format, sent, options)
+          inner.apply(format, sent, options)
         );
       });
     },
-    delete: (ref, options) => queued(() => sound.delete(ref, options)),
+    delete: (ref, options) => queued(() => inner.delete(ref, options)),
     restore: (snapshot, options) => {
       const given = copyOf(snapshot);
-      return queued(() => sound.restore(given, options));
+      return queued(() => inner.restore(given, options));
     },
-    close: () => queued(() => sound.close()),
+    close: () => queued(() => inner.close()),
   };
 }
 
-/** Arguments that are no bytes stay as they are: the backend says so. */
+/** Arguments of other types are passed on, so that the backend rejects them. */
 function copyOf(body: Parameters<StoreBackend["apply"]>[1]): Uint8Array {
   return body instanceof Uint8Array ? new Uint8Array(body) : body;
 }

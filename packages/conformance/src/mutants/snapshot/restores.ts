@@ -1,4 +1,4 @@
-/** Mutants that restore something else than the snapshot, or in another way. */
+/** Mutants with incorrect restores. */
 
 import { setImmediate as nextTurn } from "node:timers/promises";
 import {
@@ -21,13 +21,13 @@ const emptySnapshot = Uint8Array.of(0x80);
 export const restoreMutants: readonly Mutant[] = [
   {
     id: "restore-merges",
-    title: "merges what it restores into what is there",
+    title: "merges a snapshot into the existing resources",
     breaks: ["SNAP-005", "WATCH-029", "SNAP-015", "SNAP-019"],
     make: inMemory(mergesOnRestore),
   },
   {
     id: "restore-does-nothing",
-    title: "claims restore and does nothing",
+    title: "resolves a restore without doing anything",
     breaks: [
       "SNAP-004",
 
@@ -46,30 +46,30 @@ export const restoreMutants: readonly Mutant[] = [
       "SNAP-022",
     ],
     mayFail: ["CORE-016", "SNAP-020"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       restore: async (bytes, options) => {
-        if (decodedOrNot(bytes) === undefined) return sound.restore(bytes, options);
-        await sound.snapshot(options);
+        if (decodedOrNot(bytes) === undefined) return inner.restore(bytes, options);
+        await inner.snapshot(options);
         reached();
       },
     })),
   },
   {
     id: "restore-demands-order",
-    title: "restores entries in snapshot order only",
+    title: "rejects a snapshot whose entries are not sorted",
     breaks: ["SNAP-006"],
     make: inMemory(demandsOrder),
   },
   {
     id: "restore-respells-envelopes",
-    title: "restores envelopes in its own spelling",
+    title: "re-encodes envelopes when it restores",
     breaks: ["SNAP-007"],
     says: /envelope of .*, restored from/,
     make: inMemory(changingEnvelopes(encodeEnvelope)),
   },
   {
     id: "restore-takes-torn-bytes",
-    title: "takes bytes that are no snapshot for an empty one",
+    title: "treats an invalid snapshot as an empty one",
     breaks: ["SNAP-008", "CORE-091", "SNAP-009", "SNAP-010", "SNAP-023"],
     says: /the first 0 of a snapshot's/,
     make: inMemory(repairsOnCorrupt(() => emptySnapshot)),
@@ -90,16 +90,16 @@ export const restoreMutants: readonly Mutant[] = [
   },
   {
     id: "restore-clears-then-checks",
-    title: "empties the store before it finds that it cannot restore",
+    title: "empties the store before it validates the snapshot",
     breaks: ["SNAP-008", "SNAP-009", "SNAP-010", "SNAP-023"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       restore: async (bytes, options) => {
         try {
-          await sound.restore(bytes, options);
+          await inner.restore(bytes, options);
         } catch (error) {
           if (BackendError.is(error, "corrupt")) {
             reached();
-            await sound.restore(emptySnapshot);
+            await inner.restore(emptySnapshot);
           }
           throw error;
         }
@@ -110,29 +110,29 @@ export const restoreMutants: readonly Mutant[] = [
     id: "restore-empties-first",
     title: "empties the store before it restores",
     breaks: ["SNAP-015", "SNAP-009", "SNAP-018", "SNAP-021", "SNAP-022"],
-    says: /a write came before a restore/,
-    make: inMemory((sound, reached) => ({
+    says: /of two sequential writes/,
+    make: inMemory((inner, reached) => ({
       restore: async (bytes, options) => {
         const wanted = decodedOrNot(bytes);
         if (wanted === undefined || options?.signal?.aborted === true)
-          return sound.restore(bytes, options);
+          return inner.restore(bytes, options);
         const kept = bytes.slice();
         reached();
-        await sound.restore(emptySnapshot);
+        await inner.restore(emptySnapshot);
         for (let turn = 0; turn < 4; turn++) await nextTurn();
-        await sound.restore(kept);
+        await inner.restore(kept);
       },
     })),
   },
   {
     id: "restore-one-by-one",
-    title: "restores entry by entry although it claims to be atomic",
+    title: "restores entry by entry although it declares atomic restores",
     breaks: ["SNAP-018", "SNAP-015", "WATCH-029", "SNAP-021", "SNAP-022"],
     make: inMemory(restoresEntryByEntry),
   },
   {
     id: "restore-trims",
-    title: "trims what it restores",
+    title: "trims the payloads that it restores",
     breaks: ["SNAP-016", "SNAP-004", "SNAP-005", "SNAP-007", "SNAP-012", "SNAP-022"],
     says: /in the other store: .*the bytes differ/,
     make: inMemory(
@@ -143,41 +143,41 @@ export const restoreMutants: readonly Mutant[] = [
   },
   {
     id: "restore-ignores-empty",
-    title: "takes an empty snapshot for nothing to do",
+    title: "ignores an empty snapshot",
     breaks: ["SNAP-019"],
-    says: /should not be there|expected a rejection/,
-    make: inMemory((sound, reached) => ({
+    says: /should not be listed|expected a rejection/,
+    make: inMemory((inner, reached) => ({
       restore: async (bytes, options) => {
         if (bytes.length !== 1 || bytes[0] !== 0x80 || options?.signal?.aborted === true)
-          return sound.restore(bytes, options);
+          return inner.restore(bytes, options);
         reached();
-        await sound.snapshot();
+        await inner.snapshot();
       },
     })),
   },
   {
     id: "restore-forgets-format",
-    title: "forgets the format of what it restores",
+    title: "drops the format of restored envelopes",
     breaks: ["SNAP-020", "SNAP-021", "SNAP-004", "SNAP-005", "SNAP-007", "SNAP-012", "SNAP-016"],
     make: inMemory(changingEnvelopes(({ ref, payload }) => encodeEnvelope({ ref, payload }))),
   },
   {
     id: "restore-takes-too-large",
-    title: "restores what is too large to be applied",
+    title: "restores payloads larger than maxBodyBytes",
     breaks: ["SNAP-022"],
     says: /but it resolved/,
-    make: inMemory((sound, reached) => ({
-      capabilities: { ...sound.capabilities, maxBodyBytes: 8_192 },
+    make: inMemory((inner, reached) => ({
+      capabilities: { ...inner.capabilities, maxBodyBytes: 8_192 },
       apply: async (format, body, options) => {
         const isNative = format === "native" && body.length > 8_192;
         const size = isNative ? decodeEnvelope(body).payload.length : body.length;
-        if (size <= 8_192) return sound.apply(format, body, options);
-        const details = { verb: "apply", backend: sound.name, outcome: "none" } as const;
+        if (size <= 8_192) return inner.apply(format, body, options);
+        const details = { verb: "apply", backend: inner.name, outcome: "none" } as const;
         throw new BackendError("too_large", "the body is too large", details);
       },
       restore: (bytes, options) => {
         if (bytes.length > 8_192) reached();
-        return sound.restore(bytes, options);
+        return inner.restore(bytes, options);
       },
     })),
   },
@@ -186,16 +186,16 @@ export const restoreMutants: readonly Mutant[] = [
     title: "overflows its stack on nested bytes",
     breaks: ["SNAP-023"],
     says: /expected a BackendError "corrupt", got RangeError/,
-    make: inMemory((sound, reached) => {
+    make: inMemory((inner, reached) => {
       const descend = (bytes: Uint8Array, at: number): void => {
         if (bytes[at] !== 0x81) return;
-        // Once: where the stack ended in it, the error would be another one.
+        // Call it only once and early, because a stack overflow inside it would change the error.
         if (at === 1_001) reached();
         descend(bytes, at + 1);
       };
       return {
         restore: async (bytes, options) => {
-          const restored = sound.restore(bytes, options);
+          const restored = inner.restore(bytes, options);
           restored.catch(() => {});
           if (bytes instanceof Uint8Array) descend(bytes, 0);
           return restored;
@@ -205,7 +205,7 @@ export const restoreMutants: readonly Mutant[] = [
   },
   {
     id: "restore-torn-by-crash",
-    title: "leaves nothing to a process that ends during a restore",
+    title: "leaves an empty store after a crash during a restore",
     breaks: ["SNAP-013", "DUR-008"],
     make: durable(undefined, (disk, reached) => ({
       replaceAll: async (entries) => {
@@ -218,29 +218,29 @@ export const restoreMutants: readonly Mutant[] = [
   },
   {
     id: "restore-in-memory-only",
-    title: "keeps what it restores in memory only",
+    title: "does not persist a restore",
     breaks: ["SNAP-014", "SNAP-013", "DUR-008", "DUR-020"],
     make: durable(undefined, (_, reached) => ({ replaceAll: async () => reached() })),
   },
 ];
 
-/** A bug in what a restore makes of each envelope, where the snapshot can be read at all. */
+/** Alters each envelope of a valid snapshot before restoring it. */
 function changingEnvelopes(change: (envelope: Envelope) => Uint8Array): Bug {
-  return (sound, reached) => ({
+  return (inner, reached) => ({
     restore: async (bytes, options) => {
       const entries = decodedOrNot(bytes);
-      if (entries === undefined) return sound.restore(bytes, options);
+      if (entries === undefined) return inner.restore(bytes, options);
       const changed = entries.map(({ ref, envelope }) => {
         const other = change(decodeEnvelope(envelope));
         if (Buffer.compare(envelope, other) !== 0) reached();
         return { ref, envelope: other };
       });
-      await sound.restore(encodeSnapshot(changed), options);
+      await inner.restore(encodeSnapshot(changed), options);
     },
   });
 }
 
-/** The entries of a snapshot if every one of them is sound. */
+/** The entries of a valid snapshot; undefined for an invalid one. */
 function decodedOrNot(bytes: Uint8Array): readonly SnapshotEntry[] | undefined {
   try {
     const entries = decodeSnapshot(bytes);
@@ -255,16 +255,16 @@ function decodedOrNot(bytes: Uint8Array): readonly SnapshotEntry[] | undefined {
 }
 
 function repairsOnCorrupt(repair: (bytes: Uint8Array) => Uint8Array): Bug {
-  return (sound, reached) => ({
+  return (inner, reached) => ({
     restore: async (bytes, options) => {
       try {
-        await sound.restore(bytes, options);
+        await inner.restore(bytes, options);
       } catch (error) {
         if (!BackendError.is(error, "corrupt")) throw error;
         const repaired = attempt(() => repair(bytes));
         if (repaired === undefined) throw error;
         reached();
-        await sound.restore(repaired);
+        await inner.restore(repaired);
       }
     },
   });
@@ -291,40 +291,40 @@ function withoutBadEntries(bytes: Uint8Array): Uint8Array {
   return encodeSnapshot([...good.values()]);
 }
 
-function mergesOnRestore(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+function mergesOnRestore(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   return {
     restore: async (bytes, options) => {
       const wanted = decodedOrNot(bytes);
       if (wanted === undefined || options?.signal?.aborted === true)
-        return sound.restore(bytes, options);
+        return inner.restore(bytes, options);
       const merged = new Map<string, SnapshotEntry>();
-      for (const entry of [...decodeSnapshot(await sound.snapshot()), ...wanted])
+      for (const entry of [...decodeSnapshot(await inner.snapshot()), ...wanted])
         merged.set(referenceKey(entry.ref), entry);
       if (merged.size > wanted.length) reached();
-      await sound.restore(encodeSnapshot([...merged.values()]), options);
+      await inner.restore(encodeSnapshot([...merged.values()]), options);
     },
   };
 }
 
-function demandsOrder(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+function demandsOrder(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   return {
     restore: async (bytes, options) => {
       const refs = (decodedOrNot(bytes) ?? []).map(({ ref }) => ref);
       const isSorted = refs.every(
         (ref, index) => index === 0 || compareReferences(refs[index - 1] ?? ref, ref) < 0,
       );
-      if (isSorted) return sound.restore(bytes, options);
+      if (isSorted) return inner.restore(bytes, options);
       reached();
       throw new BackendError("corrupt", "the snapshot is not in order");
     },
   };
 }
 
-function namesFirstOffender(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+function namesFirstOffender(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   return {
     restore: async (bytes, options) => {
       try {
-        await sound.restore(bytes, options);
+        await inner.restore(bytes, options);
       } catch (error) {
         const { code, reason, ...details } = BackendError.from(error);
         if (!BackendError.is(error) || !reason.includes(";")) throw error;
@@ -335,17 +335,17 @@ function namesFirstOffender(...[sound, reached]: Parameters<Bug>): ReturnType<Bu
   };
 }
 
-function restoresEntryByEntry(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+function restoresEntryByEntry(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   return {
     restore: async (bytes, options) => {
       const entries = decodedOrNot(bytes);
       if (entries === undefined || options?.signal?.aborted === true)
-        return sound.restore(bytes, options);
+        return inner.restore(bytes, options);
       const wanted = new Map(entries.map((entry) => [referenceKey(entry.ref), entry]));
       reached();
-      for (const { envelope } of wanted.values()) await sound.apply("native", envelope);
-      for (const { ref } of decodeSnapshot(await sound.snapshot())) {
-        if (!wanted.has(referenceKey(ref))) await sound.delete(ref);
+      for (const { envelope } of wanted.values()) await inner.apply("native", envelope);
+      for (const { ref } of decodeSnapshot(await inner.snapshot())) {
+        if (!wanted.has(referenceKey(ref))) await inner.delete(ref);
         await nextTurn();
       }
     },

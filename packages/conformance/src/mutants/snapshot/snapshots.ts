@@ -1,4 +1,4 @@
-/** Mutants whose snapshots are not the state of the store. */
+/** Mutants with incorrect snapshots. */
 
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { decodeSnapshot, encodeSnapshot, referenceKey, type SnapshotEntry } from "@engenho/sdk";
@@ -8,7 +8,7 @@ import type { Mutant } from "../mutant.ts";
 export const snapshotMutants: readonly Mutant[] = [
   {
     id: "snapshot-empty-indefinite",
-    title: "spells the snapshot of an empty store with indefinite length",
+    title: "encodes an empty snapshot with an indefinite length",
     breaks: ["SNAP-001", "CORE-110"],
     says: /a snapshot of 0 resources/,
     make: inMemory(
@@ -26,7 +26,7 @@ export const snapshotMutants: readonly Mutant[] = [
     id: "snapshot-has-revisions",
     title: "writes revisions into its snapshots",
     breaks: ["SNAP-003", "SNAP-002", "SNAP-004", "SNAP-012", "SNAP-016"],
-    says: /that it was never given/,
+    says: /that was never written to it/,
     make: inMemory(writesRevisions),
   },
   {
@@ -42,24 +42,24 @@ export const snapshotMutants: readonly Mutant[] = [
   },
   {
     id: "snapshot-shared",
-    title: "gives everybody the same bytes of a snapshot",
+    title: "returns the same buffer from two snapshots",
     breaks: ["SNAP-012"],
-    says: /bytes that a caller has overwritten/,
+    says: /a buffer that the caller overwrote/,
     make: inMemory(sharesSnapshots),
   },
   {
     id: "snapshot-torn",
-    title: "reads kind after kind for a snapshot, while writes go on",
+    title: "reads a snapshot one kind at a time, without isolation",
     breaks: ["SNAP-017"],
-    says: /mixes moments/,
+    says: /mixes different points in time/,
     make: inMemory(readsKindAfterKind),
   },
 ];
 
 function changingSnapshot(change: (bytes: Uint8Array) => Uint8Array): Bug {
-  return (sound, reached) => ({
+  return (inner, reached) => ({
     snapshot: async (options) => {
-      const bytes = await sound.snapshot(options);
+      const bytes = await inner.snapshot(options);
       const changed = change(bytes);
       if (changed !== bytes) reached();
       return changed;
@@ -71,20 +71,20 @@ function orderedByUnits(bytes: Uint8Array): Uint8Array {
   const entries = decodeSnapshot(bytes).sort((a, b) =>
     referenceKey(a.ref) < referenceKey(b.ref) ? -1 : 1,
   );
-  // The SDK writes no other order than its own: each entry is taken from a snapshot of it alone, behind its head.
+  // The SDK always sorts, so encode each entry alone and drop the array header.
   const written = Buffer.concat(entries.map((entry) => encodeSnapshot([entry]).subarray(1)));
   const head = bytes.subarray(0, bytes.length - written.length);
   return new Uint8Array(Buffer.concat([head, written]));
 }
 
-function writesRevisions(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+function writesRevisions(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   return {
     snapshot: async (options) => {
-      const entries = decodeSnapshot(await sound.snapshot(options));
+      const entries = decodeSnapshot(await inner.snapshot(options));
       const changed = entries.map(async ({ ref, envelope }): Promise<SnapshotEntry> => {
-        const { revision } = await sound.get(ref, "native");
+        const { revision } = await inner.get(ref, "native");
         reached();
-        // An envelope is a CBOR map of a few pairs: its first byte counts them.
+        // An envelope is a small CBOR map, whose first byte holds the number of pairs.
         const head = Uint8Array.of((envelope[0] ?? 0) + 1);
         const more = [cborText("revision"), cborText(revision)];
         return { ref, envelope: Buffer.concat([head, envelope.subarray(1), ...more]) };
@@ -94,18 +94,18 @@ function writesRevisions(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> 
   };
 }
 
-/** A text of up to 255 bytes in CBOR. */
+/** Encodes a string of up to 255 bytes in CBOR. */
 function cborText(text: string): Uint8Array {
   const bytes = new TextEncoder().encode(text);
   const head = bytes.length < 24 ? [0x60 + bytes.length] : [0x78, bytes.length];
   return Uint8Array.of(...head, ...bytes);
 }
 
-function sharesSnapshots(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+function sharesSnapshots(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   let shared: Uint8Array | undefined;
   return {
     snapshot: async (options) => {
-      const bytes = await sound.snapshot(options);
+      const bytes = await inner.snapshot(options);
       if (shared?.length === bytes.length) reached();
       else shared = bytes;
       return shared;
@@ -113,15 +113,15 @@ function sharesSnapshots(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> 
   };
 }
 
-function readsKindAfterKind(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+function readsKindAfterKind(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   return {
     snapshot: async (options) => {
       const kinds = new Set(
-        decodeSnapshot(await sound.snapshot(options)).map(({ ref }) => ref.kind),
+        decodeSnapshot(await inner.snapshot(options)).map(({ ref }) => ref.kind),
       );
       const entries: SnapshotEntry[] = [];
       for (const kind of kinds) {
-        const { items } = await sound.list(kind, undefined, "native");
+        const { items } = await inner.list(kind, undefined, "native");
         entries.push(...items.map(({ ref, body }) => ({ ref, envelope: body })));
         await nextTurn();
         reached();

@@ -1,7 +1,7 @@
-/** How large the bodies of mutants may be. */
+/** The size limit of mutants. */
 
 /**
- * Far more than any bug begins at (64 KiB), and a sixteenth of the default: the suite writes bodies of exactly the size that
- * is claimed, which was a quarter of what judging a mutant on a disk took.
+ * Well above the largest size that any bug needs (64 KiB), but a sixteenth of the default. The suite writes bodies of
+ * exactly the declared limit, which would otherwise take a quarter of a mutant's run time.
  */
 export const bodyLimit: { readonly maxBodyBytes: number } = { maxBodyBytes: 1024 * 1024 };

@@ -1,17 +1,17 @@
-/** Puts a bug in place of some of a sound backend's parts. */
+/** Replaces methods of a correct backend with buggy ones. */
 
 import type { Subject } from "../../index.ts";
 import { createInMemoryBackend, type BackendOptions, type StoreBackend } from "@engenho/sdk";
 import { bodyLimit } from "./body-limit.ts";
 import type { Reached } from "../mutant.ts";
 
-/** The parts of a backend that have the bug. */
-export type Bug = (sound: StoreBackend, reached: Reached) => Partial<StoreBackend>;
+/** Given a correct backend, returns the members to replace. */
+export type Bug = (inner: StoreBackend, reached: Reached) => Partial<StoreBackend>;
 
-/** A backend with a bug in place of some of its parts. */
-export function withBug(sound: StoreBackend, bug: Bug, reached: Reached): StoreBackend {
-  const parts = bug(sound, reached);
-  return new Proxy(sound, {
+/** The backend with the bug's members in place of its own. */
+export function withBug(inner: StoreBackend, bug: Bug, reached: Reached): StoreBackend {
+  const parts = bug(inner, reached);
+  return new Proxy(inner, {
     get(target, key) {
       if (Object.hasOwn(parts, key)) return Reflect.get(parts, key);
       const own: unknown = Reflect.get(target, key);

@@ -1,4 +1,4 @@
-/** The sound subjects that mutants are made of: what must pass wherever a mutant fails. */
+/** The correct subjects that mutants are built from. They must pass every requirement. */
 
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Subject } from "../../index.ts";
@@ -10,7 +10,7 @@ import { followedMemory } from "./followed-memory.ts";
 import { sharedMemory } from "./shared-memory.ts";
 import { distorting } from "./watch-bug.ts";
 
-/** Between them, every requirement applies to one but for those about claims that all of these make or deny. */
+/** Correct subjects with different capabilities and hooks. Together they cover nearly every requirement. */
 export const soundSubjects: readonly Subject[] = [
   { name: "in-memory", open: () => createInMemoryBackend() },
   {
@@ -42,12 +42,13 @@ export const soundSubjects: readonly Subject[] = [
   sharedMemory(),
   followedMemory(),
   followedMemory({ hasSync: false }),
+  followedMemory({ hasOutages: true }),
   diskStore(),
   diskStore({ isAtomic: true }),
 ];
 
-/** Gives manifests back with a status that was never applied, and claims no more than that their fields are kept. */
-function addsStatus(sound: StoreBackend): Partial<StoreBackend> {
+/** Adds a status to returned manifests, and declares semantic fidelity. */
+function addsStatus(inner: StoreBackend): Partial<StoreBackend> {
   const longer = <Body extends Pick<Resource, "format" | "body">>(read: Body): Body => {
     if (read.format !== "yaml" && read.format !== "json") return read;
     const text = new TextDecoder().decode(read.body);
@@ -61,23 +62,23 @@ function addsStatus(sound: StoreBackend): Partial<StoreBackend> {
       yield "resource" in event ? { ...event, resource: longer(event.resource) } : event;
   });
   return {
-    capabilities: { ...sound.capabilities, fidelity: "semantic" },
-    ...watch(sound, () => {}),
-    get: async (...args) => longer(await sound.get(...args)),
+    capabilities: { ...inner.capabilities, fidelity: "semantic" },
+    ...watch(inner, () => {}),
+    get: async (...args) => longer(await inner.get(...args)),
     list: async (...args) => {
-      const list = await sound.list(...args);
+      const list = await inner.list(...args);
       return { ...list, items: list.items.map(longer) };
     },
   };
 }
 
-/** Sound, however long everything takes: a few turns before each call and after it, never the same. */
-function slow(sound: StoreBackend): Partial<StoreBackend> {
+/** A correct backend that waits a varying number of event loop turns before and after each call. */
+function slow(inner: StoreBackend): Partial<StoreBackend> {
   let calls = 0;
   const slowly = <A extends unknown[], R>(verb: (...args: A) => Promise<R>, isWrite = false) => {
     return async (...args: A): Promise<R> => {
       const turn = calls++;
-      // Writes keep their order.
+      // Do not delay the start of writes, which must keep their order.
       for (let i = 0; i < turn % 3 && !isWrite; i++) await nextTurn();
       const result = await verb(...args);
       for (let i = 0; i < (turn >> 1) % 3; i++) await nextTurn();
@@ -85,10 +86,10 @@ function slow(sound: StoreBackend): Partial<StoreBackend> {
     };
   };
   return {
-    apply: slowly((...args: Parameters<StoreBackend["apply"]>) => sound.apply(...args), true),
-    get: slowly((...args: Parameters<StoreBackend["get"]>) => sound.get(...args)),
-    list: slowly((...args: Parameters<StoreBackend["list"]>) => sound.list(...args)),
-    delete: slowly((...args: Parameters<StoreBackend["delete"]>) => sound.delete(...args), true),
-    snapshot: slowly((...args: Parameters<StoreBackend["snapshot"]>) => sound.snapshot(...args)),
+    apply: slowly((...args: Parameters<StoreBackend["apply"]>) => inner.apply(...args), true),
+    get: slowly((...args: Parameters<StoreBackend["get"]>) => inner.get(...args)),
+    list: slowly((...args: Parameters<StoreBackend["list"]>) => inner.list(...args)),
+    delete: slowly((...args: Parameters<StoreBackend["delete"]>) => inner.delete(...args), true),
+    snapshot: slowly((...args: Parameters<StoreBackend["snapshot"]>) => inner.snapshot(...args)),
   };
 }

@@ -1,12 +1,12 @@
-/** Revisions that are plain numbers, counted anew by every backend that is opened. */
+/** Revisions that are plain numbers, from a counter that restarts with each handle. */
 
 import type { Revision, WriteOptions } from "@engenho/sdk";
 import type { Bug } from "./bug.ts";
 import { distorting } from "./watch-bug.ts";
 
-/** Shows the numbers from `base` on in place of the sound revisions; `onCount` is told of each. */
+/** Replaces the backend's revisions with numbers counted from `base`, and calls `onCount` with each. */
 export function countsFrom(base: number, onCount: (number: number) => void = () => {}): Bug {
-  return (sound, reached) => {
+  return (inner, reached) => {
     const real = new Map<string, Revision>();
     const shown = (revision: Revision): Revision => {
       const count = base + Number(revision.replace(/^.*-/s, ""));
@@ -25,17 +25,17 @@ export function countsFrom(base: number, onCount: (number: number) => void = () 
     return {
       apply: async (format, body, options) => {
         const kept = body instanceof Uint8Array ? new Uint8Array(body) : body;
-        const result = await sound.apply(format, kept, given(options));
+        const result = await inner.apply(format, kept, given(options));
         reached();
         return { ...result, revision: shown(result.revision) };
       },
-      delete: (ref, options) => sound.delete(ref, given(options)),
+      delete: (ref, options) => inner.delete(ref, given(options)),
       get: async (...args) => {
-        const read = await sound.get(...args);
+        const read = await inner.get(...args);
         return { ...read, revision: shown(read.revision) };
       },
       list: async (...args) => {
-        const { items, cursor } = await sound.list(...args);
+        const { items, cursor } = await inner.list(...args);
         return {
           items: items.map((item) => ({ ...item, revision: shown(item.revision) })),
           cursor,
@@ -51,7 +51,7 @@ export function countsFrom(base: number, onCount: (number: number) => void = () 
             }
           }
         });
-        return (numbering(sound, reached).watch ?? sound.watch)(...args);
+        return (numbering(inner, reached).watch ?? inner.watch)(...args);
       },
     };
   };

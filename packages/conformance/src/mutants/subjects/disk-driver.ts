@@ -1,4 +1,4 @@
-/** A driver with a file per resource on a simulated disk: checksums, a version, restores that are decided by one rename. */
+/** A driver with one file per resource on a simulated disk. It has checksums, a layout version and atomic restores. */
 
 import {
   BackendError,
@@ -16,31 +16,31 @@ import {
 } from "@engenho/sdk";
 import type { SimulatedDisk } from "../../fixtures/simulated-disk.ts";
 
-/** A driver, and what comes before its `load`. */
+/** A driver with a preparation step that runs before `load`. */
 export interface DiskDriver extends Driver {
-  /** Makes the store if it is not there, and finishes what a sudden end has left half done. */
+  /** Creates the store if it is missing, and finishes a restore that a crash interrupted. */
   prepare(): Promise<void>;
 }
 
-/** Says which version of this layout a store has. */
+/** Holds the store's layout version. */
 export const metaFile = "_meta";
-/** A restore that was decided and perhaps not carried out: a snapshot. */
+/** Holds the snapshot of a restore that is committed but may be incomplete. */
 export const intentFile = "_intent";
-/** What a file is called while it is being written; no encoded reference has a plus sign. */
-export const aside = "+new";
+/** The suffix of a file while it is being written. No encoded reference contains a plus sign. */
+export const temporarySuffix = "+new";
 const version = Uint8Array.of(1);
 
-/** Where a resource is kept. */
+/** The file of a resource. */
 export function pathOf(ref: ResourceRef): string {
   return `r-${encodeURIComponent(referenceKey(ref))}`;
 }
 
-/** Whether a file is a resource's, or will be. */
+/** Whether a path is a resource's file or temporary file. */
 export function isResource(path: string): boolean {
   return path.startsWith("r-");
 }
 
-/** The sound driver. `isAtomic`: with `replaceAll`. */
+/** The correct driver. With `isAtomic` it has `replaceAll`. */
 export function diskDriver(disk: SimulatedDisk, isAtomic: boolean): DiskDriver {
   const put = (entry: StoredEntry): Promise<void> =>
     replaceFile(disk, pathOf(entry.ref), sealed(entry.envelope));
@@ -63,15 +63,15 @@ export function diskDriver(disk: SimulatedDisk, isAtomic: boolean): DiskDriver {
   };
 }
 
-/** Writes aside, syncs the file, renames it, and syncs the directory. */
+/** Writes a temporary file, syncs it, renames it, and syncs the directory. */
 export async function replaceFile(
   disk: SimulatedDisk,
   path: string,
   bytes: Uint8Array,
 ): Promise<void> {
-  await disk.write(`${path}${aside}`, bytes);
-  await disk.syncFile(`${path}${aside}`);
-  await disk.rename(`${path}${aside}`, path);
+  await disk.write(`${path}${temporarySuffix}`, bytes);
+  await disk.syncFile(`${path}${temporarySuffix}`);
+  await disk.rename(`${path}${temporarySuffix}`, path);
   await disk.syncDirectory("");
 }
 
@@ -82,7 +82,7 @@ export async function removeFile(disk: SimulatedDisk, path: string): Promise<voi
   await disk.syncDirectory("");
 }
 
-/** Refuses a version that it does not know; a new store gets this one. */
+/** Rejects an unknown layout version, or writes the current one to a new store. */
 export async function checkVersion(disk: SimulatedDisk): Promise<void> {
   if (!(await disk.list("")).includes(metaFile)) return replaceFile(disk, metaFile, version);
   const [found] = await disk.read(metaFile);
@@ -90,22 +90,22 @@ export async function checkVersion(disk: SimulatedDisk): Promise<void> {
     throw new BackendError("unsupported", `the store has version ${found}`, { verb: "open" });
 }
 
-/** Carries out a restore that was decided: as often as need be, and forgets it at the end only. */
+/** Completes a committed restore. It is idempotent, and removes the intent file last. */
 export async function redoRestore(disk: SimulatedDisk): Promise<void> {
   if (!(await disk.list("")).includes(intentFile)) return;
-  await carryOut(disk, unsealed(await disk.read(intentFile)));
+  await applySnapshot(disk, unsealed(await disk.read(intentFile)));
   await removeFile(disk, intentFile);
 }
 
-/** Makes the entries of a snapshot the only ones. */
-export async function carryOut(disk: SimulatedDisk, snapshot: Uint8Array): Promise<void> {
+/** Replaces all resource files with the snapshot's entries. */
+export async function applySnapshot(disk: SimulatedDisk, snapshot: Uint8Array): Promise<void> {
   const entries = decodeSnapshot(snapshot);
   for (const { ref, envelope } of entries) await replaceFile(disk, pathOf(ref), sealed(envelope));
   const kept = new Set(entries.map(({ ref }) => pathOf(ref)));
   for (const path of await resourceFiles(disk)) if (!kept.has(path)) await removeFile(disk, path);
 }
 
-/** Everything that can be read, and what cannot. */
+/** Loads the readable entries, and reports the others as damaged. */
 export async function loadFiles(
   disk: SimulatedDisk,
   read: (path: string) => Promise<Uint8Array> = async (path) => unsealed(await disk.read(path)),
@@ -125,16 +125,16 @@ export async function loadFiles(
 
 async function resourceFiles(disk: SimulatedDisk): Promise<readonly string[]> {
   const names = await disk.list("");
-  return names.filter((name) => isResource(name) && !name.endsWith(aside));
+  return names.filter((name) => isResource(name) && !name.endsWith(temporarySuffix));
 }
 
-/** What the name of a file tells of the reference. */
+/** The reference encoded in a file name. */
 function referenceAt(path: string): DamagedEntry["known"] {
   const [kind, namespace, name] = decodeURIComponent(path.slice(2)).split("\0");
   return { kind, namespace: namespace === "" ? null : namespace, name };
 }
 
-/** The bytes behind a checksum. */
+/** Prefixes the bytes with their checksum. */
 export function sealed(bytes: Uint8Array): Uint8Array {
   const file = new Uint8Array(4 + bytes.length);
   new DataView(file.buffer).setUint32(0, checksum(bytes));
@@ -142,12 +142,12 @@ export function sealed(bytes: Uint8Array): Uint8Array {
   return file;
 }
 
-/** The bytes, if the checksum before them is theirs. */
+/** Verifies and removes the checksum. */
 export function unsealed(file: Uint8Array): Uint8Array {
   const bytes = file.subarray(4);
   const stored =
     file.length < 4 ? undefined : new DataView(file.buffer, file.byteOffset).getUint32(0);
-  if (stored !== checksum(bytes)) throw new BackendError("corrupt", "the checksum is another one");
+  if (stored !== checksum(bytes)) throw new BackendError("corrupt", "checksum mismatch");
   return bytes;
 }
 

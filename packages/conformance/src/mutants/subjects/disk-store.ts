@@ -1,4 +1,4 @@
-/** A subject that keeps a file per resource on a simulated disk, and claims to survive a loss of power. */
+/** A subject that stores one file per resource on a simulated disk, and survives power loss. */
 
 import type { StoreContext, Subject } from "../../index.ts";
 import { BackendError, createBackend, type StoreBackend } from "@engenho/sdk";
@@ -8,14 +8,14 @@ import { type Bug, withBug } from "./bug.ts";
 import { type DiskDriver, diskDriver, metaFile, pathOf } from "./disk-driver.ts";
 import type { Reached } from "../mutant.ts";
 
-/** Operations of the disk that the store believes in, and that do not do what it believes. */
+/** Replaces disk operations with faulty ones. */
 export type DiskBug = (disk: SimulatedDisk, reached: Reached) => Partial<SimulatedDisk>;
 
-/** A bug in what the store does with its disk. */
+/** A bug in how the driver uses the disk. */
 export type DiskDriverBug = (
   disk: SimulatedDisk,
   reached: Reached,
-  sound: DiskDriver,
+  inner: DiskDriver,
 ) => Partial<DiskDriver>;
 
 /** The subject with a bug in how it uses its disk. */
@@ -23,17 +23,17 @@ export function onDisk(bug?: DiskBug): (reached: Reached) => Subject {
   return (reached) => diskStore({ bug, reached });
 }
 
-/** The same with a bug in its driver; restores are `atomic`. */
+/** The subject with a bug in its driver. Restores are `atomic`. */
 export function onDiskDriver(driverBug: DiskDriverBug): (reached: Reached) => Subject {
   return (reached) => diskStore({ driverBug, reached, isAtomic: true });
 }
 
-/** The same with a bug in the backend; restores are `resumable`. */
+/** The subject with a bug in its backend. Restores are `resumable`. */
 export function onDiskBackend(backendBug: Bug): (reached: Reached) => Subject {
   return (reached) => diskStore({ backendBug, reached });
 }
 
-/** What there is to choose about {@link diskStore}. */
+/** Options of {@link diskStore}. */
 interface DiskStoreOptions {
   readonly bug?: DiskBug | undefined;
   readonly driverBug?: DiskDriverBug | undefined;
@@ -43,13 +43,13 @@ interface DiskStoreOptions {
   readonly isAtomic?: boolean;
 }
 
-/** A disk, and what of it the system does not let anybody read. */
+/** A disk, and the paths on it that cannot be read. */
 interface Place {
   readonly disk: SimulatedDisk;
   readonly blocked: Set<string>;
 }
 
-/** A subject whose stores are on simulated disks, one each, locked while they are open. */
+/** An exclusive subject with one simulated disk per store. */
 export function diskStore({
   bug = () => ({}),
   driverBug = () => ({}),
@@ -71,15 +71,18 @@ export function diskStore({
     try {
       const stepping = withSteps(place, context);
       const disk = { ...stepping, ...bug(stepping, reached) };
-      const sound = diskDriver(disk, isAtomic);
-      const driver = { ...sound, ...driverBug(disk, reached, sound) };
+      const inner = diskDriver(disk, isAtomic);
+      const driver = { ...inner, ...driverBug(disk, reached, inner) };
       await driver.prepare();
       const close = async (): Promise<void> => {
         locked.delete(place);
         await driver.close();
       };
-      const claims = { durability: "power-loss", sharing: "exclusive" } as const;
-      const capabilities = { ...bodyLimit, ...claims };
+      const capabilities = {
+        ...bodyLimit,
+        durability: "power-loss",
+        sharing: "exclusive",
+      } as const;
       const options = { name: "disk-store", capabilities };
       const backend = await createBackend({ ...driver, close }, options);
       return withBug(backend, backendBug, reached);
@@ -100,7 +103,7 @@ export function diskStore({
     crash: (context, survivor) => survive(survivor, placeOf(context).disk.copy()),
     cutPower: (context, survivor) => {
       let state = (context.seed + cuts) | 0;
-      // Every other time the worst, else whatever a generator of Lehmer's makes of the seed.
+      // Alternate between the worst case and a random one, drawn from a Lehmer generator.
       const choose = (count: number): number => {
         state = Math.imul(state | 1, 48_271) & 0x7fff_ffff;
         return (state >> 8) % count;
@@ -113,7 +116,7 @@ export function diskStore({
       truncate: (context, ref) =>
         rewrite(placeOf(context), pathOf(ref), (bytes) => bytes.slice(0, bytes.length / 2)),
       block: async (context, ref) => void placeOf(context).blocked.add(pathOf(ref)),
-      // The last byte is the payload's: the envelope can still be read.
+      // The last byte belongs to the payload, so the envelope still decodes.
       alter: (context, ref) =>
         rewrite(placeOf(context), pathOf(ref), (bytes) =>
           bytes.with(bytes.length - 1, (bytes.at(-1) ?? 0) ^ 1),
@@ -132,7 +135,7 @@ async function rewrite(
   await disk.syncFile(path);
 }
 
-/** The disk as the store sees it: each change is a step, and what is blocked is not read until it is replaced. */
+/** Wraps a disk so that each change is a storage step, and a blocked file is unreadable until it is replaced. */
 function withSteps({ disk, blocked }: Place, { step }: StoreContext): SimulatedDisk {
   const stepping =
     <Args extends unknown[]>(

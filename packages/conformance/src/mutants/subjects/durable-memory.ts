@@ -1,4 +1,4 @@
-/** A subject whose stores outlive their backends: what durable systems are judged by, without a disk. */
+/** A durable subject that needs no disk: its stores are maps that outlive their backends. */
 
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { OutsideWriter, StoreContext, Subject } from "../../index.ts";
@@ -16,14 +16,14 @@ import { bodyLimit } from "./body-limit.ts";
 import { type Bug, withBug } from "./bug.ts";
 import type { Reached } from "../mutant.ts";
 
-/** What survives the process. */
+/** The data that survives a crash. */
 export class Disk extends Map<string, LoadedEntry> {
-  /** What a bug keeps beside the entries. */
+  /** Extra state that a mutant persists. */
   readonly notes: Map<string, number> = new Map();
-  /** Whether the subject has made it fail. */
+  /** Whether the `fail` hook was called. */
   isFailing = false;
 
-  /** As a sudden end leaves it. */
+  /** A crash image. */
   copy(): Disk {
     const copy = new Disk(this);
     for (const [name, note] of this.notes) copy.notes.set(name, note);
@@ -31,18 +31,18 @@ export class Disk extends Map<string, LoadedEntry> {
   }
 }
 
-/** A bug in the backend that may look at the disk below it. */
+/** A bug in the backend that can also access the disk. */
 export type DurableBug = (...args: [...Parameters<Bug>, disk: Disk]) => ReturnType<Bug>;
 
-/** A bug below the backend: in what reaches the disk, and when. */
+/** A bug in the driver: in what reaches the disk, and when. */
 export type DriverBug = (disk: Disk, reached: Reached) => Partial<Driver>;
 
-/** The durable subject with a bug in the backend, in what lies below it, or in both. */
+/** The durable subject with a bug in the backend, in the driver, or in both. */
 export function durable(bug?: DurableBug, driverBug?: DriverBug): (reached: Reached) => Subject {
   return (reached) => durableMemory(bug, driverBug, reached);
 }
 
-/** A durable subject, locked while it is open, that can fail; with a bug if one is given. */
+/** A durable, exclusive subject with `crash`, `fail` and `damage` hooks, and optionally a bug. */
 export function durableMemory(
   bug: DurableBug = () => ({}),
   driverBug: DriverBug = () => ({}),
@@ -54,7 +54,7 @@ export function durableMemory(
     if (locked.has(disk)) throw new BackendError("locked", "it is open", { verb: "open" });
     locked.add(disk);
     disk.isFailing = false;
-    const driver = { ...soundDriver(disk), ...driverBug(disk, reached) };
+    const driver = { ...correctDriver(disk), ...driverBug(disk, reached) };
     const put: Driver["put"] = async (...args) => {
       if (disk.isFailing) throw new StoreFailedError("the memory has failed");
       await driver.put(...args);
@@ -63,11 +63,11 @@ export function durableMemory(
       locked.delete(disk);
       await driver.close();
     };
-    const claims = { ...bodyLimit, durability: "process", sharing: "exclusive" } as const;
+    const capabilities = { ...bodyLimit, durability: "process", sharing: "exclusive" } as const;
     return withBug(
       await createBackend(
         { ...driver, put, close },
-        { name: "durable-memory", capabilities: claims },
+        { name: "durable-memory", capabilities: capabilities },
       ),
       (...args) => bug(...args, disk),
       reached,
@@ -89,7 +89,7 @@ export function durableMemory(
     fail: async (context) => void (diskOf(context).isFailing = true),
     damage: {
       truncate: async (context, ref) => {
-        // Wherever a bug has put it.
+        // Search by reference, because a mutant may use its own keys.
         for (const [key, entry] of diskOf(context)) {
           if (referenceKey(entry.ref) !== referenceKey(ref)) continue;
           const envelope = entry.envelope.slice(0, entry.envelope.length / 2);
@@ -101,7 +101,7 @@ export function durableMemory(
   };
 }
 
-/** Nobody is told of what it writes. */
+/** Writes to the disk without notifying any backend. */
 function outsideWriter(disk: Disk): OutsideWriter {
   return {
     put: async (envelope) => {
@@ -112,7 +112,7 @@ function outsideWriter(disk: Disk): OutsideWriter {
   };
 }
 
-function soundDriver(disk: Disk): Driver {
+function correctDriver(disk: Disk): Driver {
   return {
     load: async () => ({ entries: [...disk.values()] }),
     put: async (entry) => {
@@ -132,7 +132,7 @@ function soundDriver(disk: Disk): Driver {
   };
 }
 
-/** Puts entries without a pause. */
+/** Stores entries synchronously. */
 export function putAll(disk: Disk, entries: readonly StoredEntry[]): void {
   for (const entry of entries) disk.set(referenceKey(entry.ref), entry);
 }

@@ -1,4 +1,4 @@
-/** A subject whose backends follow a system in memory that others write to as well. */
+/** A subject whose drivers follow the change stream of an in-memory system that other clients also write to. */
 
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { OutsideWriter, Subject } from "../../index.ts";
@@ -15,15 +15,15 @@ import {
 } from "@engenho/sdk";
 import { bodyLimit } from "./body-limit.ts";
 import { type Bug, withBug } from "./bug.ts";
-import { FollowedSystem } from "./followed-system.ts";
+import { type Connection, FollowedSystem } from "./followed-system.ts";
 import type { Reached } from "../mutant.ts";
 
 type FollowedDriver = Driver & Required<Pick<Driver, "changes" | "sync">>;
 
-/** A bug in what a driver does, or in what others do to the system. */
+/** A bug in the driver, or in how other clients write to the system. */
 export type FollowedBug = (
   system: FollowedSystem,
-  sound: FollowedDriver,
+  inner: FollowedDriver,
   reached: Reached,
 ) => { readonly driver?: Partial<Driver>; readonly outside?: Partial<OutsideWriter> };
 
@@ -32,25 +32,30 @@ export function followed(bug?: Bug, driverBug?: FollowedBug): (reached: Reached)
   return (reached) => followedMemory({ bug, driverBug, reached });
 }
 
-/** What differs from a sound one; and whether its driver can tell how far a read must see. */
+/** Options of {@link followedMemory}: the bugs to add, and whether the driver has `sync`. */
 interface FollowedParts {
   readonly bug?: Bug | undefined;
   readonly driverBug?: FollowedBug | undefined;
   readonly reached?: Reached;
   readonly hasSync?: boolean;
-  /** Claims beside `sharing`. */
-  readonly claims?: Partial<Capabilities>;
+  /** Whether the subject has `disconnect` and `compact` hooks. */
+  readonly hasOutages?: boolean;
+  /** Capabilities other than `sharing`. */
+  readonly capabilities?: Partial<Capabilities>;
 }
 
-/** A shared store whose handles hear of every change a moment later; its state goes with its last handle. */
+/**
+ * A shared subject whose handles receive each change one turn late. A store is discarded when its last handle closes.
+ */
 export function followedMemory({
   bug = () => ({}),
   driverBug = () => ({}),
   reached = () => {},
   hasSync = true,
-  claims = {},
+  hasOutages = false,
+  capabilities = {},
 }: FollowedParts = {}): Subject {
-  const name = hasSync ? "followed-memory" : "followed-memory without sync";
+  const name = `followed-memory${hasSync ? "" : " without sync"}${hasOutages ? " with outages" : ""}`;
   const systems = new Map<string, FollowedSystem>();
   let opened = 0;
   const systemAt = (directory: string): FollowedSystem => {
@@ -64,19 +69,32 @@ export function followedMemory({
       if (--system.handles === 0) systems.delete(directory);
     };
     system.handles++;
-    const sound = { ...soundDriver(system), close };
-    const { sync, ...driver } = { ...sound, ...driverBug(system, sound, reached).driver };
-    const capabilities = { ...bodyLimit, ...claims, sharing: "shared" } as const;
-    const options = { name, capabilities };
+    const connection: Connection = {};
+    system.connections.add(connection);
+    const inner = { ...correctDriver(system, connection), close };
+    const { sync, ...driver } = { ...inner, ...driverBug(system, inner, reached).driver };
+    const options = {
+      name,
+      capabilities: { ...bodyLimit, ...capabilities, sharing: "shared" } as const,
+    };
     const backend = await createBackend(hasSync ? { ...driver, sync } : driver, options);
     return withBug(backend, bug, reached);
   };
   const outside: NonNullable<Subject["outside"]> = async ({ directory }) => {
     const system = systemAt(directory);
     const writer = outsideWriter(system);
-    return { ...writer, ...driverBug(system, soundDriver(system), reached).outside };
+    return { ...writer, ...driverBug(system, correctDriver(system), reached).outside };
   };
-  return { name, open, reopen: open, outside };
+  const disconnect: Subject["disconnect"] = async ({ directory }) => {
+    const { promise, resolve } = Promise.withResolvers<void>();
+    for (const connection of systemAt(directory).connections) connection.outage = promise;
+    return async () => resolve();
+  };
+  const compact: Subject["compact"] = async ({ directory }) => {
+    const system = systemAt(directory);
+    system.compactedTo = system.log.length;
+  };
+  return { name, open, reopen: open, outside, ...(hasOutages && { disconnect, compact }) };
 }
 
 function outsideWriter(system: FollowedSystem): OutsideWriter {
@@ -88,7 +106,7 @@ function outsideWriter(system: FollowedSystem): OutsideWriter {
   };
 }
 
-function soundDriver(system: FollowedSystem): FollowedDriver {
+function correctDriver(system: FollowedSystem, connection: Connection = {}): FollowedDriver {
   const check = (ref: ResourceRef, expected: Expected): void => {
     const present = system.state.get(referenceKey(ref))?.revision ?? "absent";
     if (expected !== undefined && expected !== present)
@@ -110,7 +128,7 @@ function soundDriver(system: FollowedSystem): FollowedDriver {
       await nextTurn();
       return system.replaceAll(entries);
     },
-    changes: async (from, signal) => follow(system, Number(from), signal),
+    changes: async (from, signal) => follow(system, connection, Number(from), signal),
     sync: async () => {
       await nextTurn();
       return system.position;
@@ -119,17 +137,22 @@ function soundDriver(system: FollowedSystem): FollowedDriver {
   };
 }
 
-/** Each event comes a turn late, as over a network. */
+/** Delivers each event one turn late, like a network. */
 async function* follow(
   system: FollowedSystem,
+  connection: Connection,
   from: number,
   signal: AbortSignal,
 ): AsyncGenerator<FeedEvent> {
   for (let count = from; ; count++) {
     await system.beyond(count, signal);
     await nextTurn();
+    if (connection.outage !== undefined) await connection.outage;
     const event = system.log[count];
     if (signal.aborted || event === undefined) return;
-    yield event;
+    if (count < system.compactedTo) {
+      count = system.compactedTo - 1;
+      yield { type: "gap", reason: "the change history was compacted" };
+    } else yield event;
   }
 }

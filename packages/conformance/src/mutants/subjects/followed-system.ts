@@ -1,4 +1,4 @@
-/** A system in memory that backends follow and others write to. */
+/** An in-memory system with a change log, which drivers follow and other clients write to. */
 
 import {
   type FeedEvent,
@@ -11,12 +11,22 @@ import {
   type Written,
 } from "@engenho/sdk";
 
-/** What the handles of one store share, and others write to directly. */
+/** One handle's connection to the system. */
+export interface Connection {
+  /** While it is pending, the handle receives no events. */
+  outage?: Promise<void>;
+}
+
+/** The state that all handles of one store share. Other clients write to it directly. */
 export class FollowedSystem {
   readonly state: Map<string, StoredEntry> = new Map();
-  /** One for each position, from 1 on. */
+  /** One event per position, starting at position 1. */
   readonly log: FeedEvent[] = [];
   handles = 0;
+  /** The events up to this position were discarded. A driver that needs one of them must report a gap. */
+  compactedTo = 0;
+  /** The connection of each handle. */
+  readonly connections: Set<Connection> = new Set();
   readonly #epoch: string;
   readonly #listeners = new Set<() => void>();
 
@@ -28,7 +38,7 @@ export class FollowedSystem {
     return BigInt(this.log.length);
   }
 
-  /** Makes a revision of the next position, which says whether a backend writes it or somebody else. */
+  /** The revision for the next position. It records whether a backend or another client made the write. */
   nextRevision(by: "own" | "theirs" = "own"): Revision {
     return `${this.#epoch}-${by}-${this.log.length + 1}` as Revision;
   }
@@ -36,24 +46,24 @@ export class FollowedSystem {
   put(ref: ResourceRef, envelope: Uint8Array, revision: Revision = this.nextRevision()): Written {
     const entry = { ref, envelope, revision };
     this.state.set(referenceKey(ref), entry);
-    return { ...this.#tell({ type: "put", entry }), revision };
+    return { ...this.#append({ type: "put", entry }), revision };
   }
 
   remove(ref: ResourceRef): Written {
     this.state.delete(referenceKey(ref));
-    return this.#tell({ type: "remove", ref });
+    return this.#append({ type: "remove", ref });
   }
 
-  /** Too much at once to be told one by one. */
+  /** Replaces everything, and logs that as a gap. */
   replaceAll(entries: readonly StoredEntry[]): Written {
     this.state.clear();
     const revision = this.nextRevision();
     for (const entry of entries) this.state.set(referenceKey(entry.ref), { ...entry, revision });
     this.log.push({ type: "gap", reason: "everything was replaced" });
-    return this.#told();
+    return this.#notify();
   }
 
-  /** Resolves once there is more than this many positions, or the signal is aborted. */
+  /** Resolves once the log has more than `count` events, or the signal is aborted. */
   async beyond(count: number, signal: AbortSignal): Promise<void> {
     if (this.log.length > count || signal.aborted) return;
     await new Promise<void>((resolve) => {
@@ -67,18 +77,18 @@ export class FollowedSystem {
     });
   }
 
-  #tell(change: StoreChange): Written {
+  #append(change: StoreChange): Written {
     this.log.push({ type: "changes", position: this.position + 1n, changes: [change] });
-    return this.#told();
+    return this.#notify();
   }
 
-  #told(): Written {
+  #notify(): Written {
     for (const listener of [...this.#listeners]) listener();
     return { position: this.position };
   }
 }
 
-/** Whether somebody else than a backend has made this revision. */
-export function isTheirs(revision: Revision): boolean {
+/** Whether another client, not a backend, created this revision. */
+export function isExternal(revision: Revision): boolean {
   return revision.includes("-theirs-");
 }

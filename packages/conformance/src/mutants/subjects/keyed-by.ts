@@ -1,10 +1,10 @@
-/** Bugs in the key that a resource is stored under. */
+/** Bugs in a resource's storage key. */
 
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { referenceKey, type ResourceRef } from "@engenho/sdk";
 import type { DriverBug } from "./durable-memory.ts";
 
-/** What is stored lies under a key of this making. */
+/** Stores each entry under the key that this function builds. */
 export function keyedBy(key: (ref: ResourceRef) => string): DriverBug {
   return (disk, reached) => {
     const owners = new Map<string, string>();

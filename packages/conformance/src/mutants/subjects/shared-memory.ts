@@ -1,4 +1,4 @@
-/** A subject whose stores can be open several times at once, in this process's memory. */
+/** An in-memory subject whose stores can have several handles at once. */
 
 import type { Subject } from "../../index.ts";
 import {
@@ -23,7 +23,7 @@ export function shared(bug?: Bug): (reached: Reached) => Subject {
   return (reached) => sharedMemory(bug, reached);
 }
 
-/** A shared subject; the state of a store goes with its last handle. */
+/** A shared subject. A store is discarded when its last handle closes. */
 export function sharedMemory(bug: Bug = () => ({}), reached: Reached = () => {}): Subject {
   const stores = new Map<string, Store>();
   const open: Subject["open"] = async ({ directory }) => {
@@ -45,7 +45,7 @@ export function sharedMemory(bug: Bug = () => ({}), reached: Reached = () => {})
   return { name: "shared-memory", open, reopen: open };
 }
 
-/** One handle: it closes itself alone, and ends its own watches only. */
+/** One handle. Closing it ends only its own watches. */
 function handleOf(backend: StoreBackend, release: () => Promise<void>): StoreBackend {
   const watches = new Map<object, () => Promise<void>>();
   const pending = new Set<Promise<unknown>>();

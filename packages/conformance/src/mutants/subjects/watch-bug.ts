@@ -1,4 +1,4 @@
-/** Bugs in what watches deliver. */
+/** Helpers for bugs in what watches deliver. */
 
 import type { StoreBackend, Watch, WatchEvent } from "@engenho/sdk";
 import type { Bug } from "./bug.ts";
@@ -7,7 +7,7 @@ import type { Reached } from "../mutant.ts";
 /** The events of a watch. */
 export type Events = AsyncIterable<WatchEvent>;
 
-/** What was asked of a watch. */
+/** The options that a watch was opened with. */
 interface Asked {
   readonly isResumed: boolean;
   readonly bufferLimit: number;
@@ -18,17 +18,17 @@ export type Distortion = (events: Events, reached: Reached, asked: Asked) => Eve
 
 /** A bug in what every watch delivers. */
 export function distorting(distort: Distortion): Bug {
-  return (sound, reached) => ({
+  return (inner, reached) => ({
     watch: async (kind, namespace, format, options = {}) => {
       const { since, bufferLimit = 1_024 } = options;
-      const watch = await sound.watch(kind, namespace, format, options);
+      const watch = await inner.watch(kind, namespace, format, options);
       const asked = { isResumed: since !== undefined, bufferLimit };
       return watchWith(watch, distort(watch, reached, asked));
     },
   });
 }
 
-/** A watch since any cursor goes on as if nothing had been since: what a `reset` says is left out. */
+/** Drops the initial reset and state of a resumed watch, as if nothing had changed since its cursor. */
 export const forgetsResets: Bug = distorting(async function* (events, reached, { isResumed }) {
   let isHiding: boolean | undefined = isResumed ? undefined : false;
   for await (const event of events) {
@@ -39,7 +39,7 @@ export const forgetsResets: Bug = distorting(async function* (events, reached, {
   }
 });
 
-/** A bug in single events: another one in place of one, or none. */
+/** Replaces or drops single events. */
 export function changing(change: (event: WatchEvent) => WatchEvent | undefined): Bug {
   return distorting(async function* (events, reached) {
     for await (const event of events) {
@@ -50,7 +50,7 @@ export function changing(change: (event: WatchEvent) => WatchEvent | undefined):
   });
 }
 
-/** A bug in the initial state, which is given without its bookmark. */
+/** Alters the events of the initial state, excluding its bookmark. */
 export function changingInitialState(
   change: (
     events: readonly WatchEvent[],
@@ -75,7 +75,7 @@ export function changingInitialState(
   });
 }
 
-/** A watch with other events; it is closed and left like the original. */
+/** A watch with different events. Closing or leaving it closes the original. */
 export function watchWith(watch: Watch, events: Events): Watch {
   return {
     close: () => watch.close(),
@@ -84,7 +84,7 @@ export function watchWith(watch: Watch, events: Events): Watch {
   };
 }
 
-/** A generator's `return` would wait for the `next` before it, which ends with the watch beneath. */
+/** Closes the watch first, because a generator's `return` waits for a pending `next`. */
 function leftAtOnce(watch: Watch, iterator: AsyncIterator<WatchEvent>): AsyncIterator<WatchEvent> {
   const leave = iterator.return?.bind(iterator);
   if (leave === undefined) return iterator;
@@ -97,13 +97,13 @@ function leftAtOnce(watch: Watch, iterator: AsyncIterator<WatchEvent>): AsyncIte
   };
 }
 
-/** A watch bug that is about how the watch is opened. */
+/** A bug in how a watch is opened. */
 export function opening(
   open: (
-    sound: StoreBackend,
+    inner: StoreBackend,
     args: Parameters<StoreBackend["watch"]>,
     reached: Reached,
   ) => Promise<Watch>,
 ): Bug {
-  return (sound, reached) => ({ watch: (...args) => open(sound, args, reached) });
+  return (inner, reached) => ({ watch: (...args) => open(inner, args, reached) });
 }

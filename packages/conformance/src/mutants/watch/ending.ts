@@ -1,4 +1,4 @@
-/** Mutants whose watches do not end as they should. */
+/** Mutants whose watches do not end correctly. */
 
 import type { Cursor, Watch, WatchEvent } from "@engenho/sdk";
 import { type Bug, inMemory } from "../subjects/bug.ts";
@@ -10,7 +10,7 @@ export const watchEndingMutants: readonly Mutant[] = [
     id: "watch-delivers-after-close",
     title: "delivers once more after a watch was closed",
     breaks: ["WATCH-022", "WATCH-023", "WATCH-024", "WATCH-026", "WATCH-037"],
-    says: /expected the end, got a bookmark/,
+    says: /expected the iteration to end, but got a "bookmark"/,
     make: inMemory(
       distorting(async function* (events, reached) {
         yield* events;
@@ -34,21 +34,21 @@ export const watchEndingMutants: readonly Mutant[] = [
   },
   {
     id: "watch-ignores-aborted-signal",
-    title: "watches although the signal is aborted already",
+    title: "opens a watch with an already aborted signal",
     breaks: ["WATCH-023", "CORE-055"],
     says: /but it resolved/,
     make: inMemory(
-      opening((sound, [kind, namespace, format, options], reached) => {
-        if (options?.signal?.aborted !== true) return sound.watch(kind, namespace, format, options);
+      opening((inner, [kind, namespace, format, options], reached) => {
+        if (options?.signal?.aborted !== true) return inner.watch(kind, namespace, format, options);
         reached();
         const { signal: _, ...others } = options;
-        return sound.watch(kind, namespace, format, others);
+        return inner.watch(kind, namespace, format, others);
       }),
     ),
   },
   {
     id: "watch-fails-at-close",
-    title: "fails watches when the backend closes",
+    title: "rejects a watch's iteration instead of ending it",
     breaks: ["WATCH-024", "WATCH-022", "WATCH-023", "WATCH-026", "WATCH-037"],
     make: inMemory(
       distorting(async function* (events, reached) {
@@ -60,12 +60,12 @@ export const watchEndingMutants: readonly Mutant[] = [
   },
   {
     id: "watch-outlives-loop",
-    title: "gives watches an iterator that cannot be left",
+    title: "has a watch iterator without return",
     breaks: ["WATCH-025", "WATCH-026", "WATCH-037"],
-    says: /goes on after the loop/,
+    says: /after its for-await loop was left/,
     make: inMemory(
-      opening(async (sound, args, reached) => {
-        const watch = await sound.watch(...args);
+      opening(async (inner, args, reached) => {
+        const watch = await inner.watch(...args);
         const iterator = watch[Symbol.asyncIterator]();
         reached();
         return watchWith(watch, {
@@ -76,14 +76,14 @@ export const watchEndingMutants: readonly Mutant[] = [
   },
   {
     id: "watch-left-with-next-event",
-    title: "leaves a watch no sooner than the next event comes",
+    title: "ends a watch on return() only when the next event arrives",
     breaks: ["WATCH-037"],
-    says: /left: the iteration did not end|return did not resolve/,
+    says: /was called: the iteration did not end|return did not resolve/,
     make: inMemory(
-      opening(async (sound, args, reached) => {
-        const watch = await sound.watch(...args);
+      opening(async (inner, args, reached) => {
+        const watch = await inner.watch(...args);
         const close = (): Promise<void> => watch.close();
-        // An async generator's `return` queues behind a `next` that waits.
+        // An async generator's `return` waits for a pending `next`.
         async function* events(): AsyncGenerator<WatchEvent, undefined> {
           reached();
           yield* watch;
@@ -94,34 +94,34 @@ export const watchEndingMutants: readonly Mutant[] = [
   },
   {
     id: "watch-counted-forever",
-    title: "never takes a watch off its count",
+    title: "never decreases subscriberCount",
     breaks: ["WATCH-026", "CORE-111", "WATCH-037"],
     says: /subscriberCount after one was closed/,
     make: inMemory(countsForever),
   },
   {
     id: "watch-not-counted",
-    title: "counts no watch",
+    title: "always returns 0 from subscriberCount",
     breaks: ["WATCH-026", "CORE-111"],
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       subscriberCount: () => {
-        if (sound.subscriberCount() > 0) reached();
+        if (inner.subscriberCount() > 0) reached();
         return 0;
       },
     })),
   },
 ];
 
-function countsForever(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+function countsForever(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   let count = 0;
   return {
     watch: async (...args): Promise<Watch> => {
-      const watch = await sound.watch(...args);
+      const watch = await inner.watch(...args);
       count++;
       return watch;
     },
     subscriberCount: () => {
-      if (sound.subscriberCount() !== count) reached();
+      if (inner.subscriberCount() !== count) reached();
       return count;
     },
   };

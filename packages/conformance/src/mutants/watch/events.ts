@@ -1,4 +1,4 @@
-/** Mutants whose watches deliver something else than what happened. */
+/** Mutants whose watches deliver wrong events. */
 
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Resource, Revision, WatchEvent } from "@engenho/sdk";
@@ -25,11 +25,11 @@ export const watchEventMutants: readonly Mutant[] = [
     id: "watch-begins-with-reset",
     title: "begins a watch of a namespace without resources with a reset",
     breaks: ["WATCH-002"],
-    says: /a reset came/,
+    says: /was reset/,
     make: inMemory(
-      opening(async (sound, [kind, namespace, format, options], reached) => {
-        const watch = await sound.watch(kind, namespace, format, options);
-        const { items } = await sound.list(kind, namespace, format);
+      opening(async (inner, [kind, namespace, format, options], reached) => {
+        const watch = await inner.watch(kind, namespace, format, options);
+        const { items } = await inner.list(kind, namespace, format);
         if (items.length > 0 || namespace === undefined) return watch;
         reached();
         return watchWith(watch, resetFirst(watch));
@@ -80,23 +80,23 @@ export const watchEventMutants: readonly Mutant[] = [
   },
   {
     id: "watch-mislabels-format",
-    title: "says of every event that it is in the format asked for",
+    title: "labels every event with the requested format",
     breaks: ["WATCH-008"],
     says: /expected "native", got "yaml"/,
-    make: inMemory((sound, reached) => ({
+    make: inMemory((inner, reached) => ({
       watch: async (kind, namespace, format, options) => {
         const bug = changing((event) =>
           "resource" in event && event.resource.format !== format
             ? withResource(event, { format })
             : event,
         );
-        return (bug(sound, reached).watch ?? sound.watch)(kind, namespace, format, options);
+        return (bug(inner, reached).watch ?? inner.watch)(kind, namespace, format, options);
       },
     })),
   },
   {
     id: "watch-omits-cluster-scoped",
-    title: "leaves what is cluster-scoped out of a watch of every namespace",
+    title: "omits cluster-scoped resources from a watch on all namespaces",
     breaks: ["WATCH-010"],
     make: inMemory(
       changing((event) =>
@@ -139,23 +139,23 @@ export const watchEventMutants: readonly Mutant[] = [
   },
   {
     id: "watch-competes-for-events",
-    title: "gives an event to one of several watches",
+    title: "delivers each event to only one of several watches",
     breaks: ["WATCH-013"],
-    says: /does not deliver/,
+    says: /did not deliver/,
     make: inMemory(competesForEvents),
   },
   {
     id: "watch-unmarked-overflow",
-    title: "drops what does not fit, and the reset with it",
+    title: "drops events on overflow without sending a reset",
     breaks: ["WATCH-019", "WATCH-017", "WATCH-029", "WATCH-035"],
     says: /"waiting-/,
     make: inMemory(distorting(hidesResets)),
   },
   {
     id: "watch-counts-replay-as-waiting",
-    title: "counts the initial state as waiting, and resets",
+    title: "counts the initial state against bufferLimit",
     breaks: ["WATCH-021"],
-    says: /a reset came/,
+    says: /was reset/,
     make: inMemory(
       changingInitialState((events, bufferLimit) =>
         events.length > bufferLimit ? [{ type: "reset", reason: "too much" }, ...events] : events,
@@ -164,7 +164,7 @@ export const watchEventMutants: readonly Mutant[] = [
   },
   {
     id: "watch-shares-bodies",
-    title: "gives every watch the same bytes",
+    title: "gives every watch the same buffer",
     breaks: ["WATCH-027"],
     says: /overwritten by a reader/,
     make: inMemory(sharesBodies),
@@ -187,9 +187,9 @@ export const watchEventMutants: readonly Mutant[] = [
   },
   {
     id: "watch-forgets-deletions",
-    title: "calls a re-creation a modification",
+    title: "delivers a recreated resource as modified",
     breaks: ["WATCH-033", "CONC-009", "WATCH-011", "WATCH-012"],
-    says: /modified .* has no such resource/,
+    says: /"modified" .* does not have that resource/,
     make: inMemory(
       distorting(async function* (events, reached) {
         const known = new Set<string>();
@@ -219,7 +219,7 @@ function withResource<T extends Extract<WatchEvent, { resource: Resource }>>(
   return { ...event, resource: { ...event.resource, ...parts } };
 }
 
-/** Leaves out a reset with the state that follows it, but not the bookmark. */
+/** Drops each reset and the state after it, but not the bookmark. */
 async function* hidesResets(events: Events, reached: () => void): Events {
   let isHiding = false;
   for await (const event of events) {
@@ -230,7 +230,7 @@ async function* hidesResets(events: Events, reached: () => void): Events {
   }
 }
 
-function rememberingFirstBodies(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+function rememberingFirstBodies(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   const first = new Map<string, Uint8Array>();
   const bug = changing((event) => {
     if (!("resource" in event)) return event;
@@ -239,11 +239,11 @@ function rememberingFirstBodies(...[sound, reached]: Parameters<Bug>): ReturnTyp
     if (event.type === "added" || !first.has(key)) first.set(key, body.slice());
     return event.type === "deleted" ? withResource(event, { body: first.get(key) ?? body }) : event;
   });
-  return bug(sound, reached);
+  return bug(inner, reached);
 }
 
-/** Holds a modification back until the next one of its resource is there, or until nothing else is. */
-function swappingModifications(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+/** Holds back a modification until the next event for its resource, or until no event is ready. */
+function swappingModifications(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   const bug = distorting(async function* (events) {
     const iterator = events[Symbol.asyncIterator]();
     let held: Change | undefined;
@@ -260,7 +260,7 @@ function swappingModifications(...[sound, reached]: Parameters<Bug>): ReturnType
           else yield event;
           continue;
         }
-        // A bookmark that comes before what it covers is the same bug.
+        // A bookmark that overtakes a change is the same bug.
         if (event.type === "bookmark") reached();
         yield event;
         if (nameOf(event) !== held.resource.ref.name) continue;
@@ -272,7 +272,7 @@ function swappingModifications(...[sound, reached]: Parameters<Bug>): ReturnType
       await iterator.return?.();
     }
   });
-  return bug(sound, reached);
+  return bug(inner, reached);
 }
 
 type Change = Extract<WatchEvent, { resource: Resource }>;
@@ -281,15 +281,15 @@ function nameOf(event: WatchEvent): string | undefined {
   return "resource" in event ? event.resource.ref.name : undefined;
 }
 
-/** Whether the next event comes within a turn. */
+/** Whether the next event arrives within one turn. */
 async function isThere(next: Promise<IteratorResult<WatchEvent>>): Promise<boolean> {
-  // Whoever awaits it sees how it went.
+  // The caller awaits `next` too, and handles its rejection.
   const result = await Promise.race([next.catch(() => true), nextTurn()]);
   return result !== undefined;
 }
 
-/** The first watch to meet an event keeps it from the others; only the latest ones reach everybody. */
-function competesForEvents(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+/** In the namespace `crowded`, only the first watch to receive an event delivers it. */
+function competesForEvents(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   const taken = new Set<Revision>();
   const bug = changing((event) => {
     if (!("resource" in event) || event.resource.ref.namespace !== "crowded") return event;
@@ -297,10 +297,10 @@ function competesForEvents(...[sound, reached]: Parameters<Bug>): ReturnType<Bug
     taken.add(event.resource.revision);
     return event;
   });
-  return bug(sound, reached);
+  return bug(inner, reached);
 }
 
-function sharesBodies(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+function sharesBodies(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   const bodies = new Map<string, Uint8Array>();
   const bug = changing((event) => {
     if (!("resource" in event)) return event;
@@ -311,5 +311,5 @@ function sharesBodies(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
     bodies.set(key, body);
     return event;
   });
-  return bug(sound, reached);
+  return bug(inner, reached);
 }

@@ -1,4 +1,4 @@
-/** Mutants whose watches are about the wrong things, begin or go on at the wrong point, or never end. */
+/** Mutants whose watches have the wrong scope, starting point or buffer. */
 
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Cursor, Resource, ResourceList, StoreBackend, Watch, WatchEvent } from "@engenho/sdk";
@@ -15,15 +15,15 @@ import {
 export const watchOpeningMutants: readonly Mutant[] = [
   {
     id: "watch-ignores-format",
-    title: "gives events in YAML, whatever the watch asks for",
+    title: "delivers YAML whatever format a watch requests",
     breaks: ["WATCH-007", "WATCH-014"],
     says: /format: expected "json"/,
     make: inMemory(
-      opening((sound, [kind, namespace, format, options], reached) => {
+      opening((inner, [kind, namespace, format, options], reached) => {
         if (format === "yaml" || format === "x-unknown")
-          return sound.watch(kind, namespace, format, options);
+          return inner.watch(kind, namespace, format, options);
         reached();
-        return sound.watch(kind, namespace, "yaml", options);
+        return inner.watch(kind, namespace, "yaml", options);
       }),
     ),
   },
@@ -31,51 +31,51 @@ export const watchOpeningMutants: readonly Mutant[] = [
     id: "watch-every-namespace",
     title: "delivers every namespace to a watch of one",
     breaks: ["WATCH-009", "CORE-035", "WATCH-002", "WATCH-014", "WATCH-017"],
-    says: /is none of its resources/,
+    says: /is outside the watched kind or namespace/,
     make: inMemory(
-      opening((sound, [kind, namespace, format, options], reached) => {
+      opening((inner, [kind, namespace, format, options], reached) => {
         if (namespace === undefined || /^$|\0|\.\./.test(namespace) || namespace.length > 253)
-          return sound.watch(kind, namespace, format, options);
+          return inner.watch(kind, namespace, format, options);
         reached();
-        return sound.watch(kind, undefined, format, options);
+        return inner.watch(kind, undefined, format, options);
       }),
     ),
   },
   {
     id: "watch-kind-by-prefix",
-    title: "takes the kind of a watch for the beginning of one",
+    title: "matches a watch's kind by prefix",
     breaks: ["WATCH-009"],
-    says: /is none of its resources/,
+    says: /is outside the watched kind or namespace/,
     make: inMemory(opening(takesKindsByPrefix)),
   },
   {
     id: "watch-registers-late",
-    title: "registers a watch after its replay, so that there is a gap",
+    title: "subscribes after reading the initial state, which leaves a gap",
     breaks: ["WATCH-011", "WATCH-019", "WATCH-029", "WATCH-035"],
     says: /^watch /,
     make: inMemory(
-      opening(async (sound, [kind, namespace, format, options], reached) => {
-        const list = await sound.list(kind, namespace, format).catch(() => undefined);
+      opening(async (inner, [kind, namespace, format, options], reached) => {
+        const list = await inner.list(kind, namespace, format).catch(() => undefined);
         if (list === undefined || options?.since !== undefined)
-          return sound.watch(kind, namespace, format, options);
+          return inner.watch(kind, namespace, format, options);
         reached();
         for (let i = 0; i < 20; i++) await Promise.resolve();
-        return replaying(await sound.watch(kind, namespace, format, options), list);
+        return replaying(await inner.watch(kind, namespace, format, options), list);
       }),
     ),
   },
   {
     id: "watch-replays-late",
-    title: "replays after it has registered a watch, so that there are duplicates",
+    title: "reads the initial state after subscribing, which causes duplicates",
     breaks: ["WATCH-011", "WATCH-019", "WATCH-029", "WATCH-035"],
     says: /^watch /,
     make: inMemory(
-      opening(async (sound, [kind, namespace, format, options], reached) => {
-        const watch = await sound.watch(kind, namespace, format, options);
+      opening(async (inner, [kind, namespace, format, options], reached) => {
+        const watch = await inner.watch(kind, namespace, format, options);
         if (options?.since !== undefined) return watch;
         reached();
         for (let i = 0; i < 20; i++) await Promise.resolve();
-        return replaying(watch, await sound.list(kind, namespace, format));
+        return replaying(watch, await inner.list(kind, namespace, format));
       }),
     ),
   },
@@ -83,19 +83,19 @@ export const watchOpeningMutants: readonly Mutant[] = [
     id: "watch-resume-loses-first",
     title: "loses the first missed change when a watch is resumed",
     breaks: ["WATCH-014", "CONC-010", "WATCH-015", "WATCH-016", "WATCH-017", "WATCH-032"],
-    says: /since the cursor of a list/,
+    says: /from the cursor of a list/,
     make: inMemory(distorting(losesFirstMissed)),
   },
   {
     id: "watch-resume-repeats",
     title: "delivers the cursor's own event again when a watch is resumed",
     breaks: ["WATCH-015"],
-    says: /since the cursor of an event/,
+    says: /from the cursor of an event/,
     make: inMemory(repeatsCursorsEvent),
   },
   {
     id: "watch-forgets-options",
-    title: "forgets the options of a watch, and its cursor with them",
+    title: "ignores the options of watch, including the cursor",
     breaks: [
       "WATCH-014",
       "CORE-055",
@@ -110,9 +110,9 @@ export const watchOpeningMutants: readonly Mutant[] = [
       "WATCH-032",
     ],
     make: inMemory(
-      opening((sound, [kind, namespace, format, options], reached) => {
+      opening((inner, [kind, namespace, format, options], reached) => {
         if (options !== undefined) reached();
-        return sound.watch(kind, namespace, format);
+        return inner.watch(kind, namespace, format);
       }),
     ),
   },
@@ -120,30 +120,30 @@ export const watchOpeningMutants: readonly Mutant[] = [
     id: "watch-stale-bookmarks",
     title: "gives bookmarks the cursor of the store's beginning",
     breaks: ["WATCH-016", "WATCH-032"],
-    make: inMemory((sound, reached) => {
-      const beginning = sound.list("ConfigMap", undefined, "yaml").then(({ cursor }) => cursor);
-      return withCursorOfBookmarks(() => beginning)(sound, reached);
+    make: inMemory((inner, reached) => {
+      const beginning = inner.list("ConfigMap", undefined, "yaml").then(({ cursor }) => cursor);
+      return withCursorOfBookmarks(() => beginning)(inner, reached);
     }),
   },
   {
     id: "watch-bookmark-ahead",
-    title: "takes a bookmark's cursor when it is read, ahead of events that are waiting",
+    title: "sets a bookmark's cursor when it is read, ahead of queued events",
     breaks: ["WATCH-032"],
-    says: /since the cursor of a bookmark/,
-    make: inMemory((sound, reached) => {
+    says: /from the cursor of a bookmark/,
+    make: inMemory((inner, reached) => {
       const now = async (): Promise<Cursor> =>
-        (await sound.list("ConfigMap", undefined, "yaml")).cursor;
-      return withCursorOfBookmarks(now)(sound, reached);
+        (await inner.list("ConfigMap", undefined, "yaml")).cursor;
+      return withCursorOfBookmarks(now)(inner, reached);
     }),
   },
   {
     id: "watch-unknown-cursor-is-now",
-    title: "takes a cursor that it does not know for the present",
+    title: "resumes an unknown cursor at the present, without a reset",
     breaks: ["WATCH-017", "WATCH-035"],
     says: /expected "reset", got "bookmark"/,
     make: inMemory(
-      opening(async (sound, [kind, namespace, format, options], reached) => {
-        const watch = await sound.watch(kind, namespace, format, options);
+      opening(async (inner, [kind, namespace, format, options], reached) => {
+        const watch = await inner.watch(kind, namespace, format, options);
         if (options?.since === undefined) return watch;
         return watchWith(watch, withoutFirstReset(watch, reached));
       }),
@@ -151,9 +151,9 @@ export const watchOpeningMutants: readonly Mutant[] = [
   },
   {
     id: "watch-resumes-replay",
-    title: "gives replayed events the bookmark's cursor, as if the rest had come",
+    title: "gives initial-state events the cursor of the bookmark that follows them",
     breaks: ["WATCH-035"],
-    says: /before the first bookmark/,
+    says: /in the initial state/,
     make: inMemory(
       changingInitialState((events, _, bookmark) =>
         events.map((event) =>
@@ -164,34 +164,34 @@ export const watchOpeningMutants: readonly Mutant[] = [
   },
   {
     id: "watch-resumes-though-denied",
-    title: "resumes a watch although it says that it cannot",
+    title: "resumes watches although it declares that it cannot",
     breaks: ["WATCH-018"],
-    says: /since the cursor/,
-    make: inMemory((sound, reached) => ({
-      capabilities: { ...sound.capabilities, resume: false },
+    says: /resumed from the cursor/,
+    make: inMemory((inner, reached) => ({
+      capabilities: { ...inner.capabilities, resume: false },
       watch: (kind, namespace, format, options) => {
         if (options?.since !== undefined) reached();
-        return sound.watch(kind, namespace, format, options);
+        return inner.watch(kind, namespace, format, options);
       },
     })),
   },
   {
     id: "watch-ignores-buffer-limit",
-    title: "keeps 1,024 events for a slow reader, whatever bufferLimit says",
+    title: "buffers 1,024 events regardless of bufferLimit",
     breaks: ["WATCH-019"],
-    says: /no reset came/,
+    says: /expected a reset, but none arrived/,
     make: inMemory(withBufferLimit((limit) => Math.max(limit, 1_024))),
   },
   {
     id: "watch-buffer-off-by-one",
-    title: "counts one event too many as waiting",
+    title: "resets a watch one event before bufferLimit is exceeded",
     breaks: ["WATCH-020"],
-    says: /a reset came/,
+    says: /was reset/,
     make: inMemory(withBufferLimit((limit) => Math.max(1, limit - 1))),
   },
   {
     id: "watch-slow-reader-blocks-apply",
-    title: "has writers wait until every watch has read what they wrote",
+    title: "makes writers wait until every watch has read their changes",
     breaks: ["WATCH-019"],
     mayFail: ["CONC-009", "CONC-010", "WATCH-009", "WATCH-012", "WATCH-014", "WATCH-020"],
     hangs: true,
@@ -214,11 +214,11 @@ export const watchOpeningMutants: readonly Mutant[] = [
       "SNAP-011",
     ],
     mayFail: ["CONC-001"],
-    make: inMemory((sound, reached) => {
+    make: inMemory((inner, reached) => {
       const before = new Map<string, Resource>();
       return {
         get: async (ref, format, options) => {
-          const now = await sound.get(ref, format, options);
+          const now = await inner.get(ref, format, options);
           const key = `${ref.kind} ${ref.namespace} ${ref.name} ${format}`;
           const shown = before.get(key) ?? now;
           if (shown.revision !== now.revision) reached();
@@ -230,7 +230,7 @@ export const watchOpeningMutants: readonly Mutant[] = [
   },
 ];
 
-/** A watch that begins with this list instead of its own replay. */
+/** A watch that starts with this list instead of its own initial state. */
 function replaying(watch: Watch, { items, cursor }: ResourceList): Watch {
   let isClosed = false;
   async function* events(): Events {
@@ -258,7 +258,7 @@ async function* afterBookmark(events: Events): Events {
   }
 }
 
-/** Leaves out what a resumed watch begins with, down to its bookmark, if that is a reset. */
+/** If a watch starts with a reset, drops it and the state after it. */
 async function* withoutFirstReset(events: Events, reached: () => void): Events {
   let isHiding: boolean | undefined;
   for await (const event of events) {
@@ -284,12 +284,12 @@ async function* losesFirstMissed(
   }
 }
 
-/** Delivers what is there of a longer kind's name too. */
+/** Also delivers the resources of a kind with a longer name. */
 async function takesKindsByPrefix(
-  ...[sound, [kind, namespace, format, options], reached]: Parameters<Parameters<typeof opening>[0]>
+  ...[inner, [kind, namespace, format, options], reached]: Parameters<Parameters<typeof opening>[0]>
 ): ReturnType<StoreBackend["watch"]> {
-  const watch = await sound.watch(kind, namespace, format, options);
-  const { items } = await sound.list(`${kind}s`, namespace, format);
+  const watch = await inner.watch(kind, namespace, format, options);
+  const { items } = await inner.list(`${kind}s`, namespace, format);
   if (items.length > 0) reached();
   return watchWith(
     watch,
@@ -300,11 +300,11 @@ async function takesKindsByPrefix(
   );
 }
 
-function repeatsCursorsEvent(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+function repeatsCursorsEvent(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   const delivered = new Map<Cursor, WatchEvent>();
   return {
     watch: async (kind, namespace, format, options) => {
-      const watch = await sound.watch(kind, namespace, format, options);
+      const watch = await inner.watch(kind, namespace, format, options);
       const again = options?.since === undefined ? undefined : delivered.get(options.since);
       if (again !== undefined) reached();
       return watchWith(
@@ -335,22 +335,22 @@ function withCursorOfBookmarks(cursor: () => Promise<Cursor>): Bug {
 }
 
 function withBufferLimit(change: (limit: number) => number): Bug {
-  return opening((sound, [kind, namespace, format, options = {}], reached) => {
+  return opening((inner, [kind, namespace, format, options = {}], reached) => {
     const limit = options.bufferLimit ?? 1_024;
     if (!Number.isInteger(limit) || limit <= 0 || change(limit) === limit)
-      return sound.watch(kind, namespace, format, options);
+      return inner.watch(kind, namespace, format, options);
     reached();
-    return sound.watch(kind, namespace, format, { ...options, bufferLimit: change(limit) });
+    return inner.watch(kind, namespace, format, { ...options, bufferLimit: change(limit) });
   });
 }
 
-/** Counts what each watch has still to read; an apply goes on when that is nothing. */
-function waitsForReaders(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> {
+/** Counts each watch's unread events, and delays an apply's result while too many are waiting. */
+function waitsForReaders(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   const waiting = new Map<object, number>();
   let isClosed = false;
   return {
     watch: async (...args) => {
-      const watch = await sound.watch(...args);
+      const watch = await inner.watch(...args);
       const token = {};
       waiting.set(token, 0);
       const ended = (): void => void waiting.delete(token);
@@ -368,10 +368,10 @@ function waitsForReaders(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> 
       return { ...distorted, close: () => (ended(), watch.close()) };
     },
     apply: async (...args) => {
-      const result = sound.apply(...args);
+      const result = inner.apply(...args);
       await result.catch(() => {});
       for (const [token, count] of waiting) waiting.set(token, count + 1);
-      // A few events are let by: those who read at once are not held up.
+      // Allow a few events, so that fast readers do not delay writers.
       for (let turn = 0; [...waiting.values()].some((count) => count > 5) && !isClosed; turn++) {
         if (turn > 20) reached();
         await nextTurn();
@@ -380,7 +380,7 @@ function waitsForReaders(...[sound, reached]: Parameters<Bug>): ReturnType<Bug> 
     },
     close: () => {
       isClosed = true;
-      return sound.close();
+      return inner.close();
     },
   };
 }

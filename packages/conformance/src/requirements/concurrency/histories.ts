@@ -1,34 +1,38 @@
-/** CONC: what clients that work at once may be told. */
+/** Concurrency requirements: the results that concurrent clients may get. */
 
 import fc, { type Arbitrary, type Scheduler } from "fast-check";
 import type { Capabilities } from "@engenho/sdk";
-import { fail } from "../../checkers/assertions.ts";
 import { assertProperty } from "../../checkers/assert-property.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
+import { fail } from "../../checkers/assertions.ts";
 import { HistoryRecorder } from "../../checkers/history-recorder.ts";
 import { checkLinearizability } from "../../checkers/linearizability/check-linearizability.ts";
 import type { Operation } from "../../checkers/linearizability/operation.ts";
 import { showBriefly } from "../../checkers/linearizability/show-history.ts";
+import { findStaleRead, relaxReads } from "../../checkers/sessions.ts";
+import { Fixtures } from "../../fixtures/fixtures.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import { isQuickLook } from "../../runner/check-settings.ts";
 import {
-  abort,
-  abortEach,
-  beside,
-  calm,
-  compare,
-  fill,
-  follow,
-  linger,
-  overlap,
-  parallel,
-  race,
-  scripted,
-  stall,
-  times,
+  abortAtEveryDelay,
+  abortOneWrite,
+  applyAll,
+  forbidResets,
+  raceOnRevision,
+  raceTwoHandles,
+  readDuringOneWrite,
+  readDuringWrites,
+  repeat,
+  scenario,
+  scenarioNeeding,
+  stallReaders,
+  verifyAll,
+  waitForLateEffects,
+  watchAll,
+  writeWithoutWaiting,
 } from "../../scenarios/index.ts";
-import { relaxReads, wayBack } from "../../checkers/sessions.ts";
 import { concurrencyMust } from "../chapters.ts";
+import { supportsPreconditions } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
-import { takesConditions } from "../takes-anything.ts";
 import {
   anyProgram,
   freshRefs,
@@ -45,7 +49,7 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
       'With `reads: "linearizable"`, concurrent applies, gets and deletes are linearizable: one order of the calls, consistent with real time, explains every result.',
     why: "Controllers that see inconsistent histories undo each other's work. Tests with a single client cannot find this.",
     fix: "Answer each read with a state from after the read was called. Never reuse the result of a read that started earlier.",
-    check: answersHaveAnOrder,
+    check: historiesAreLinearizable,
     appliesTo: ({ reads }) => reads === "linearizable",
   }),
   concurrencyMust({
@@ -54,7 +58,7 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
       'With `reads: "read-your-writes"`, writes are linearizable, a client sees its own writes or newer ones, and its reads never go back to an older revision.',
     why: "A client that sees its write and then the previous state repeats the write.",
     fix: "Keep each client on one replica, or make a replica wait until it has everything that the client has seen.",
-    check: sessionsGoForward,
+    check: sessionGuaranteesHold,
     appliesTo: ({ reads }) => reads === "read-your-writes",
   }),
   concurrencyMust({
@@ -63,7 +67,11 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
       "With linearizable reads, a list during concurrent writes shows each resource as a `get` at that point would.",
     why: "A controller that lists after an acknowledged write expects to find that write.",
     fix: "Answer each list with a state from after it was called. Do not share the result of a list that is already in flight.",
-    check: scripted(fill, [beside("list"), 4], ...times(3, overlap("replace"))),
+    check: scenario(
+      applyAll(),
+      readDuringWrites({ verb: "list", reads: 4 }),
+      ...repeat(3, readDuringOneWrite({ verb: "replace" })),
+    ),
     appliesTo: isLinearizable,
   }),
   concurrencyMust({
@@ -72,7 +80,7 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
       "With linearizable reads, a list during concurrent writes shows all of its resources at a single point in time.",
     why: "Otherwise a caller compares versions of resources that never existed together.",
     fix: "Read all items from one version of the store: an immutable map, a read transaction or a single list call to the system.",
-    check: scripted(fill, ...times(2, [beside("list"), 4])),
+    check: scenario(applyAll(), ...repeat(2, readDuringWrites({ verb: "list", reads: 4 }))),
     appliesTo: isLinearizable,
   }),
   concurrencyMust({
@@ -81,7 +89,11 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
       "With linearizable reads, a snapshot during concurrent writes includes every write acknowledged before it was called, and no write called after it resolved.",
     why: "A backup that omits an earlier acknowledged write loses that write.",
     fix: "Start the snapshot after it is called. Do not share the result of a snapshot that is already in flight.",
-    check: scripted(fill, [beside("snapshot"), 4], ...times(3, overlap("replace"))),
+    check: scenario(
+      applyAll(),
+      readDuringWrites({ verb: "snapshot", reads: 4 }),
+      ...repeat(3, readDuringOneWrite({ verb: "replace" })),
+    ),
     appliesTo: (capabilities) =>
       isLinearizable(capabilities) &&
       capabilities.snapshot !== "none" &&
@@ -93,8 +105,8 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
       "Of several concurrent applies and deletes with the same `ifRevision`, exactly one takes effect. The others reject with `conflict`, or `not_found` for a delete of a deleted resource.",
     why: "Otherwise one client is told that it deleted a resource while another is told that it replaced it.",
     fix: "Compare the revision and write atomically, under one lock or in one statement.",
-    check: scripted(fill, ...times(8, [race, 4])),
-    appliesTo: takesConditions("replace", "delete"),
+    check: scenario(applyAll(), ...repeat(8, raceOnRevision({ writers: 4 }))),
+    appliesTo: supportsPreconditions("replace", "delete"),
   }),
   concurrencyMust({
     id: "CONC-009",
@@ -102,7 +114,13 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
       "When several clients write the same resources, a watch delivers one event per acknowledged write, with its body and revision, in an order consistent with the writers' results.",
     why: "Otherwise a reader ends up with a state that no client wrote, or applies writes in the wrong order.",
     fix: "Build the event from the written entry while the write still holds its lock, not from a later read.",
-    check: scripted(calm, [follow, 4], [parallel, 12], stall, ...times(3, [parallel, 12])),
+    check: scenario(
+      forbidResets(),
+      watchAll({ formats: 4 }),
+      writeWithoutWaiting({ count: 12 }),
+      stallReaders(),
+      ...repeat(3, writeWithoutWaiting({ count: 12 })),
+    ),
     appliesTo: ({ verbs }) => verbs.includes("watch"),
   }),
   concurrencyMust({
@@ -111,7 +129,7 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
       "A watch resumed from the cursor of a list taken during concurrent writes misses nothing after that list.",
     why: "Controllers list and then watch. A change that falls between the two is never seen.",
     fix: "Get the items and the cursor from the same version of the store. If that is impossible, get the cursor first.",
-    check: scripted(fill, ...times(3, [beside("list"), 6])),
+    check: scenario(applyAll(), ...repeat(3, readDuringWrites({ verb: "list", reads: 6 }))),
     appliesTo: ({ verbs, resume }) => verbs.includes("watch") && resume,
   }),
   concurrencyMust({
@@ -120,54 +138,77 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
       "A write with outcome `unknown` takes effect before the next write to that resource is acknowledged, or never. A write with outcome `none` never takes effect.",
     why: "An abandoned delete that arrives late removes what its caller has created since.",
     fix: "Before the next write to the resource, wait for the earlier one or find out its result. Send each write with the revision that it expects.",
-    check: scripted(abortEach(true), linger, compare, fill, ...times(10, abort)),
+    check: scenario(
+      abortAtEveryDelay({ rewrite: true }),
+      waitForLateEffects(),
+      verifyAll(),
+      applyAll(),
+      ...repeat(10, abortOneWrite()),
+    ),
+  }),
+  concurrencyMust({
+    id: "CONC-013",
+    title:
+      "In a `shared` store, when two handles concurrently write a resource with the same `ifRevision`, exactly one write takes effect. This holds for creates, replaces and deletes.",
+    why: "Replicas rely on `ifRevision` to exclude each other. A lock inside one process cannot do that.",
+    fix: "Let the system compare and write in one atomic operation: a transaction, a script or a conditional request. Reading the revision first and then writing leaves a gap for the other handle.",
+    appliesTo: (...setup) =>
+      setup[0].sharing === "shared" && new Fixtures(...setup).preconditions.length > 0,
+    check: scenarioNeeding("reopen", raceTwoHandles({ rounds: 40 })),
   }),
 ];
 
-/** Through two handles where the store can be shared. */
-async function answersHaveAnOrder(context: CheckContext): Promise<void> {
+/** Uses two handles if the store is shared. */
+async function historiesAreLinearizable(context: CheckContext): Promise<void> {
   const { backend, capabilities } = context;
   const isShared = capabilities.sharing === "shared";
   const backends = [backend, ...(isShared ? [await context.openAgain()] : [])] as const;
   await forPrograms(context, anyProgram, backends, (history) =>
-    assertOrder(history, "clients that work at once"),
+    assertOrder(history, "concurrent clients"),
   );
 }
 
-async function sessionsGoForward(context: CheckContext): Promise<void> {
+async function sessionGuaranteesHold(context: CheckContext): Promise<void> {
   await forPrograms(context, readingProgram, [context.backend], (history) => {
-    const back = wayBack(history);
-    if (back !== undefined) fail(`a client is led back: ${showBriefly(back)}`);
+    const back = findStaleRead(history);
+    if (back !== undefined)
+      fail(`a client read an older revision after it had seen a newer one: ${showBriefly(back)}`);
     assertOrder(relaxReads(history), "clients that read their own writes");
   });
 }
 
 async function forPrograms(
-  { seed, full }: CheckContext,
+  { seed, full, lives, note }: CheckContext,
   programs: Arbitrary<Program>,
   backends: Stage["backends"],
-  judge: (history: readonly Operation[]) => void,
+  checkHistory: (history: readonly Operation[]) => void,
 ): Promise<void> {
   let run = 0;
-  await assertProperty<[Program, Scheduler]>(
+  const numRuns = full ? 150 : 20;
+  const completed = await assertProperty<[Program, Scheduler]>(
     [programs, fc.scheduler()],
     async (program, scheduler) => {
       const recorder = new HistoryRecorder();
       const refs = freshRefs(backends[0], run++);
       await runProgram(program, scheduler, { backends, refs, recorder });
-      judge(recorder.history);
+      checkHistory(recorder.history);
     },
-    { seed, numRuns: full ? 150 : 20 },
+    { seed, numRuns, timeLimitMs: isQuickLook(lives) ? 10_000 : Infinity },
   );
+  if (completed < numRuns) note?.(`quick mode ran ${completed} of ${numRuns} random programs`);
 }
 
-/** Fails unless one order of the calls explains every answer. The first line tells it briefly, the others show it. */
+/**
+ * Fails unless the history is linearizable. The message's first line summarises the violation, and the rest draw it.
+ */
 function assertOrder(history: readonly Operation[], what: string): void {
   const outcome = checkLinearizability(history);
   if (outcome.verdict === "unknown")
-    fail(`${what}: no order of ${history.length} calls was found in ${outcome.steps} steps`);
+    fail(
+      `${what}: the search for a valid order of ${history.length} calls gave up after ${outcome.steps} steps`,
+    );
   if (outcome.verdict === "illegal") {
-    const brief = `${what}: no order explains ${showBriefly(outcome.operations)}`;
+    const brief = `${what}: no order of these calls explains their results: ${showBriefly(outcome.operations)}`;
     fail([brief, ...outcome.lines].join("\n"));
   }
 }

@@ -1,9 +1,9 @@
-/** Random programs for several clients, and what runs them in a random order. */
+/** Random programs for concurrent clients, run in a random interleaving. */
 
 import fc, { type Arbitrary, type Scheduler } from "fast-check";
 import type { ResourceRef, Revision, StoreBackend } from "@engenho/sdk";
-import { fixturesOf } from "../../fixtures/fixtures.ts";
 import type { HistoryRecorder } from "../../checkers/history-recorder.ts";
+import { fixturesOf } from "../../fixtures/fixtures.ts";
 
 /** One call of one client. */
 interface Call {
@@ -13,10 +13,10 @@ interface Call {
   readonly value: number;
 }
 
-/** Calls that are issued at once, each by a client of its own. */
+/** Calls that start together, each from its own client. */
 type Group = readonly Call[];
 
-/** Groups that follow each other; the lanes of a program go on independently. */
+/** Lanes that run independently. Each lane is a sequence of groups. */
 export type Program = readonly (readonly Group[])[];
 
 function laneOf(kinds: readonly Call["do"][]): Arbitrary<readonly Group[]> {
@@ -29,13 +29,13 @@ function laneOf(kinds: readonly Call["do"][]): Arbitrary<readonly Group[]> {
   return fc.array(group, { minLength: 1, maxLength: 5 });
 }
 
-/** Up to three lanes in which anything may be called. */
+/** Up to three lanes of arbitrary calls. */
 export const anyProgram: Arbitrary<Program> = fc.array(
   laneOf(["apply", "apply", "create", "replace", "get", "get", "get", "delete", "deleteOver"]),
   { minLength: 1, maxLength: 3 },
 );
 
-/** A lane that writes and two that read for the most part, so that clients see one state after another. */
+/** One lane that writes and two that mostly read, so that clients see a sequence of states. */
 export const readingProgram: Arbitrary<Program> = fc.tuple(
   laneOf(["apply", "apply", "replace", "delete"]),
   laneOf(["get", "get", "get", "get", "apply"]),
@@ -44,7 +44,7 @@ export const readingProgram: Arbitrary<Program> = fc.tuple(
 
 /** What a program runs on. */
 export interface Stage {
-  /** Lanes take turns with them. */
+  /** The lanes are assigned to these handles in turn. */
   readonly backends: readonly [StoreBackend, ...StoreBackend[]];
   readonly refs: readonly [ResourceRef, ResourceRef];
   readonly recorder: HistoryRecorder;
@@ -56,7 +56,7 @@ export function freshRefs(backend: StoreBackend, run: number): readonly [Resourc
   return [fixtures.ref(`run-${run}-a`), fixtures.ref(`run-${run}-b`)];
 }
 
-/** Runs every lane to its end; the scheduler says whose turn it is. */
+/** Runs every lane to completion, in the order that the scheduler picks. */
 export async function runProgram(
   program: Program,
   scheduler: Scheduler,
@@ -72,7 +72,7 @@ export async function runProgram(
   await scheduler.waitFor(Promise.all(program.map(runLane)));
 }
 
-/** Knows the revisions that it has seen itself, as clients do. */
+/** A client that uses only revisions that it has seen itself. */
 class Client {
   readonly #id: number;
   readonly #backend: StoreBackend;

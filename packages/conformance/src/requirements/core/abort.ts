@@ -1,11 +1,11 @@
-/** CORE 055 and 056: callers that give up. */
+/** CORE-055 and CORE-056: aborted calls. */
 
-import { applyNamed } from "../../fixtures/apply-manifests.ts";
 import { assertEqual, assertResolves, rejection } from "../../checkers/assertions.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
-import { fixturesOf } from "../../fixtures/fixtures.ts";
-import { abortEach, linger, scripted } from "../../scenarios/index.ts";
 import { assertVerbsReject, isRead, verbCalls } from "../../checkers/verb-calls.ts";
+import { applyNamed } from "../../fixtures/apply-manifests.ts";
+import { fixturesOf } from "../../fixtures/fixtures.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import { abortAtEveryDelay, scenario, waitForLateEffects } from "../../scenarios/index.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 
@@ -24,7 +24,7 @@ export const abortRequirements: readonly Requirement[] = [
       "An `apply` or `delete` that is aborted in flight reports its outcome correctly. If it resolves, it took effect. If the outcome is `none`, it never takes effect. The resource is always in its old or its new state.",
     why: "A caller that aborts a write uses the outcome to decide whether to read the resource again.",
     fix: "Report `none` only until the write is sent to the system, and `unknown` after that. Never stop halfway through a write.",
-    check: scripted(abortEach(false), linger),
+    check: scenario(abortAtEveryDelay({ rewrite: false }), waitForLateEffects()),
   }),
 ];
 
@@ -33,10 +33,10 @@ async function abortedSignalsReject({ backend }: CheckContext): Promise<void> {
   const read = () => assertResolves(backend.get(present.ref, present.format), "get");
   const { revision } = await read();
   const signal = AbortSignal.abort(new Error("given up"));
-  // A cached answer and `unchanged` are shortcuts around the signal.
+  // Fill any caches first. Cached results and `unchanged` are the shortcuts most likely to ignore the signal.
   for (const { call } of verbCalls(present).filter(isRead)) await rejection(call(backend));
   for (const each of [present, fixturesOf(backend).manifest({ name: "present", value: 2 })])
     await assertVerbsReject(backend, each, "aborted", "with an aborted signal", { signal });
-  assertEqual(backend.subscriberCount(), 0, "watches after the refusals");
-  assertEqual((await read()).revision, revision, "revision after the refusals");
+  assertEqual(backend.subscriberCount(), 0, "subscriberCount after the aborted calls");
+  assertEqual((await read()).revision, revision, "revision after the aborted calls");
 }

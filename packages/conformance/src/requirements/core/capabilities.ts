@@ -1,4 +1,4 @@
-/** CORE 010–015 and 019: claims, and the same claims denied. */
+/** CORE-010 to CORE-015 and CORE-019: declared and denied capabilities. */
 
 import { defaultCapabilities, formatReference } from "@engenho/sdk";
 import {
@@ -9,7 +9,8 @@ import {
   fail,
   rejection,
 } from "../../checkers/assertions.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
+import { assertKept } from "../../checkers/kept-fields.ts";
+import { referenceCalls, verbCalls } from "../../checkers/verb-calls.ts";
 import { Fixtures, fixturesOf } from "../../fixtures/fixtures.ts";
 import {
   maxBodyBytesOf,
@@ -24,9 +25,8 @@ import {
   tooLargeManifest,
 } from "../../fixtures/large-manifests.ts";
 import { suiteFormats } from "../../fixtures/suite-manifest.ts";
-import { assertKept } from "../../checkers/kept-fields.ts";
-import { everyFormat, scripted } from "../../scenarios/index.ts";
-import { referenceCalls, verbCalls } from "../../checkers/verb-calls.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import { scenario, writeEveryFormat } from "../../scenarios/index.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 
@@ -37,7 +37,7 @@ export const capabilityRequirements: readonly Requirement[] = [
       "`capabilities` declares every capability of contract 1 with a valid value and without contradictions, includes the verbs `apply`, `get`, `list` and `delete`, and does not change while the backend is open.",
     why: "Callers and this suite rely on the declared capabilities alone. A missing, contradictory or changing value misleads them.",
     fix: "Start from `defaultCapabilities`, override what differs, and build the object once in `open`.",
-    check: claimsAreComplete,
+    check: capabilitiesAreValid,
   }),
   coreMust({
     id: "CORE-011",
@@ -45,7 +45,7 @@ export const capabilityRequirements: readonly Requirement[] = [
       "A verb that is not in `capabilities.verbs`, or whose `snapshot` or `restore` capability is `none`, rejects with `unsupported` and names the verb and the backend. Every declared verb works.",
     why: "If a missing verb resolves without doing anything, the caller takes that for success.",
     fix: "Implement the verb, or remove it from the capabilities and reject it with `unsupported`.",
-    check: unclaimedVerbsAreUnsupported,
+    check: undeclaredVerbsAreUnsupported,
   }),
   coreMust({
     id: "CORE-012",
@@ -53,7 +53,7 @@ export const capabilityRequirements: readonly Requirement[] = [
       "`apply` and `get` accept every format in `capabilities.formats`. Every verb rejects any other format with `unsupported_format` and names the format.",
     why: "A declared format that is rejected breaks callers. A guessed format stores bodies that cannot be read back.",
     fix: "Make `formats` match the adapters that you pass, and reject other formats before reading the body.",
-    check: formatsAreAsClaimed,
+    check: formatsAreAsDeclared,
   }),
   coreMust({
     id: "CORE-013",
@@ -69,7 +69,7 @@ export const capabilityRequirements: readonly Requirement[] = [
       "If `kinds` is `any` or has a `*` entry, the backend accepts any kind. Otherwise it accepts each listed kind and rejects others with `invalid_reference` and field `kind`.",
     why: "A resource cannot be managed if its kind is declared but rejected, or accepted but not listable.",
     fix: 'Declare `kinds: "any"` only if the system can store any string as a kind. Otherwise list the kinds and reject the rest.',
-    check: kindsAreAsClaimed,
+    check: kindsAreAsDeclared,
   }),
   coreMust({
     id: "CORE-015",
@@ -80,7 +80,7 @@ export const capabilityRequirements: readonly Requirement[] = [
     appliesTo: ({ preconditions, kinds }) =>
       preconditions.length < 3 ||
       (kinds !== "any" && kinds.some((kind) => (kind.preconditions?.length ?? 3) < 3)),
-    check: unclaimedPreconditionsAreUnsupported,
+    check: undeclaredPreconditionsAreUnsupported,
   }),
   coreMust({
     id: "CORE-019",
@@ -88,7 +88,7 @@ export const capabilityRequirements: readonly Requirement[] = [
       'With `fidelity: "bytes"`, `get` returns exactly the bytes that were applied. With `"semantic"`, every applied field has an equal value.',
     why: "Comments, signatures and hashes depend on the exact bytes.",
     fix: 'Store the original body in addition to anything that you parse from it, or declare `fidelity: "semantic"`.',
-    check: scripted(everyFormat("reads")),
+    check: scenario(writeEveryFormat({ readBy: "reads" })),
   }),
 ];
 
@@ -105,19 +105,22 @@ const allowed: Readonly<Record<string, readonly (string | number | boolean)[]>> 
 };
 const knownVerbs = defaultCapabilities.verbs;
 
-async function claimsAreComplete({ backend, capabilities }: CheckContext): Promise<void> {
-  for (const [claim, values] of Object.entries(allowed)) {
-    const value: unknown = Reflect.get(capabilities, claim);
+async function capabilitiesAreValid({ backend, capabilities }: CheckContext): Promise<void> {
+  for (const [capability, values] of Object.entries(allowed)) {
+    const value: unknown = Reflect.get(capabilities, capability);
     assert(
       values.some((one) => one === value),
-      `capabilities.${claim} is ${JSON.stringify(value)}, not one of ${values.join(", ")}`,
+      `capabilities.${capability} is ${JSON.stringify(value)}, not one of ${values.join(", ")}`,
     );
   }
   const { verbs, preconditions, formats, maxBodyBytes, kinds, sharing, externalWrites } =
     capabilities;
   assertSubset("verbs", verbs, knownVerbs);
   assertSubset("preconditions", preconditions, ["create", "replace", "delete"]);
-  assert(Array.isArray(formats) && formats.length > 0, "capabilities.formats names no format");
+  assert(
+    Array.isArray(formats) && formats.length > 0,
+    "capabilities.formats is not a non-empty list",
+  );
   assert(
     Number.isSafeInteger(maxBodyBytes) && maxBodyBytes > 0,
     "capabilities.maxBodyBytes is not a positive integer",
@@ -127,11 +130,11 @@ async function claimsAreComplete({ backend, capabilities }: CheckContext): Promi
     'capabilities.kinds is neither "any" nor a list',
   );
   for (const verb of ["apply", "get", "list", "delete"] as const)
-    assert(verbs.includes(verb), `the verb ${verb} is not claimed, and no store is one without it`);
+    assert(verbs.includes(verb), `capabilities.verbs lacks ${verb}, which every backend must have`);
   if (verbs.includes("snapshot") && capabilities.snapshot === "none")
-    fail("the verb snapshot is claimed, and snapshot is none");
+    fail('capabilities.verbs includes snapshot, but capabilities.snapshot is "none"');
   if (verbs.includes("restore") && capabilities.restore === "none")
-    fail("the verb restore is claimed, and restore is none");
+    fail('capabilities.verbs includes restore, but capabilities.restore is "none"');
   if (sharing === "shared" && !externalWrites)
     fail("a shared store has other writers, so externalWrites cannot be false");
   const before = JSON.stringify(capabilities);
@@ -140,13 +143,20 @@ async function claimsAreComplete({ backend, capabilities }: CheckContext): Promi
   assertEqual(JSON.stringify(backend.capabilities), before, "capabilities after a write");
 }
 
-function assertSubset(claim: string, values: readonly string[], known: readonly string[]): void {
-  assert(Array.isArray(values), `capabilities.${claim} is not a list`);
+function assertSubset(
+  capability: string,
+  values: readonly string[],
+  known: readonly string[],
+): void {
+  assert(Array.isArray(values), `capabilities.${capability} is not a list`);
   const odd = values.filter((value) => !known.includes(value));
-  assert(odd.length === 0, `capabilities.${claim} has "${odd[0]}", not one of ${known.join(", ")}`);
+  assert(
+    odd.length === 0,
+    `capabilities.${capability} has "${odd[0]}", not one of ${known.join(", ")}`,
+  );
 }
 
-async function unclaimedVerbsAreUnsupported({
+async function undeclaredVerbsAreUnsupported({
   backend,
   capabilities,
 }: CheckContext): Promise<void> {
@@ -156,29 +166,38 @@ async function unclaimedVerbsAreUnsupported({
   if (restore === "none") denied.add("restore");
   for (const { verb, call } of verbCalls(fixturesOf(backend).manifest({ name: "any" }))) {
     if (denied.has(verb)) {
-      const what = `${verb}, which is not claimed`;
+      const what = `${verb}, which is not declared`;
       const expected = { outcome: "none", retryable: false, mentions: verb } as const;
       const { message } = await assertRejects(call(backend), "unsupported", what, expected);
-      assert(message.includes(backend.name), `${what}: no "${backend.name}" in ${message}`);
+      assert(
+        message.includes(backend.name),
+        `${what}: the message should name the backend "${backend.name}", but it is: ${message}`,
+      );
     } else {
       const error = await rejection(call(backend));
-      if (error !== undefined) fail(`${verb} is claimed, and rejected: ${String(error.value)}`);
+      if (error !== undefined)
+        fail(`${verb} is declared in the capabilities, but it rejected: ${String(error.value)}`);
     }
   }
 }
 
-async function formatsAreAsClaimed({ backend, capabilities }: CheckContext): Promise<void> {
+async function formatsAreAsDeclared({ backend, capabilities }: CheckContext): Promise<void> {
   const fixtures = fixturesOf(backend);
   for (const format of fixtures.formats) {
     const { ref, body } = fixtures.manifest({ name: `as-${format}`, format });
-    await assertResolves(backend.apply(format, body), `apply as ${format}, which is claimed,`);
+    await assertResolves(backend.apply(format, body), `apply as ${format}, which is declared,`);
     assertEqual((await backend.get(ref, format)).format, format, `format of a get as ${format}`);
   }
   for (const format of suiteFormats.filter((one) => !capabilities.formats.includes(one))) {
     const { body } = new Fixtures(capabilities).manifest({ name: `as-${format}`, format });
-    await assertRejects(backend.apply(format, body), "unsupported_format", `apply as ${format}`, {
-      mentions: format,
-    });
+    await assertRejects(
+      backend.apply(format, body),
+      "unsupported_format",
+      `apply as ${format}, which is not declared`,
+      {
+        mentions: format,
+      },
+    );
   }
   const unknown = fixtures.manifest({ name: "unknown" });
   for (const { verb, call } of verbCalls({ ...unknown, format: "x-unknown" })) {
@@ -190,7 +209,7 @@ async function formatsAreAsClaimed({ backend, capabilities }: CheckContext): Pro
   }
 }
 
-async function bodySizeIsLimited({ backend, capabilities }: CheckContext): Promise<void> {
+async function bodySizeIsLimited({ backend, capabilities, note }: CheckContext): Promise<void> {
   const largest = largestManifest(backend);
   const { ref, format } = largest;
   const limit = maxBodyBytesOf(capabilities, ref.kind);
@@ -198,34 +217,46 @@ async function bodySizeIsLimited({ backend, capabilities }: CheckContext): Promi
   await assertResolves(backend.apply(format, largest.body), `apply of ${what}`);
   const read = await assertResolves(backend.get(ref, format), `get of ${what}`);
   assertKept(capabilities, largest, read, `get of ${what}`);
-  if (limit > largestTriedBody) return;
+  if (limit > largestTriedBody)
+    return note?.(`tested a body of ${largestTriedBody} bytes only, not the limit of ${limit}`);
   const { body } = tooLargeManifest(backend);
   const refused = { outcome: "none", retryable: false } as const;
-  await assertRejects(backend.apply(format, body), "too_large", `${what} and one byte`, refused);
+  await assertRejects(backend.apply(format, body), "too_large", `${what} plus one byte`, refused);
   const fixtures = fixturesOf(backend);
   for (const { ref: own, limit: most } of limitedKinds(backend))
     for (const as of fixtures.formats.filter((each) => fixtures.canSay(own.kind, each))) {
       const long = fixtures.manifestOf(own, { format: as, value: "a".repeat(most + 1) }).body;
-      await assertRejects(backend.apply(as, long), "too_large", `too large a ${own.kind} in ${as}`);
+      await assertRejects(
+        backend.apply(as, long),
+        "too_large",
+        `apply of a ${own.kind} in ${as} that exceeds its kind's maxBodyBytes`,
+      );
     }
   for (const as of ["json", "yaml"].filter((text) => fixtures.takesAnything(text))) {
     const wide = fixtures.manifestOf(ref, { format: as, value: "\u20ac".repeat(limit / 3) });
     await assertRejects(
       backend.apply(as, wide.body),
       "too_large",
-      `${as} of more bytes than maxBodyBytes, and fewer letters`,
+      `apply of ${as} with more bytes, but fewer characters, than maxBodyBytes`,
     );
   }
-  assertEqual(backend.resourceCount(), 1, "resources after the refusal");
+  assertEqual(backend.resourceCount(), 1, "resourceCount after the rejected applies");
 }
 
-async function kindsAreAsClaimed({ backend, capabilities }: CheckContext): Promise<void> {
+async function kindsAreAsDeclared({ backend, capabilities }: CheckContext): Promise<void> {
   const fixtures = fixturesOf(backend);
   const { kinds } = capabilities;
   if (kinds === "any" || takesOtherKinds(kinds)) {
     const { ref, format, body } = fixtures.manifest({ kind: "NeverHeardOf", name: "one" });
-    await assertResolves(backend.apply(format, body), "apply of a kind that nobody has heard of");
-    assertEqual((await backend.get(ref, format)).ref.kind, ref.kind, "kind of what was applied");
+    await assertResolves(
+      backend.apply(format, body),
+      "apply of an arbitrary kind, which the capabilities allow,",
+    );
+    assertEqual(
+      (await backend.get(ref, format)).ref.kind,
+      ref.kind,
+      "kind of the applied resource",
+    );
   }
   if (kinds === "any") return;
   for (const { kind, scope } of namedKinds(kinds).filter((domain) => fixtures.canWrite(domain))) {
@@ -239,21 +270,23 @@ async function kindsAreAsClaimed({ backend, capabilities }: CheckContext): Promi
   if (takesOtherKinds(kinds)) return;
   const { format } = fixtures;
   const ref = fixtures.ref("one", "default", "NeverHeardOf");
-  // HCL cannot say another kind.
+  // HCL can only express the kind Job.
   if (format !== "hcl") {
-    // No subject has a manifest of it.
+    // A subject's `manifest` hook cannot write this kind, so use the suite's own manifest.
     const another = new Fixtures(capabilities).manifest({ kind: ref.kind, name: ref.name });
     const applying = backend.apply(another.format, another.body);
-    await assertRejects(applying, "invalid_reference", "apply of another kind", { field: "kind" });
+    await assertRejects(applying, "invalid_reference", "apply of an undeclared kind", {
+      field: "kind",
+    });
   }
   for (const { verb, call } of referenceCalls(ref, format))
     if (capabilities.verbs.includes(verb))
-      await assertRejects(call(backend), "invalid_reference", `${verb} of another kind`, {
+      await assertRejects(call(backend), "invalid_reference", `${verb} of an undeclared kind`, {
         field: "kind",
       });
 }
 
-async function unclaimedPreconditionsAreUnsupported({
+async function undeclaredPreconditionsAreUnsupported({
   backend,
   capabilities,
 }: CheckContext): Promise<void> {
@@ -277,9 +310,13 @@ async function unclaimedPreconditionsAreUnsupported({
     };
     for (const verb of ["create", "replace", "delete"] as const)
       if (!preconditionsOf(capabilities, kind).includes(verb))
-        await assertRejects(writes[verb](), "unsupported", `a conditional ${verb} of a ${kind}`);
+        await assertRejects(
+          writes[verb](),
+          "unsupported",
+          `a conditional ${verb} of a ${kind}, which is not declared`,
+        );
     const { items } = await backend.list(kind, undefined, format);
     const revisions = items.map((item) => item.revision);
-    assertEqual(revisions, [revision], "revisions after refused conditional writes");
+    assertEqual(revisions, [revision], "revisions after the rejected conditional writes");
   }
 }

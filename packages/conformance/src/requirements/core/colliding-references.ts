@@ -1,13 +1,13 @@
-/** References that meet wherever a store joins their fields into one key without care. */
+/** References that collide if a store joins their fields into one key without escaping. */
 
 import type { ResourceRef } from "@engenho/sdk";
 
-/** What stores put between fields. */
+/** Common key separators. */
 const separators = ["/", ":", "::", ".", "-", "_", "|", " ", "%2F", ",", "#", "\t"];
 
 type Field = "kind" | "namespace" | "name";
 
-/** In which order stores join the fields. */
+/** The orders in which a store may join the fields. */
 const orders: readonly (readonly [Field, Field, Field])[] = [
   ["kind", "namespace", "name"],
   ["kind", "name", "namespace"],
@@ -17,19 +17,19 @@ const orders: readonly (readonly [Field, Field, Field])[] = [
   ["name", "namespace", "kind"],
 ];
 
-/** What a missing namespace turns into by accident, or is spelled as on purpose. */
+/** Strings that stores use, by accident or on purpose, for a missing namespace. */
 const standIns = ["undefined", "null", "_cluster", "-", "_", "default", "none", "cluster", "None"];
 
-/** References that must not meet. */
+/** References that must be stored separately. */
 type Group = readonly [ResourceRef, ...ResourceRef[]];
 
-/** Longer than what most file systems and databases take as a name, and as long as a field may be. */
+/** The maximum length of a field, which exceeds what most file systems and databases allow in a name. */
 const longest = 253;
 
-/** Groups of references, all different; within each, some careless key is the same for all. */
+/** Groups of distinct references. Some naive key scheme gives all members of a group the same key. */
 export const collidingReferences: readonly Group[] = [
   ...separators.flatMap((between) => orders.map((order) => joinedAlike(order, between))),
-  // What is too long for a name may be hashed, and joined for that.
+  // A store may join the fields of a long reference before hashing it.
   ...["", "/", ":", "|"].map((between) =>
     joinedAlike(["kind", "namespace", "name"], between, "d".repeat(250)),
   ),
@@ -42,11 +42,11 @@ export const collidingReferences: readonly Group[] = [
     ...standIns.map((namespace) => ({ kind: "Absent", namespace, name: "x" })),
   ],
   ...["x", "\u{1f600}", "%"].map(longAlike),
-  // A hash may be of a folded name.
+  // A store may fold case or normalise a name before hashing it.
   [folded("e"), ...["E", "\u00e9", "e\u0301", "e "].map(folded)],
 ];
 
-/** References that are the same when their fields are cut to any length, whichever end is left. */
+/** References that become equal when their fields are truncated at either end. */
 function longAlike(character: string): Group {
   const filling = character.repeat(longest - 1);
   const refsOf = (long: string): Group => [

@@ -1,33 +1,38 @@
-/** CORE 100–106: what an acknowledged write survives. */
+/** CORE-100 to CORE-107: what an acknowledged write survives. */
 
 import type { Capabilities } from "@engenho/sdk";
 import { applySamples, assertSamples } from "../../fixtures/apply-manifests.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
-import { coreMust } from "../chapters.ts";
-import { collidingReferences } from "./colliding-references.ts";
 import {
-  acknowledge,
-  alike,
-  climb,
-  compare,
-  crash,
-  fall,
-  fill,
-  kill,
-  prune,
-  respell,
-  restart,
-  scripted,
-  scriptedWith,
-  times,
-  toggle,
+  applyAll,
+  applyOrDelete,
+  applyOtherEncodings,
+  applySimilarReferences,
+  auditDriver,
+  crashAndRecover,
+  crashAtAcknowledgements,
+  crashDuring,
+  deleteMany,
+  deleteOne,
+  deletePrefixNames,
+  optional,
+  reopen,
+  repeat,
+  replaceAll,
+  restoreWhileReading,
+  rewriteOne,
+  scenario,
+  scenarioNeeding,
+  verifyAll,
 } from "../../scenarios/index.ts";
+import { coreMust } from "../chapters.ts";
+import { takesAnything } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
-import { takesAnything } from "../takes-anything.ts";
+import { collidingReferences } from "./colliding-references.ts";
 
 const isDurable = ({ durability }: Capabilities): boolean => durability !== "none";
 
-/** One of these just fits a file name; a block of an index ends within a letter of another. */
+/** One of these names exactly fills a file name. In others, an index block ends inside a multi-byte character. */
 const wide = Array.from({ length: 300 }, (_, i) => ({
   kind: "A",
   name: i < 130 ? "n".repeat(253 - i) : "\u{1f600}".repeat(250) + i,
@@ -50,16 +55,16 @@ export const durabilityRequirements: readonly Requirement[] = [
     why: "A reference can work in memory and still be lost because of the name that it gets in storage.",
     fix: "Name stored objects by a hash of `referenceKey`, and read the reference from the envelope.",
     appliesTo: (...setup) => isDurable(setup[0]) && takesAnything(setup, "native"),
-    check: scriptedWith(
+    check: scenarioNeeding(
       "reopen",
-      [alike("name"), 100],
-      [alike("namespace"), 100],
-      [alike("kind"), 100],
-      [toggle("apply long names of every length", wide), 300],
-      restart,
-      compare,
-      prune,
-      restart,
+      applySimilarReferences({ field: "name", count: 100 }),
+      applySimilarReferences({ field: "namespace", count: 100 }),
+      applySimilarReferences({ field: "kind", count: 100 }),
+      applyOrDelete({ description: "apply long names of every length", refs: wide, count: 300 }),
+      reopen(),
+      verifyAll(),
+      deletePrefixNames(),
+      reopen(),
     ),
   }),
   coreMust({
@@ -68,7 +73,13 @@ export const durabilityRequirements: readonly Requirement[] = [
     why: "Once a write is acknowledged, the caller may discard its own copy.",
     fix: "Resolve after the system has the write, not when it is queued. Do not write behind or commit on a timer.",
     appliesTo: isDurable,
-    check: scriptedWith("crash", ...times(2, [acknowledge(), 4]), climb, fall, kill),
+    check: scenarioNeeding(
+      "crash",
+      ...repeat(2, crashAtAcknowledgements({ writes: 4 })),
+      rewriteOne(),
+      deleteOne(),
+      crashAndRecover(),
+    ),
   }),
   coreMust({
     id: "CORE-103",
@@ -77,7 +88,11 @@ export const durabilityRequirements: readonly Requirement[] = [
     why: "A half-written entry destroys both the old and the new version.",
     fix: "Write to a temporary file and rename it, or use a transaction. Never truncate in place.",
     appliesTo: isDurable,
-    check: scriptedWith("crash", fill, ...times(4, [crash, 12])),
+    check: scenarioNeeding(
+      "crash",
+      applyAll(),
+      ...repeat(4, crashDuring({ verb: "writes", count: 12 })),
+    ),
   }),
   coreMust({
     id: "CORE-104",
@@ -86,7 +101,17 @@ export const durabilityRequirements: readonly Requirement[] = [
     why: "A client that holds a revision across a restart could overwrite a newer change.",
     fix: "Persist the revision counter, or add a new random component to revisions each time the store opens.",
     appliesTo: isDurable,
-    check: scriptedWith("reopen", climb, restart, fall, climb, restart, fall, restart, [climb, 3]),
+    check: scenarioNeeding(
+      "reopen",
+      rewriteOne(),
+      reopen(),
+      deleteOne(),
+      rewriteOne(),
+      reopen(),
+      deleteOne(),
+      reopen(),
+      rewriteOne({ times: 3 }),
+    ),
   }),
   coreMust({
     id: "CORE-106",
@@ -95,25 +120,21 @@ export const durabilityRequirements: readonly Requirement[] = [
     why: "`a/b` + `c` and `a` + `b/c` produce the same joined key, so one resource overwrites the other.",
     fix: "Escape the separator inside fields, or store the fields in separate columns or directories. Hash keys that exceed a length limit, and store the reference in the value.",
     appliesTo: (...setup) => isDurable(setup[0]) && takesAnything(setup, "native"),
-    check: scriptedWith(
+    check: scenarioNeeding(
       "reopen",
-      [
-        toggle(
-          "apply references that make the same text when joined or cut",
-          collidingReferences.flat(),
-        ),
-        400,
-      ],
-      restart,
-      compare,
-      [
-        toggle(
-          "delete one of each group",
-          collidingReferences.map(([first]) => first),
-        ),
-        100,
-      ],
-      restart,
+      applyOrDelete({
+        description: "apply references that become equal when their fields are joined or truncated",
+        refs: collidingReferences.flat(),
+        count: 400,
+      }),
+      reopen(),
+      verifyAll(),
+      applyOrDelete({
+        description: "delete one reference of each colliding group",
+        refs: collidingReferences.map(([first]) => first),
+        count: 100,
+      }),
+      reopen(),
     ),
   }),
   coreMust({
@@ -123,13 +144,31 @@ export const durabilityRequirements: readonly Requirement[] = [
     why: "Data in the operating system's cache is lost when the power fails, even if it was acknowledged.",
     fix: 'Call fsync on the file and on its directory before resolving, or declare `durability: "process"`.',
     appliesTo: ({ durability }) => durability === "power-loss",
-    check: scriptedWith("cutPower", ...times(6, [acknowledge(), 3])),
+    check: scenarioNeeding("cutPower", ...repeat(6, crashAtAcknowledgements({ writes: 3 }))),
+  }),
+  coreMust({
+    id: "CORE-107",
+    title:
+      'With `durability: "none"`, a Driver without `changes` still stores every acknowledged write: its `load` or `read` returns what was put, and omits what was removed.',
+    why: "`createBackend` serves reads from its cache. A driver that loses writes looks correct until the SDK has to read from it.",
+    fix: "Make `put` and `remove` change the same storage that `load` and `read` return, and resolve only after the change.",
+    // For durable stores, reopening tests the same thing.
+    appliesTo: (capabilities) => !isDurable(capabilities),
+    check: scenario(
+      applyAll(),
+      auditDriver(),
+      replaceAll(),
+      deleteMany({ count: 5 }),
+      auditDriver(),
+      optional(restoreWhileReading({ count: 3 })),
+      auditDriver(),
+    ),
   }),
 ];
 
 async function stateSurvivesReopen(context: CheckContext): Promise<void> {
-  // A system below may have a limit of its own, which shows only once its memory is gone.
+  // The system may have its own size limit, which shows only once the backend's cache is gone.
   const samples = await applySamples(context, true);
-  await assertSamples(await context.reopen(), samples, " after opening the store again");
-  await scripted(respell, restart)(context);
+  await assertSamples(await context.reopen(), samples, " after reopening the store");
+  await scenario(applyOtherEncodings(), reopen())(context);
 }

@@ -1,4 +1,4 @@
-/** CORE: the native form, whose the bytes are, and that any will do. */
+/** Core requirements for native envelopes and for the ownership of buffers. */
 
 import { type Capabilities, encodeEnvelope } from "@engenho/sdk";
 import {
@@ -8,16 +8,23 @@ import {
   assertRejects,
   assertResolves,
 } from "../../checkers/assertions.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
+import { assertKept } from "../../checkers/kept-fields.ts";
 import { Fixtures, fixturesOf, type Manifest } from "../../fixtures/fixtures.ts";
 import { formatsOf, textFormatsOf } from "../../fixtures/kind-claims.ts";
-import { assertKept } from "../../checkers/kept-fields.ts";
-import { compare, everyFormat, fill, overwrite, scripted, sizes } from "../../scenarios/index.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import {
+  applyAll,
+  applyManySizes,
+  overwriteBuffers,
+  scenario,
+  verifyAll,
+  writeEveryFormat,
+} from "../../scenarios/index.ts";
 import { coreMust } from "../chapters.ts";
+import { hasOwnManifests, takesAnything } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 import { unusualEnvelope } from "../unusual-envelope.ts";
 import { trickyJson, trickyReference, trickyYaml } from "./tricky-manifests.ts";
-import { bringsOwn, takesAnything } from "../takes-anything.ts";
 
 const encoder = new TextEncoder();
 
@@ -30,7 +37,7 @@ export const envelopeRequirements: readonly Requirement[] = [
     fix: "Store the envelope, or build it from the full reference and the original format and bytes.",
     appliesTo: (...setup) =>
       setup[0].fidelity === "bytes" && alsoNative(setup[0], new Fixtures(...setup)).length > 0,
-    check: scripted(everyFormat("reads")),
+    check: scenario(writeEveryFormat({ readBy: "reads" })),
   }),
   coreMust({
     id: "CORE-065",
@@ -40,8 +47,8 @@ export const envelopeRequirements: readonly Requirement[] = [
     fix: "Store a native body as received. Decode it only to validate it, and do not re-encode it.",
     appliesTo: (...setup) =>
       setup[0].fidelity === "bytes" &&
-      (takesAnything(setup, "native") || bringsOwn(setup, "native")),
-    check: nativeIsKeptAsSpelled,
+      (takesAnything(setup, "native") || hasOwnManifests(setup, "native")),
+    check: nativeBytesArePreserved,
   }),
   coreMust({
     id: "CORE-066",
@@ -51,7 +58,7 @@ export const envelopeRequirements: readonly Requirement[] = [
     fix: "Call the SDK's `detectFormat` when reading. Do not write the result into the envelope.",
     appliesTo: (...setup) =>
       ["json", "yaml"].some(
-        (text) => takesAnything(setup, "native", text) || bringsOwn(setup, "native", text),
+        (text) => takesAnything(setup, "native", text) || hasOwnManifests(setup, "native", text),
       ),
     check: unlabelledPayloadIsRecognised,
   }),
@@ -70,8 +77,8 @@ export const envelopeRequirements: readonly Requirement[] = [
       "A native body that is not a well-formed envelope (duplicate keys, a date tag, invalid UTF-8, trailing bytes) is rejected with `invalid_manifest`.",
     why: "Different readers would interpret such an envelope differently.",
     fix: "Decode with the SDK's `decodeEnvelope`. General CBOR libraries accept duplicate keys, tags and trailing bytes.",
-    appliesTo: (...setup) => takesAnything(setup, "native") || bringsOwn(setup, "native"),
-    check: damagedEnvelopesAreRefused,
+    appliesTo: (...setup) => takesAnything(setup, "native") || hasOwnManifests(setup, "native"),
+    check: malformedEnvelopesAreRejected,
   }),
   coreMust({
     id: "CORE-047",
@@ -79,7 +86,7 @@ export const envelopeRequirements: readonly Requirement[] = [
       "`apply` copies the caller's buffer before it returns and never modifies it. Later changes to the buffer do not affect the store.",
     why: "Callers reuse buffers. If the store keeps a view of one, the stored content changes.",
     fix: "Copy with `new Uint8Array(body)` before the first `await`. `subarray` and a Buffer's `slice` share memory.",
-    check: scripted(overwrite, everyFormat("reads"), fill),
+    check: scenario(overwriteBuffers(), writeEveryFormat({ readBy: "reads" }), applyAll()),
   }),
   coreMust({
     id: "CORE-048",
@@ -87,7 +94,7 @@ export const envelopeRequirements: readonly Requirement[] = [
       "The bodies that `get` and `list` return belong to the caller: overwriting them affects neither the store nor other reads.",
     why: "A caller that parses or redacts in place would change what every other caller reads.",
     fix: "Return a copy of the body from each read.",
-    check: scripted(overwrite, everyFormat("reads"), compare),
+    check: scenario(overwriteBuffers(), writeEveryFormat({ readBy: "reads" }), verifyAll()),
   }),
   coreMust({
     id: "CORE-057",
@@ -103,11 +110,11 @@ export const envelopeRequirements: readonly Requirement[] = [
     why: "Converting a payload to a string corrupts bytes that are not valid UTF-8.",
     fix: "Store binary data (a BLOB, or base64 if the system needs text). Do not pass it through `TextDecoder`.",
     appliesTo: (...setup) => takesAnything(setup, "native") && setup[0].fidelity === "bytes",
-    check: scripted([sizes, 5]),
+    check: scenario(applyManySizes({ maxKiB: 5 })),
   }),
 ];
 
-/** A manifest in each text format, of kinds that can be read as native too. */
+/** One manifest per text format, for the kinds that can also be read as `native`. */
 function alsoNative(capabilities: Capabilities, fixtures: Fixtures): readonly Manifest[] {
   return fixtures.formats
     .filter((format) => format !== "native")
@@ -131,7 +138,7 @@ async function unlabelledPayloadIsRecognised({
     await backend.apply("native", encodeEnvelope({ ref, payload }));
     const read = await backend.get(ref, format);
     const what = `an unlabelled ${format} payload read as ${format}`;
-    // What a subject writes as YAML may be JSON too, and is recognised as that.
+    // A subject's YAML may also be valid JSON, and is then detected as JSON.
     if (fixtures.isBrought) assertEqual(fixtures.valueOf(read), value, `${what}: value`);
     else assertKept(capabilities, { format, body: payload }, read, what);
     for (const other of formats)
@@ -146,7 +153,7 @@ async function otherPayloadsAreOpaque({ backend, capabilities }: CheckContext): 
     "arbitrary bytes": Uint8Array.of(1, 2, 200),
     "another resource's manifest": another.body,
     "a YAML scalar": encoder.encode("just text"),
-    "no bytes": new Uint8Array(0),
+    "an empty payload": new Uint8Array(0),
   };
   for (const [what, payload] of Object.entries(payloads)) {
     const body = encodeEnvelope({ ref, payload });
@@ -158,7 +165,7 @@ async function otherPayloadsAreOpaque({ backend, capabilities }: CheckContext): 
   }
 }
 
-async function damagedEnvelopesAreRefused({ backend }: CheckContext): Promise<void> {
+async function malformedEnvelopesAreRejected({ backend }: CheckContext): Promise<void> {
   const good = encodeEnvelope({ ref: { kind: "A", name: "b" }, payload: Uint8Array.of(1) });
   const refItem = good.slice(1, good.length - 10);
   const payloadItem = good.slice(good.length - 10);
@@ -176,20 +183,36 @@ async function damagedEnvelopesAreRefused({ backend }: CheckContext): Promise<vo
     const applying = backend.apply("native", Uint8Array.from(bytes));
     await assertRejects(applying, "invalid_manifest", `apply of an envelope with ${what}`);
   }
-  assertEqual(backend.resourceCount(), 0, "resources after the refusals");
+  assertEqual(backend.resourceCount(), 0, "resourceCount after the rejected applies");
 }
 
 async function emptyPayloadIsAResource({ backend }: CheckContext): Promise<void> {
   const ref = { kind: "Blob", name: "empty", namespace: "default" };
   const body = encodeEnvelope({ ref, payload: new Uint8Array(0) });
-  assertEqual((await backend.apply("native", body)).operation, "created", "operation");
+  assertEqual(
+    (await backend.apply("native", body)).operation,
+    "created",
+    "operation of the first apply of an empty payload",
+  );
   const read = await assertResolves(backend.get(ref, "native"), "get of an empty payload");
-  assertBytes(read.body, body, "get");
-  assertEqual((await backend.apply("native", body)).operation, "unchanged", "second operation");
+  assertBytes(read.body, body, "get of an empty payload");
+  assertEqual(
+    (await backend.apply("native", body)).operation,
+    "unchanged",
+    "operation of the second apply of an empty payload",
+  );
 }
 
-async function nativeIsKeptAsSpelled({ backend }: CheckContext): Promise<void> {
+async function nativeBytesArePreserved({ backend }: CheckContext): Promise<void> {
   const { ref, body } = unusualEnvelope(backend);
-  assertReference((await backend.apply("native", body)).ref, ref, "apply of an unusual spelling");
-  assertBytes((await backend.get(ref, "native")).body, body, "get of an unusual spelling");
+  assertReference(
+    (await backend.apply("native", body)).ref,
+    ref,
+    "apply of an envelope in an unusual CBOR encoding",
+  );
+  assertBytes(
+    (await backend.get(ref, "native")).body,
+    body,
+    "get of an envelope in an unusual CBOR encoding",
+  );
 }

@@ -1,4 +1,4 @@
-/** CORE 090–094: errors. */
+/** CORE-090 to CORE-093: errors. */
 
 import {
   BackendError,
@@ -16,10 +16,10 @@ import {
   show,
 } from "../../checkers/assertions.ts";
 import { concat } from "../../fixtures/cbor-spellings.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
 import { fixturesOf, type Manifest } from "../../fixtures/fixtures.ts";
-import { refuse, scripted } from "../../scenarios/index.ts";
 import { snapshotEntry } from "../../fixtures/snapshot-entry.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import { makeInvalidCalls, scenario } from "../../scenarios/index.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 
@@ -53,11 +53,11 @@ export const errorRequirements: readonly Requirement[] = [
       "A missing resource, an invalid reference, an invalid manifest and an unknown format each have their own error code.",
     why: "A caller creates on `not_found`, corrects its input on `invalid_manifest` and gives up on `unsupported_format`. It cannot choose if the codes are the same.",
     fix: "Validate the reference, the format and the body separately, each with its own code.",
-    check: scripted(refuse),
+    check: scenario(makeInvalidCalls()),
   }),
 ];
 
-/** Calls that TypeScript would not let pass. One thing is wrong with each: which of two is found first is open. */
+/** Calls with wrong argument types. Each has exactly one fault, because the order of checks is unspecified. */
 function wrongCalls(
   backend: StoreBackend,
   { ref, format, body }: Manifest,
@@ -98,35 +98,37 @@ async function wrongTypesReject({ backend, capabilities }: CheckContext): Promis
     } catch (error) {
       fail(`${what} throws synchronously: ${String(error)}`);
     }
-    if (!(result instanceof Promise)) return fail(`${what} returns no promise`);
+    if (!(result instanceof Promise)) return fail(`${what} did not return a promise`);
     const error = await rejection(result);
     if (!(error?.value instanceof TypeError))
-      fail(`${what} should reject with a TypeError, it got ${String(error?.value)}`);
+      fail(
+        `${what} should reject with a TypeError, but ${error === undefined ? "it resolved" : `got ${String(error.value)}`}`,
+      );
   }
   const { items } = await backend.list(there.ref.kind, undefined, there.format);
   const found = items.map((item) => [item.ref.name, item.revision]);
-  assertEqual(found, [["there", revision]], "what is there afterwards");
+  assertEqual(found, [["there", revision]], "names and revisions listed after the invalid calls");
 }
 
 async function errorsAreComplete({ backend }: CheckContext): Promise<void> {
   const { ref, format, body } = fixturesOf(backend).manifest({ name: "missing" });
   const calls: Readonly<Record<string, readonly [verb: string, call: () => Promise<unknown>]>> = {
-    "get of what is missing": ["get", () => backend.get(ref, format)],
-    "delete of what is missing": ["delete", () => backend.delete(ref)],
+    "get of a missing resource": ["get", () => backend.get(ref, format)],
+    "delete of a missing resource": ["delete", () => backend.delete(ref)],
     "apply in an unknown format": ["apply", () => backend.apply("x-unknown", body)],
-    "apply of a few bytes": ["apply", () => backend.apply(format, body.slice(0, 5))],
-    "apply over a revision of nothing": [
+    "apply of a truncated body": ["apply", () => backend.apply(format, body.slice(0, 5))],
+    "apply of a missing resource with ifRevision": [
       "apply",
       () => backend.apply(format, body, { ifRevision: "no-such" as Revision }),
     ],
     "list with an empty namespace": ["list", () => backend.list(ref.kind, "", format)],
     "watch with an empty namespace": ["watch", () => backend.watch(ref.kind, "", format)],
-    "restore of nothing": ["restore", () => backend.restore(new Uint8Array(0))],
+    "restore of zero bytes": ["restore", () => backend.restore(new Uint8Array(0))],
   };
   for (const [what, [verb, call]] of Object.entries(calls)) {
     const value = (await rejection(call()))?.value;
     if (!BackendError.is(value))
-      return fail(`${what} should reject with a BackendError, it got ${String(value)}`);
+      return fail(`${what} should reject with a BackendError, but got ${String(value)}`);
     assertComplete(value, backend.name, what);
     assertEqual(
       [value.verb, value.outcome],
@@ -136,7 +138,7 @@ async function errorsAreComplete({ backend }: CheckContext): Promise<void> {
   }
 }
 
-/** The messages of an error and of its causes: loggers print all of them. */
+/** The messages of an error and all of its causes. Loggers print every one of them. */
 function messagesOf(error: unknown): readonly string[] {
   const messages: string[] = [];
   for (let one = error; one !== undefined && messages.length < 10;) {
@@ -155,7 +157,7 @@ async function messagesKeepSecrets(context: CheckContext): Promise<void> {
     hcl: `job "a" {\n  password = "${secret}"\n  password = "${secret}"\n  broken = <<EOF\n${secret}`,
     native: `\u00a2${secret}`,
   };
-  // Parsers quote a few letters around the fault, and checks of fields the whole value.
+  // Parsers quote a few characters around an error, and field validators quote the whole value.
   const quotes = (text: string): boolean =>
     [secret.slice(0, 6), secret.slice(-6)].some((part) => text.includes(part));
   const faults = [
@@ -170,11 +172,11 @@ async function messagesKeepSecrets(context: CheckContext): Promise<void> {
     for (const [depth, message] of messagesOf((await rejection(call))?.value).entries())
       assert(
         !quotes(message),
-        `${what}: the message${depth === 0 ? "" : ` of cause ${depth}`} repeats a value of the manifest: ${message}`,
+        `${what}: the message${depth === 0 ? "" : ` of cause ${depth}`} contains a value from the manifest: ${message}`,
       );
   };
   for (const [format, text] of [...Object.entries(bodies), ...more])
-    await attempt(`apply of a broken ${format}`, backend.apply(format, encode(text)));
+    await attempt(`apply of invalid ${format}`, backend.apply(format, encode(text)));
   if (backend.capabilities.formats.length === 0) return;
   const { ref, format, body } = fixturesOf(backend).manifest({ name: "a", value: secret });
   const entry = snapshotEntry({ ref, format, body });
@@ -183,9 +185,12 @@ async function messagesKeepSecrets(context: CheckContext): Promise<void> {
   const cut = { ref, envelope: entry.envelope.subarray(0, -1) };
   const misplaced = { ...entry, ref: { ...ref, name: "b" } };
   for (const entries of [[entry, entry], [cut], [misplaced]])
-    await attempt("a refused restore", backend.restore(encodeSnapshot(entries)));
-  await attempt("restore of a part", backend.restore(encodeSnapshot([entry]).subarray(0, -1)));
-  await attempt("apply of a part", backend.apply("native", cut.envelope));
+    await attempt("restore of an invalid snapshot", backend.restore(encodeSnapshot(entries)));
+  await attempt(
+    "restore of a truncated snapshot",
+    backend.restore(encodeSnapshot([entry]).subarray(0, -1)),
+  );
+  await attempt("apply of a truncated envelope", backend.apply("native", cut.envelope));
   const room = Math.min(backend.capabilities.maxBodyBytes, 2 ** 21);
   await attempt(
     "a large apply",
@@ -200,18 +205,18 @@ async function messagesKeepSecrets(context: CheckContext): Promise<void> {
         "apply",
         backend.apply("native", encodeEnvelope({ ref, format: own, payload: encode(text) })),
       );
-      await attempt(`get of what has no ${other}`, backend.get(ref, other));
+      await attempt(`get of a body that cannot be translated to ${other}`, backend.get(ref, other));
     }
   if (context.subject?.fail !== undefined) await context.fail();
   const last = fixturesOf(backend).manifest({ name: "last", value: secret });
-  await attempt("an apply that the system fails", backend.apply(format, last.body));
+  await attempt("an apply on a failed system", backend.apply(format, last.body));
   assert(
     !JSON.stringify(backend.diagnostics(), plain).includes(secret),
-    "diagnostics repeat a value of the manifest",
+    "diagnostics() contains a value from a manifest",
   );
 }
 
-/** Diagnostics may have fields of a backend's own, of any type. */
+/** A JSON replacer for a backend's own diagnostics fields, which may have any type. */
 function plain(_: string, value: unknown): unknown {
   if (value instanceof Map || value instanceof Set) return [...value];
   return typeof value === "bigint" ? String(value) : value;

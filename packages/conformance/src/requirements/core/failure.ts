@@ -1,12 +1,12 @@
-/** CORE 114–116: stores that have failed and must be opened anew. */
+/** CORE-114 to CORE-116: failed stores. */
 
-import { applyNamed } from "../../fixtures/apply-manifests.ts";
 import { assert, assertEqual, assertResolves, rejection } from "../../checkers/assertions.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
-import type { Manifest } from "../../fixtures/fixtures.ts";
 import { assertKept } from "../../checkers/kept-fields.ts";
-import { withPatience } from "../../runner/patience.ts";
 import { assertVerbsReject, isRead, verbCalls } from "../../checkers/verb-calls.ts";
+import { applyNamed } from "../../fixtures/apply-manifests.ts";
+import type { Manifest } from "../../fixtures/fixtures.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import { withPatience } from "../../runner/patience.ts";
 import { coreMust } from "../chapters.ts";
 import { canFail, failStore } from "../fail-store.ts";
 import type { Requirement } from "../requirement.ts";
@@ -29,7 +29,7 @@ export const failureRequirements: readonly Requirement[] = [
     why: "Operators need to see that the store must be reopened.",
     fix: "When the store fails, save the state and the error message for `diagnostics`.",
     appliesTo: canFail,
-    check: failedStoresSaySo,
+    check: failureIsReported,
   }),
   coreMust({
     id: "CORE-116",
@@ -38,11 +38,11 @@ export const failureRequirements: readonly Requirement[] = [
     why: "If a failed store cannot be closed, recovery requires killing the process.",
     fix: "Make `close` release everything without writing, and make `open` recover acknowledged writes.",
     appliesTo: canFail,
-    check: failedStoresOpenAnew,
+    check: failedStoresReopen,
   }),
 ];
 
-async function failedStoresSaySo(context: CheckContext): Promise<void> {
+async function failureIsReported(context: CheckContext): Promise<void> {
   const { backend } = context;
   await failWithResource(context);
   const { state, lastError, counts } = backend.diagnostics();
@@ -52,28 +52,28 @@ async function failedStoresSaySo(context: CheckContext): Promise<void> {
   assertEqual(backend.subscriberCount(), counts.subscribers, "subscriberCount of a failed store");
 }
 
-async function failedStoresOpenAnew(context: CheckContext): Promise<void> {
+async function failedStoresReopen(context: CheckContext): Promise<void> {
   const { backend, capabilities } = context;
   const kept = await failWithResource(context);
   await withPatience(backend.close(), "close of a failed store did not resolve");
   assertEqual(backend.diagnostics().state, "closed", "state of a failed store after close");
   const reopened = await context.openAnew();
   if (capabilities.durability !== "none") {
-    const what = "get of what was acknowledged before the failure";
+    const what = "get of a resource acknowledged before the failure";
     const read = await assertResolves(reopened.get(kept.ref, kept.format), what);
     assertKept(capabilities, kept, read, what);
   }
-  await assertVerbsWork(reopened, "on a store opened anew after a failure");
+  await assertVerbsWork(reopened, "on a store reopened after a failure");
   const other = await context.openAnother();
   await other.fail();
   const failing = [..."abcd"].map((name) => rejection(applyNamed(other.backend, name)));
   const closing = rejection(other.backend.close());
   await Promise.race(failing);
-  await assertVerbsReject(other.backend, kept, "closed", "of a store that fails while it closes");
+  await assertVerbsReject(other.backend, kept, "closed", "on a store that failed while closing");
   await closing;
 }
 
-/** Gives the store a resource, which is read, and has it fail. */
+/** Applies and reads one resource, then makes the store fail. */
 async function failWithResource(context: CheckContext): Promise<Manifest> {
   const kept = await applyNamed(context.backend, "kept");
   for (const { call } of verbCalls(kept).filter(isRead)) await rejection(call(context.backend));
@@ -83,5 +83,5 @@ async function failWithResource(context: CheckContext): Promise<Manifest> {
 
 async function failedVerbsReject(context: CheckContext): Promise<void> {
   const kept = await failWithResource(context);
-  await assertVerbsReject(context.backend, kept, "unavailable", "of a failed store");
+  await assertVerbsReject(context.backend, kept, "unavailable", "on a failed store");
 }

@@ -1,24 +1,24 @@
-/** CORE 060–063: get, and the formats it translates between. */
+/** CORE-060 to CORE-063: `get` and its format translations. */
 
 import { k8sJson, k8sYaml } from "@engenho/sdk";
-import { applyNamed, applySamples, assertSamples } from "../../fixtures/apply-manifests.ts";
 import { assertBytes, assertEqual, assertRejects } from "../../checkers/assertions.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
+import { assertKept } from "../../checkers/kept-fields.ts";
+import { applyNamed, applySamples, assertSamples } from "../../fixtures/apply-manifests.ts";
 import { fixturesOf } from "../../fixtures/fixtures.ts";
 import { keepsBytes } from "../../fixtures/kind-claims.ts";
-import { assertKept } from "../../checkers/kept-fields.ts";
-import { everyFormat, scripted } from "../../scenarios/index.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import { scenario, writeEveryFormat } from "../../scenarios/index.ts";
 import { coreMust } from "../chapters.ts";
+import { hasOwnManifests, takesAnything } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 import {
-  assertSaysSame,
-  assertSaysTricky,
+  assertSameValue,
+  assertTrickyValue,
   misleadingTexts,
   trickyJson,
   trickyReference,
   trickyYaml,
 } from "./tricky-manifests.ts";
-import { bringsOwn, takesAnything } from "../takes-anything.ts";
 
 const ref = trickyReference;
 
@@ -39,7 +39,7 @@ export const getRequirements: readonly Requirement[] = [
       "Every sample manifest can be applied and read back under its reference, with the same bytes (or the same fields, if `fidelity` is `semantic`).",
     why: "Storing real manifests and returning them is the basic job of a store.",
     fix: "Compare the sample named in the failure with what your system returns for it.",
-    check: async (context) => assertSamples(context.backend, await applySamples(context)),
+    check: samplesAreReadBack,
   }),
   coreMust({
     id: "CORE-062",
@@ -48,7 +48,7 @@ export const getRequirements: readonly Requirement[] = [
     why: "A rounded number, or a string that turns into a boolean, changes what gets deployed.",
     fix: "Use the SDK's `transcode`. `JSON.parse` rounds integers above 2^53, and Kubernetes reads an unquoted `on` as true.",
     appliesTo: (...setup) =>
-      takesAnything(setup, "yaml", "json") || bringsOwn(setup, "yaml", "json"),
+      takesAnything(setup, "yaml", "json") || hasOwnManifests(setup, "yaml", "json"),
     check: translationIsLossless,
   }),
   coreMust({
@@ -62,6 +62,12 @@ export const getRequirements: readonly Requirement[] = [
   }),
 ];
 
+async function samplesAreReadBack(context: CheckContext): Promise<void> {
+  const samples = await applySamples(context);
+  if (samples.length === 0) context.skip("the subject has no sample in a format of the backend");
+  await assertSamples(context.backend, samples);
+}
+
 async function translationIsLossless({ backend, capabilities }: CheckContext): Promise<void> {
   const fixtures = fixturesOf(backend);
   const pairs = [
@@ -74,9 +80,9 @@ async function translationIsLossless({ backend, capabilities }: CheckContext): P
       await backend.apply(own.format, encoder.encode(text));
       const translated = await backend.get(ref, other.format);
       assertEqual(translated.format, other.format, "format of the translation");
-      // A live object has fields of its own besides.
+      // With semantic fidelity, the result may have additional fields.
       const expected = encoder.encode(other === k8sJson ? trickyJson : trickyYaml);
-      if (keepsBytes(capabilities, ref.kind)) assertSaysTricky(other, translated.body, what);
+      if (keepsBytes(capabilities, ref.kind)) assertTrickyValue(other, translated.body, what);
       else assertKept(capabilities, { format: other.format, body: expected }, translated, what);
       continue;
     }
@@ -88,7 +94,7 @@ async function translationIsLossless({ backend, capabilities }: CheckContext): P
       assertEqual(translated.format, other.format, "format of the translation");
       assertEqual(fixtures.valueOf(translated), value, `the text ${value} in ${what}`);
       if (keepsBytes(capabilities, kind))
-        assertSaysSame([other, translated.body], [own, manifest.body], what);
+        assertSameValue([other, translated.body], [own, manifest.body], what);
     }
   }
 }
@@ -105,7 +111,7 @@ async function untranslatableIsUnsupported(context: CheckContext): Promise<void>
     if (keepsBytes(capabilities, applied.kind))
       assertBytes(read.body, encoder.encode(body), "get in the applied format");
   }
-  await scripted(everyFormat("reads"))(context);
+  await scenario(writeEveryFormat({ readBy: "reads" }))(context);
 }
 
 async function missingIsNotFound({ backend }: CheckContext): Promise<void> {
@@ -114,9 +120,9 @@ async function missingIsNotFound({ backend }: CheckContext): Promise<void> {
   for (const missing of [fixtures.ref("missing"), fixtures.ref("there", "elsewhere")])
     for (const verb of ["get", "delete"] as const) {
       const call = verb === "get" ? backend.get(missing, format) : backend.delete(missing);
-      const what = `${verb} of what is not there`;
+      const what = `${verb} of a missing resource`;
       const error = await assertRejects(call, "not_found", what, { outcome: "none", ref: missing });
       assertEqual([error.verb, error.backend], [verb, backend.name], `${what}: verb and backend`);
     }
-  assertEqual(backend.resourceCount(), 1, "resources afterwards");
+  assertEqual(backend.resourceCount(), 1, "resourceCount afterwards");
 }

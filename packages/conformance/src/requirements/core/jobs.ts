@@ -1,4 +1,4 @@
-/** CORE 038, 039 and 069: Nomad jobs in HCL, which are found without being changed or evaluated. */
+/** CORE-038, CORE-039 and CORE-069: Nomad jobs in HCL, which are identified without being changed or evaluated. */
 
 import {
   assertBytes,
@@ -7,9 +7,9 @@ import {
   assertRejects,
   show,
 } from "../../checkers/assertions.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
 import { Fixtures } from "../../fixtures/fixtures.ts";
 import { keepsBytes, maxBodyBytesOf, takesClusterScope } from "../../fixtures/kind-claims.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 
@@ -18,7 +18,7 @@ type AppliesTo = NonNullable<Requirement["appliesTo"]>;
 
 const takesJobs: AppliesTo = (...setup) => new Fixtures(...setup).takes("hcl");
 
-/** Also jobs that could not run. */
+/** Whether the backend also accepts jobs that could not run. */
 const takesAnyJob: AppliesTo = (...setup) =>
   takesJobs(...setup) && !new Fixtures(...setup).isBrought;
 
@@ -39,7 +39,7 @@ export const jobRequirements: readonly Requirement[] = [
     why: "Nomad evaluates the expression later. Guessing its value would store the job under the wrong name.",
     fix: "Reject an `id` or `namespace` that is not a plain string or null.",
     appliesTo: takesJobs,
-    check: expressionsAreRefused,
+    check: expressionsAreRejected,
   }),
   coreMust({
     id: "CORE-069",
@@ -52,7 +52,7 @@ export const jobRequirements: readonly Requirement[] = [
   }),
 ];
 
-/** Bodies, and the name and namespace that each must get. */
+/** Job files, each with its expected name and namespace. */
 const jobs: readonly (readonly [body: string, name: string, namespace: string | null])[] = [
   ['job "labelled" {\n  namespace = "default"\n}\n', "labelled", "default"],
   ['job bare {\n  namespace = "default"\n}\n', "bare", "default"],
@@ -98,7 +98,7 @@ async function jobsAreFound({ backend, capabilities }: CheckContext): Promise<vo
   }
 }
 
-async function expressionsAreRefused({ backend }: CheckContext): Promise<void> {
+async function expressionsAreRejected({ backend }: CheckContext): Promise<void> {
   const expressions = [
     "var.place",
     '"${var.place}"',
@@ -119,9 +119,9 @@ async function expressionsAreRefused({ backend }: CheckContext): Promise<void> {
       );
     }
   }
-  assertEqual(backend.resourceCount(), 0, "resources after the refusals");
+  assertEqual(backend.resourceCount(), 0, "resourceCount after the rejected applies");
   const { items } = await backend.list("Job", undefined, "hcl");
-  assertEqual(items, [], "jobs after the refusals");
+  assertEqual(items, [], "jobs listed after the rejected applies");
 }
 
 async function jobsComeBackExactly({ backend }: CheckContext): Promise<void> {

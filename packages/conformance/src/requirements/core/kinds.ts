@@ -1,4 +1,4 @@
-/** CORE 022–024: what a list of kinds claims of each one's references. */
+/** CORE-022 to CORE-024: the scope, default namespace and names that a kind declares. */
 
 import {
   type Capabilities,
@@ -13,7 +13,7 @@ import {
   assertRejects,
   rejection,
 } from "../../checkers/assertions.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
+import { verbCalls } from "../../checkers/verb-calls.ts";
 import { Fixtures, fixturesOf, type Manifest } from "../../fixtures/fixtures.ts";
 import {
   domainOf,
@@ -23,10 +23,10 @@ import {
   namedKinds,
   takesName,
 } from "../../fixtures/kind-claims.ts";
-import { nextTurn } from "../../runner/next-turn.ts";
 import { restores } from "../../fixtures/snapshot-claims.ts";
 import { snapshotEntry } from "../../fixtures/snapshot-entry.ts";
-import { verbCalls } from "../../checkers/verb-calls.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import { nextTurn } from "../../runner/next-turn.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 
@@ -38,7 +38,7 @@ export const kindRequirements: readonly Requirement[] = [
     why: "Clients use `scope` to locate a resource. They must not find it elsewhere, or find two copies.",
     fix: "Check every reference against the kind's `scope` first. `createBackend` does this from `kinds`.",
     appliesTo: (...setup) => narrowed(setup[0], new Fixtures(...setup), misplaced).length > 0,
-    check: scopesAreAsClaimed,
+    check: scopesAreAsDeclared,
   }),
   coreMust({
     id: "CORE-023",
@@ -48,7 +48,7 @@ export const kindRequirements: readonly Requirement[] = [
     fix: "Fill in the `defaultNamespace` in every reference, including the ones that you return. `createBackend` does this from `kinds`.",
     appliesTo: (...setup) =>
       narrowed(setup[0], new Fixtures(...setup), defaultNamespaceOf).length > 0,
-    check: defaultNamespacesAreAsClaimed,
+    check: defaultNamespacesAreAsDeclared,
   }),
   coreMust({
     id: "CORE-024",
@@ -56,27 +56,27 @@ export const kindRequirements: readonly Requirement[] = [
       "`apply`, `get` and `delete` reject a name that does not match the kind's `names` with `invalid_reference` and field `name`, and write nothing.",
     why: "Otherwise the system rejects the name later with its own error, or confuses it with another name.",
     fix: "Match the whole name against `names`, with the `u` flag, before writing. `createBackend` does this from `kinds`.",
-    appliesTo: (...setup) => narrowed(setup[0], new Fixtures(...setup), refusedName).length > 0,
-    check: namesAreAsClaimed,
+    appliesTo: (...setup) => narrowed(setup[0], new Fixtures(...setup), disallowedName).length > 0,
+    check: namesAreAsDeclared,
   }),
 ];
 
-/** The kinds that make a claim, each with what is to be tried of it. */
+/** The kinds that declare a restriction, each with the value to test. */
 function narrowed<T>(
   capabilities: Capabilities,
   fixtures: Fixtures,
-  claim: (domain: KindDomain) => T | undefined,
-): readonly { readonly kind: string; readonly claimed: T }[] {
+  capability: (domain: KindDomain) => T | undefined,
+): readonly { readonly kind: string; readonly declared: T }[] {
   if (capabilities.kinds === "any") return [];
   return namedKinds(capabilities.kinds)
     .filter((domain) => fixtures.canWrite(domain))
     .flatMap((domain) => {
-      const claimed = claim(domain);
-      return claimed === undefined ? [] : [{ kind: domain.kind, claimed }];
+      const declared = capability(domain);
+      return declared === undefined ? [] : [{ kind: domain.kind, declared }];
     });
 }
 
-/** The namespace (null for none) that a kind's resources cannot have. */
+/** A namespace that the kind does not allow; null means no namespace. */
 function misplaced({ scope, defaultNamespace }: KindDomain): string | null | undefined {
   if (scope === "cluster") return "default";
   return scope === "namespaced" && defaultNamespace === undefined ? null : undefined;
@@ -86,37 +86,37 @@ function defaultNamespaceOf({ defaultNamespace }: KindDomain): string | undefine
   return defaultNamespace;
 }
 
-/** A legal name that a kind does not take; undefined if it takes every one that is tried. */
-function refusedName(domain: KindDomain): string | undefined {
+/** A well-formed name that the kind does not allow; undefined if it allows every candidate. */
+function disallowedName(domain: KindDomain): string | undefined {
   const tried = ["Upper", "under_score", "a b", "a/b", "\u00fcml\u00e4ut", "-", "n".repeat(200)];
   return tried.find((name) => !takesName(domain, name));
 }
 
-async function scopesAreAsClaimed(context: CheckContext): Promise<void> {
+async function scopesAreAsDeclared(context: CheckContext): Promise<void> {
   const fixtures = fixturesOf(context.backend);
-  for (const { kind, claimed } of narrowed(context.capabilities, fixtures, misplaced)) {
-    const manifest = fixtures.manifest({ kind, name: "misplaced", namespace: claimed });
-    await assertRefused(context, manifest, "namespace");
+  for (const { kind, declared } of narrowed(context.capabilities, fixtures, misplaced)) {
+    const manifest = fixtures.manifest({ kind, name: "misplaced", namespace: declared });
+    await assertRejected(context, manifest, "namespace");
   }
 }
 
-async function namesAreAsClaimed(context: CheckContext): Promise<void> {
+async function namesAreAsDeclared(context: CheckContext): Promise<void> {
   const { capabilities } = context;
   const fixtures = fixturesOf(context.backend);
-  for (const { kind, claimed } of narrowed(capabilities, fixtures, refusedName)) {
+  for (const { kind, declared } of narrowed(capabilities, fixtures, disallowedName)) {
     const isCluster = domainOf(capabilities.kinds, kind)?.scope === "cluster";
     const place = isCluster ? { namespace: null } : {};
-    await assertRefused(context, fixtures.manifest({ kind, name: claimed, ...place }), "name");
+    await assertRejected(context, fixtures.manifest({ kind, name: declared, ...place }), "name");
   }
 }
 
-/** Fails unless every verb with a reference refuses this one for that field. */
-async function assertRefused(
+/** Fails unless `apply`, `get`, `delete` and `restore` reject this reference because of `field`. */
+async function assertRejected(
   { backend }: CheckContext,
   { ref, format, body }: Manifest,
   field: string,
 ): Promise<void> {
-  const what = `${formatReference(ref)}, which its kind does not take`;
+  const what = `${formatReference(ref)}, which its kind does not allow`;
   const refused = { field, outcome: "none" } as const;
   for (const { verb, call } of verbCalls({ ref, format, body }))
     if (["apply", "get", "delete"].includes(verb))
@@ -124,21 +124,25 @@ async function assertRefused(
   const snapshot = encodeSnapshot([snapshotEntry({ ref, format, body })]);
   if (restores(backend.capabilities))
     await assertRejects(backend.restore(snapshot), "invalid_reference", `restore of ${what}`);
-  assertEqual(backend.resourceCount(), 0, `resources after a refused apply of ${what}`);
+  assertEqual(backend.resourceCount(), 0, `resourceCount after a rejected apply of ${what}`);
 }
 
-async function defaultNamespacesAreAsClaimed({
+async function defaultNamespacesAreAsDeclared({
   backend,
   capabilities,
 }: CheckContext): Promise<void> {
   const fixtures = fixturesOf(backend);
-  for (const { kind, claimed: namespace } of narrowed(capabilities, fixtures, defaultNamespaceOf)) {
+  for (const { kind, declared: namespace } of narrowed(
+    capabilities,
+    fixtures,
+    defaultNamespaceOf,
+  )) {
     const bare = fixtures.manifest({ kind, name: "placed", namespace: null });
     const full = fixtures.manifest({ kind, name: "placed", namespace, format: bare.format });
     const entries = [snapshotEntry(bare), snapshotEntry(full)] as const;
     if (restores(capabilities)) {
       const restoring = backend.restore(encodeSnapshot(entries));
-      // A store of any kind may keep both: its resources can be older than its default.
+      // A store that accepts any kind may keep both, because its resources can predate the default namespace.
       const mayKeep =
         domainOf(capabilities.kinds, "*") !== undefined && !(await rejection(restoring));
       if (!mayKeep || (await backend.list(kind, undefined, bare.format)).items.length < 2)
@@ -178,16 +182,24 @@ async function defaultNamespacesAreAsClaimed({
       void rejection(backend.get(read.ref, read.format));
       const { revision } = await backend.apply(slow.format, slow.body);
       const next = await backend.get(read.ref, read.format);
-      assertEqual(next.revision, revision, `revision after an apply beside a get of ${how}`);
+      assertEqual(
+        next.revision,
+        revision,
+        `revision after an apply concurrent with a get of ${how}`,
+      );
       const { items } = await backend.list(kind, namespace, read.format);
       assertEqual(items.map(({ ref }) => ref.name).join(), "placed", `list after apply of ${how}`);
       await backend.get(written.ref, read.format);
       await backend.delete(read.ref);
-      await nextTurn(); // some cache only while nothing is written
+      await nextTurn(); // some backends cache only while no write is in flight
       for (const { ref, format } of [written, read])
         await assertRejects(backend.get(ref, format), "not_found", `get of the deleted ${how}`);
       const left = (await backend.list(kind, namespace, read.format)).items.length;
-      assertEqual(left + backend.resourceCount(), 0, `resources after the delete of ${how}`);
+      assertEqual(
+        left + backend.resourceCount(),
+        0,
+        `listed and counted resources after the delete of ${how}`,
+      );
     }
   }
 }

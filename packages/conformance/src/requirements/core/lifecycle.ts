@@ -1,7 +1,6 @@
-/** CORE 001–009: opening, isolation, closing. */
+/** CORE-001 to CORE-008: opening, isolation and closing. */
 
 import { type BackendError, encodeSnapshot, type StoreBackend } from "@engenho/sdk";
-import { applyNamed } from "../../fixtures/apply-manifests.ts";
 import {
   assert,
   assertEqual,
@@ -9,14 +8,15 @@ import {
   assertResolves,
   rejection,
 } from "../../checkers/assertions.ts";
-import type { CheckContext, Instance } from "../../runner/check-context.ts";
-import { isQuickLook } from "../../runner/check-settings.ts";
+import { assertVerbsReject, isRead, verbCalls } from "../../checkers/verb-calls.ts";
+import { applyNamed } from "../../fixtures/apply-manifests.ts";
 import { fixturesOf, type Manifest } from "../../fixtures/fixtures.ts";
-import { climb, compare, follow, scripted } from "../../scenarios/index.ts";
-import { withPatience } from "../../runner/patience.ts";
 import { restores } from "../../fixtures/snapshot-claims.ts";
 import { snapshotEntry } from "../../fixtures/snapshot-entry.ts";
-import { assertVerbsReject, isRead, verbCalls } from "../../checkers/verb-calls.ts";
+import type { CheckContext, Instance } from "../../runner/check-context.ts";
+import { isQuickLook } from "../../runner/check-settings.ts";
+import { withPatience } from "../../runner/patience.ts";
+import { optional, rewriteOne, scenario, verifyAll, watchAll } from "../../scenarios/index.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 
@@ -35,7 +35,7 @@ export const lifecycleRequirements: readonly Requirement[] = [
       "A new store is empty: `resourceCount` is 0, `list` returns no items and `get` finds nothing.",
     why: "A caller treats everything in a newly opened store as its own resources.",
     fix: "Check that `open` does not pick up data from an earlier run, and that internal files such as locks and metadata are not listed as resources.",
-    check: scripted(compare),
+    check: scenario(verifyAll()),
   }),
   coreMust({
     id: "CORE-003",
@@ -45,7 +45,7 @@ export const lifecycleRequirements: readonly Requirement[] = [
     fix: "Save the promise of the first `close` and return it from every later call.",
     check: async ({ backend }) => {
       const both = Promise.all([backend.close(), backend.close()]);
-      await assertResolves(both, "each of two calls of close at once");
+      await assertResolves(both, "each of two concurrent calls of close");
       await assertResolves(backend.close(), "close of a closed backend");
     },
   }),
@@ -64,8 +64,8 @@ export const lifecycleRequirements: readonly Requirement[] = [
     check: async ({ backend }) => {
       await backend.close();
       const { state, contract, backend: name } = backend.diagnostics();
-      const due = { state: "closed", contract: 1, name: backend.name };
-      assertEqual({ state, contract, name }, due, "diagnostics after close");
+      const expected = { state: "closed", contract: 1, name: backend.name };
+      assertEqual({ state, contract, name }, expected, "diagnostics after close");
     },
   }),
   coreMust({
@@ -84,7 +84,7 @@ export const lifecycleRequirements: readonly Requirement[] = [
     check: async ({ backend }) => {
       await closedVerbsReject(backend, async () => {
         await backend[Symbol.asyncDispose]();
-        assertEqual(backend.diagnostics().state, "closed", "state after the block");
+        assertEqual(backend.diagnostics().state, "closed", "state after Symbol.asyncDispose");
       });
     },
   }),
@@ -102,10 +102,22 @@ async function twoStoresShareNothing(context: CheckContext): Promise<void> {
   const { backend } = context;
   const other = (await context.openAnother()).backend;
   const { ref, format } = await applyNamed(backend, "mine");
-  assertEqual(other.resourceCount(), 0, "resources that another store counts");
-  await assertRejects(other.get(ref, format), "not_found", "get in another store");
+  assertEqual(
+    other.resourceCount(),
+    0,
+    "resourceCount of a second store, after a write to the first",
+  );
+  await assertRejects(
+    other.get(ref, format),
+    "not_found",
+    "get from a second store of a resource written to the first",
+  );
   const { items } = await other.list(ref.kind, undefined, format);
-  assertEqual(items.length, 0, "resources that another store lists");
+  assertEqual(
+    items.length,
+    0,
+    "number of items listed by a second store, after a write to the first",
+  );
 }
 
 async function closedVerbsReject(
@@ -116,7 +128,7 @@ async function closedVerbsReject(
   await rejection(backend.apply(manifest.format, manifest.body));
   const reads = verbCalls(manifest).filter(isRead);
   const read = (): Promise<unknown> => Promise.allSettled(reads.map(({ call }) => call(backend)));
-  // An answer that is kept must go, and so must one that is on its way.
+  // Both cached results and in-flight results must be discarded.
   await read().then(read);
   void read();
   await close();
@@ -126,8 +138,11 @@ async function closedVerbsReject(
 async function diagnosticsAreTrue(context: CheckContext): Promise<void> {
   const { contract, backend, lastError } = context.backend.diagnostics();
   assertEqual([contract, backend], [1, context.backend.name], "contract and name in diagnostics");
-  assert(lastError === null || typeof lastError === "string", "lastError is neither null nor text");
-  await scripted(climb, follow)(context);
+  assert(
+    lastError === null || typeof lastError === "string",
+    "lastError is neither null nor a string",
+  );
+  await scenario(rewriteOne(), optional(watchAll()))(context);
 }
 
 async function closeWaitsForWrites(context: CheckContext): Promise<void> {
@@ -135,25 +150,25 @@ async function closeWaitsForWrites(context: CheckContext): Promise<void> {
   const names = Array.from({ length }, (_, i) => `accepted-${i}`);
   for (const store of [context, await context.openAnother()]) {
     const writes = names.map((name) => applyNamed(store.backend, name));
-    await closeAmid(store, writes, store === context);
+    await closeDuring(store, writes, store === context);
   }
   if (!restores(context.capabilities)) return;
   const other = await context.openAnother();
   const manifests = names.map((name) => fixturesOf(other.backend).manifest({ name }));
   const first = applyNamed(other.backend, "accepted-0");
   const restoring = other.backend.restore(encodeSnapshot(manifests.map(snapshotEntry)));
-  await closeAmid(other, [first, restoring.then(() => manifests.at(-1) ?? first)]);
+  await closeDuring(other, [first, restoring.then(() => manifests.at(-1) ?? first)]);
 }
 
-/** Closes at once, or when the first of these writes has answered: by then the others are not new. */
-async function closeAmid(
+/** Closes the store immediately, or once the first write has settled. By then all of the writes count as accepted. */
+async function closeDuring(
   store: Instance,
   writes: readonly Promise<Manifest>[],
   isAtOnce = false,
 ): Promise<void> {
   const { backend } = store;
   const settled = Promise.allSettled(writes);
-  // The last one in a queue is given up, and those before it are still waited for.
+  // Abort the last call in the queue. `close` must still wait for the calls before it.
   const last = new AbortController();
   if (writes.length > 2)
     void rejection(backend.delete(fixturesOf(backend).ref("none"), { signal: last.signal }));
@@ -161,18 +176,24 @@ async function closeAmid(
   last.abort();
   await backend.close();
   const count = backend.resourceCount();
-  const answers = await withPatience(settled, "a write has not answered");
+  const answers = await withPatience(settled, "a write called before close did not settle");
   const errors = answers.flatMap((each) => ("reason" in each ? [each.reason as BackendError] : []));
-  // At its bound close gives up, and what was on its way then is unknown.
+  // If `close` reached its time limit, the writes in flight have an unknown outcome and may land later.
   if (!isAtOnce && errors.every(({ outcome }) => outcome === "none")) {
-    assert(backend.resourceCount() <= count, "a write has landed after close resolved");
+    assert(backend.resourceCount() <= count, "a write took effect after close resolved");
     const dropped = errors.filter(({ code }) => code === "closed").length;
-    assertEqual(dropped, 0, `of ${writes.length} earlier writes, those that close has refused`);
+    assert(
+      dropped === 0,
+      `close rejected ${dropped} of ${writes.length} accepted writes instead of completing them`,
+    );
   }
   const reopened = backend.capabilities.durability === "none" ? undefined : await store.reopen();
   for (const answer of answers)
     if (answer.status === "fulfilled" && reopened !== undefined) {
       const { ref, format } = answer.value;
-      await assertResolves(reopened.get(ref, format), `get of ${ref.name}, which was acknowledged`);
+      await assertResolves(
+        reopened.get(ref, format),
+        `get of ${ref.name}, which was acknowledged before close resolved, from the reopened store`,
+      );
     }
 }

@@ -1,29 +1,30 @@
-/** CORE 070–079: list, and what a backend may offer beside it. */
+/** CORE-070 to CORE-079: `list` and its optional features. */
 
 import {
-  alike,
-  askKinds,
-  climb,
-  compare,
-  everyFormat,
-  fall,
-  fill,
-  listAsGet,
-  load,
-  mark,
-  positions,
-  scripted,
-  select,
-  translate,
-  unload,
-  write,
+  applyAll,
+  applyMany,
+  applySimilarReferences,
+  compareListWithGet,
+  deleteMany,
+  deleteOne,
+  listInPages,
+  optional,
+  rewriteOne,
+  saveListCursors,
+  scenario,
+  translateTrickyStrings,
+  verifyAll,
+  verifyKinds,
+  verifyPositions,
+  writeEveryFormat,
+  writeRandomly,
 } from "../../scenarios/index.ts";
 import { coreMust } from "../chapters.ts";
+import { hasOwnManifests, takesAnything } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
-import { bringsOwn, takesAnything } from "../takes-anything.ts";
 
 export const listRequirements: readonly Requirement[] = [
-  // The first two decide nothing: a wrapper that is older than they are inherits them from the backend inside it.
+  // CORE-077 and CORE-078 are SHOULDs, because older wrappers inherit these capabilities without implementing them.
   {
     id: "CORE-077",
     level: "SHOULD",
@@ -31,7 +32,13 @@ export const listRequirements: readonly Requirement[] = [
     title:
       "If a backend has `kinds()`, it returns the kinds that have resources, in snapshot order.",
     why: "Tools that copy or serve a store find its resources by kind.",
-    check: scripted(askKinds, fill, askKinds, [unload, 20], askKinds),
+    check: scenario(
+      verifyKinds(),
+      applyAll(),
+      verifyKinds(),
+      deleteMany({ count: 20 }),
+      verifyKinds(),
+    ),
   },
   {
     id: "CORE-078",
@@ -42,7 +49,7 @@ export const listRequirements: readonly Requirement[] = [
     why: "A caller that trusts this capability does not filter again, and may delete everything that it receives.",
     fix: "Filter before you apply the limit. A wrapper must forward the options and `more`, or declare `selection: false`.",
     appliesTo: ({ selection }) => selection === true,
-    check: scripted(fill, [select, 2], [select, 3]),
+    check: scenario(applyAll(), listInPages({ limit: 2 }), listInPages({ limit: 3 })),
   },
   coreMust({
     id: "CORE-079",
@@ -51,7 +58,7 @@ export const listRequirements: readonly Requirement[] = [
     why: "A client discards a change whose position it has already passed.",
     fix: "Persist the counter itself. The highest position among the resources decreases when the newest one is deleted.",
     appliesTo: ({ position }) => position === true,
-    check: scripted(positions),
+    check: scenario(verifyPositions()),
   }),
   coreMust({
     id: "CORE-070",
@@ -59,8 +66,8 @@ export const listRequirements: readonly Requirement[] = [
       "`list` with a namespace returns the kind's resources in that namespace. Without one, it returns those in all namespaces and the cluster-scoped ones.",
     why: "Controllers list a kind to decide what to do, and tear down whatever is missing from the list.",
     fix: "Without a namespace, include all namespaces and cluster-scoped resources. In SQL, `namespace = NULL` matches nothing.",
-    appliesTo: (...setup) => takesAnything(setup) || bringsOwn(setup),
-    check: scripted(fill, mark),
+    appliesTo: (...setup) => takesAnything(setup) || hasOwnManifests(setup),
+    check: scenario(applyAll(), saveListCursors()),
   }),
   coreMust({
     id: "CORE-071",
@@ -69,7 +76,10 @@ export const listRequirements: readonly Requirement[] = [
     why: "A prefix that matches too much shows one tenant's resources to another.",
     fix: "Compare fields for equality, or end the prefix with the separator. In SQL, `LIKE` treats `_` and `%` as wildcards.",
     appliesTo: (...setup) => takesAnything(setup, "native"),
-    check: scripted([alike("kind"), 12], [alike("namespace"), 12]),
+    check: scenario(
+      applySimilarReferences({ field: "kind", count: 12 }),
+      applySimilarReferences({ field: "namespace", count: 12 }),
+    ),
   }),
   coreMust({
     id: "CORE-072",
@@ -77,15 +87,25 @@ export const listRequirements: readonly Requirement[] = [
       "`list` orders items by namespace (cluster-scoped first) and then by name, comparing UTF-8 bytes.",
     why: "Clients compare, page and hash lists across backends, which requires one order.",
     fix: "Sort with the SDK's `compareReferences`. JavaScript sorts by UTF-16 code units, and databases sort by collation.",
-    appliesTo: (...setup) => takesAnything(setup, "native") || bringsOwn(setup),
-    check: scripted(fill, [load, 12], [alike("name"), 100], [alike("namespace"), 100]),
+    appliesTo: (...setup) => takesAnything(setup, "native") || hasOwnManifests(setup),
+    check: scenario(
+      applyAll(),
+      applyMany({ count: 12 }),
+      applySimilarReferences({ field: "name", count: 100 }),
+      optional(applySimilarReferences({ field: "namespace", count: 100 })),
+    ),
   }),
   coreMust({
     id: "CORE-073",
     title: "Each list item has the same reference, body, format and revision that `get` returns.",
     why: "Callers use listed revisions in conditional writes, and compare listed bodies with the results of `get`.",
     fix: "Build list items with the code that serves `get`.",
-    check: scripted(fill, listAsGet, everyFormat("reads"), translate),
+    check: scenario(
+      applyAll(),
+      compareListWithGet(),
+      writeEveryFormat({ readBy: "reads" }),
+      optional(translateTrickyStrings()),
+    ),
   }),
   coreMust({
     id: "CORE-074",
@@ -94,20 +114,20 @@ export const listRequirements: readonly Requirement[] = [
     why: "One manifest that cannot be expressed in JSON must not make the whole list fail.",
     fix: "Catch translation errors for each item, and return that item in its stored format.",
     appliesTo: (...setup) => ["json", "yaml"].some((text) => takesAnything(setup, "native", text)),
-    check: scripted(everyFormat("reads")),
+    check: scenario(writeEveryFormat({ readBy: "reads" })),
   }),
   coreMust({
     id: "CORE-075",
     title: "Listing a kind or namespace that has no resources returns an empty list, not an error.",
     why: "Callers list before anything exists, and an error would look like an outage.",
     fix: "Return no items when the system reports a missing table, directory or prefix.",
-    check: scripted(compare, climb, fall, mark),
+    check: scenario(verifyAll(), rewriteOne(), deleteOne(), saveListCursors()),
   }),
   coreMust({
     id: "CORE-076",
     title: "After every write, `resourceCount` equals the number of resources of all kinds.",
     why: "Quotas and dashboards use the count, and a count that drifts never recovers.",
     fix: "Derive the count from the size of the cache or index. Do not increment and decrement it.",
-    check: scripted(fill, compare, [write, 12]),
+    check: scenario(applyAll(), verifyAll(), writeRandomly({ times: 12 })),
   }),
 ];

@@ -1,8 +1,8 @@
-/** Bodies that are no manifests. */
+/** Bodies that are not valid manifests. */
 
 import type { ResourceFormat } from "@engenho/sdk";
 
-/** A body that apply must refuse as `invalid_manifest`. */
+/** A body that `apply` must reject with `invalid_manifest`. */
 export interface MalformedManifest {
   readonly what: string;
   readonly format: ResourceFormat;
@@ -108,14 +108,21 @@ export const malformedManifests = (): readonly MalformedManifest[] => [
   ...table("native", native),
 ];
 
-/** Texts come again with blank lines before the fault: a large body may be parsed less strictly, or in part. */
+/**
+ * Repeats each text with blank lines before the fault, because a large body may be parsed less strictly or only in
+ * part.
+ */
 function table(format: ResourceFormat, bodies: typeof yaml): MalformedManifest[] {
   return Object.entries(bodies).flatMap(([what, text]) => {
     if (typeof text !== "string") return { what, format, body: text };
     const at = text.startsWith(head) ? head.length : 0;
     return [0, 70, ...(what.includes("duplicate") ? [300] : [])].map((kB) => {
       const padded = text.slice(0, at) + `${" ".repeat(999)}\n`.repeat(kB) + text.slice(at);
-      return { what: kB ? `${what} behind ${kB} kB` : what, format, body: encoder.encode(padded) };
+      return {
+        what: kB ? `${what} after ${kB} kB of blank lines` : what,
+        format,
+        body: encoder.encode(padded),
+      };
     });
   });
 }

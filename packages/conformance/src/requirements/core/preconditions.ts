@@ -1,13 +1,21 @@
-/** CORE 044–046, 053 and 054: writes over one revision only. */
+/** CORE-044 to CORE-046, CORE-053 and CORE-054: conditional writes. */
 
 import { BackendError, type Revision } from "@engenho/sdk";
 import { fail, rejection } from "../../checkers/assertions.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
 import { fixturesOf } from "../../fixtures/fixtures.ts";
-import { conditions, fill, race, scripted, times } from "../../scenarios/index.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import {
+  applyAll,
+  incrementCounter,
+  optional,
+  raceOnRevision,
+  repeat,
+  scenario,
+  tryEveryPrecondition,
+} from "../../scenarios/index.ts";
 import { coreMust } from "../chapters.ts";
+import { supportsPreconditions } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
-import { takesConditions } from "../takes-anything.ts";
 
 export const preconditionRequirements: readonly Requirement[] = [
   coreMust({
@@ -16,7 +24,7 @@ export const preconditionRequirements: readonly Requirement[] = [
       "`apply` with `ifRevision` succeeds only if the resource has that revision. If the revision differs or the resource is missing, it rejects with `conflict`, includes the reference, and changes nothing.",
     why: "This prevents lost updates when two clients read, modify and write a resource.",
     fix: "Compare and write atomically: in one transaction, in one conditional call to the system, or under a per-resource lock.",
-    appliesTo: takesConditions("replace"),
+    appliesTo: supportsPreconditions("replace"),
     check: conditionalReplace,
   }),
   coreMust({
@@ -25,8 +33,8 @@ export const preconditionRequirements: readonly Requirement[] = [
       '`apply` with `ifRevision: "absent"` only creates. If the resource exists, it rejects with `conflict`, includes the reference, and changes nothing.',
     why: "Leader election and name reservations depend on there being exactly one creator.",
     fix: "Use the system's create-if-absent operation, or check and write under a per-resource lock. A corrupt entry counts as existing.",
-    appliesTo: takesConditions("create"),
-    check: scripted(conditions),
+    appliesTo: supportsPreconditions("create"),
+    check: scenario(tryEveryPrecondition()),
   }),
   coreMust({
     id: "CORE-046",
@@ -34,8 +42,8 @@ export const preconditionRequirements: readonly Requirement[] = [
       "`ifRevision` is checked before bodies are compared: applying identical bytes with a stale revision is a `conflict`.",
     why: "A caller must learn that its view is stale, even if it writes what is already stored.",
     fix: "Check `ifRevision` before the shortcut for identical bytes.",
-    appliesTo: takesConditions("replace"),
-    check: scripted(conditions),
+    appliesTo: supportsPreconditions("replace"),
+    check: scenario(tryEveryPrecondition()),
   }),
   coreMust({
     id: "CORE-053",
@@ -43,8 +51,8 @@ export const preconditionRequirements: readonly Requirement[] = [
       'Of several concurrent applies with `ifRevision: "absent"`, exactly one creates the resource. The others reject with `conflict`.',
     why: "If two callers win the race, both believe that they own the resource.",
     fix: "Make the existence check and the write atomic, also between calls in the same process.",
-    appliesTo: takesConditions("create"),
-    check: scripted(...times(3, [race, 6])),
+    appliesTo: supportsPreconditions("create"),
+    check: scenario(...repeat(3, raceOnRevision({ writers: 6 }))),
   }),
   coreMust({
     id: "CORE-054",
@@ -52,21 +60,25 @@ export const preconditionRequirements: readonly Requirement[] = [
       "When several clients increment a counter by reading it and writing it with `ifRevision`, no increment is lost.",
     why: "A lost update can overdraw a quota or assign one address twice.",
     fix: "Hold the resource's lock or transaction from the `ifRevision` comparison until the write completes.",
-    appliesTo: takesConditions("replace"),
-    check: scripted(fill, ...times(6, [race, 6])),
+    appliesTo: supportsPreconditions("replace"),
+    check: scenario(
+      applyAll(),
+      ...repeat(6, optional(raceOnRevision({ writers: 6 }))),
+      incrementCounter({ clients: 4 }),
+    ),
   }),
 ];
 
 async function conditionalReplace(context: CheckContext): Promise<void> {
-  await scripted(conditions)(context);
+  await scenario(tryEveryPrecondition())(context);
   const { format, body } = fixturesOf(context.backend).manifest({ name: "conditional" });
   await context.backend.apply(format, body);
-  // No resource has the empty text for its revision: it is no way to say "whatever is there".
+  // An empty string is not a revision, and must not be treated as "no precondition".
   const empty = await rejection(
     context.backend.apply(format, body, { ifRevision: "" as Revision }),
   );
   if (!(empty?.value instanceof TypeError) && !BackendError.is(empty?.value, "conflict"))
     fail(
-      `apply over an empty revision should be "conflict" or a TypeError, ${empty === undefined ? "it resolved" : `it got ${String(empty.value)}`}`,
+      `apply with an empty ifRevision should reject with "conflict" or a TypeError, but ${empty === undefined ? "it resolved" : `got ${String(empty.value)}`}`,
     );
 }

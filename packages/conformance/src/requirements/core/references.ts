@@ -1,16 +1,21 @@
-/** CORE 030–039: references. */
+/** CORE-030 to CORE-037: references. */
 
 import fc from "fast-check";
 import { assertEqual, assertReference, assertRejects, fail } from "../../checkers/assertions.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
-import { fixturesOf } from "../../fixtures/fixtures.ts";
-import { alike, prune, scripted, toggle } from "../../scenarios/index.ts";
-import { unique } from "../../scenarios/references.ts";
 import { referenceCalls } from "../../checkers/verb-calls.ts";
-import { coreMust } from "../chapters.ts";
-import type { Requirement } from "../requirement.ts";
+import { fixturesOf } from "../../fixtures/fixtures.ts";
 import { invalidFields } from "../../fixtures/weird-names.ts";
-import { bringsOwn, takesAnything } from "../takes-anything.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import {
+  applyOrDelete,
+  applySimilarReferences,
+  deletePrefixNames,
+  scenario,
+} from "../../scenarios/index.ts";
+import { unique } from "../../scenarios/references.ts";
+import { coreMust } from "../chapters.ts";
+import { hasOwnManifests, takesAnything } from "../conditions.ts";
+import type { Requirement } from "../requirement.ts";
 
 export const referenceRequirements: readonly Requirement[] = [
   coreMust({
@@ -20,7 +25,7 @@ export const referenceRequirements: readonly Requirement[] = [
     why: "Names come from users and other systems. If two names collide, one resource is lost.",
     fix: "Encode names reversibly before using them in paths, keys or queries. Encode the escape character too, and hash long names.",
     appliesTo: (...setup) => takesAnything(setup, "native"),
-    check: scripted([alike("name"), 100], prune),
+    check: scenario(applySimilarReferences({ field: "name", count: 100 }), deletePrefixNames()),
   }),
   coreMust({
     id: "CORE-031",
@@ -29,7 +34,10 @@ export const referenceRequirements: readonly Requirement[] = [
     why: "If a namespace is confused with another one, or with no namespace, a resource becomes visible to the wrong tenant.",
     fix: "Store cluster-scoped resources under a key that no encoded namespace can produce.",
     appliesTo: (...setup) => takesAnything(setup, "native"),
-    check: scripted([alike("namespace"), 100], prune),
+    check: scenario(
+      applySimilarReferences({ field: "namespace", count: 100 }),
+      deletePrefixNames(),
+    ),
   }),
   coreMust({
     id: "CORE-032",
@@ -38,7 +46,7 @@ export const referenceRequirements: readonly Requirement[] = [
     why: "A kind named like one of the store's internal files or tables would overwrite it.",
     fix: "Keep internal data under names that no encoded kind can produce.",
     appliesTo: (...setup) => takesAnything(setup, "native"),
-    check: scripted([alike("kind"), 100], prune),
+    check: scenario(applySimilarReferences({ field: "kind", count: 100 }), deletePrefixNames()),
   }),
   coreMust({
     id: "CORE-033",
@@ -54,8 +62,8 @@ export const referenceRequirements: readonly Requirement[] = [
       '`apply` rejects a manifest whose kind, name or namespace has a `..` segment with `invalid_reference`, mentions "traversal" in the message, and writes nothing.',
     why: "An untrusted manifest with `..` in its name could be written outside the store.",
     fix: "Validate the reference after decoding the body and before building a path. The SDK's `checkReference` does this.",
-    appliesTo: (...setup) => takesAnything(setup, "json") || bringsOwn(setup, "json"),
-    check: traversalIsRefusedInApply,
+    appliesTo: (...setup) => takesAnything(setup, "json") || hasOwnManifests(setup, "json"),
+    check: traversalIsRejectedInApply,
   }),
   coreMust({
     id: "CORE-035",
@@ -63,7 +71,7 @@ export const referenceRequirements: readonly Requirement[] = [
       "Every verb rejects a reference with an empty, overlong, ill-formed, traversing or NUL-containing field with `invalid_reference`, and names the field.",
     why: "If only `apply` validates references, `get` and `delete` can read and remove data outside the store.",
     fix: "Call `checkReference` first in every verb that accepts a reference, kind or namespace.",
-    check: invalidReferencesAreRefused,
+    check: invalidReferencesAreRejected,
   }),
   coreMust({
     id: "CORE-036",
@@ -105,15 +113,19 @@ function arbitraryReferences(context: CheckContext): Promise<void> {
   const refs = unique(
     fc.sample(reference, { seed: context.seed, numRuns: context.full ? 300 : 60 }),
   );
-  return scripted([toggle("apply resources with arbitrary references", refs), refs.length])(
-    context,
-  );
+  return scenario(
+    applyOrDelete({
+      description: "apply resources with arbitrary references",
+      refs,
+      count: refs.length,
+    }),
+  )(context);
 }
 
-async function traversalIsRefusedInApply({ backend }: CheckContext): Promise<void> {
+async function traversalIsRejectedInApply({ backend }: CheckContext): Promise<void> {
   const fixtures = fixturesOf(backend);
   const traversals = invalidFields.filter(({ isTraversal }) => isTraversal === true);
-  // A subject has manifests of its own kinds only.
+  // A subject's `manifest` hook can write only its own kinds.
   const parts = [...(fixtures.isBrought ? [] : ["kind"]), "name", "namespace"];
   for (const part of parts) {
     for (const { value } of traversals) {
@@ -128,17 +140,20 @@ async function traversalIsRefusedInApply({ backend }: CheckContext): Promise<voi
       );
     }
   }
-  assertEqual(backend.resourceCount(), 0, "resources after refused applies");
+  assertEqual(backend.resourceCount(), 0, "resourceCount after the rejected applies");
   assertEqual(
     (await backend.list(fixtures.kind, undefined, "json")).items,
     [],
-    "list after refused applies",
+    "list after the rejected applies",
   );
 }
 
-async function invalidReferencesAreRefused({ backend, capabilities }: CheckContext): Promise<void> {
+async function invalidReferencesAreRejected({
+  backend,
+  capabilities,
+}: CheckContext): Promise<void> {
   const fixtures = fixturesOf(backend);
-  // What a careless key makes of an empty namespace or of a lone surrogate is there, and was read.
+  // Store and cache the resources that an empty namespace or a lone surrogate could be confused with.
   for (const namespace of fixtures.takesAnything() ? [null, "\ufffd"] : []) {
     const { ref, format, body } = fixtures.manifest({ name: "harmless", namespace });
     await backend.apply(format, body);
@@ -192,7 +207,11 @@ async function groupsAreKeptApart({ backend }: CheckContext): Promise<void> {
     });
     const { ref } = await backend.apply("json", new TextEncoder().encode(body));
     if (ref.kind !== kind)
-      fail(`a Service of ${apiVersion} should have the kind ${kind}, it has ${ref.kind}`);
+      fail(`a Service of ${apiVersion} should have the kind ${kind}, but has ${ref.kind}`);
   }
-  assertEqual(backend.resourceCount(), 3, "Services of the core and of two other groups");
+  assertEqual(
+    backend.resourceCount(),
+    3,
+    "resourceCount with a Service in Kubernetes' own groups and in two other groups",
+  );
 }

@@ -1,11 +1,19 @@
-/** CORE 016–018, 020 and 021: what a store keeps, and who else may open it. */
+/** CORE-016 to CORE-018, CORE-020 and CORE-021: reopening a store and sharing it between handles. */
 
 import { BackendError, type StoreBackend } from "@engenho/sdk";
 import { assertBytes, assertEqual, fail, rejection, show } from "../../checkers/assertions.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
 import { fixturesOf } from "../../fixtures/fixtures.ts";
 import { keepsBytes } from "../../fixtures/kind-claims.ts";
-import { chorus, flood, follow, join, restart, scriptedWith } from "../../scenarios/index.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import {
+  floodExternally,
+  openHandleDuringWrites,
+  optional,
+  reopen,
+  scenarioNeeding,
+  watchAll,
+  writeThroughAllHandles,
+} from "../../scenarios/index.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 import { assertVerbsWork } from "./verbs-work.ts";
@@ -18,7 +26,7 @@ export const sharingRequirements: readonly Requirement[] = [
     why: "Users of such a store expect to lose data. They do not expect half a manifest or a store that cannot be opened.",
     fix: "In `load`, drop entries that cannot be read completely, or always start empty.",
     appliesTo: ({ durability }) => durability === "none",
-    check: whatIsKeptIsWhole,
+    check: remainingResourcesAreIntact,
   }),
   coreMust({
     id: "CORE-017",
@@ -27,7 +35,12 @@ export const sharingRequirements: readonly Requirement[] = [
     why: "Two writers corrupt a store that was designed for one.",
     fix: "Acquire a lock from the system in `open`, such as a kernel lock or an exclusive transaction. Throw `locked` if it is held. Release it in `close` and when `open` fails.",
     appliesTo: ({ sharing }) => sharing === "exclusive",
-    check: scriptedWith("reopen", join(), join(), restart),
+    check: scenarioNeeding(
+      "reopen",
+      openHandleDuringWrites(),
+      openHandleDuringWrites(),
+      optional(reopen()),
+    ),
   }),
   coreMust({
     id: "CORE-018",
@@ -36,7 +49,11 @@ export const sharingRequirements: readonly Requirement[] = [
     why: "Replicas share a store in order to see each other's writes. With stale caches they undo each other's work.",
     fix: 'Read from the system or follow its changes. Otherwise declare `sharing: "exclusive"` or `reads: "read-your-writes"`.',
     appliesTo: ({ sharing }) => sharing === "shared",
-    check: scriptedWith("reopen", join(), [chorus, 4]),
+    check: scenarioNeeding(
+      "reopen",
+      openHandleDuringWrites(),
+      writeThroughAllHandles({ count: 4 }),
+    ),
   }),
   coreMust({
     id: "CORE-020",
@@ -44,10 +61,16 @@ export const sharingRequirements: readonly Requirement[] = [
       "With `externalWrites`, a handle's reads and watches show writes made through other handles, without any call to prompt it.",
     why: "A controller that misses other clients' changes acts on outdated state.",
     fix: "Feed the system's change notifications into reads and watches, or declare `externalWrites: false`.",
-    // Where nobody else has a handle, the subject's `outside` is who writes: the profile `external` asks.
+    // If the store is not shared, only the `outside` hook can write to it, and the external profile tests that.
     appliesTo: ({ externalWrites, sharing }, { outside }) =>
       externalWrites && (sharing === "shared" || outside === undefined),
-    check: scriptedWith("outside", follow, [flood, 3], join(), [chorus, 4]),
+    check: scenarioNeeding(
+      "outside",
+      optional(watchAll()),
+      floodExternally({ count: 3 }),
+      optional(openHandleDuringWrites()),
+      optional(writeThroughAllHandles({ count: 4 })),
+    ),
   }),
   coreMust({
     id: "CORE-021",
@@ -55,13 +78,13 @@ export const sharingRequirements: readonly Requirement[] = [
       "Opening a `private` store that is already open either fails with `locked` or creates a separate store. Neither handle sees, changes or loses the other's writes.",
     why: "Two programs that use one unlocked directory silently overwrite each other's files.",
     fix: 'If handles use the same directory or table, take a lock in `open`, throw `new BackendError("locked", …)` while it is held, and declare `sharing: "exclusive"`. If handles follow each other\'s writes, declare `shared`.',
-    appliesTo: ({ sharing, durability }, { reopen }) =>
-      sharing === "private" && (reopen !== undefined || durability !== "none"),
+    appliesTo: ({ sharing, durability }, subject) =>
+      sharing === "private" && (subject.reopen !== undefined || durability !== "none"),
     check: privateStoresAreApart,
   }),
 ];
 
-async function whatIsKeptIsWhole(context: CheckContext): Promise<void> {
+async function remainingResourcesAreIntact(context: CheckContext): Promise<void> {
   const { backend, capabilities } = context;
   const fixtures = fixturesOf(backend);
   const applied = [1, 2].map((value) => fixtures.manifest({ name: "forgotten", value }));
@@ -69,14 +92,14 @@ async function whatIsKeptIsWhole(context: CheckContext): Promise<void> {
   const reopened = await context.openAnew();
   const { items } = await reopened.list(fixtures.kind, undefined, fixtures.format);
   for (const { ref, format, body } of items) {
-    const what = "what a store without durability shows when it is opened anew";
+    const what = "a resource in a reopened store without durability";
     assertEqual(ref.name, "forgotten", `${what}: name`);
     const value = fixtures.valueOf({ format, body });
     const whole = applied.find((manifest) => fixtures.valueOf(manifest) === value);
-    if (whole === undefined) fail(`${what} was never applied: ${show(body)}`);
+    if (whole === undefined) fail(`${what} has a body that was never applied: ${show(body)}`);
     if (keepsBytes(capabilities, ref.kind)) assertBytes(body, whole.body, what);
   }
-  await assertVerbsWork(reopened, "on a store without durability, opened anew");
+  await assertVerbsWork(reopened, "on a reopened store without durability");
 }
 
 async function privateStoresAreApart(context: CheckContext): Promise<void> {
@@ -91,26 +114,32 @@ async function privateStoresAreApart(context: CheckContext): Promise<void> {
     if (BackendError.is(error, "locked")) return;
     throw error;
   }
-  if (other.resourceCount() > 0) notPrivate("a second handle of the store sees what the first has");
+  if (other.resourceCount() > 0)
+    notPrivate("a second handle of a private store sees the first handle's resources");
   const theirs = fixtures.manifest({ name: "both", value: "second" });
   const further = fixtures.manifest({ name: "second-only" });
   for (const { format, body } of [theirs, further]) await other.apply(format, body);
   await isAsWritten(backend, "after a second handle has written");
   await other.close();
   if (capabilities.durability === "none") return;
-  await isAsWritten(await context.reopen(), "after both handles were closed, opened again");
+  await isAsWritten(
+    await context.reopen(),
+    "after both handles were closed and the store was reopened",
+  );
 
   async function isAsWritten(store: StoreBackend, when: string): Promise<void> {
     const failure = await rejection(store.get(mine.ref, mine.format));
     if (failure !== undefined)
       notPrivate(`the first handle's write is lost ${when}: ${show(failure.value)}`);
     if (fixtures.valueOf(await store.get(mine.ref, mine.format)) !== "first")
-      notPrivate(`the first handle's write has become the second's ${when}`);
+      notPrivate(`the first handle's write was replaced by the second handle's ${when}`);
     if (store.resourceCount() !== 1)
-      notPrivate(`the first handle's store holds what the second has written ${when}`);
+      notPrivate(`the first handle's store contains the second handle's resources ${when}`);
   }
 }
 
 function notPrivate(what: string): never {
-  fail(`${what}: claim sharing "exclusive", and hold a lock while the store is open, or "shared"`);
+  fail(
+    `${what}; declare sharing "exclusive" and hold a lock while the store is open, or declare "shared"`,
+  );
 }

@@ -1,30 +1,31 @@
-/** CORE 009 and 110–113: every verb in every state of a store that is sound. */
+/** CORE-009 and CORE-110 to CORE-113: every verb in every state of a healthy store. */
 
 import type { StoreBackend } from "@engenho/sdk";
-import { applyNamed, assertSamples } from "../../fixtures/apply-manifests.ts";
 import { assert, assertBytes, assertEqual, rejection } from "../../checkers/assertions.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
-import { fixturesOf } from "../../fixtures/fixtures.ts";
-import { keepsBytes } from "../../fixtures/kind-claims.ts";
 import { assertVerbsReject } from "../../checkers/verb-calls.ts";
 import { recordWatch } from "../../checkers/watch-recorder.ts";
+import { applyNamed, assertSamples } from "../../fixtures/apply-manifests.ts";
+import { fixturesOf } from "../../fixtures/fixtures.ts";
+import { keepsBytes } from "../../fixtures/kind-claims.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
 import {
-  agree,
-  anew,
-  apply,
-  climb,
-  fill,
-  follow,
-  join,
-  leave,
-  mark,
-  remove,
-  restore,
-  rollBack,
-  scripted,
-  scriptedWith,
-  shorten,
-  snapshot,
+  applyAll,
+  applyRandom,
+  closeSecondHandle,
+  deleteRandom,
+  openHandleDuringWrites,
+  optional,
+  replaceAll,
+  restoreLastSnapshot,
+  restoreWhileReading,
+  rewriteOne,
+  saveListCursors,
+  scenario,
+  scenarioNeeding,
+  switchToNewStore,
+  takeSnapshot,
+  verifyAllHandles,
+  watchAll,
 } from "../../scenarios/index.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
@@ -44,8 +45,16 @@ export const stateRequirements: readonly Requirement[] = [
     title: "Every verb works as the first call on a new store.",
     why: "If only one verb initialises the store, the others fail until it is called.",
     fix: "Create tables, directories and caches in `open`.",
-    check: scripted(
-      ...[apply, climb, mark, remove, follow, snapshot, rollBack].flatMap((act) => [act, anew]),
+    check: scenario(
+      ...[
+        applyRandom(),
+        rewriteOne(),
+        saveListCursors(),
+        deleteRandom(),
+        optional(watchAll()),
+        optional(takeSnapshot()),
+        optional(restoreLastSnapshot()),
+      ].flatMap((first) => [first, switchToNewStore()]),
     ),
   }),
   coreMust({
@@ -71,16 +80,16 @@ export const stateRequirements: readonly Requirement[] = [
     why: "A second process must not disturb the one that is already using the store.",
     fix: "Check what a failed `open` cleans up (locks, temporary files), and look for shared resources without reference counts.",
     appliesTo: ({ sharing }) => sharing !== "private",
-    check: scriptedWith(
+    check: scenarioNeeding(
       "reopen",
-      follow,
-      join(),
-      [restore, 2],
-      fill,
-      snapshot,
-      agree,
-      leave,
-      shorten,
+      optional(watchAll()),
+      openHandleDuringWrites(),
+      optional(restoreWhileReading({ count: 2 })),
+      applyAll(),
+      optional(takeSnapshot()),
+      verifyAllHandles(),
+      closeSecondHandle(),
+      replaceAll(),
     ),
   }),
 ];
@@ -89,23 +98,27 @@ async function closingVerbsReject(context: CheckContext): Promise<void> {
   const { backend, capabilities } = context;
   const fixtures = fixturesOf(backend);
   const kept = await applyNamed(backend, "kept");
-  // What close has to wait for.
+  // These writes keep `close` busy.
   const accepted = [..."abcdefgh"].map((name) => rejection(applyNamed(backend, name)));
   let isUnderWay = true;
   const closing = rejection(backend.close()).finally(() => (isUnderWay = false));
-  // The first round is called before close can have resolved.
+  // The first round always runs before `close` can resolve.
   for (let round = 0; round < 3 && isUnderWay; round++) {
     const { state } = backend.diagnostics();
     assert(["closing", "closed"].includes(state), `the state is "${state}" during close`);
     const late = fixtures.manifest({ name: "kept", value: "late" });
-    await assertVerbsReject(backend, late, "closed", "while close is under way");
+    await assertVerbsReject(backend, late, "closed", "while close is in progress");
   }
   await closing;
   await Promise.all(accepted);
   if (capabilities.durability === "none") return;
   const { body } = await (await context.reopen()).get(kept.ref, kept.format);
   if (keepsBytes(capabilities, kept.ref.kind))
-    assertBytes(body, kept.body, "what was there before close");
+    assertBytes(
+      body,
+      kept.body,
+      "get after reopening, of a resource that was applied again during close",
+    );
 }
 
 async function countsAnswerInEveryState({ backend, capabilities }: CheckContext): Promise<void> {
@@ -117,7 +130,7 @@ async function countsAnswerInEveryState({ backend, capabilities }: CheckContext)
     await recordWatch(backend, fixtures.kind, undefined, format);
   assertCountsAgree(backend, "with a resource and a watch");
   const closing = rejection(backend.close());
-  assertCountsAgree(backend, "while close is under way");
+  assertCountsAgree(backend, "while close is in progress");
   await closing;
   assertCountsAgree(backend, "after close");
   assertEqual(backend.subscriberCount(), 0, "subscriberCount after close");
@@ -134,8 +147,13 @@ async function closedHandlesStayClosed(context: CheckContext): Promise<void> {
   const kept = await applyNamed(closed, "kept");
   const reopened = await context.openAnew();
   const late = fixturesOf(closed).manifest({ name: "kept", value: "late" });
-  await assertVerbsReject(closed, late, "closed", "of a handle closed before");
-  assertEqual(closed.diagnostics().state, "closed", "state of a handle closed before");
-  if (capabilities.durability !== "none") await assertSamples(reopened, [kept], ", opened anew");
-  await assertVerbsWork(reopened, "on a store opened anew");
+  await assertVerbsReject(closed, late, "closed", "on the old, closed handle of a reopened store");
+  assertEqual(
+    closed.diagnostics().state,
+    "closed",
+    "state of the old, closed handle of a reopened store",
+  );
+  if (capabilities.durability !== "none")
+    await assertSamples(reopened, [kept], " after reopening the store");
+  await assertVerbsWork(reopened, "on a reopened store");
 }

@@ -1,9 +1,9 @@
-/** One manifest in two formats, full of what careless translations lose. */
+/** One manifest in JSON and in YAML, full of values that careless translations lose. */
 
 import { type FormatAdapter, k8sJson, type ManifestValue, type ResourceRef } from "@engenho/sdk";
 import { assertEqual } from "../../checkers/assertions.ts";
 
-/** The resource that both are. */
+/** The reference of both manifests. */
 export const trickyReference: ResourceRef = {
   kind: "ConfigMap",
   name: "told",
@@ -45,17 +45,17 @@ __proto__: &shared {polluted: true}
 list: [~, true, [], {}]
 `;
 
-/** Fails unless this body has the value of both, to the last digit and in their order. */
-export function assertSaysTricky(adapter: FormatAdapter, body: Uint8Array, what: string): void {
+/** Fails unless the body has the tricky manifest's value, with every digit and the key order preserved. */
+export function assertTrickyValue(adapter: FormatAdapter, body: Uint8Array, what: string): void {
   const expected = new TextEncoder().encode(trickyJson);
-  assertSaysSame([adapter, body], [k8sJson, expected], what);
+  assertSameValue([adapter, body], [k8sJson, expected], what);
 }
 
-/** A body, and what reads it. */
+/** A body and the adapter that parses it. */
 type Readable = readonly [adapter: FormatAdapter, body: Uint8Array];
 
-/** Fails unless two bodies have one value, to the last digit and in the same order. */
-export function assertSaysSame(
+/** Fails unless two bodies have the same value, with every digit and the key order preserved. */
+export function assertSameValue(
   [adapter, body]: Readable,
   [other, expected]: Readable,
   what: string,
@@ -63,13 +63,25 @@ export function assertSaysSame(
   assertEqual(plain(adapter.parse?.(body) ?? null), plain(other.parse?.(expected) ?? null), what);
 }
 
-/** Texts that a careless translation takes for numbers, booleans or nothing, in letters that any system takes. */
+/** Strings that a careless translation turns into numbers, booleans or null. They use only characters that any system accepts. */
 export const misleadingTexts: readonly string[] = [
-  ...["007", "0400", "0x1F", "0o17", "1e3", "1_000", "9007199254740993"],
-  ...["true", "False", "yes", "on", "n", "null", "NaN"],
+  "007",
+  "0400",
+  "0x1F",
+  "0o17",
+  "1e3",
+  "1_000",
+  "9007199254740993",
+  "true",
+  "False",
+  "yes",
+  "on",
+  "n",
+  "null",
+  "NaN",
 ];
 
-/** A value in which two equal manifests are equal data: mappings as pairs, numbers as their text. */
+/** Converts mappings to lists of pairs, so that comparing two values also compares their key order. */
 function plain(value: ManifestValue): unknown {
   if (value instanceof Map)
     return [...value].map(([key, part]) => [key, plain(part as ManifestValue)]);

@@ -1,12 +1,12 @@
-/** Tries every verb that a backend has for what it does, not only for whether it answers. */
+/** A smoke test of every verb that a backend supports. */
 
 import type { StoreBackend } from "@engenho/sdk";
 import { assert, assertEqual, assertRejects, assertResolves } from "../../checkers/assertions.ts";
-import { fixturesOf } from "../../fixtures/fixtures.ts";
 import { recordWatch } from "../../checkers/watch-recorder.ts";
+import { fixturesOf } from "../../fixtures/fixtures.ts";
 import { doesBoth, snapshots } from "../../fixtures/snapshot-claims.ts";
 
-/** Writes a resource and takes it away again; fails unless each verb does its part. */
+/** Writes, reads and removes one resource, and fails unless each verb has the expected effect. */
 export async function assertVerbsWork(backend: StoreBackend, when: string): Promise<void> {
   await assertResolves(callEveryVerb(backend, "new", when), `every verb ${when}`);
 }

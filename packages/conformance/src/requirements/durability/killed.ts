@@ -1,11 +1,12 @@
-/** DUR: processes that are killed while they write. */
+/** Durability requirements about processes that are killed while writing. */
 
 import fc from "fast-check";
 import type { StoreBackend } from "@engenho/sdk";
 import { assertResolves } from "../../checkers/assertions.ts";
-import type { CheckContext, Instance } from "../../runner/check-context.ts";
 import { fixturesOf } from "../../fixtures/fixtures.ts";
+import type { CheckContext, Instance } from "../../runner/check-context.ts";
 import type { Script, ScriptCall } from "../../runner/kill/script.ts";
+import { plural } from "../../scenarios/plural.ts";
 import { durabilityMust } from "../chapters.ts";
 import { assertVerbsWork } from "../core/verbs-work.ts";
 import type { Requirement } from "../requirement.ts";
@@ -35,7 +36,7 @@ type OwnWrite = Exclude<Write, { readonly verb: "restore" }>;
 const clients = 4;
 const writesEach = 12;
 
-/** Each round goes on with what the one before has left. */
+/** Each round continues with the store that the previous round left. */
 async function writersAreKilled(context: CheckContext): Promise<void> {
   const { seed, full } = context;
   const moment = fc.record({
@@ -48,7 +49,7 @@ async function writersAreKilled(context: CheckContext): Promise<void> {
     const writes = Array.from({ length: clients }, (_, client) => ownWrites(client, round, before));
     const { acknowledged, open } = await store.killed(scriptOf(store.backend, writes, end));
     const count = acknowledged.reduce((sum, each) => sum + each, 0);
-    const what = `after ${round + 1} ends, the last behind ${count} acknowledged writes`;
+    const what = `after kill ${round + 1}, which followed ${plural(count, "acknowledged write")},`;
     store = await assertResolves(open(), `opening the store ${what}`);
     const found = await stateOf(store.backend, what);
     for (const [client, own] of writes.entries()) {
@@ -56,7 +57,7 @@ async function writersAreKilled(context: CheckContext): Promise<void> {
       const allowed = [known, known + 1].map((length) =>
         ownState(own.slice(0, length).reduce<State>(afterWrite, before), client),
       );
-      const whose = `what writer ${client} has left ${what}`;
+      const whose = `writer ${client}'s resources ${what.slice(0, -1)}`;
       assertState(ownState(found, client), allowed, whose);
     }
     before = found;
@@ -69,10 +70,10 @@ async function killedStoresOpen(context: CheckContext): Promise<void> {
   const { open } = await context.killed(script);
   const what = "a store whose process was killed";
   const { backend } = await assertResolves(open(), `opening ${what}`);
-  await assertVerbsWork(backend, `of ${what}`);
+  await assertVerbsWork(backend, `on ${what}`);
 }
 
-/** What one writer does in a round: applies to two resources of its own, and now and then a delete. */
+/** One writer's calls in a round: applies to its own two resources, and an occasional delete. */
 function ownWrites(client: number, round: number, before: State): readonly OwnWrite[] {
   const writes: OwnWrite[] = [];
   let state = before;

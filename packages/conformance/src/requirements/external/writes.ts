@@ -1,34 +1,36 @@
-/** EXT: reads, watches and writes beside those of other clients. */
+/** External requirements: reads, watches and writes while other clients write to the system. */
 
 import { Fixtures } from "../../fixtures/fixtures.ts";
 import { doesBoth } from "../../fixtures/snapshot-claims.ts";
 import {
-  alongside,
-  calm,
-  climb,
-  compare,
-  contend,
-  fill,
-  flood,
-  follow,
-  intrude,
-  linger,
-  load,
-  mark,
-  meet,
-  move,
-  outside,
-  overtake,
-  restore,
-  resume,
-  retrace,
-  scripted,
-  scriptedWith,
-  snapshot,
-  stall,
-  times,
-  undo,
-  unseen,
+  alternateWithExternalWrites,
+  applyAll,
+  applyMany,
+  changeAndRevertExternally,
+  compactWhileDisconnected,
+  createExternallyDuringRestore,
+  floodExternally,
+  forbidResets,
+  moveToNewStore,
+  optional,
+  repeat,
+  restoreWhileReading,
+  resumeFromEachEvent,
+  resumeSavedCursors,
+  rewriteOne,
+  saveListCursors,
+  scenario,
+  scenarioNeeding,
+  stallReaders,
+  takeSnapshot,
+  verifyAll,
+  waitForLateEffects,
+  watchAll,
+  writeAfterExternalChange,
+  writeAlongsideExternalClient,
+  writeExternally,
+  writeExternallyUnseen,
+  writeWithStaleRevision,
 } from "../../scenarios/index.ts";
 import { externalMust, watches } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
@@ -40,7 +42,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
       "A conditional write rejects with `conflict` and changes nothing if another client has since replaced (even with the same bytes), removed or created the resource, whether or not the handle has seen that change. A delete of a removed resource may reject with `not_found`. A write with the new revision succeeds.",
     why: "Preconditions exist for competing writers. Checking only the handle's cache lets a stale writer win.",
     fix: "Compare in the system, in the same operation that writes: a transaction condition, a `resourceVersion` or a check-and-set index.",
-    check: scriptedWith("outside", contend),
+    check: scenarioNeeding("outside", writeWithStaleRevision()),
     appliesTo: (...setup) => new Fixtures(...setup).preconditions.length > 0,
   }),
   externalMust({
@@ -49,7 +51,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
       "The results of `apply` and `delete` (`created`, `replaced`, `unchanged`, `not_found`) reflect other clients' writes: immediately if `reads` is `linearizable`, otherwise eventually.",
     why: "A caller that receives `unchanged` believes that its manifest is in effect.",
     fix: "Check the system before rejecting a write or reporting it as unchanged. Make the write conditional on the state that you checked.",
-    check: scriptedWith("outside", meet),
+    check: scenarioNeeding("outside", writeAfterExternalChange()),
   }),
   externalMust({
     id: "EXT-010",
@@ -57,7 +59,14 @@ export const externalWriteRequirements: readonly Requirement[] = [
       "Once a handle's write is acknowledged, no later read or event shows an older change by another client.",
     why: "Otherwise a reader ends up with the state from before a write that succeeded.",
     fix: "Apply changes only in the system's order, and resolve a write when its own change arrives in the stream.",
-    check: scriptedWith("outside", follow, [overtake, 8], stall, [overtake, 8], linger),
+    check: scenarioNeeding(
+      "outside",
+      watchAll(),
+      alternateWithExternalWrites({ times: 8 }),
+      stallReaders(),
+      alternateWithExternalWrites({ times: 8 }),
+      waitForLateEffects(),
+    ),
     appliesTo: watches,
   }),
   externalMust({
@@ -66,7 +75,14 @@ export const externalWriteRequirements: readonly Requirement[] = [
       "A restore also replaces what other clients wrote. Their writes during the restore may or may not remain. A watch receives a `reset` and ends up with the state that `list` returns.",
     why: "A restore that keeps other clients' additions produces a state that was never backed up.",
     fix: "Compare the snapshot with the system's current contents, not with what the handle loaded when it opened.",
-    check: scriptedWith("outside", follow, [outside, 6], [restore, 3], [intrude, 6], [outside, 3]),
+    check: scenarioNeeding(
+      "outside",
+      watchAll(),
+      writeExternally({ count: 6 }),
+      restoreWhileReading({ count: 3 }),
+      optional(createExternallyDuringRestore({ count: 6 })),
+      writeExternally({ count: 3 }),
+    ),
     appliesTo: (capabilities) =>
       watches(capabilities) &&
       capabilities.verbs.includes("restore") &&
@@ -78,7 +94,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
       "`get`, `list` and `resourceCount` show what other clients create, replace and remove: immediately if `reads` is `linearizable`, otherwise eventually.",
     why: "A controller that sees only its own writes works against every other client.",
     fix: "Follow the system's changes. For linearizable reads, get the system's current position before each read and wait for it (a Driver's `sync`).",
-    check: scriptedWith("outside", ...times(3, [outside, 8])),
+    check: scenarioNeeding("outside", ...repeat(3, writeExternally({ count: 8 }))),
   }),
   externalMust({
     id: "EXT-002",
@@ -86,7 +102,12 @@ export const externalWriteRequirements: readonly Requirement[] = [
       "A resource that another client changes or recreates gets a revision that it never had. `get`, `list` and watches all show that revision.",
     why: "If the revision stays or repeats, a client can overwrite a change that it never saw.",
     fix: "Use the system's own version, such as a modify index or resourceVersion. A per-resource counter restarts when the resource is recreated.",
-    check: scriptedWith("outside", follow, ...times(3, [outside, 12]), undo),
+    check: scenarioNeeding(
+      "outside",
+      watchAll(),
+      ...repeat(3, writeExternally({ count: 12 })),
+      changeAndRevertExternally(),
+    ),
     appliesTo: watches,
   }),
   externalMust({
@@ -95,7 +116,13 @@ export const externalWriteRequirements: readonly Requirement[] = [
       "A snapshot includes other clients' writes, and restoring it into another store reproduces them.",
     why: "A backup that omits other clients' writes loses them.",
     fix: "Build the snapshot from the state that reads show, not from this handle's own writes.",
-    check: scriptedWith("outside", snapshot, [outside, 6], snapshot, move),
+    check: scenarioNeeding(
+      "outside",
+      takeSnapshot(),
+      writeExternally({ count: 6 }),
+      takeSnapshot(),
+      moveToNewStore(),
+    ),
     appliesTo: doesBoth,
   }),
   externalMust({
@@ -104,7 +131,12 @@ export const externalWriteRequirements: readonly Requirement[] = [
       "Watches deliver other clients' creates, replaces and deletes as `added`, `modified` and `deleted`, with the body. `deleted` has the last body and revision.",
     why: "A controller cannot react to changes that it is not told about.",
     fix: "Choose `added` or `modified` from the previous state. Keep the last body for `deleted`, because many systems report only the name.",
-    check: scriptedWith("outside", fill, follow, ...times(2, [outside, 12])),
+    check: scenarioNeeding(
+      "outside",
+      applyAll(),
+      watchAll(),
+      ...repeat(2, writeExternally({ count: 12 })),
+    ),
     appliesTo: watches,
   }),
   externalMust({
@@ -113,7 +145,12 @@ export const externalWriteRequirements: readonly Requirement[] = [
       "While the handle and other clients write different resources, a watch delivers one event per write, and its reader ends up with the state that `list` returns.",
     why: "If an event is lost under load, the reader stays wrong until that resource changes again.",
     fix: "Feed watches from one change stream that includes the handle's own writes. A change emitted by both the write and the stream arrives twice.",
-    check: scriptedWith("outside", calm, follow, ...times(2, [alongside, 15])),
+    check: scenarioNeeding(
+      "outside",
+      forbidResets(),
+      watchAll(),
+      ...repeat(2, writeAlongsideExternalClient({ count: 15 })),
+    ),
     appliesTo: watches,
   }),
   externalMust({
@@ -122,7 +159,12 @@ export const externalWriteRequirements: readonly Requirement[] = [
       "Other clients' changes reach only the watches on their kind and namespace, in the format that each watch requested.",
     why: "Otherwise a watch on one tenant's namespace shows another tenant's resources.",
     fix: "Apply the same filtering and translation to external changes as to the handle's own writes.",
-    check: scriptedWith("outside", [follow, 3], [flood, 8], [outside, 12]),
+    check: scenarioNeeding(
+      "outside",
+      watchAll({ formats: 3 }),
+      floodExternally({ count: 8 }),
+      writeExternally({ count: 12 }),
+    ),
     appliesTo: watches,
   }),
   externalMust({
@@ -131,18 +173,35 @@ export const externalWriteRequirements: readonly Requirement[] = [
       "A watch resumed from the cursor of a list or event delivers other clients' changes after that cursor, and none from before it.",
     why: "A reader that resumes after a pause must see what other clients did during the pause.",
     fix: "Put all changes in one ordered history and derive cursors from it. Send a `reset` if that part of the history is gone.",
-    check: scriptedWith(
+    check: scenarioNeeding(
       "outside",
-      calm,
-      fill,
-      mark,
-      follow,
-      [outside, 8],
-      climb,
-      [resume, 2],
-      retrace,
+      forbidResets(),
+      applyAll(),
+      saveListCursors(),
+      watchAll(),
+      writeExternally({ count: 8 }),
+      rewriteOne(),
+      resumeSavedCursors({ count: 2 }),
+      resumeFromEachEvent(),
     ),
     appliesTo: (capabilities) => watches(capabilities) && capabilities.resume,
+  }),
+  externalMust({
+    id: "EXT-015",
+    title:
+      "If the system discards its change history while a handle is disconnected, the handle still shows every change after it reconnects. Its watches deliver those changes, reset, or reject with `unavailable` or `timeout`.",
+    why: "A trimmed log or stream often continues silently from its oldest remaining entry, which leaves the handle's cache wrong permanently.",
+    fix: 'In `changes`, check that the history still reaches back to `from`. If it does not, yield a `{ type: "gap" }` event, so that the SDK reloads.',
+    appliesTo: (_, { compact, disconnect }) => compact !== undefined && disconnect !== undefined,
+    check: scenarioNeeding(
+      "outside",
+      applyAll(),
+      optional(watchAll()),
+      ...[2, 12, 40].flatMap((externalWrites) => [
+        compactWhileDisconnected({ externalWrites }),
+        verifyAll(),
+      ]),
+    ),
   }),
   {
     id: "EXT-012",
@@ -154,6 +213,13 @@ export const externalWriteRequirements: readonly Requirement[] = [
     fix: "Serve reads and watches from the same state, or follow the system and declare `externalWrites`.",
     appliesTo: ({ externalWrites, verbs }, subject) =>
       !externalWrites && subject.outside !== undefined && verbs.includes("watch"),
-    check: scripted(calm, fill, follow, unseen, compare, [load, 1]),
+    check: scenario(
+      forbidResets(),
+      applyAll(),
+      watchAll(),
+      writeExternallyUnseen(),
+      verifyAll(),
+      applyMany(),
+    ),
   },
 ];

@@ -1,9 +1,9 @@
-/** Small byte strings that want to make a reader allocate, recurse or run on. */
+/** Small inputs designed to make a decoder allocate too much, recurse too deeply or never finish. */
 
 import type { ResourceRef } from "@engenho/sdk";
 import { CborSpelling, concat } from "../../fixtures/cbor-spellings.ts";
 
-/** How deep the nested ones are: far beyond what a recursive reader's stack bears. */
+/** The nesting depth, far beyond what a recursive decoder's stack allows. */
 const depth = 100_000;
 
 const giant = new Uint8Array(8).fill(0xff);
@@ -16,7 +16,7 @@ function repeated(...bytes: readonly number[]): Uint8Array {
   return whole;
 }
 
-/** Each as a whole snapshot, and some inside a valid one's reference or envelope. */
+/** Malicious snapshots. Some have the malicious value inside the reference or envelope of a valid entry. */
 export function hostileSnapshots(
   ref: ResourceRef,
 ): readonly { readonly what: string; readonly snapshot: Uint8Array }[] {

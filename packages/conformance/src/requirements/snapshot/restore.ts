@@ -1,38 +1,39 @@
-/** SNAP: what a snapshot is, what a restore does, and what others see of both. */
+/** Snapshot requirements about a snapshot's contents, the effect of a restore, and concurrent calls. */
 
-import type { CheckContext } from "../../runner/check-context.ts";
 import { applySamples, assertSamples } from "../../fixtures/apply-manifests.ts";
-import { isQuickLook } from "../../runner/check-settings.ts";
 import { Fixtures } from "../../fixtures/fixtures.ts";
+import { doesBoth, restores, snapshots } from "../../fixtures/snapshot-claims.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import { isQuickLook } from "../../runner/check-settings.ts";
 import {
-  alike,
-  beside,
-  climb,
-  endRestoring,
-  everyFormat,
-  fall,
-  fill,
-  kill,
-  move,
-  overwrite,
-  respell,
-  restart,
-  restore,
-  rollBack,
-  scripted,
-  scriptedWith,
-  shorten,
-  shuffle,
-  snapshot,
-  straddle,
-  times,
-  write,
+  applyAll,
+  applyOtherEncodings,
+  applySimilarReferences,
+  crashAndRecover,
+  crashDuringAtomicRestore,
+  deleteOne,
+  moveToNewStore,
+  optional,
+  overwriteBuffers,
+  readDuringWrites,
+  reopen,
+  repeat,
+  replaceAll,
+  restoreLastSnapshot,
+  restoreShuffled,
+  restoreWhileReading,
+  rewriteOne,
+  scenario,
+  scenarioNeeding,
+  takeSnapshot,
+  writeDuringRestore,
+  writeEveryFormat,
+  writeRandomly,
 } from "../../scenarios/index.ts";
 import { paces } from "../../scenarios/pause.ts";
 import { snapshotMust } from "../chapters.ts";
+import { hasOwnManifests } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
-import { doesBoth, restores, snapshots } from "../../fixtures/snapshot-claims.ts";
-import { bringsOwn } from "../takes-anything.ts";
 
 export const snapshotRestoreRequirements: readonly Requirement[] = [
   snapshotMust({
@@ -42,7 +43,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     why: "Snapshots are how a store is moved.",
     fix: "Restore the envelopes unchanged, including their formats.",
     appliesTo: doesBoth,
-    check: scripted(fill, move, snapshot),
+    check: scenario(applyAll(), moveToNewStore(), takeSnapshot()),
   }),
   snapshotMust({
     id: "SNAP-005",
@@ -51,7 +52,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     why: "After a rollback, resources created since the snapshot must not keep running.",
     fix: "Remove resources that are not in the snapshot. A loop of `apply` calls only merges.",
     appliesTo: restores,
-    check: scripted(fill, [restore, 6]),
+    check: scenario(applyAll(), restoreWhileReading({ count: 6 })),
   }),
   snapshotMust({
     id: "SNAP-006",
@@ -59,7 +60,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     why: "Other implementations and repair tools order entries differently.",
     fix: "Read all entries first. Do not rely on their order to find parents, kinds or duplicates.",
     appliesTo: restores,
-    check: scripted(fill, ...times(2, [shuffle, 8])),
+    check: scenario(applyAll(), ...repeat(2, restoreShuffled({ count: 8 }))),
   }),
   snapshotMust({
     id: "SNAP-011",
@@ -68,7 +69,15 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     why: "A client that read before the restore could overwrite the restored content.",
     fix: "Issue new revisions during a restore. Do not take them from the snapshot or reset the counter.",
     appliesTo: restores,
-    check: scripted(climb, snapshot, [climb, 2], rollBack, fall, rollBack, climb),
+    check: scenario(
+      rewriteOne(),
+      optional(takeSnapshot()),
+      rewriteOne({ times: 2 }),
+      restoreLastSnapshot(),
+      deleteOne(),
+      restoreLastSnapshot(),
+      rewriteOne(),
+    ),
   }),
   snapshotMust({
     id: "SNAP-012",
@@ -77,7 +86,15 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     why: "Callers stream, encrypt and reuse these buffers.",
     fix: "Return a copy from `snapshot`. In `restore`, copy the input before the first `await`.",
     appliesTo: doesBoth,
-    check: scripted(fill, overwrite, snapshot, snapshot, shorten, rollBack, snapshot),
+    check: scenario(
+      applyAll(),
+      overwriteBuffers(),
+      takeSnapshot(),
+      takeSnapshot(),
+      replaceAll(),
+      restoreLastSnapshot(),
+      takeSnapshot(),
+    ),
   }),
   snapshotMust({
     id: "SNAP-014",
@@ -86,7 +103,13 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     why: "A restore that only changes memory is undone by the next restart.",
     fix: "Persist restored and removed resources in the same way as `apply` and `delete`.",
     appliesTo: (capabilities) => restores(capabilities) && capabilities.durability !== "none",
-    check: scriptedWith("reopen", fill, restart, [restore, 6], restart),
+    check: scenarioNeeding(
+      "reopen",
+      applyAll(),
+      reopen(),
+      restoreWhileReading({ count: 6 }),
+      reopen(),
+    ),
   }),
   snapshotMust({
     id: "SNAP-016",
@@ -103,7 +126,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     why: "An empty snapshot is valid, and restoring it is not a no-op.",
     fix: "Do not return early when the snapshot has no entries.",
     appliesTo: restores,
-    check: scripted(fill, rollBack),
+    check: scenario(applyAll(), restoreLastSnapshot()),
   }),
   snapshotMust({
     id: "SNAP-020",
@@ -112,7 +135,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     why: "JSON is valid YAML, so detecting the format after a restore can change it.",
     fix: "Keep the envelope's `format` key.",
     appliesTo: (...setup) => doesBoth(setup[0]) && new Fixtures(...setup).takes("yaml"),
-    check: scripted(fill, respell, move),
+    check: scenario(applyAll(), applyOtherEncodings(), moveToNewStore()),
   }),
   snapshotMust({
     id: "SNAP-001",
@@ -120,7 +143,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     why: "A backup of an empty store must be valid, and must restore to an empty store.",
     fix: "Return the empty array, not zero bytes.",
     appliesTo: snapshots,
-    check: scripted(snapshot, climb, fall, snapshot),
+    check: scenario(takeSnapshot(), rewriteOne(), deleteOne(), takeSnapshot()),
   }),
   snapshotMust({
     id: "SNAP-002",
@@ -129,7 +152,13 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     why: "Snapshots are compared by hash across backends and implementations, which requires one encoding and one order.",
     fix: "Use the SDK's `encodeSnapshot`, which also sorts. CBOR libraries are rarely deterministic by default.",
     appliesTo: snapshots,
-    check: scripted(fill, everyFormat("reads"), [alike("name"), 100], respell, snapshot),
+    check: scenario(
+      applyAll(),
+      writeEveryFormat({ readBy: "reads" }),
+      applySimilarReferences({ field: "name", count: 100 }),
+      applyOtherEncodings(),
+      takeSnapshot(),
+    ),
   }),
   snapshotMust({
     id: "SNAP-003",
@@ -138,7 +167,12 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     why: "Replicas compare snapshots to prove that they agree.",
     fix: "Keep revisions, timestamps and insertion order out of the snapshot.",
     appliesTo: snapshots,
-    check: scripted([write, 20], snapshot, move, snapshot),
+    check: scenario(
+      writeRandomly({ times: 20 }),
+      takeSnapshot(),
+      optional(moveToNewStore()),
+      takeSnapshot(),
+    ),
   }),
   snapshotMust({
     id: "SNAP-013",
@@ -150,7 +184,12 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
       restores(capabilities) &&
       capabilities.restore === "atomic" &&
       capabilities.durability !== "none",
-    check: scriptedWith("crash", fill, ...times(3, [endRestoring, 6]), kill),
+    check: scenarioNeeding(
+      "crash",
+      applyAll(),
+      ...repeat(3, crashDuringAtomicRestore({ count: 6 })),
+      crashAndRecover(),
+    ),
   }),
   snapshotMust({
     id: "SNAP-018",
@@ -159,7 +198,11 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     why: "A controller that lists a half-restored store deletes objects that only appear to be unneeded.",
     fix: 'Switch reads to the new state in one step after everything is written, or declare `restore: "resumable"`.',
     appliesTo: (capabilities) => restores(capabilities) && capabilities.restore === "atomic",
-    check: scripted(fill, [restore, 20], [restore, 6]),
+    check: scenario(
+      applyAll(),
+      restoreWhileReading({ count: 20 }),
+      restoreWhileReading({ count: 6 }),
+    ),
   }),
   snapshotMust({
     id: "SNAP-015",
@@ -168,7 +211,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     why: "Otherwise the restore can discard a write that was acknowledged as coming after it.",
     fix: "Make a restore exclude writes: earlier writes finish first, and later writes wait.",
     appliesTo: restores,
-    check: scripted(...paces.flatMap((pace) => times(2, straddle(pace)))),
+    check: scenario(...paces.flatMap((pace) => repeat(2, writeDuringRestore({ pace })))),
   }),
   snapshotMust({
     id: "SNAP-017",
@@ -176,8 +219,9 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
       'A snapshot taken during writes shows a single point in time: for the whole store with `snapshot: "consistent"`, and for each kind with `"per-kind"`.',
     why: "A backup that mixes two points in time can refer to resources that it does not contain.",
     fix: 'Take the snapshot from an immutable view or in one read transaction, or declare `snapshot: "per-kind"`.',
-    appliesTo: (...setup) => snapshots(setup[0]) && (setup[0].kinds === "any" || bringsOwn(setup)),
-    check: scripted(fill, ...times(2, [beside("snapshot"), 4])),
+    appliesTo: (...setup) =>
+      snapshots(setup[0]) && (setup[0].kinds === "any" || hasOwnManifests(setup)),
+    check: scenario(applyAll(), ...repeat(2, readDuringWrites({ verb: "snapshot", reads: 4 }))),
   }),
 ];
 

@@ -1,11 +1,11 @@
-/** WATCH: how a watch ends. */
+/** Watch requirements about how a watch ends. */
 
 import type { StoreBackend, WatchEvent, WatchOptions } from "@engenho/sdk";
-import { applyNamed } from "../../fixtures/apply-manifests.ts";
 import { assertEqual, assertRejects, fail } from "../../checkers/assertions.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
-import { fixturesOf } from "../../fixtures/fixtures.ts";
 import { recordWatch, type WatchRecorder } from "../../checkers/watch-recorder.ts";
+import { applyNamed } from "../../fixtures/apply-manifests.ts";
+import { fixturesOf } from "../../fixtures/fixtures.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
 import { watchMust } from "../chapters.ts";
 import { canFail, failStore } from "../fail-store.ts";
 import type { Requirement } from "../requirement.ts";
@@ -68,7 +68,7 @@ export const watchEndingRequirements: readonly Requirement[] = [
   }),
 ];
 
-/** A watch with an event in its initial state. */
+/** Opens a watch whose initial state has one event. */
 async function open(backend: StoreBackend, options?: WatchOptions): Promise<WatchRecorder> {
   const { ref, format } = await applyNamed(backend, "present");
   return recordWatch(backend, ref.kind, undefined, format, options);
@@ -82,47 +82,51 @@ async function openAndRead(backend: StoreBackend, options?: WatchOptions): Promi
 
 async function closeEndsTheIteration({ backend }: CheckContext): Promise<void> {
   const waiting = await openAndRead(backend);
-  const end = waiting.expectEnd("next, waiting while the watch was closed");
+  const end = waiting.expectEnd("a pending next() when the watch was closed");
   await waiting.watch.close();
   await end;
-  await waiting.expectEnd("next after the end");
+  await waiting.expectEnd("next() after the watch ended");
   await waiting.watch.close();
 
   const unread = await open(backend);
   await unread.watch.close();
-  await unread.expectEnd("next of a watch that was closed before it was read");
-  await unread.expectEnd("next after that");
+  await unread.expectEnd("next() on a watch that was closed before it was read");
+  await unread.expectEnd("a second next() on that watch");
 }
 
 async function abortEndsTheIteration({ backend }: CheckContext): Promise<void> {
   const controller = new AbortController();
   const { signal } = controller;
-  // A signal outlives its first watch.
+  // The same signal is reused after its first watch has ended.
   await (await open(backend, { signal })).watch.close();
-  const behind = await openBehind(backend, { signal });
+  const overflowed = await openOverflowed(backend, { signal });
   const recorder = await openAndRead(backend, { signal });
   const another = await openAndRead(backend, { signal });
-  const end = recorder.expectEnd("next, waiting while the signal was aborted");
+  const end = recorder.expectEnd("a pending next() when the signal was aborted");
   controller.abort();
   await end;
-  await another.expectEnd("next of a second watch with that signal");
-  await recorder.expectEnd("next after the abort");
-  await behind.expectEnd("next of an aborted watch that was behind");
+  await another.expectEnd("next() on a second watch with the aborted signal");
+  await recorder.expectEnd("next() after the abort");
+  await overflowed.expectEnd("next() on an aborted watch whose buffer had overflowed");
   const { kind, format } = fixturesOf(backend);
   const late = backend.watch(kind, undefined, format, { signal });
   await assertRejects(late, "aborted", "watch with an aborted signal");
 }
 
 async function closingTheBackendEndsEveryWatch({ backend }: CheckContext): Promise<void> {
-  await openBehind(backend);
+  await openOverflowed(backend);
   const recorders = [await openAndRead(backend), await openAndRead(backend)];
   const ends = recorders.map((recorder) =>
-    recorder.expectEnd("next, waiting while the backend was closed"),
+    recorder.expectEnd("a pending next() when the backend was closed"),
   );
   await backend.close();
   await Promise.all(ends);
-  assertEqual(backend.subscriberCount(), 0, "subscriberCount after close, with a watch behind");
-  for (const recorder of recorders) await recorder.expectEnd("next after the backend was closed");
+  assertEqual(
+    backend.subscriberCount(),
+    0,
+    "subscriberCount after close, with a watch whose buffer had overflowed",
+  );
+  for (const recorder of recorders) await recorder.expectEnd("next() after the backend was closed");
 }
 
 async function leavingTheLoopClosesTheWatch({ backend }: CheckContext): Promise<void> {
@@ -131,7 +135,7 @@ async function leavingTheLoopClosesTheWatch({ backend }: CheckContext): Promise<
   const first = await firstOf({ [Symbol.asyncIterator]: () => iterator });
   assertEqual(first?.type, "added", "first event");
   const { done } = await iterator.next();
-  if (done !== true) fail("the watch goes on after the loop over it was left");
+  if (done !== true) fail("the watch still delivers events after its for-await loop was left");
 }
 
 async function subscribersAreCounted({ backend }: CheckContext): Promise<void> {
@@ -139,7 +143,7 @@ async function subscribersAreCounted({ backend }: CheckContext): Promise<void> {
   const count = (expected: number, when: string): void =>
     assertEqual(backend.subscriberCount() - before, expected, `subscriberCount ${when}`);
   const controller = new AbortController();
-  // One signal serves a whole program.
+  // Programs often use one signal for all of their watches.
   const closed = await openAndRead(backend, { signal: controller.signal });
   const aborted = await openAndRead(backend, { signal: controller.signal });
   const left = await open(backend);
@@ -152,42 +156,46 @@ async function subscribersAreCounted({ backend }: CheckContext): Promise<void> {
   await aborted.expectEnd("an aborted watch");
   count(1, "after one was aborted");
   await firstOf(left.watch);
-  count(0, "after the loop over one was left");
+  count(0, "after a for-await loop over the last watch was left");
 }
 
 async function failureRejectsEveryWatch(context: CheckContext): Promise<void> {
   const { backend } = context;
-  const behind = await openBehind(backend);
+  const overflowed = await openOverflowed(backend);
   const waiting = await openAndRead(backend);
   const unread = await open(backend);
-  const next = waiting.next("a watch, waiting while the store failed");
-  next.catch(() => {}); // looked at below, if the store does fail
+  const next = waiting.next("a pending next() when the store failed");
+  next.catch(() => {}); // checked below
   await failStore(context);
-  await assertRejects(next, "unavailable", "next, waiting while the store failed");
-  // What was delivered before may still be read; the end must be an error.
-  const what = "a watch of a failed store with events that were not read";
-  for (const each of [unread, behind]) await assertRejects(each.drain(what), "unavailable", what);
+  await assertRejects(next, "unavailable", "a pending next() when the store failed");
+  // Events that were already queued may still be delivered, but the iteration must end with an error.
+  const what = "a watch with unread events on a failed store";
+  for (const each of [unread, overflowed])
+    await assertRejects(each.drain(what), "unavailable", what);
   assertEqual(backend.subscriberCount(), 0, "subscriberCount of a failed store");
 }
 
 async function returnEndsAWaitingNext({ backend }: CheckContext): Promise<void> {
   const before = backend.subscriberCount();
   const waiting = await openAndRead(backend);
-  const end = waiting.expectEnd("next, waiting while the watch was left");
-  await Promise.all([waiting.leave("a watch whose next waits"), end]);
-  await waiting.expectEnd("next after the watch was left");
+  const end = waiting.expectEnd("a pending next() when the iterator's return() was called");
+  await Promise.all([waiting.leave("a watch with a pending next()"), end]);
+  await waiting.expectEnd("next() after return()");
   const left = backend.subscriberCount() - before;
-  assertEqual(left, 0, "subscriberCount after the only watch was left");
+  assertEqual(left, 0, "subscriberCount after return() on the only watch");
 }
 
-/** Reads one event in a `for await`, and leaves it. */
+/** Reads one event in a `for await` loop, then leaves the loop. */
 async function firstOf(watch: AsyncIterable<WatchEvent>): Promise<WatchEvent | undefined> {
   for await (const event of watch) return event;
   return undefined;
 }
 
-/** A watch whose reader is further behind than its limit. */
-async function openBehind(backend: StoreBackend, options?: WatchOptions): Promise<WatchRecorder> {
+/** Opens a watch and overflows its buffer. */
+async function openOverflowed(
+  backend: StoreBackend,
+  options?: WatchOptions,
+): Promise<WatchRecorder> {
   const recorder = await openAndRead(backend, { ...options, bufferLimit: 1 });
   for (const name of "abcd") await applyNamed(backend, `${name}-${backend.resourceCount()}`);
   return recorder;

@@ -1,58 +1,58 @@
-/** What became of writes whose callers had no answer. */
+/** Determines what happened to writes with an unknown outcome. */
 
 import { type ApplyResult, BackendError, referenceKey, type ResourceRef } from "@engenho/sdk";
 import { assertEqual, fail, rejection } from "../../checkers/assertions.ts";
-import type { Entry } from "../drafts.ts";
-import type { Life, TakenSnapshot, Write } from "../life.ts";
+import { describeStates, type Entry } from "../bodies.ts";
+import { refOf, sameBytes } from "../model.ts";
 import { awaitedLater } from "../pause.ts";
 import type { Random } from "../random.ts";
-import { refOf, sameBytes } from "../model.ts";
-import { tellReference } from "../references.ts";
+import { describeReference } from "../references.ts";
+import type { Scenario, TakenSnapshot, Write } from "../scenario.ts";
 import { formatShown, showsEntry } from "../shows-entry.ts";
-import { assertAmong } from "../states.ts";
+import { assertAmong, describeOrigin } from "../states.ts";
 
-/** What may be there of each resource, by key; undefined stands for nothing. */
+/** The states that each resource may be in, by key. `undefined` means absent. */
 export type Possible = Map<string, readonly (Entry | undefined)[]>;
 
-/** What a call that is under way is to make of one resource. */
+/** The intended effect of an in-flight call on one resource. */
 interface Issued {
   readonly key: string;
   readonly entry: Entry | undefined;
   readonly call: Promise<unknown>;
 }
 
-/** Begins a restore, or a write of each reference. */
+/** Starts a restore, or one write per reference, without waiting. */
 export function issueAll(
-  life: Life,
+  scenario: Scenario,
   random: Random,
   what: TakenSnapshot | readonly ResourceRef[],
   deletes?: number,
 ): readonly Issued[] {
   if (!("bytes" in what))
-    return life.plan(random, what, deletes).map((write) => ({
+    return scenario.plan(random, what, deletes).map((write) => ({
       key: referenceKey(write.ref),
       entry: write.entry,
-      call: life.issue(write),
+      call: scenario.issue(write),
     }));
-  const call = awaitedLater(life.backend.restore(what.bytes));
-  const keys = new Set([...life.model.present.keys(), ...what.entries.keys()]);
+  const call = awaitedLater(scenario.backend.restore(what.bytes));
+  const keys = new Set([...scenario.model.present.keys(), ...what.entries.keys()]);
   return [...keys].map((key) => ({ key, entry: what.entries.get(key), call }));
 }
 
-/** Finds out which of the possible states is there, and has the model know it. */
+/** Reads each resource, fails unless it is in one of its possible states, and records that state in the model. */
 export async function learnOutcome(
-  life: Life,
+  scenario: Scenario,
   possible: Possible,
   after: string,
   isAtomic = false,
 ): Promise<void> {
-  const { backend, model } = life;
+  const { backend, model } = scenario;
   const found = new Set<number>();
   for (const [key, entries] of possible) {
     const ref = refOf(key);
-    const format = life.drafts.fullest(ref.kind);
-    const what = `get ${tellReference(ref)} after ${after}`;
-    const read = await life.answer(what, backend.get(ref, format).catch(missing));
+    const format = scenario.bodies.fullestFormat(ref.kind);
+    const what = `get ${describeReference(ref)} after ${after}`;
+    const read = await scenario.awaitCall(what, backend.get(ref, format).catch(missing));
     const index = entries.findIndex((entry) =>
       entry === undefined || read === undefined
         ? entry === read
@@ -60,11 +60,11 @@ export async function learnOutcome(
     );
     if (index < 0)
       fail(
-        `${what}: it ${read === undefined ? "is gone" : `has ${life.origin(read)}`}, and should be ${entries.map((entry) => entry?.text ?? "gone").join(" or ")}`,
+        `${what}: the resource ${read === undefined ? "is missing" : `has ${describeOrigin(scenario, read)}`}; expected ${describeStates(entries)}`,
       );
-    const there = model.present.get(key)?.entry;
+    const existing = model.present.get(key)?.entry;
     const entry = entries[index];
-    const isSame = entry === undefined ? there === undefined : sameBytes(there, entry);
+    const isSame = entry === undefined ? existing === undefined : sameBytes(existing, entry);
     if (!isSame) model.write(key, entry, { revision: read?.revision });
     const [old, next] = entries;
     if (entries.length > 1 && !(next === undefined ? old === next : sameBytes(old, next)))
@@ -72,7 +72,7 @@ export async function learnOutcome(
   }
   if (isAtomic && found.size > 1)
     fail(
-      `after ${after} some of what was before the restore is there, and some of what was to come (SNAP-013)`,
+      `after ${after}, the store has a mixture of old and restored resources, although restore is declared atomic (SNAP-013)`,
     );
 }
 
@@ -80,58 +80,66 @@ function missing(error: unknown): undefined {
   if (!BackendError.is(error, "not_found")) throw error;
 }
 
-/** Notes a write of unknown outcome, and the next apply of its resource, which decides it (CONC-005). */
+/** Records a write with an unknown outcome, and the next apply of that resource, which settles its state (CONC-005). */
 export async function decide(
-  life: Life,
+  scenario: Scenario,
   unknown: Write,
   next: Write,
-  call: Promise<ApplyResult | void> = life.issue(next),
+  call: Promise<ApplyResult | void> = scenario.issue(next),
 ): Promise<void> {
-  const [key, by] = [referenceKey(next.ref), life.backend];
-  life.model.write(key, unknown.entry, { how: "unsure", by });
-  const result = await life.answer("apply after a write of unknown outcome", call);
-  life.model.write(key, next.entry, { revision: (result as ApplyResult).revision, by });
+  const [key, by] = [referenceKey(next.ref), scenario.backend];
+  scenario.model.write(key, unknown.entry, { how: "unsure", by });
+  const result = await scenario.awaitCall("apply after a write with an unknown outcome", call);
+  scenario.model.write(key, next.entry, { revision: (result as ApplyResult).revision, by });
 }
 
-/** A write that may have been refused: its outcome has to be true. */
+/** Waits for an interrupted write, and checks that the outcome it reports is true. */
 export async function settleWrite(
-  life: Life,
+  scenario: Scenario,
   random: Random,
   write: Write,
   call: Promise<ApplyResult | void>,
 ): Promise<void> {
-  const error = (await life.answer("an interrupted write", rejection(call)))?.value;
-  if (!BackendError.is(error)) await life.expect(write, call);
-  else if (error.outcome !== "none") await decide(life, write, life.change(random, write.ref, 0));
+  const error = (await scenario.awaitCall("an interrupted write", rejection(call)))?.value;
+  if (!BackendError.is(error)) await scenario.expect(write, call);
+  else if (error.outcome !== "none")
+    await decide(scenario, write, scenario.change(random, write.ref, 0));
   else
     await learnOutcome(
-      life,
+      scenario,
       new Map([
-        [referenceKey(write.ref), [life.model.present.get(referenceKey(write.ref))?.entry]],
+        [referenceKey(write.ref), [scenario.model.present.get(referenceKey(write.ref))?.entry]],
       ]),
-      `a write that was "${error.code}" with outcome none (CONC-005)`,
+      `a write that was rejected with "${error.code}" and outcome none (CONC-005)`,
     );
 }
 
-/** Whatever became of a write, a `get` between two lists that agree shows the same. */
-export async function assertOneAnswer(life: Life, { ref, entry }: Write, times = 3): Promise<void> {
-  const { backend } = life;
-  const format = life.drafts.fullest(ref.kind);
+/** After a write with an unknown outcome, checks that a `get` agrees with the lists before and after it. */
+export async function assertGetAgreesWithList(
+  scenario: Scenario,
+  { ref, entry }: Write,
+  times = 3,
+): Promise<void> {
+  const { backend } = scenario;
+  const format = scenario.bodies.fullestFormat(ref.kind);
   const key = referenceKey(ref);
-  const possible = [life.model.present.get(key)?.entry, entry];
-  // Without `native`, a get may be refused for its format.
+  const possible = [scenario.model.present.get(key)?.entry, entry];
+  // Without `native`, the get might be rejected because of its format.
   if (possible.some((each) => each && formatShown(each, format) !== format)) return;
   const listed = async (): Promise<string | undefined> => {
-    const { items } = await life.answer("list", backend.list(ref.kind, ref.namespace, format));
+    const { items } = await scenario.awaitCall(
+      "list",
+      backend.list(ref.kind, ref.namespace, format),
+    );
     return items.find((item) => referenceKey(item.ref) === referenceKey(ref))?.revision;
   };
-  for (let looks = 0; looks < times; looks++) {
-    await new Promise((resolve) => setTimeout(resolve, looks));
+  for (let checks = 0; checks < times; checks++) {
+    await new Promise((resolve) => setTimeout(resolve, checks));
     const before = await listed();
-    const read = await life.answer("get", backend.get(ref, format).catch(missing));
+    const read = await scenario.awaitCall("get", backend.get(ref, format).catch(missing));
     const states = possible.map((each) => new Map(each && [[key, each]]));
     assertAmong(
-      life,
+      scenario,
       { what: "get after an aborted write (CORE-056)", items: read ? [read] : [], isInstant: true },
       states,
     );
@@ -139,7 +147,7 @@ export async function assertOneAnswer(life: Life, { ref, entry }: Write, times =
       assertEqual(
         read?.revision,
         before,
-        `get ${tellReference(ref)} after an aborted write, compared with a list (CORE-073): revision`,
+        `get ${describeReference(ref)} after an aborted write, compared with a list (CORE-073): revision`,
       );
   }
 }

@@ -1,152 +1,210 @@
-/** Steps of one client that waits for each answer. */
+/** Steps of a single client that waits for each result. */
 
-import { encodeEnvelope, referenceKey, type ErrorCode, type Revision } from "@engenho/sdk";
-import { restores, snapshots } from "../../fixtures/snapshot-claims.ts";
-import { type Entry, tell } from "../drafts.ts";
-import { anyCondition, over, unconditional } from "../conditions.ts";
-import { tellReference } from "../references.ts";
-import type { Life } from "../life.ts";
-import { assertLeft } from "../states.ts";
+import { encodeEnvelope, type ErrorCode, referenceKey, type Revision } from "@engenho/sdk";
 import { preconditionsOf } from "../../fixtures/kind-claims.ts";
-import type { Act } from "./act.ts";
+import { restores, snapshots } from "../../fixtures/snapshot-claims.ts";
+import { describeEntry, type Entry } from "../bodies.ts";
+import { anyCondition, unconditional, withRevision } from "../conditions.ts";
+import { plural } from "../plural.ts";
+import { describeReference } from "../references.ts";
+import type { Scenario } from "../scenario.ts";
+import { assertCrashImage } from "../states.ts";
+import { repeat, type Script, sizedStep, type Step, step } from "../step.ts";
+import { verifyGet, verifyState } from "../verify.ts";
 
-export const apply: Act = async (life, random) => {
-  const ref = life.ref(random);
-  const there = life.model.present.get(referenceKey(ref))?.entry;
-  const isSame = there !== undefined && random.chance(0.25);
-  const made = life.drafts.draft(random, ref);
-  const entry = !isSame ? made : random.chance(0.3) ? life.drafts.relabelled(there) : there;
-  const condition = anyCondition(random, life.claims, life.model, ref, "apply");
-  life.say(`apply ${tell(entry)}${isSame ? ", which is there" : ""}${condition.text}`);
-  await life.apply(entry, condition);
-  if (random.chance(0.3)) await life.get(ref, life.format(random, ref.kind));
-};
+/** Applies a random resource, sometimes with its stored body, with a random precondition. */
+export function applyRandom(): Step {
+  return step(async (scenario, random) => {
+    const ref = scenario.ref(random);
+    const existing = scenario.model.present.get(referenceKey(ref))?.entry;
+    const isSame = existing !== undefined && random.chance(0.25);
+    const built = scenario.bodies.randomEntry(random, ref);
+    const entry = !isSame
+      ? built
+      : random.chance(0.3)
+        ? scenario.bodies.relabelled(existing)
+        : existing;
+    const condition = anyCondition(random, scenario.capabilities, scenario.model, ref, "apply");
+    scenario.record(
+      `apply ${describeEntry(entry)}${isSame ? ", which is already stored" : ""}${condition.text}`,
+    );
+    await scenario.apply(entry, condition);
+    if (random.chance(0.3)) await verifyGet(scenario, ref, scenario.format(random, ref.kind));
+  });
+}
 
-export const remove: Act = async (life, random) => {
-  const ref = life.ref(random);
-  const condition = anyCondition(random, life.claims, life.model, ref, "delete");
-  life.say(`delete ${tellReference(ref)}${condition.text}`);
-  await life.delete(ref, condition);
-};
+/** Deletes a random resource, with a random precondition. */
+export function deleteRandom(): Step {
+  return step(async (scenario, random) => {
+    const ref = scenario.ref(random);
+    const condition = anyCondition(random, scenario.capabilities, scenario.model, ref, "delete");
+    scenario.record(`delete ${describeReference(ref)}${condition.text}`);
+    await scenario.delete(ref, condition);
+  });
+}
 
-export const back: Act = async (life, random) => {
-  const ref = life.ref(random);
-  const [one, two] = [life.drafts.draft(random, ref), life.drafts.draft(random, ref)];
-  life.say(
-    `apply ${tell(one)}, then ${two.text}, delete it, apply both and the first again; then each over the first revision`,
-  );
-  await life.apply(one);
-  const first = life.model.present.get(referenceKey(ref))?.revision;
-  await life.apply(two);
-  await life.delete(ref);
-  for (const entry of [one, two, one]) await life.apply(entry);
-  const isStale = life.model.present.get(referenceKey(ref))?.revision !== first;
-  if (first === undefined || !isStale || !life.takes("replace", ref)) return;
-  for (const entry of [one, two])
-    await life.apply(entry, over(first, false, " over the first revision"));
-};
+/** Returns a resource to earlier bodies, also across a delete. Its first revision must stay stale. */
+export function revertAndRecreate(): Step {
+  return step(async (scenario, random) => {
+    const ref = scenario.ref(random);
+    const [one, two] = [
+      scenario.bodies.randomEntry(random, ref),
+      scenario.bodies.randomEntry(random, ref),
+    ];
+    scenario.record(
+      `apply ${describeEntry(one)} as body A, then body B (${two.text}); delete it; apply A, B, A; then try both with the first revision as ifRevision`,
+    );
+    await scenario.apply(one);
+    const first = scenario.model.present.get(referenceKey(ref))?.revision;
+    await scenario.apply(two);
+    await scenario.delete(ref);
+    for (const entry of [one, two, one]) await scenario.apply(entry);
+    const isStale = scenario.model.present.get(referenceKey(ref))?.revision !== first;
+    if (first === undefined || !isStale || !scenario.supports("replace", ref)) return;
+    for (const entry of [one, two])
+      await scenario.apply(
+        entry,
+        withRevision(first, false, " with its stale first revision as ifRevision"),
+      );
+  });
+}
 
-/** Something in each of the life's resources. */
-export const fill: Act = async (life, random) => {
-  const { refs } = life.population;
-  life.say(
-    `apply ${refs.length} resources of ${life.population.kinds.length} kinds in several namespaces`,
-  );
-  await life.writeAll(refs.map((ref) => ({ ref, entry: life.drafts.draft(random, ref, "small") })));
-};
+/** Applies every resource of the scenario's population. */
+export function applyAll(): Step {
+  return step(async (scenario, random) => {
+    const { refs } = scenario.population;
+    scenario.record(
+      `apply ${refs.length} resources of ${scenario.population.kinds.length} kinds in several namespaces`,
+    );
+    await scenario.writeAll(
+      refs.map((ref) => ({ ref, entry: scenario.bodies.randomEntry(random, ref, "small") })),
+    );
+  });
+}
 
-export const repeat: Act = async (life) => {
-  life.say("apply again what is there");
-  for (const entry of life.model.entries().values()) await life.apply(entry);
-};
+/** Applies the stored body of every resource again. */
+export function reapplyAll(): Step {
+  return step(async (scenario) => {
+    scenario.record("apply every stored body again, unchanged");
+    for (const entry of scenario.model.entries().values()) await scenario.apply(entry);
+  });
+}
 
-/** Each condition that does not hold and each that does, in every format. */
-export const conditions: Act = async (life, random) => {
-  const { drafts, model } = life;
-  life.say("write over revisions that a resource has, had and never had, in every format");
-  for (const kind of drafts.kinds())
-    for (const as of drafts.formats(kind)) {
-      const ref = { kind, namespace: "default", name: `conditional-${model.log.length}` };
-      const [one, two] = [drafts.fresh(random, ref, as), drafts.fresh(random, ref, as)];
-      const attempt = async (
-        entry: Entry | undefined,
-        revision: Revision | "absent",
-        holds: boolean,
-      ): Promise<Revision> => {
-        const verb = entry === undefined ? "delete" : revision === "absent" ? "create" : "replace";
-        if (life.takes(verb, ref))
-          await life.write({ ref, entry }, over(revision, holds, ` with ifRevision "${revision}"`));
-        else if (holds) await life.write({ ref, entry });
-        return model.present.get(referenceKey(ref))?.revision as Revision;
-      };
-      const first = await attempt(one, "absent", true);
-      const second = await attempt(two, first, true);
-      for (const entry of [one, two]) await attempt(entry, "absent", false);
-      for (const entry of [one, two, undefined]) await attempt(entry, first, false);
-      for (const entry of [two, undefined]) await attempt(entry, second, true);
-      for (const entry of [two, undefined]) await attempt(entry, second, false);
-      await attempt(one, "absent", true);
+/** Tries every precondition, both satisfied and violated, in every format. */
+export function tryEveryPrecondition(): Step {
+  return step(async (scenario, random) => {
+    const { bodies, model } = scenario;
+    scenario.record('write with current, stale and "absent" ifRevision values, in every format');
+    for (const kind of bodies.kinds())
+      for (const as of bodies.formats(kind)) {
+        const ref = { kind, namespace: "default", name: `conditional-${model.log.length}` };
+        const [one, two] = [bodies.fresh(random, ref, as), bodies.fresh(random, ref, as)];
+        const attempt = async (
+          entry: Entry | undefined,
+          revision: Revision | "absent",
+          holds: boolean,
+        ): Promise<Revision> => {
+          const verb =
+            entry === undefined ? "delete" : revision === "absent" ? "create" : "replace";
+          if (scenario.supports(verb, ref))
+            await scenario.write(
+              { ref, entry },
+              withRevision(
+                revision,
+                holds,
+                ` with ${holds || revision === "absent" ? "" : "the stale "}ifRevision "${revision}"`,
+              ),
+            );
+          else if (holds) await scenario.write({ ref, entry });
+          return model.present.get(referenceKey(ref))?.revision as Revision;
+        };
+        const first = await attempt(one, "absent", true);
+        const second = await attempt(two, first, true);
+        for (const entry of [one, two]) await attempt(entry, "absent", false);
+        for (const entry of [one, two, undefined]) await attempt(entry, first, false);
+        for (const entry of [two, undefined]) await attempt(entry, second, true);
+        for (const entry of [two, undefined]) await attempt(entry, second, false);
+        await attempt(one, "absent", true);
+      }
+  });
+}
+
+/** Replaces every resource with a new, usually shorter, body. */
+export function replaceAll(): Step {
+  return step(async (scenario, random) => {
+    scenario.record(`replace all ${scenario.model.present.size} resources with new, short bodies`);
+    await scenario.writeAll(scenario.plan(random, scenario.model.refs(), 0));
+  });
+}
+
+/** Applies or deletes a random resource, `times` times in sequence. */
+export function writeRandomly({ times = 1 }: { readonly times?: number } = {}): Step {
+  return sizedStep(times, async (scenario, random, size) => {
+    scenario.record(`apply or delete a random resource${size > 1 ? `, ${size} times` : ""}`);
+    for (let i = 0; i < size; i++)
+      await scenario.write(scenario.change(random, scenario.ref(random)));
+  });
+}
+
+/**
+ * Repeats each kind of invalid call, then makes a valid one. A rejected call must release its pool slot, lock and
+ * transaction.
+ */
+export function makeInvalidCalls({ times = 1 }: { readonly times?: number } = {}): Step {
+  return sizedStep(times, async (scenario, random, size) => {
+    const entry = scenario.bodies.fresh(random, scenario.ref(random));
+    const { ref, as } = entry;
+    scenario.record(
+      `make each kind of invalid call ${plural(size, "time")}, followed by a valid apply`,
+    );
+    await scenario.apply(scenario.bodies.fresh(random, ref, as));
+    for (const [what, code, call] of invalidCalls(scenario, ref, entry)) {
+      for (let i = 1; i <= size; i++)
+        await scenario.assertRejected(`${what} (${i} of ${size})`, call(), [code]);
+      const text = ` after "${what}" was rejected ${plural(size, "time")}`;
+      await scenario.apply(scenario.bodies.fresh(random, { ...ref, name: "good" }, as), {
+        ...unconditional,
+        text,
+      });
+      await verifyGet(scenario, ref, as);
+      if (scenario.isStress && ["conflict", "not_found", "corrupt"].includes(code))
+        await assertCrashImage(scenario, `after an apply${text}`);
     }
-};
+  });
+}
 
-export const shorten: Act = async (life, random) => {
-  life.say(`replace each of ${life.model.present.size} resources by a short body`);
-  await life.writeAll(life.plan(random, life.model.refs(), 0));
-};
+/** Compares all reads, counts and watches with the model. */
+export function verifyAll(): Step {
+  return step(async (scenario, random) => {
+    scenario.record("read everything, and drain every watch");
+    scenario.watches.release();
+    await verifyState(scenario, random);
+  });
+}
 
-export const write: Act = async (life, random, size) => {
-  life.say(`${size} times: apply or delete one of ${life.population.refs.length} resources`);
-  for (let i = 0; i < size; i++) await life.write(life.change(random, life.ref(random)));
-};
+type InvalidCall = readonly [what: string, code: ErrorCode, call: () => Promise<unknown>];
 
-/** A refusal gives back what it took: its place in a pool, its lock, its transaction. */
-export const refuse: Act = async (life, random, size) => {
-  const entry = life.drafts.fresh(random, life.ref(random));
-  const { ref, as } = entry;
-  life.say(`each call that is refused ${size} times, and a good one after it`);
-  await life.apply(life.drafts.fresh(random, ref, as));
-  for (const [what, code, call] of refusalsOf(life, ref, entry)) {
-    for (let i = 1; i <= size; i++) await life.refused(`${what} (${i} of ${size})`, call(), [code]);
-    const text = ` after ${size} times "${what}"`;
-    await life.apply(life.drafts.fresh(random, { ...ref, name: "good" }, as), {
-      ...unconditional,
-      text,
-    });
-    await life.get(ref, as);
-    if (life.isBroad && ["conflict", "not_found", "corrupt"].includes(code))
-      await assertLeft(life, `after an apply${text}`);
-  }
-};
-
-export const compare: Act = async (life, random) => {
-  life.say("read everything, and every watch to its end");
-  life.watches.release();
-  await life.compare(random);
-};
-
-type Refusal = readonly [what: string, code: ErrorCode, call: () => Promise<unknown>];
-
-/** Calls that are refused whatever the store holds. */
-function refusalsOf(
-  { backend, claims, context }: Life,
+/** Calls that must be rejected regardless of the store's contents. */
+function invalidCalls(
+  { backend, capabilities, context }: Scenario,
   ref: Entry["ref"],
   { as, body }: Entry,
-): readonly Refusal[] {
+): readonly InvalidCall[] {
   const signal = AbortSignal.abort();
   const missing = { ...ref, name: "missing" };
   const outside = { ...ref, name: "a/../b" };
-  // Of a subject's own format, a line may be a whole manifest.
+  // In a subject's own format, one line might be a complete manifest, so cut it shorter.
   const cut = body.slice(0, context.subject.manifest === undefined ? 28 : 5);
   const never = { ifRevision: "never" as Revision };
-  const { verbs, formats } = claims;
-  const preconditions = preconditionsOf(claims, ref.kind);
-  const all: readonly (readonly [isMeant: boolean, ...Refusal])[] = [
-    [true, "get of what is missing", "not_found", () => backend.get(missing, as)],
-    [true, "delete of what is missing", "not_found", () => backend.delete(missing)],
-    [true, "get outside the store", "invalid_reference", () => backend.get(outside, as)],
-    [true, "delete outside the store", "invalid_reference", () => backend.delete(outside)],
-    [true, "get in no format", "unsupported_format", () => backend.get(ref, "no-format")],
-    [true, "apply of half a body", "invalid_manifest", () => backend.apply(as, cut)],
+  const { verbs, formats } = capabilities;
+  const preconditions = preconditionsOf(capabilities, ref.kind);
+  const all: readonly (readonly [applies: boolean, ...InvalidCall])[] = [
+    [true, "get of a missing resource", "not_found", () => backend.get(missing, as)],
+    [true, "delete of a missing resource", "not_found", () => backend.delete(missing)],
+    [true, "get with a path traversal", "invalid_reference", () => backend.get(outside, as)],
+    [true, "delete with a path traversal", "invalid_reference", () => backend.delete(outside)],
+    [true, "get in an unknown format", "unsupported_format", () => backend.get(ref, "no-format")],
+    [true, "apply of a truncated body", "invalid_manifest", () => backend.apply(as, cut)],
     [true, "get with an aborted signal", "aborted", () => backend.get(ref, as, { signal })],
     [true, "apply with an aborted signal", "aborted", () => backend.apply(as, body, { signal })],
     [true, "delete with an aborted signal", "aborted", () => backend.delete(ref, { signal })],
@@ -158,25 +216,25 @@ function refusalsOf(
     ],
     [
       formats.includes("native"),
-      "apply outside the store",
+      "apply with a path traversal",
       "invalid_reference",
       () => backend.apply("native", encodeEnvelope({ ref: outside, payload: body })),
     ],
     [
       preconditions.includes("create"),
-      "create of what is there",
+      "create of an existing resource",
       "conflict",
       () => backend.apply(as, body, { ifRevision: "absent" }),
     ],
     [
       preconditions.includes("replace"),
-      "apply over no revision",
+      "apply with an unknown ifRevision",
       "conflict",
       () => backend.apply(as, body, never),
     ],
     [
       preconditions.includes("delete"),
-      "delete over no revision",
+      "delete with an unknown ifRevision",
       "conflict",
       () => backend.delete(ref, never),
     ],
@@ -187,17 +245,20 @@ function refusalsOf(
       () => backend.watch(ref.kind, undefined, as, { signal }),
     ],
     [
-      snapshots(claims),
+      snapshots(capabilities),
       "snapshot with an aborted signal",
       "aborted",
       () => backend.snapshot({ signal }),
     ],
     [
-      restores(claims),
-      "restore of no snapshot",
+      restores(capabilities),
+      "restore of a truncated snapshot",
       "corrupt",
       () => backend.restore(Uint8Array.of(0x81)),
     ],
   ];
-  return all.flatMap(([isMeant, ...refusal]) => (isMeant ? [refusal] : []));
+  return all.flatMap(([applies, ...rejected]) => (applies ? [rejected] : []));
 }
+
+/** The applies and deletes that every step pool starts with, weighted two to one. */
+export const randomWrites: Script = [...repeat(4, applyRandom()), ...repeat(2, deleteRandom())];

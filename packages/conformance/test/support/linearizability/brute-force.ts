@@ -1,6 +1,6 @@
 /**
- * The oracle: tries every order, every choice of what unknown writes did and every revision that they can have
- * got, on a register with concrete revisions. It shares no code with the checker but the type of operations.
+ * The oracle: on a register with concrete revisions, it tries every order, every outcome of the unknown writes and every
+ * revision that they could have. It shares only the operation type with the checker.
  */
 
 import type { Operation } from "../../../src/checkers/linearizability/operation.ts";
@@ -10,7 +10,7 @@ interface Present {
   readonly revision: string;
 }
 
-/** Whether one resource's operations have an order; `anyStart` if they need not begin with nothing. */
+/** Whether one resource's operations are linearizable. With `anyStart`, the resource need not start absent. */
 export function hasOrder(operations: readonly Operation[], anyStart = false): boolean {
   const mentioned = new Set<string>();
   const bodies = new Set<string>(["another body"]);
@@ -54,7 +54,10 @@ export function hasOrder(operations: readonly Operation[], anyStart = false): bo
   );
 }
 
-/** What can be there after the operation, and the revision that it brought: none if it cannot have happened. */
+/**
+ * The possible states after the operation, each with the revision that it created. Empty if the operation is
+ * impossible.
+ */
 function outcomes(
   { input, result }: Operation,
   present: Present | undefined,

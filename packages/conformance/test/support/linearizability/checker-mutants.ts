@@ -1,15 +1,15 @@
-/** Checkers with one bug each: a sound one that is shown something else, or says something else. */
+/** Checkers with one bug each. Each alters the input or the verdict of the real checker. */
 
 import { checkLinearizability } from "../../../src/checkers/linearizability/check-linearizability.ts";
 import type { Operation } from "../../../src/checkers/linearizability/operation.ts";
 
-/** Says whether a history has an order. */
+/** Returns whether a history is linearizable. */
 export type Checker = (history: readonly Operation[]) => "ok" | "illegal" | "unknown";
 
-/** The sound one. */
+/** The real checker. */
 export const soundChecker: Checker = (history) => checkLinearizability(history).verdict;
 
-/** A bug, and whether histories that it judges wrongly are legal or illegal ones. */
+/** A bug, and whether it gives wrong verdicts on legal or on illegal histories. */
 export interface CheckerMutant {
   readonly title: string;
   readonly isWrongAbout: "legal" | "illegal";
@@ -18,7 +18,7 @@ export interface CheckerMutant {
 
 export const checkerMutants: readonly CheckerMutant[] = [
   {
-    title: "looks for any order, whatever had returned before",
+    title: "ignores real-time order",
     isWrongAbout: "illegal",
     check: changing((each) => ({
       ...each,
@@ -27,33 +27,33 @@ export const checkerMutants: readonly CheckerMutant[] = [
     })),
   },
   {
-    title: "takes the order of the calls for the order of their effects",
+    title: "assumes that calls take effect in call order",
     isWrongAbout: "legal",
     check: changing((each) =>
       each.result.type === "unknown" ? each : { ...each, return: each.call },
     ),
   },
   {
-    title: "takes what has an unknown outcome for never done",
+    title: "assumes that a write with an unknown outcome never happened",
     isWrongAbout: "legal",
     check: changing((each) => (each.result.type === "unknown" ? undefined : each)),
   },
   {
-    title: "lets what is unknown happen at any later time",
+    title: "lets a write with an unknown outcome happen at any later time",
     isWrongAbout: "illegal",
     check: changing((each) =>
       each.result.type === "unknown" ? { ...each, return: Infinity } : each,
     ),
   },
   {
-    title: "takes a refused write for an unknown one",
+    title: "treats a refused write as unknown",
     isWrongAbout: "illegal",
     check: changing((each) =>
       each.result.type === "refused" ? { ...each, result: { type: "unknown" } } : each,
     ),
   },
   {
-    title: "does not look at the revisions that reads show",
+    title: "ignores the revisions of reads",
     isWrongAbout: "illegal",
     check: changing((each) =>
       each.result.type === "found"
@@ -62,7 +62,7 @@ export const checkerMutants: readonly CheckerMutant[] = [
     ),
   },
   {
-    title: "does not look at bodies",
+    title: "ignores bodies",
     isWrongAbout: "legal",
     check: changing(({ input, result, ...each }) => ({
       ...each,
@@ -71,7 +71,7 @@ export const checkerMutants: readonly CheckerMutant[] = [
     })),
   },
   {
-    title: "does not look at preconditions",
+    title: "ignores preconditions",
     isWrongAbout: "illegal",
     check: changing((each) => {
       if (each.result.type === "conflict") return undefined;
@@ -81,23 +81,23 @@ export const checkerMutants: readonly CheckerMutant[] = [
     }),
   },
   {
-    title: "does not look at reads",
+    title: "ignores reads",
     isWrongAbout: "illegal",
     check: changing((each) => (each.input.verb === "get" ? undefined : each)),
   },
   {
-    title: "judges all resources as one",
+    title: "treats all resources as one",
     isWrongAbout: "legal",
     check: changing((each) => ({ ...each, resource: "all" })),
   },
   {
-    title: "judges the first resource only",
+    title: "checks only the first resource",
     isWrongAbout: "illegal",
     check: (history) =>
       soundChecker(history.filter(({ resource }) => resource === history[0]?.resource)),
   },
   {
-    title: "is content with a beginning that it can explain",
+    title: "accepts a history with a legal prefix",
     isWrongAbout: "illegal",
     check: (history) => soundChecker(history.slice(0, -1)),
   },

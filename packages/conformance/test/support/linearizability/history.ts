@@ -1,4 +1,4 @@
-/** Writes histories by hand. */
+/** Helpers for writing example histories. */
 
 import type {
   Operation,

@@ -1,4 +1,4 @@
-/** Violations that no order can explain, because of how they are made. The histories have unique bodies. */
+/** Plants violations that are illegal by construction. The histories must have unique bodies. */
 
 import type { Operation } from "../../../src/checkers/linearizability/operation.ts";
 import type { Random } from "./random.ts";
@@ -14,7 +14,7 @@ type Acknowledged = Operation & {
   readonly result: { readonly type: "created" | "replaced"; readonly revision: string };
 };
 
-/** A revision belongs to one change: two of them that say the same cannot both be true. */
+/** Gives two changes the same revision. */
 const revisionReused: Plant = (history, random) => {
   const writes = acknowledged(history);
   const victim = random.pick(writes);
@@ -26,7 +26,7 @@ const revisionReused: Plant = (history, random) => {
   return history.map((each) => (each === other ? { ...other, result } : each));
 };
 
-/** A read of what had been replaced or deleted before the read began, by a write that began after it was written. */
+/** Makes a read return a version that was replaced or deleted before the read started. */
 const staleRead: Plant = (history, random) => {
   const pairs = acknowledged(history).flatMap((old) =>
     history
@@ -46,7 +46,7 @@ const staleRead: Plant = (history, random) => {
   return [...history, { ...read, result: { type: "found", body, revision } }];
 };
 
-/** A second write over a revision that a write has replaced already. */
+/** Adds a second successful write on a revision that was already replaced. */
 const lostUpdate: Plant = (history, random) => {
   const winner = random.pick(
     acknowledged(history).filter(({ input }) => (input.ifRevision ?? "absent") !== "absent"),
@@ -58,7 +58,7 @@ const lostUpdate: Plant = (history, random) => {
   return [...history, { ...winner, client: 99, input, result, call, return: winner.return + 0.5 }];
 };
 
-/** A value that nobody wrote. */
+/** Makes a read return a value that no client wrote. */
 const neverWritten: Plant = (history, random) => {
   const place = random.pick(history);
   if (place === undefined) return undefined;
@@ -66,7 +66,7 @@ const neverWritten: Plant = (history, random) => {
   return [...history, { ...read, result: { type: "found", body: "never", revision: "never" } }];
 };
 
-/** A create that wins although there was one before it, and no delete at all. */
+/** Adds a second successful create to a history without deletes. */
 const twoCreates: Plant = (history, random) => {
   const winner = random.pick(
     acknowledged(history).filter(({ result }) => result.type === "created"),
@@ -80,10 +80,10 @@ const twoCreates: Plant = (history, random) => {
 
 /** All of them, by name. */
 export const plants: Readonly<Record<string, Plant>> = {
-  "a revision of two changes": revisionReused,
+  "a reused revision": revisionReused,
   "a stale read": staleRead,
   "a lost update": lostUpdate,
-  "a value that nobody wrote": neverWritten,
+  "a value that no client wrote": neverWritten,
   "two creates that win": twoCreates,
 };
 

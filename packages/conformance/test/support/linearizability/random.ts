@@ -1,11 +1,11 @@
-/** Choices that follow from a seed, for tests that print it. */
+/** Seeded random choices, for tests that print their seed. */
 
 /** A generator of pseudo-random numbers (xorshift, 32 bits). */
 export class Random {
   #state: number;
 
   constructor(seed: number) {
-    // Neighbouring seeds must not begin alike, and zero would stay zero.
+    // Mix the seed, so that adjacent seeds differ from the start. A state of zero would stay zero.
     this.#state = Math.imul(seed + 1, 0x9e3779b1) | 1;
     for (let i = 0; i < 8; i++) this.below(2);
   }
@@ -18,7 +18,7 @@ export class Random {
     return (this.#state >>> 0) % limit;
   }
 
-  /** True in so many of a hundred cases. */
+  /** True with this probability, in percent. */
   chance(percent: number): boolean {
     return this.below(100) < percent;
   }

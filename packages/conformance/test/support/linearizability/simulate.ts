@@ -1,4 +1,4 @@
-/** Legal histories: clients at random speeds on registers that do one thing at a time. */
+/** Generates legal histories: clients with random timing on sequential registers. */
 
 import type {
   Operation,
@@ -7,23 +7,23 @@ import type {
 } from "../../../src/checkers/linearizability/operation.ts";
 import type { Random } from "./random.ts";
 
-/** What goes on in a simulation. */
+/** The parameters of a simulation. */
 export interface Simulation {
   readonly clients: number;
   /** Calls of each client. */
   readonly calls: number;
   readonly resources: number;
-  /** In how many of a hundred writes the caller does not learn what became of it. Default 0. */
+  /** The percentage of writes with an unknown outcome. Default: 0. */
   readonly unknown?: number;
-  /** In how many of a hundred cases the call is a delete. Default 15. */
+  /** The percentage of calls that are deletes. Default: 15. */
   readonly deletes?: number;
-  /** Every body is written once. Default: they come from a few, so that some applies are `unchanged`. */
+  /** Whether every body is unique. Default: bodies repeat, so that some applies are `unchanged`. */
   readonly uniqueBodies?: boolean;
-  /** Is told of every change at the moment at which it happens. */
+  /** Called for every change, when it takes effect. */
   readonly tell?: (change: SimulatedChange) => void;
 }
 
-/** What happened to a resource; of a deletion, with the last body and revision. */
+/** A change of a resource. A delete has the last body and revision. */
 export interface SimulatedChange {
   readonly type: "added" | "modified" | "deleted";
   readonly resource: string;
@@ -69,7 +69,7 @@ interface Pending {
   result?: OperationResult;
 }
 
-/** A history that has an order, because it happened in one. */
+/** A history that is linearizable by construction. */
 export function simulate(random: Random, options: Simulation): readonly Operation[] {
   const registers = Array.from({ length: options.resources }, () => new Register());
   const history: Operation[] = [];
@@ -87,7 +87,7 @@ export function simulate(random: Random, options: Simulation): readonly Operatio
       const type = before === undefined ? "added" : register.present ? "modified" : "deleted";
       options.tell?.({ type, resource: `resource ${each.resource}`, ...state, at: now });
     }
-    // A client knows what it was told; who never learns the result knows nothing.
+    // A client knows only the results that it received.
     if ("revision" in each.result && !late.includes(each))
       register.seen.push(each.result.revision ?? "");
   };

@@ -1,4 +1,4 @@
-/** What a watch can do wrong, done to one that told the truth. */
+/** Plants violations in a correct watch. */
 
 import type { Operation } from "../../../src/checkers/linearizability/operation.ts";
 import type {
@@ -10,17 +10,17 @@ import type { WatchRule } from "../../../src/checkers/watches/watch-violation.ts
 import type { Random } from "../linearizability/random.ts";
 import type { Watched } from "./simulate-watches.ts";
 
-/** A way to be wrong. */
+/** One kind of violation. */
 export interface WatchPlant {
-  /** At least one of these is broken then. */
+  /** The violation breaks at least one of these rules. */
   readonly rules: readonly WatchRule[];
-  /** The same, wrong; undefined where there is no place for it. */
+  /** Returns the watches with the violation; undefined if there is no place for it. */
   readonly plant: (watched: Watched, random: Random) => Watched | undefined;
 }
 
 const isChange = (event: ObservedEvent): event is ObservedChange => "resource" in event;
 
-/** The places of a watch's live changes. */
+/** The indexes of a watch's live changes. */
 function livePlaces({ knew, events }: ObservedWatch): readonly number[] {
   let isReplay = knew === undefined;
   return events.flatMap((event, index) => {
@@ -30,7 +30,7 @@ function livePlaces({ knew, events }: ObservedWatch): readonly number[] {
   });
 }
 
-/** Changes the events of one watch, at the place of a live change. */
+/** Alters the events of one watch at one live change. */
 function atChange(
   change: (events: ObservedEvent[], place: number, event: ObservedChange) => boolean | void,
 ): WatchPlant["plant"] {
@@ -45,7 +45,7 @@ function atChange(
   };
 }
 
-/** Takes a modification away that another write has followed, of a watch alone and not read to the end: only the history knows. */
+/** Removes a superseded modification from a single, unfinished watch, so that only the history reveals the gap. */
 const lostAlone: WatchPlant["plant"] = ({ history, watches: [whole] }) => {
   if (whole === undefined) return undefined;
   const told = livePlaces(whole).map((place) => ({ place, event: whole.events[place] }));
@@ -75,18 +75,18 @@ export const watchPlants: Readonly<Record<string, WatchPlant>> = {
   "a change is lost": {
     rules: ["reliable", "ordered"],
     plant: atChange((events, place) => {
-      // What is lost before a reset, the reset covers.
+      // A reset would cover a change that is lost before it.
       if (events.slice(place).some(({ type }) => type === "reset")) return false;
       events.splice(place, 1);
       return true;
     }),
   },
-  "a change is lost, and nobody else tells of it": { rules: ["reliable"], plant: lostAlone },
-  "a change is told twice": {
+  "a change is lost, and no other watch delivers it": { rules: ["reliable"], plant: lostAlone },
+  "a change is delivered twice": {
     rules: ["unique", "reliable"],
     plant: atChange((events, place, event) => void events.splice(place, 0, event)),
   },
-  "two changes change places": {
+  "two changes are swapped": {
     rules: ["ordered", "reliable", "faithful"],
     plant: atChange((events, place, event) => {
       const next = events.findIndex(
@@ -101,11 +101,11 @@ export const watchPlants: Readonly<Record<string, WatchPlant>> = {
       return true;
     }),
   },
-  "a body is another's": {
+  "an event has another write's body": {
     rules: ["faithful"],
     plant: atChange((events, place, event) => void (events[place] = { ...event, body: "never" })),
   },
-  "a revision is nobody's": {
+  "an event has an unknown revision": {
     rules: ["faithful", "unique", "ordered"],
     plant: atChange(
       (events, place, event) => void (events[place] = { ...event, revision: "never" }),

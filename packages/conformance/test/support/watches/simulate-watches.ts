@@ -1,4 +1,4 @@
-/** Watches that tell what happened: some begin late, some start over in the middle, some go on from another one's events. */
+/** Generates correct watches. Some start late, some are reset, and some resume from another watch's events. */
 
 import type { Operation } from "../../../src/checkers/linearizability/operation.ts";
 import type {
@@ -9,13 +9,13 @@ import type {
 import type { Random } from "../linearizability/random.ts";
 import { simulate, type SimulatedChange } from "../linearizability/simulate.ts";
 
-/** What clients did and what watches told meanwhile. */
+/** A history, and what its watches delivered. */
 export interface Watched {
   readonly history: readonly Operation[];
   readonly watches: readonly ObservedWatch[];
 }
 
-/** Clients with unknown writes, and four watches to the end. */
+/** Simulates clients, some with unknown outcomes, and four watches that are read to the end. */
 export function simulateWatches(random: Random): Watched {
   const changes: SimulatedChange[] = [];
   const history = simulate(random, {
@@ -49,7 +49,7 @@ class Story {
   ): ObservedWatch {
     const events: ObservedEvent[] = [];
     let at = from === 0 ? 0 : this.#at(from - 1);
-    // What happens between is missed; the reader learns it from the replay.
+    // The reader misses the changes in between, and catches up from the replay.
     for (let i = from; ; i++) {
       if (i === from) this.#replay(events, i, at + 0.25);
       if (i === resetAt) {
@@ -66,7 +66,7 @@ class Story {
     return { name, events, final: this.#stateAt(this.#changes.length) };
   }
 
-  /** Goes on from some event of a watch that tells everything. */
+  /** Resumes from a random event of a complete watch. */
   continued(whole: ObservedWatch, random: Random): ObservedWatch {
     const cut = 1 + random.below(whole.events.length);
     const at = whole.events[cut - 1]?.at ?? 0;

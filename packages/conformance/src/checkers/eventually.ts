@@ -1,23 +1,23 @@
-/** What a backend shows of others' writes, in its own time. */
+/** Assertions on reads that may lag behind other clients' writes. */
 
 import { AssertionError } from "node:assert";
 import type { StoreBackend } from "@engenho/sdk";
 import { rejection } from "./assertions.ts";
 import { hitLimit, patienceMs } from "../runner/patience.ts";
 
-/** Asserts what must hold at once where reads are linearizable, and soon where they are not. */
-export async function shows(
+/** Runs an assertion once if reads are linearizable. Otherwise repeats it until it passes or the time limit expires. */
+export async function eventually(
   { capabilities }: StoreBackend,
   assertion: () => Promise<void>,
 ): Promise<void> {
   const isLive = capabilities.reads === "linearizable";
   const end = performance.now() + patienceMs();
-  for (let looks = 0; ; looks++) {
+  for (let attempts = 0; ; attempts++) {
     const failure = await rejection(assertion());
     if (failure === undefined) return;
     if (isLive || !(failure.value instanceof AssertionError)) throw failure.value;
-    // Time passes unseen while another check holds the event loop.
-    if (performance.now() >= end && looks >= 50) hitLimit(failure.value.message);
+    // Require a minimum number of attempts, because another check may block the event loop for the whole limit.
+    if (performance.now() >= end && attempts >= 50) hitLimit(failure.value.message);
     await new Promise((resolve) => setTimeout(resolve, 10));
   }
 }

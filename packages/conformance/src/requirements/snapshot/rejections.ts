@@ -1,28 +1,34 @@
-/** SNAP: what is refused, whole, before anything changes. */
+/** Snapshot requirements about invalid snapshots, which are rejected before anything changes. */
 
 import {
-  type ErrorCode,
   encodeEnvelope,
   encodeSnapshot,
+  type ErrorCode,
   type ResourceRef,
   type SnapshotEntry,
   type StoreBackend,
 } from "@engenho/sdk";
-import { fail } from "../../checkers/assertions.ts";
-import { concat, CborSpelling } from "../../fixtures/cbor-spellings.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
+import { CborSpelling, concat } from "../../fixtures/cbor-spellings.ts";
 import { Fixtures, fixturesOf, nativeManifest } from "../../fixtures/fixtures.ts";
 import { maxBodyBytesOf, takesClusterScope } from "../../fixtures/kind-claims.ts";
 import { largestTriedBody, limitedKinds } from "../../fixtures/large-manifests.ts";
-import { calm, follow, load, mark, scripted } from "../../scenarios/index.ts";
-import type { Act } from "../../scenarios/steps/act.ts";
-import { snapshotEntry } from "../../fixtures/snapshot-entry.ts";
-import { snapshotMust } from "../chapters.ts";
-import { hostileSnapshots } from "./hostile-bytes.ts";
-import type { Requirement } from "../requirement.ts";
 import { restores } from "../../fixtures/snapshot-claims.ts";
+import { snapshotEntry } from "../../fixtures/snapshot-entry.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import {
+  applyMany,
+  forbidResets,
+  type InvalidSnapshot,
+  optional,
+  restoreInvalid,
+  scenario,
+  watchAll,
+} from "../../scenarios/index.ts";
+import { snapshotMust } from "../chapters.ts";
+import type { Requirement } from "../requirement.ts";
+import { hostileSnapshots } from "./hostile-bytes.ts";
 
-export const snapshotRefusalRequirements: readonly Requirement[] = [
+export const snapshotRejectionRequirements: readonly Requirement[] = [
   snapshotMust({
     id: "SNAP-008",
     title:
@@ -30,7 +36,7 @@ export const snapshotRefusalRequirements: readonly Requirement[] = [
     why: "Restoring a truncated download must not leave the store empty or half restored.",
     fix: "Decode and validate the whole snapshot before the first change.",
     appliesTo: restores,
-    check: otherBytesAreRefused,
+    check: otherBytesAreRejected,
   }),
   snapshotMust({
     id: "SNAP-009",
@@ -39,7 +45,7 @@ export const snapshotRefusalRequirements: readonly Requirement[] = [
     why: "Replacing a complete store with part of a backup loses data.",
     fix: "Before writing anything, validate each entry's reference and envelope, and check for duplicates.",
     appliesTo: restores,
-    check: oneBadEntryIsRefused,
+    check: oneBadEntryIsRejected,
   }),
   snapshotMust({
     id: "SNAP-010",
@@ -57,7 +63,7 @@ export const snapshotRefusalRequirements: readonly Requirement[] = [
     why: "The store would contain a resource that no client can read or write.",
     fix: "Check each envelope's format against `capabilities.formats` before writing anything.",
     appliesTo: restores,
-    check: unknownFormatsAreRefused,
+    check: unknownFormatsAreRejected,
   }),
   snapshotMust({
     id: "SNAP-022",
@@ -68,7 +74,7 @@ export const snapshotRefusalRequirements: readonly Requirement[] = [
     appliesTo: (...setup) =>
       restores(setup[0]) &&
       maxBodyBytesOf(setup[0], new Fixtures(...setup).kind) <= largestTriedBody,
-    check: largePayloadsAreRefused,
+    check: largePayloadsAreRejected,
   }),
   snapshotMust({
     id: "SNAP-023",
@@ -77,39 +83,24 @@ export const snapshotRefusalRequirements: readonly Requirement[] = [
     why: "A few untrusted bytes must not exhaust the process's memory or CPU time.",
     fix: "Decode with the SDK's reader. Or compare declared lengths with the remaining input, and limit the nesting depth.",
     appliesTo: restores,
-    check: hostileBytesAreRefused,
+    check: hostileBytesAreRejected,
   }),
 ];
 
 const cbor = new CborSpelling();
 
-/** A snapshot that must be refused, and how. */
-interface Refusal {
-  readonly what: string;
-  readonly snapshot: Uint8Array;
-  readonly code: ErrorCode;
-  /** Texts that the message must have, in lower case. */
-  readonly mentions?: readonly string[];
-}
-
-/** Fails unless each is refused, and neither the store nor a watch shows anything of it. */
-function assertAllRefused(context: CheckContext, refusals: readonly Refusal[]): Promise<void> {
-  const steps = refusals.map(
-    ({ what, snapshot, code, mentions = [] }): Act =>
-      async (life, random) => {
-        life.say(`restore ${what}`);
-        const { message } = await life.refused(
-          `restore of ${what}`,
-          life.backend.restore(snapshot),
-          [code],
-        );
-        for (const text of mentions)
-          if (!message.toLowerCase().includes(text))
-            fail(`restore of ${what}: the message should mention "${text}", it is: ${message}`);
-        await mark(life, random, 1);
-      },
-  );
-  return scripted(calm, [load, 2], follow, ...steps, [load, 3])(context);
+/** Fails unless every snapshot is rejected without any effect on reads or watches. */
+function assertAllRejected(
+  context: CheckContext,
+  snapshots: readonly InvalidSnapshot[],
+): Promise<void> {
+  return scenario(
+    forbidResets(),
+    applyMany({ count: 2 }),
+    optional(watchAll()),
+    ...snapshots.map(restoreInvalid),
+    applyMany({ count: 3 }),
+  )(context);
 }
 
 function validEntries(backend: StoreBackend): readonly SnapshotEntry[] {
@@ -117,7 +108,7 @@ function validEntries(backend: StoreBackend): readonly SnapshotEntry[] {
   return ["valid-1", "valid-2"].map((name) => snapshotEntry(fixtures.manifest({ name })));
 }
 
-async function otherBytesAreRefused(context: CheckContext): Promise<void> {
+async function otherBytesAreRejected(context: CheckContext): Promise<void> {
   const valid = encodeSnapshot(validEntries(context.backend));
   const [entry] = validEntries(context.backend) as [SnapshotEntry];
   const ref = cbor.reference(entry.ref);
@@ -130,7 +121,7 @@ async function otherBytesAreRefused(context: CheckContext): Promise<void> {
   const only = (...parts: Uint8Array[]): Uint8Array => cbor.array([cbor.array(parts)]);
   const shapes = {
     "text in place of CBOR": new TextEncoder().encode("apiVersion: v1\n"),
-    "one byte behind the end": concat([valid, Uint8Array.of(0x00)]),
+    "a snapshot with one trailing byte": concat([valid, Uint8Array.of(0x00)]),
     "two snapshots in a row": concat([valid, valid]),
     "a map in place of the array": cbor.map([]),
     null: cbor.nothing(),
@@ -139,14 +130,14 @@ async function otherBytesAreRefused(context: CheckContext): Promise<void> {
     "an entry of three parts": only(ref, envelope, envelope),
     "an entry in reverse": only(envelope, ref),
     "an envelope that is text": only(ref, cbor.text("envelope")),
-    "an envelope that is no byte string but a map": only(ref, entry.envelope),
+    "an envelope that is a map instead of a byte string": only(ref, entry.envelope),
     "a reference without a name": only(cbor.map([["kind", cbor.text("Pod")]]), envelope),
     "a reference with a name twice": only(twice(entry.ref), envelope),
     "a tag on the array": concat([Uint8Array.of(0xd9, 0xd9, 0xf7), valid]),
-    "another tag than 64 on the bytes": only(ref, concat([Uint8Array.of(0xd8, 65), envelope])),
+    "an envelope with a tag other than 64": only(ref, concat([Uint8Array.of(0xd8, 65), envelope])),
     "a text that is not UTF-8": only(cbor.map([["kind", Uint8Array.of(0x61, 0xff)]]), envelope),
   };
-  await assertAllRefused(context, [
+  await assertAllRejected(context, [
     ...lengths.map((length) => ({
       what: `the first ${length} of a snapshot's ${valid.length} bytes`,
       snapshot: valid.slice(0, length),
@@ -164,7 +155,7 @@ function twice({ kind, name }: ResourceRef): Uint8Array {
   ]);
 }
 
-async function oneBadEntryIsRefused(context: CheckContext): Promise<void> {
+async function oneBadEntryIsRejected(context: CheckContext): Promise<void> {
   const fixtures = fixturesOf(context.backend);
   const offender = snapshotEntry(fixtures.manifest({ name: "offender" }));
   const namesake = snapshotEntry(fixtures.manifest({ name: "offender", namespace: "another" }));
@@ -177,12 +168,12 @@ async function oneBadEntryIsRefused(context: CheckContext): Promise<void> {
     ["a reference twice", [offender, offender], "corrupt"],
     ["an envelope of another resource", having(stranger.envelope), "corrupt"],
     ["an envelope of another namespace", having(namesake.envelope), "corrupt"],
-    ["no namespace beside its envelope", [{ ...namesake, ref: bare }], "corrupt"],
-    ["an envelope that is cut short", having(offender.envelope.slice(0, -1)), "corrupt"],
+    ["a reference that lacks its envelope's namespace", [{ ...namesake, ref: bare }], "corrupt"],
+    ["a truncated envelope", having(offender.envelope.slice(0, -1)), "corrupt"],
     ["an empty envelope", having(new Uint8Array()), "corrupt"],
     ["a traversal", [snapshotEntry(nativeManifest(ref))], "invalid_reference"],
   ];
-  await assertAllRefused(
+  await assertAllRejected(
     context,
     bad.map(([what, entries, code]) => ({
       what: `a snapshot with ${what}`,
@@ -199,7 +190,7 @@ async function everyBadEntryIsNamed(context: CheckContext): Promise<void> {
     ref: fixtures.ref(name),
     envelope: new Uint8Array(1),
   }));
-  await assertAllRefused(context, [
+  await assertAllRejected(context, [
     {
       what: "a snapshot with three bad entries",
       snapshot: encodeSnapshot([...validEntries(context.backend), ...bad]),
@@ -209,11 +200,11 @@ async function everyBadEntryIsNamed(context: CheckContext): Promise<void> {
   ]);
 }
 
-async function unknownFormatsAreRefused(context: CheckContext): Promise<void> {
+async function unknownFormatsAreRejected(context: CheckContext): Promise<void> {
   const fixtures = fixturesOf(context.backend);
   const { ref, body } = fixtures.manifest({ name: "offender" });
   const envelope = encodeEnvelope({ ref, format: "x-unknown", payload: body });
-  await assertAllRefused(context, [
+  await assertAllRejected(context, [
     {
       what: "a snapshot with an entry in the format x-unknown",
       snapshot: encodeSnapshot([...validEntries(context.backend), { ref, envelope }]),
@@ -223,21 +214,21 @@ async function unknownFormatsAreRefused(context: CheckContext): Promise<void> {
   ]);
 }
 
-async function hostileBytesAreRefused(context: CheckContext): Promise<void> {
+async function hostileBytesAreRejected(context: CheckContext): Promise<void> {
   const ref = fixturesOf(context.backend).ref("offender");
-  const refusals = hostileSnapshots(ref).map(({ what, snapshot }) => ({
+  const invalid = hostileSnapshots(ref).map(({ what, snapshot }) => ({
     what,
     snapshot,
     code: "corrupt",
   }));
-  await assertAllRefused(context, refusals);
+  await assertAllRejected(context, invalid);
 }
 
-async function largePayloadsAreRefused(context: CheckContext): Promise<void> {
+async function largePayloadsAreRejected(context: CheckContext): Promise<void> {
   const { backend, capabilities } = context;
   const fixtures = fixturesOf(backend);
   const refs = limitedKinds(backend).map(({ ref }) => ref);
-  const refusals = [fixtures.ref("offender"), ...refs].map((ref) => {
+  const invalid = [fixtures.ref("offender"), ...refs].map((ref) => {
     const payload = new Uint8Array(maxBodyBytesOf(capabilities, ref.kind) + 1).fill(0x20);
     const snapshot = encodeSnapshot([
       ...validEntries(backend),
@@ -246,5 +237,5 @@ async function largePayloadsAreRefused(context: CheckContext): Promise<void> {
     const what = `a snapshot with one byte too many in a payload of a ${ref.kind}`;
     return { what, snapshot, code: "too_large", mentions: ["offender"] };
   });
-  await assertAllRefused(context, refusals);
+  await assertAllRejected(context, invalid);
 }

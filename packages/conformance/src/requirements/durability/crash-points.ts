@@ -1,50 +1,56 @@
-/** Ends a store at every moment of a write: at each step of a subject that has them, else at turns of the event loop. */
+/**
+ * Takes crash images throughout a write: at each storage step if the subject has `steps`, otherwise at event loop
+ * turns.
+ */
 
 import { assert, assertResolves } from "../../checkers/assertions.ts";
 import type { CheckContext, Instance, StepListener } from "../../runner/check-context.ts";
 import { settleWithin } from "../../runner/deadline.ts";
 import { nextTurn } from "../../runner/next-turn.ts";
 
-/** How a store ends. */
-export type End = "crash" | "cutPower";
+/** The subject hook that takes the crash image. */
+export type CrashHook = "crash" | "cutPower";
 
-/** What an end at one moment of a write has left, open. */
-interface Moment {
+/** The opened crash image from one point of a write. */
+interface CrashImage {
   readonly end: Instance;
   /** Whether the write had been acknowledged by then. */
   readonly isAcknowledged: boolean;
 }
 
-/** A store whose last write can be ended. */
-export interface EndingStore {
+/** A store whose last write is interrupted at every crash point. */
+export interface CrashingStore {
   readonly store: Instance;
   /**
-   * Makes a write and opens what an end at each moment of it would have left, and one right behind it. A subject with
-   * steps is then closed, and each step of that is a moment too: what a store puts off is done there at the latest.
-   * `onStep` hears of the steps of the openings.
+   * Makes a write, and opens a crash image from each of its crash points and from just after it. If the subject has
+   * `steps`, the store is then closed and each step of closing is a crash point too, because deferred work happens
+   * there at the latest. `onStep` receives the steps of opening the images.
    */
   lastWrite(
     write: () => Promise<unknown>,
     what: string,
     onStep?: StepListener,
-  ): Promise<readonly Moment[]>;
+  ): Promise<readonly CrashImage[]>;
 }
 
-/** Without steps, the first moments of a write are at each turn of the event loop, the later ones ever further apart. */
+/** Without `steps`, the first crash points are consecutive event loop turns. Later ones are increasingly far apart. */
 const momentsAtEachTurn = 8;
 
 /** Opens a fresh store. */
-export async function openEnding(context: CheckContext, by: End): Promise<EndingStore> {
+export async function openCrashingStore(
+  context: CheckContext,
+  by: CrashHook,
+): Promise<CrashingStore> {
   let take: (() => void) | undefined;
   const store = await context.openAnother((_, kind) => {
     if (by === "cutPower" || kind === "change") take?.();
   });
-  const lastWrite: EndingStore["lastWrite"] = async (write, what, onStep) => {
-    const moments: Promise<Moment>[] = [];
+  const lastWrite: CrashingStore["lastWrite"] = async (write, what, onStep) => {
+    const moments: Promise<CrashImage>[] = [];
     let isDone = false;
     const taken = (): void => {
       const isAcknowledged = isDone;
-      // What a loss of power leaves is a matter of luck: it gets two chances.
+      // What a power loss leaves is random, so take two images.
       for (let time = 0; time < (by === "crash" ? 1 : 2); time++) {
         const moment = store.left(by, onStep).then((end) => ({ end, isAcknowledged }));
         moment.catch(() => {}); // awaited below
@@ -59,19 +65,22 @@ export async function openEnding(context: CheckContext, by: End): Promise<Ending
       await pause(moment, written);
     }
     await written;
-    assert(moments.length > 0, `the subject says that it has steps, and there was none of ${what}`);
+    assert(
+      moments.length > 0,
+      `the subject declares steps: true, but context.step() was never called during ${what}`,
+    );
     taken();
     if (context.hasSteps) await assertResolves(store.backend.close(), `closing after ${what}`);
     take = undefined;
     return await assertResolves(
       Promise.all(moments),
-      `opening what ${nameOf(by)} during ${what} left`,
+      `opening the store after ${nameOf(by)} during ${what}`,
     );
   };
   return { store, lastWrite };
 }
 
-/** Until the next moment: a turn, later 1, 2, 4, 8, … ms, or until the write is done. */
+/** Waits for the next crash point: one turn at first, later 1, 2, 4, … ms, but no longer than the write takes. */
 async function pause(moment: number, written: Promise<unknown>): Promise<void> {
   if (moment < momentsAtEachTurn) return nextTurn();
   const done = written.then(
@@ -81,7 +90,7 @@ async function pause(moment: number, written: Promise<unknown>): Promise<void> {
   await settleWithin(done, 2 ** (moment - momentsAtEachTurn));
 }
 
-/** How an end is called in messages. */
-export function nameOf(by: End): string {
-  return by === "crash" ? "a sudden end" : "a loss of power";
+/** The name of a crash kind in messages. */
+export function nameOf(by: CrashHook): string {
+  return by === "crash" ? "a crash" : "a power loss";
 }

@@ -1,16 +1,16 @@
-/** SNAP: which spellings of a snapshot are read. */
+/** SNAP-007: the CBOR encodings that a restore must accept. */
 
-import { type ResourceRef, formatReference } from "@engenho/sdk";
+import { formatReference, type ResourceRef } from "@engenho/sdk";
 import { assert, assertBytes, assertEqual } from "../../checkers/assertions.ts";
 import { CborSpelling } from "../../fixtures/cbor-spellings.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
 import { fixturesOf, type Manifest } from "../../fixtures/fixtures.ts";
 import { formatsOf, keepsBytes, takesClusterScope } from "../../fixtures/kind-claims.ts";
+import { restores } from "../../fixtures/snapshot-claims.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
 import { snapshotMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
-import { restores } from "../../fixtures/snapshot-claims.ts";
 
-export const snapshotSpellingRequirements: readonly Requirement[] = [
+export const snapshotEncodingRequirements: readonly Requirement[] = [
   snapshotMust({
     id: "SNAP-007",
     title:
@@ -18,12 +18,12 @@ export const snapshotSpellingRequirements: readonly Requirement[] = [
     why: "The Rust implementation and older writers encode the same content differently, and their checksums cover the bytes.",
     fix: "Use the SDK's `decodeSnapshot`, and do not re-encode envelopes.",
     appliesTo: restores,
-    check: everySpellingIsRead,
+    check: everyEncodingIsRead,
   }),
 ];
 
-/** One way to spell the two shapes. */
-interface Spelling {
+/** One way to encode references, envelopes and snapshots. */
+interface Encoding {
   readonly name: string;
   readonly reference: (ref: ResourceRef) => Uint8Array;
   readonly envelope: (manifest: Manifest) => Uint8Array;
@@ -45,12 +45,12 @@ function envelopePairs(cbor: CborSpelling, { ref, format }: Manifest, payload: U
   ];
 }
 
-/** The usual spelling, but for byte strings. */
+/** The usual encoding, except for byte strings. */
 function withBytes(
   name: string,
   way: "bytes" | "integers" | "indefiniteIntegers" | "taggedBytes",
   cbor = plain,
-): Spelling {
+): Encoding {
   return {
     name,
     reference: (ref) => cbor.reference(ref),
@@ -60,7 +60,7 @@ function withBytes(
   };
 }
 
-const spellings: readonly Spelling[] = [
+const encodings: readonly Encoding[] = [
   withBytes("bytes as arrays of integers", "integers"),
   withBytes("arrays of integers of indefinite length", "indefiniteIntegers"),
   withBytes("tag 64", "taggedBytes"),
@@ -125,7 +125,7 @@ function chunkedReference({ kind, name, namespace }: ResourceRef): Uint8Array {
   ]);
 }
 
-async function everySpellingIsRead({ backend, capabilities }: CheckContext): Promise<void> {
+async function everyEncodingIsRead({ backend, capabilities }: CheckContext): Promise<void> {
   const fixtures = fixturesOf(backend);
   const formats = formatsOf(capabilities, fixtures.kind);
   const format =
@@ -136,22 +136,26 @@ async function everySpellingIsRead({ backend, capabilities }: CheckContext): Pro
   const manifests = [...scopes, "default"].map((namespace) =>
     fixtures.manifest({ name: "spelt", namespace, value: "a value of more than 23 bytes", format }),
   );
-  for (const { name, reference, envelope, snapshot } of spellings) {
+  for (const { name, reference, envelope, snapshot } of encodings) {
     const entries = manifests.map(
       (manifest) => [reference(manifest.ref), envelope(manifest)] as const,
     );
     await backend.restore(snapshot(entries));
-    assertEqual(backend.resourceCount(), manifests.length, `resources restored from ${name}`);
+    assertEqual(
+      backend.resourceCount(),
+      manifests.length,
+      `resourceCount after restoring a snapshot encoded with ${name}`,
+    );
     for (const manifest of manifests) {
-      const what = `${formatReference(manifest.ref)}, restored from ${name}`;
+      const what = `${formatReference(manifest.ref)}, restored from a snapshot encoded with ${name}`;
       const there = await backend.get(manifest.ref, manifest.format);
       if (!keepsBytes(capabilities, manifest.ref.kind)) continue;
-      // As native it is the envelope, which is looked at below.
+      // A native body is the envelope, which is checked below.
       if (format !== "native") assertBytes(there.body, manifest.body, what);
       if (!formats.includes("native")) continue;
       const { body } = await backend.get(manifest.ref, "native");
       assertBytes(body, envelope(manifest), `envelope of ${what}`);
     }
   }
-  assert(!("polluted" in {}), "a key of an envelope got into Object.prototype");
+  assert(!("polluted" in {}), "an envelope's __proto__ key polluted Object.prototype");
 }

@@ -1,35 +1,38 @@
-/** Random lives of a store: what goes wrong in one is told shortly, and can be repeated. */
+/** Scenarios: shrinking, repeating, variations, and steps that a backend cannot run. */
 
 import { BackendError, createBackend, referenceKey, type StoreBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
-import {
-  climb,
-  compare,
-  damage,
-  fall,
-  kill,
-  living,
-  load,
-  outside,
-  scripted,
-} from "../src/scenarios/index.ts";
-import { variation, withSize } from "../src/scenarios/scripts.ts";
-import { afterTimeJump } from "../src/runner/time-jump.ts";
-import { applyNamed } from "../src/fixtures/apply-manifests.ts";
 import { rejection } from "../src/checkers/assertions.ts";
+import { applyNamed } from "../src/fixtures/apply-manifests.ts";
+import { requirements, type StoreContext, wrapSubject } from "../src/index.ts";
+import { diskStore } from "../src/mutants/subjects/disk-store.ts";
+import { assertLiving } from "../src/runner/check-context.ts";
 import { nextTurn } from "../src/runner/next-turn.ts";
-import { tellReference } from "../src/scenarios/references.ts";
-import { Life } from "../src/scenarios/life.ts";
+import { afterTimeJump } from "../src/runner/time-jump.ts";
+import {
+  applyMany,
+  corruptAndRepair,
+  crashAndRecover,
+  deleteOne,
+  optional,
+  rewriteOne,
+  scenario,
+  stressScenarios,
+  verifyAll,
+  writeExternally,
+} from "../src/scenarios/index.ts";
+import { discardStore } from "../src/scenarios/lifecycle.ts";
 import { snapshotOf } from "../src/scenarios/model.ts";
 import { Random } from "../src/scenarios/random.ts";
-import { assertLiving } from "../src/runner/check-context.ts";
-import { requirements, type StoreContext, wrapSubject } from "../src/index.ts";
+import { describeReference } from "../src/scenarios/references.ts";
+import { Scenario } from "../src/scenarios/scenario.ts";
+import { variation } from "../src/scenarios/scripts.ts";
 import inMemory from "../subjects/in-memory.ts";
 import { delegate } from "./support/delegate.ts";
 import { judge, requirement } from "./support/fake-backend.ts";
 import { laggingHandles } from "./support/unusual/lagging-handles.ts";
 
-/** Loses the last byte of what was deleted and created again. */
+/** Drops the last byte of a resource that was deleted and recreated. */
 function forgetful(backend: StoreBackend): StoreBackend {
   const deleted = new Set<string>();
   return delegate(backend, {
@@ -45,9 +48,26 @@ function forgetful(backend: StoreBackend): StoreBackend {
   });
 }
 
-test("a life that goes wrong is told in a few steps, and its name repeats it", async () => {
+test("a failing scenario is shrunk to a few steps, and its selector repeats it", async () => {
   const subject = wrapSubject(inMemory, forgetful);
-  const suite = [requirement("T-1", living([[[load, 2], climb, compare, fall, climb, climb]], []))];
+  const suite = [
+    requirement(
+      "T-1",
+      stressScenarios({
+        scripts: [
+          [
+            applyMany({ count: 2 }),
+            rewriteOne(),
+            verifyAll(),
+            deleteOne(),
+            rewriteOne(),
+            rewriteOne(),
+          ],
+        ],
+        stepPool: [],
+      }),
+    ),
+  ];
   const { requirements: found } = await judge(suite, subject);
   expect(found).toMatchObject([{ status: "failed", life: expect.any(String) }]);
   const [{ story = [], life, message } = {}] = found;
@@ -58,7 +78,7 @@ test("a life that goes wrong is told in a few steps, and its name repeats it", a
   ]);
 });
 
-test("the same seed makes the same choices, and another one others", () => {
+test("random choices depend only on the seed", () => {
   const choices = (seed: number): readonly number[] => {
     const random = new Random(seed);
     return Array.from({ length: 20 }, () => random.below(1_000));
@@ -68,15 +88,16 @@ test("the same seed makes the same choices, and another one others", () => {
   expect(new Random(7).some([1, 2, 3], 5).toSorted((a, b) => a - b)).toEqual([1, 2, 3]);
 });
 
-test("a reader is owed nothing that looks like what it has", async () => {
+test("a reader expects no event for a version that is identical to the one it has", async () => {
   const check = requirement("WATCH-034", async (context) => {
     assertLiving(context);
     const random = new Random(1);
-    const life = await Life.begin(context, random);
+    const life = await Scenario.begin(context, random);
     const ref = life.ref(random);
-    const draft = () => new Map([[referenceKey(ref), life.drafts.draft(random, ref, "small")]]);
+    const draft = () =>
+      new Map([[referenceKey(ref), life.bodies.randomEntry(random, ref, "small")]]);
     const [one, other] = [draft(), draft()];
-    // Nobody asks between the restores, so that the first revision of the first body is never told.
+    // Do not read between the restores, so that the first body's first revision stays unknown.
     for (const entries of [one, other, one]) {
       await life.backend.restore(snapshotOf(entries.values()));
       life.model.restore(entries);
@@ -86,13 +107,13 @@ test("a reader is owed nothing that looks like what it has", async () => {
     await reader.settle();
     await life.delete(ref);
     await reader.settle();
-    await life.end();
+    await discardStore(life);
   });
   const { requirements: found } = await judge([check], inMemory, { timeoutMs: 2_000 });
   expect(found).toMatchObject([{ status: "passed" }]);
 });
 
-test("a failure names the least size that goes wrong, and the writes of its resource", async () => {
+test("a failure names the smallest failing size, and the writes of its resource", async () => {
   const subject = wrapSubject(inMemory, (backend) =>
     delegate(backend, {
       list: async (...args) => {
@@ -101,26 +122,80 @@ test("a failure names the least size that goes wrong, and the writes of its reso
       },
     }),
   );
-  const check = requirement("T-1", living([[[load, 9]]], []));
+  const check = requirement(
+    "T-1",
+    stressScenarios({ scripts: [[applyMany({ count: 9 })]], stepPool: [] }),
+  );
   const [{ story } = {}] = (await judge([check], subject)).requirements;
   expect(story).toEqual([
     expect.stringMatching(/^apply 6 resources/),
-    expect.stringMatching(/r-5: in step 1 revision/),
+    expect.stringMatching(/r-5: step 1 wrote revision/),
   ]);
 });
 
-test("later rounds put other steps between those of a script, or make its large ones larger", () => {
-  const script = [climb, [load, 1_100], fall, climb, fall, compare] as const;
-  const round = (number: number) => variation(script, number, new Random(number)).map(withSize);
-  const own = new Set([climb, load, fall, compare]);
-  expect(round(0)).toEqual(script.map(withSize));
-  expect(round(1).filter(([act]) => own.has(act))).toEqual(round(0).with(1, [load, 300]));
+test("later rounds insert steps into a script, or enlarge its large steps", () => {
+  const large = applyMany({ count: 1_100 });
+  const script = [rewriteOne(), large, deleteOne(), rewriteOne(), deleteOne(), verifyAll()];
+  const round = (number: number) => variation(script, number, new Random(number));
+  const own = new Set(script.map(({ run }) => run));
+  expect(round(0)).toEqual(script);
+  expect(round(1).filter(({ run }) => own.has(run))).toEqual(
+    script.with(1, { ...large, size: 300 }),
+  );
   expect(round(1).length).toBeGreaterThan(script.length);
-  expect(round(2)).toEqual(round(0).with(1, [load, 5_500]));
-  expect(variation([climb, fall], 2, new Random(2))).toEqual([]);
+  expect(round(2)).toEqual(script.with(1, { ...large, size: 5_500 }));
+  expect(variation([rewriteOne(), deleteOne()], 2, new Random(2))).toEqual([]);
 });
 
-test("a jump of the clocks fires the timers of its own requirement, and no other's", async () => {
+test("a requirement is not applicable if the backend cannot run one of its steps", async () => {
+  const withoutKinds = wrapSubject(
+    inMemory,
+    (backend) =>
+      new Proxy(delegate(backend, {}), {
+        get: (inner, key): unknown => (key === "kinds" ? undefined : Reflect.get(inner, key)),
+      }),
+  );
+  const suite = requirements.filter(({ id }) => ["CORE-002", "CORE-077"].includes(id));
+  const report = await judge(suite, withoutKinds);
+  expect(report.requirements).toMatchObject([{ id: "CORE-002", status: "passed" }]);
+  expect(report.notApplicableReasons).toEqual({ "CORE-077": expect.stringContaining("kinds()") });
+});
+
+test("an optional step that cannot run is noted, and the requirement still passes", async () => {
+  const check = requirement("T-1", scenario(rewriteOne(), optional(crashAndRecover())));
+  expect((await judge([check], inMemory)).requirements).toMatchObject([
+    { status: "passed", notes: [expect.stringContaining("crash()")] },
+  ]);
+});
+
+test("a step that cannot run hides no failure of the other steps", async () => {
+  const script = [crashAndRecover(), rewriteOne(), deleteOne(), rewriteOne(), rewriteOne()];
+  const report = await judge(
+    [requirement("T-1", scenario(...script))],
+    wrapSubject(inMemory, forgetful),
+  );
+  expect(report.requirements).toMatchObject([{ status: "failed" }]);
+});
+
+test("CORE-105 is skipped, not passed, if the subject has cutPower but no crash", async () => {
+  const { crash: _, ...subject } = diskStore();
+  const report = await judge(
+    requirements.filter(({ id }) => id === "CORE-105"),
+    subject,
+  );
+  expect(report.requirements).toMatchObject([{ status: "skipped" }]);
+});
+
+test("quick mode reports how many scenarios it ran", async () => {
+  const check = requirement(
+    "T-1",
+    stressScenarios({ scripts: [[rewriteOne()]], stepPool: [deleteOne()] }),
+  );
+  const [{ notes } = {}] = (await judge([check], inMemory, { thoroughSeconds: 1 })).requirements;
+  expect(notes).toContainEqual(expect.stringContaining("ran 1 of 3 scenarios"));
+});
+
+test("a time jump fires only its own requirement's timers", async () => {
   const fired: string[] = [];
   const [ready, jumped, seen] = [
     Promise.withResolvers<void>(),
@@ -146,7 +221,7 @@ test("a jump of the clocks fires the timers of its own requirement, and no other
   expect(Date.now).toBe(now);
 });
 
-test("watches may reject after a long silence while reads go on", async () => {
+test("watches may reject after a long idle period while reads keep working", async () => {
   const subject = wrapSubject(inMemory, (backend) => {
     const idle = new AbortController();
     const timer = setTimeout(() => idle.abort(), 300_000);
@@ -171,7 +246,7 @@ test("watches may reject after a long silence while reads go on", async () => {
   expect(found.map(({ status, message }) => message ?? status)).toEqual(["passed"]);
 });
 
-test("no power is cut over what another client wrote, and nothing is damaged under its handle", async () => {
+test("cutPower and damage are not used on a store that another handle has written", async () => {
   const refuse = () => Promise.reject(new Error("it was called"));
   const shared = laggingHandles();
   const claiming = wrapSubject(shared, (backend) =>
@@ -183,15 +258,18 @@ test("no power is cut over what another client wrote, and nothing is damaged und
     cutPower: refuse,
     damage: { truncate: refuse },
   };
-  const check = requirement("T-1", scripted(outside, damage("apply"), kill));
+  const check = requirement(
+    "T-1",
+    scenario(writeExternally(), optional(corruptAndRepair({ repair: "apply" })), crashAndRecover()),
+  );
   const { requirements: found } = await judge([check], subject);
   expect(found.map(({ status, message }) => message ?? status)).toEqual(["passed"]);
 });
 
-test("a store may stay locked until a write has ended that its close has given up on", async () => {
+test("a store may stay locked until a write that close abandoned has ended", async () => {
   const locked = new Set<string>();
   async function open({ directory }: StoreContext): Promise<StoreBackend> {
-    if (locked.has(directory)) throw new BackendError("locked", "a write is under way");
+    if (locked.has(directory)) throw new BackendError("locked", "a write is in flight");
     locked.add(directory);
     const ending = Promise.withResolvers<void>();
     const driver = {
@@ -216,7 +294,7 @@ test("a store may stay locked until a write has ended that its close has given u
   ]);
 });
 
-test("a long name is shortened between its letters", () => {
+test("a long name is shortened without splitting a character", () => {
   const name = `a${"\u{1f600}".repeat(30)}`;
-  expect(tellReference({ kind: "A", name })).toBe("A a😀😀😀…😀 (31 letters)");
+  expect(describeReference({ kind: "A", name })).toBe("A a😀😀😀…😀 (31 characters)");
 });

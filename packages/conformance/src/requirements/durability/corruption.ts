@@ -1,38 +1,44 @@
-/** DUR: resources and stores that cannot be read, and what repairs them. */
+/** Durability requirements about corrupt resources and their repair. */
 
-import { applyNamed } from "../../fixtures/apply-manifests.ts";
 import { assertRejects } from "../../checkers/assertions.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
-import {
-  apply,
-  createDamaged,
-  damage,
-  fill,
-  getDamaged,
-  listDamaged,
-  listElsewhere,
-  scriptedWith,
-} from "../../scenarios/index.ts";
+import { applyNamed } from "../../fixtures/apply-manifests.ts";
 import { restores } from "../../fixtures/snapshot-claims.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
 import type { Damage } from "../../runner/subject.ts";
+import {
+  applyAll,
+  applyRandom,
+  corruptAndRepair,
+  createCorrupt,
+  getCorrupt,
+  listCorrupt,
+  listOtherScopes,
+  scenarioNeeding,
+} from "../../scenarios/index.ts";
 import { durabilityMust } from "../chapters.ts";
+import { supportsPreconditions } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
-import { takesConditions } from "../takes-anything.ts";
 
-/** Nobody claims that a store can be damaged in these ways: a subject without the means owes nothing. */
+/**
+ * Applies if the subject has this optional `damage` hook. No capability requires it, so nothing is skipped without
+ * it.
+ */
 const offers =
   (way: keyof Damage): NonNullable<Requirement["appliesTo"]> =>
   (_, subject) =>
     subject.damage?.[way] !== undefined;
 
-export const durabilityDamageRequirements: readonly Requirement[] = [
+export const corruptionRequirements: readonly Requirement[] = [
   durabilityMust({
     id: "DUR-021",
     title:
       "A stored resource that the system refuses to read, for example because of permissions, is reported as `corrupt`, not as missing. `apply` repairs it.",
     why: "If EACCES is treated like ENOENT, one wrong `chmod` makes the store look empty and controllers refill it.",
     fix: "Treat only the system's own not-found result (ENOENT, no row) as missing.",
-    check: scriptedWith("reopen", damage("apply", [getDamaged, listDamaged], "block")),
+    check: scenarioNeeding(
+      "reopen",
+      corruptAndRepair({ repair: "apply", probes: [getCorrupt, listCorrupt], hook: "block" }),
+    ),
     appliesTo: offers("block"),
   }),
   durabilityMust({
@@ -41,7 +47,10 @@ export const durabilityDamageRequirements: readonly Requirement[] = [
       "If a store keeps checksums, a resource that was altered in storage is reported as `corrupt`, and none of its bytes are returned.",
     why: "A flipped bit in a number produces a manifest that still parses but that no client wrote.",
     fix: "Verify the checksum on every read, before using the bytes.",
-    check: scriptedWith("reopen", damage("apply", [getDamaged, listDamaged], "alter")),
+    check: scenarioNeeding(
+      "reopen",
+      corruptAndRepair({ repair: "apply", probes: [getCorrupt, listCorrupt], hook: "alter" }),
+    ),
     appliesTo: offers("alter"),
   }),
   durabilityMust({
@@ -58,7 +67,7 @@ export const durabilityDamageRequirements: readonly Requirement[] = [
       "A store with a corrupt resource still opens, and `get`, `apply` and `delete` work for all other resources.",
     why: "One bad sector must not make a thousand resources unavailable.",
     fix: "In a Driver's `load`, add unreadable entries to `damaged` and continue. Fill in `known` with the kind, namespace (null for none) and name from the key or path. If `known` is incomplete, other resources count as possibly corrupt, and a write cannot repair the entry.",
-    check: scriptedWith("damage", fill, damage("apply")),
+    check: scenarioNeeding("damage", applyAll(), corruptAndRepair({ repair: "apply" })),
   }),
   durabilityMust({
     id: "DUR-013",
@@ -66,7 +75,7 @@ export const durabilityDamageRequirements: readonly Requirement[] = [
       "`get` of a corrupt resource rejects with `corrupt` and includes the reference. It never rejects with `not_found`.",
     why: "On `not_found`, a controller recreates the resource and overwrites data that could have been recovered.",
     fix: "Use `not_found` only for missing entries. Report every other read problem as `corrupt`, with the reference.",
-    check: scriptedWith("damage", damage("apply", [getDamaged])),
+    check: scenarioNeeding("damage", corruptAndRepair({ repair: "apply", probes: [getCorrupt] })),
   }),
   durabilityMust({
     id: "DUR-014",
@@ -74,7 +83,7 @@ export const durabilityDamageRequirements: readonly Requirement[] = [
       "A list, watch or snapshot that would include a corrupt resource rejects with `corrupt` and names the resource. It never omits the resource silently.",
     why: "A controller deletes what a list omits, and a backup that omits a resource is incomplete.",
     fix: "Reject the whole call, and put the entry's name, path or key in the message.",
-    check: scriptedWith("damage", damage("apply", [listDamaged])),
+    check: scenarioNeeding("damage", corruptAndRepair({ repair: "apply", probes: [listCorrupt] })),
   }),
   {
     level: "SHOULD",
@@ -83,7 +92,10 @@ export const durabilityDamageRequirements: readonly Requirement[] = [
     title: "A corrupt resource does not affect lists and watches of other kinds or namespaces.",
     why: "One corrupt resource should disable as little as possible.",
     fix: "Derive the kind and namespace from the path or key, and report them in `known`.",
-    check: scriptedWith("damage", damage("apply", [listElsewhere])),
+    check: scenarioNeeding(
+      "damage",
+      corruptAndRepair({ repair: "apply", probes: [listOtherScopes] }),
+    ),
     appliesTo: ({ durability }) => durability !== "none",
   },
   durabilityMust({
@@ -92,7 +104,7 @@ export const durabilityDamageRequirements: readonly Requirement[] = [
       "`diagnostics` counts corrupt resources in `counts.damaged`, and `resourceCount` counts only readable ones.",
     why: "Operators should learn of corruption from metrics before a client hits it.",
     fix: "Count unreadable entries separately in `load`. Give each a complete `known`, so that a repair removes it from the count.",
-    check: scriptedWith("damage", apply, damage("apply")),
+    check: scenarioNeeding("damage", applyRandom(), corruptAndRepair({ repair: "apply" })),
   }),
   durabilityMust({
     id: "DUR-017",
@@ -100,7 +112,7 @@ export const durabilityDamageRequirements: readonly Requirement[] = [
       "`apply` repairs a corrupt resource: afterwards the resource has the applied body and all reads work.",
     why: "The manifest usually still exists in a repository, so applying it again is the natural repair.",
     fix: "Overwrite the entry without reading it first, and clear its corrupt state once the write succeeds.",
-    check: scriptedWith("damage", damage("apply")),
+    check: scenarioNeeding("damage", corruptAndRepair({ repair: "apply" })),
   }),
   durabilityMust({
     id: "DUR-018",
@@ -108,15 +120,18 @@ export const durabilityDamageRequirements: readonly Requirement[] = [
       '`apply` with `ifRevision: "absent"` on a corrupt resource rejects with `conflict`, because the resource exists.',
     why: "Clients use create-only writes to be sure that they overwrite nothing.",
     fix: "Treat a corrupt entry as existing when you check preconditions.",
-    check: scriptedWith("damage", damage("apply", [createDamaged])),
-    appliesTo: takesConditions("create"),
+    check: scenarioNeeding(
+      "damage",
+      corruptAndRepair({ repair: "apply", probes: [createCorrupt] }),
+    ),
+    appliesTo: supportsPreconditions("create"),
   }),
   durabilityMust({
     id: "DUR-019",
     title: "`delete` removes a corrupt resource, and afterwards all reads work.",
     why: "If a corrupt resource cannot be deleted, lists reject with `corrupt` forever.",
     fix: "Remove the entry by key or path without reading it. Return `not_found` only if nothing is stored there.",
-    check: scriptedWith("damage", apply, damage("delete")),
+    check: scenarioNeeding("damage", applyRandom(), corruptAndRepair({ repair: "delete" })),
   }),
   durabilityMust({
     id: "DUR-020",
@@ -124,7 +139,7 @@ export const durabilityDamageRequirements: readonly Requirement[] = [
       "A restore repairs all corrupt resources, including those that are not in the snapshot. Afterwards the store matches the snapshot and all reads work.",
     why: "Backups are restored when corruption is widespread.",
     fix: "Treat corrupt entries like others in a restore: overwrite those in the snapshot and remove the rest.",
-    check: scriptedWith("damage", apply, damage("restore")),
+    check: scenarioNeeding("damage", applyRandom(), corruptAndRepair({ repair: "restore" })),
     appliesTo: restores,
   }),
 ];

@@ -1,4 +1,4 @@
-/** Histories by hand: those that have an order, and those that have none. */
+/** Explicit example histories, linearizable and not. */
 
 import type { Operation } from "../../../src/checkers/linearizability/operation.ts";
 import {
@@ -18,14 +18,14 @@ import {
   unknown,
 } from "./history.ts";
 
-/** What each is about, and its operations. */
+/** A history's description and operations. */
 type Histories = readonly (readonly [what: string, ...Operation[]])[];
 
-/** Histories that an order explains. */
+/** Linearizable histories. */
 export const legalHistories: Histories = [
   ["nothing at all"],
   [
-    "one client, every answer",
+    "one client with every kind of result",
     did(0, 1, 2, get, notFound),
     did(0, 3, 4, remove, notFound),
     did(0, 5, 6, apply("1", "r9"), conflict),
@@ -40,7 +40,7 @@ export const legalHistories: Histories = [
     did(0, 23, 24, apply("2"), created("r3")),
   ],
   [
-    "a read beside a write sees the old or the new",
+    "a read during a write sees the old or the new value",
     did(0, 1, 2, apply("1"), created("r1")),
     did(0, 3, 8, apply("2"), replaced("r2")),
     did(1, 4, 5, get, found("1", "r1")),
@@ -52,7 +52,7 @@ export const legalHistories: Histories = [
     did(1, 2, 3, apply("1"), created("r1")),
   ],
   [
-    "writes at once, read in either order of their answers",
+    "concurrent writes take effect in either order",
     did(0, 1, 6, apply("1"), replaced("r1")),
     did(1, 2, 5, apply("2"), created("r2")),
     did(2, 7, 8, get, found("1", "r1")),
@@ -79,13 +79,13 @@ export const legalHistories: Histories = [
     did(1, 7, 8, apply("1"), created("r2")),
   ],
   [
-    "an unknown write that only a conflict tells of",
+    "an unknown write that only a conflict reveals",
     did(0, 1, 2, apply("1"), created("r1")),
     did(0, 3, Infinity, apply("2"), unknown),
     did(1, 5, 6, apply("3", "r1"), conflict),
   ],
   [
-    "a conflict with a revision that an unknown write has got since",
+    "a conflict with the revision that an unknown write later got",
     did(0, 1, 2, apply("1"), created("r1")),
     did(0, 3, 4, apply("3", "r2"), conflict),
     did(0, 5, Infinity, apply("2"), unknown),
@@ -102,7 +102,7 @@ export const legalHistories: Histories = [
   ["a read that failed", did(0, 1, Infinity, get, unknown), did(0, 3, 4, get, notFound)],
 ];
 
-/** Histories that no order explains. */
+/** Histories that are not linearizable. */
 export const illegalHistories: Histories = [
   [
     "a stale read",
@@ -117,12 +117,12 @@ export const illegalHistories: Histories = [
     did(1, 4, 5, apply("3", "r1"), replaced("r3")),
   ],
   [
-    "a value that nobody wrote",
+    "a value that no client wrote",
     did(0, 1, 2, apply("1"), created("r1")),
     did(1, 3, 4, get, found("2", "r2")),
   ],
   [
-    "a body under another's revision",
+    "a body with another write's revision",
     did(0, 1, 2, apply("1"), created("r1")),
     did(0, 3, 4, apply("2"), replaced("r2")),
     did(1, 5, 6, get, found("1", "r2")),
@@ -145,7 +145,7 @@ export const illegalHistories: Histories = [
     did(1, 2, 4, apply("2", "absent"), created("r2")),
   ],
   [
-    "a revision that comes again",
+    "a reused revision",
     did(0, 1, 2, apply("1"), created("r1")),
     did(0, 3, 4, remove, deleted),
     did(0, 5, 6, apply("1"), created("r1")),
@@ -159,7 +159,7 @@ export const illegalHistories: Histories = [
     did(2, 7, 8, get, found("1", "r1")),
   ],
   [
-    "new, then old again, while the write is under way",
+    "the new value and then the old one, while the write is in flight",
     did(0, 1, 2, apply("1"), created("r1")),
     did(0, 3, 8, apply("2"), replaced("r2")),
     did(1, 4, 5, get, found("2", "r2")),
@@ -185,19 +185,19 @@ export const illegalHistories: Histories = [
     did(1, 5, 6, get, found("1", "r2")),
   ],
   [
-    "an unknown write that appears after its last moment",
+    "an unknown write that appears after its deadline",
     did(0, 1, 2, apply("1"), created("r1")),
     did(0, 3, 6, apply("2"), unknown),
     did(1, 7, 8, get, found("1", "r1")),
     did(1, 9, 10, get, found("2", "r2")),
   ],
   [
-    "a write that was refused, and appears",
+    "a refused write that appears",
     did(0, 1, 2, apply("1"), refused),
     did(1, 3, 4, get, found("1", "r1")),
   ],
   [
-    "a conflict with the revision that is there",
+    "a conflict with the current revision",
     did(0, 1, 2, apply("1"), created("r1")),
     did(0, 3, 4, apply("2", "r1"), conflict),
   ],

@@ -1,4 +1,7 @@
-/** What a life writes: small bodies that come again, long ones that nearly do, and texts that formats trip over. */
+/**
+ * The bodies that scenarios write: small ones that repeat, long ones that nearly repeat, and strings that formats
+ * mishandle.
+ */
 
 import {
   decodeEnvelope,
@@ -9,62 +12,112 @@ import {
 } from "@engenho/sdk";
 import { type Fixtures, fixturesOf } from "../fixtures/fixtures.ts";
 import { formatsOf, keepsBytes, maxBodyBytesOf, textFormatsOf } from "../fixtures/kind-claims.ts";
-import { tellReference } from "./references.ts";
 import { Random } from "./random.ts";
+import { describeReference } from "./references.ts";
 
-/** One resource: what is applied, and what a store then has to keep. */
+/** One version of a resource: what is applied, and what the store must then return. */
 export interface Entry {
   readonly ref: ResourceRef;
-  /** What it is applied in. */
+  /** The format that it is applied in. */
   readonly as: ResourceFormat;
   readonly body: Uint8Array;
-  /** What the payload is read in; undefined for bytes that are no manifest. */
+  /** The payload's format; undefined if the payload is not a manifest. */
   readonly format: ResourceFormat | undefined;
   readonly payload: Uint8Array;
   readonly envelope: Uint8Array;
-  /** What makes it differ. */
+  /** The value that distinguishes it from other versions. */
   readonly value: string;
-  /** As a story tells it. */
+  /** Its description for the trace. */
   readonly text: string;
-  /** YAML that has no JSON. */
+  /** True for YAML that cannot be translated to JSON. */
   readonly isUntranslatable?: boolean;
 }
 
 /** How large a body may be. */
 export type Extent = "small" | "any" | "large";
 
-/** Texts that a format without quotes would take for something else, and pieces of which others are made. */
+/** Strings that change their meaning in YAML if they are not quoted. */
 export const words: readonly string[] = [
-  ..."yes no on off y N Yes OFF null Null NULL ~ true False 012 0o17 0x1F 0b11 1e3 1E+3 1_000 .5 1. .inf -.Inf .NaN 2001-01-01 12:30:45 << = 9007199254740993 1.10 +1 -0 *a &a !a @a %a `a [a] {a} | > - ? a: --- ... 'a' __proto__".split(
-    " ",
-  ),
-  ...[
-    "",
-    " a",
-    "a ",
-    "a: b",
-    "a #b",
-    "\u2028",
-    "- a",
-    "a\n",
-    "a\n\n",
-    " a\nb",
-    "a \nb",
-    "a\r\nb",
-    "\ta",
-    "\\n",
-  ],
+  "yes",
+  "no",
+  "on",
+  "off",
+  "y",
+  "N",
+  "Yes",
+  "OFF",
+  "null",
+  "Null",
+  "NULL",
+  "~",
+  "true",
+  "False",
+  "012",
+  "0o17",
+  "0x1F",
+  "0b11",
+  "1e3",
+  "1E+3",
+  "1_000",
+  ".5",
+  "1.",
+  ".inf",
+  "-.Inf",
+  ".NaN",
+  "2001-01-01",
+  "12:30:45",
+  "<<",
+  "=",
+  "9007199254740993",
+  "1.10",
+  "+1",
+  "-0",
+  "*a",
+  "&a",
+  "!a",
+  "@a",
+  "%a",
+  "`a",
+  "[a]",
+  "{a}",
+  "|",
+  ">",
+  "-",
+  "?",
+  "a:",
+  "---",
+  "...",
+  "'a'",
+  "__proto__",
+  "",
+  " a",
+  "a ",
+  "a: b",
+  "a #b",
+  "\u2028",
+  "- a",
+  "a\n",
+  "a\n\n",
+  " a\nb",
+  "a \nb",
+  "a\r\nb",
+  "\ta",
+  "\\n",
 ];
+/** Characters and short sequences that are special in YAML, JSON or HCL. */
 const pieces = [
   ..." \n\n\n\t:#-?,[]{}&*!|>%@`'\"\\=.~/<$u0\u00e9\u00a0\u{1f600}",
-  ...["\r\n", "%{a}", "e\u0301", "---"],
+  "\r\n",
+  "%{a}",
+  "e\u0301",
+  "---",
 ];
 
-/** Each piece beside each other one. */
+/** Strings in which every piece is adjacent to every other piece. */
 export const neighbours: readonly string[] = pieces.map((piece) => pieces.join(piece));
 
-/** One of those words, or a few of those pieces. */
-export function trap(random: Random): string {
+/** A random string that formats tend to mishandle. */
+export function trickyString(random: Random): string {
   if (random.chance(0.4)) return random.pick(words);
   return Array.from({ length: 1 + random.below(5) }, () => random.pick(pieces)).join("");
 }
@@ -72,33 +125,34 @@ export function trap(random: Random): string {
 const lengths = [1, 40, 700, 4_000, 4_096, 9_000, 17_000];
 const largeLengths = [33_000, 65_400, 65_536, 70_000, 140_000, 300_000];
 
-/** Letters that hardly compress, and that all large bodies have in common. */
+/** Incompressible padding that all large bodies share. */
 const noise = Buffer.from(new Random(1).bytes(300_000)).toString("base64").replaceAll(/\W/g, "x");
 
-/** Makes bodies for one backend. */
-export class Drafts {
+/** Generates bodies for one backend. */
+export class BodyFactory {
   readonly #fixtures: Fixtures;
   readonly #backend: StoreBackend;
 
   readonly #formats = new Map<string, readonly ResourceFormat[]>();
   #lastValue = 1_000_000;
-  /** How many letters each fresh body has beside its value, as far as there is room. */
-  weight = 0;
-  /** Whether any payload is taken and comes back as it is; and any document in JSON and YAML. */
-  readonly takesBytes: boolean;
-  readonly takesText: boolean;
-  readonly takesAnyReference: boolean;
+  /** The number of padding characters in each fresh body, as far as `maxBodyBytes` allows. */
+  paddingLength = 0;
+  /** Whether the backend accepts any payload and returns it unchanged. */
+  readonly acceptsAnyBytes: boolean;
+  /** Whether it accepts any JSON or YAML document and returns it unchanged. */
+  readonly acceptsAnyText: boolean;
+  readonly acceptsAnyReference: boolean;
 
   constructor(backend: StoreBackend) {
     this.#backend = backend;
     this.#fixtures = fixturesOf(backend);
     const isExact = backend.capabilities.fidelity === "bytes";
-    this.takesAnyReference = this.#fixtures.takesAnything("native");
-    this.takesBytes = isExact && this.takesAnyReference;
-    this.takesText = isExact && this.#fixtures.takesAnything("json", "yaml");
+    this.acceptsAnyReference = this.#fixtures.takesAnything("native");
+    this.acceptsAnyBytes = isExact && this.acceptsAnyReference;
+    this.acceptsAnyText = isExact && this.#fixtures.takesAnything("json", "yaml");
   }
 
-  /** The formats that a kind is applied in, and read in. */
+  /** The formats that a kind can be applied and read in. */
   formats(kind: string): readonly ResourceFormat[] {
     const { formats } = this.#fixtures;
     const isAny = this.#fixtures.takesAnything();
@@ -113,7 +167,7 @@ export class Drafts {
     return taken;
   }
 
-  /** Kinds that have every format between them. */
+  /** A set of kinds that together cover every format. */
   kinds(): ReadonlySet<string> {
     const fixtures = this.#fixtures;
     return new Set(
@@ -121,22 +175,22 @@ export class Drafts {
     );
   }
 
-  /** The format that shows the most. */
-  fullest(kind: string): ResourceFormat {
+  /** The format that shows the most about a resource. */
+  fullestFormat(kind: string): ResourceFormat {
     return this.#fixtures.fullestFormat(kind);
   }
 
-  /** A new body of this resource. */
-  draft(random: Random, ref: ResourceRef, extent: Extent = "any"): Entry {
+  /** A random body for this resource. It may equal an earlier one. */
+  randomEntry(random: Random, ref: ResourceRef, extent: Extent = "any"): Entry {
     const as = this.#anyFormat(random, ref);
     const value = String(random.below(extent === "small" ? 1_000_000 : 6));
     const limit = maxBodyBytesOf(this.#backend.capabilities, ref.kind);
     const extra = this.#extra(random, extent, limit);
     const native = as === "native" && this.#fixtures.takesAnything("native");
-    const made = native
+    const built = native
       ? this.#envelope(random, ref, value, extra)
       : this.#fixtures.manifestOf(ref, { value, format: as, ...(extra !== "" && { extra }) }).body;
-    return this.#read(ref, as, made, value);
+    return this.#read(ref, as, built, value);
   }
 
   /** A body that no resource has had. */
@@ -147,14 +201,14 @@ export class Drafts {
   ): Entry {
     const value = String(++this.#lastValue);
     const length = Math.min(
-      this.weight,
+      this.paddingLength,
       (maxBodyBytesOf(this.#backend.capabilities, ref.kind) - 4_000) / 2,
     );
     const options = { value, format: as, ...(length > 0 && { extra: noise.slice(0, length) }) };
     return this.#read(ref, as, this.#fixtures.manifestOf(ref, options).body, value);
   }
 
-  /** An envelope around bytes that are no manifest; only where it `takesBytes`. */
+  /** An envelope around arbitrary bytes. Requires `takesBytes`. */
   opaque(ref: ResourceRef, payload: Uint8Array): Entry {
     const entry = this.#read(ref, "native", encodeEnvelope({ ref, payload }), "");
     return {
@@ -164,49 +218,52 @@ export class Drafts {
     };
   }
 
-  /** A manifest with this text as its data; only where it `takesText`. */
+  /** A manifest with this text as its `data`. Requires `takesText`. */
   document(ref: ResourceRef, as: ResourceFormat, data: string, labels?: object): Entry {
     const { kind, ...metadata } = ref;
     const { apiVersion, kind: bare } = JSON.parse(
       Buffer.from(this.#fixtures.manifest({ kind, name: "a", format: "json" }).body).toString(),
     ) as Record<string, string>;
-    // The data come before the name, as kubectl writes them.
+    // `data` comes before `metadata`, as in kubectl's output.
     const rest = JSON.stringify({ kind: bare, metadata: { labels, ...metadata } }).slice(1);
     const body = new TextEncoder().encode(`{"apiVersion":"${apiVersion}","data":${data},${rest}`);
     return this.#read(ref, as, body, JSON.stringify(data.slice(0, 24)));
   }
 
-  /** Where bodies are spelled anew, the same text in two formats may be one or two. */
+  /** With semantic fidelity, use only one format: equal text in two formats may or may not count as a change. */
   #anyFormat(random: Random, { kind }: ResourceRef): ResourceFormat {
     const isExact = keepsBytes(this.#backend.capabilities, kind);
     return random.pick(this.formats(kind).slice(0, isExact ? undefined : 1));
   }
 
-  /** The same but for one letter, far inside. */
-  nudged(random: Random, { ref, as, body, value }: Entry): Entry {
+  /** The same body with one character changed deep inside it. */
+  withOneCharacterChanged(random: Random, { ref, as, body, value }: Entry): Entry {
     const other = new Uint8Array(body);
     const from = other.length >> 3;
     for (let tries = 0; tries < 50 && from > 4_000; tries++) {
       const at = from + random.below(other.length - 2 * from);
-      // Of the padding, whose letters mean nothing.
+      // Change only the padding.
       if (other[at] !== 0x78) continue;
       other[at] = 0x79;
       return {
         ...this.#read(ref, as, other, value),
-        text: `the same with another letter at ${at}`,
+        text: `the same body with a different character at offset ${at}`,
       };
     }
     return this.#read(ref, as, other, value);
   }
 
-  /** The same text as YAML, which JSON is too; the same entry where it is something else. */
+  /** A JSON entry's bytes labelled as YAML, since JSON is valid YAML. Other entries are returned unchanged. */
   relabelled(entry: Entry): Entry {
     const isText = entry.as === "json" && this.formats(entry.ref.kind).includes("yaml");
     const isExact = keepsBytes(this.#backend.capabilities, entry.ref.kind);
     return isText && isExact ? this.#read(entry.ref, "yaml", entry.body, entry.value) : entry;
   }
 
-  /** The same YAML behind a byte order mark and before blank lines, which a detour through text drops. */
+  /**
+   * The same YAML with a byte order mark and trailing blank lines, which are lost if the body is decoded and
+   * re-encoded.
+   */
   padded({ ref, as, body, value }: Entry): Entry {
     return this.#read(
       ref,
@@ -221,10 +278,12 @@ export class Drafts {
     const length = random.pick(extent === "large" || random.chance(0.05) ? largeLengths : lengths);
     const isLong = extent === "large" || (extent === "any" && random.chance(0.3));
     if (isLong && room > 0) return padding(random, Math.min(length, room));
-    return random.chance(0.5) || this.#fixtures.isBrought ? "" : trap(random);
+    return random.chance(0.5) || this.#fixtures.isBrought ? "" : trickyString(random);
   }
 
-  /** An envelope around a manifest or around other bytes, with its format or without, in the usual spelling or another. */
+  /**
+   * A random envelope: around a manifest or other bytes, with or without a format, in the usual or another encoding.
+   */
   #envelope(random: Random, ref: ResourceRef, value: string, extra: string): Uint8Array {
     const inner = random.pick([undefined, ...textFormatsOf(this.#backend.capabilities, ref.kind)]);
     const payload =
@@ -235,7 +294,7 @@ export class Drafts {
         : this.#fixtures.manifestOf(ref, { value, extra, format: inner }).body;
     const isLabelled = inner !== undefined && random.chance(0.7);
     const envelope = encodeEnvelope({ ref, ...(isLabelled && { format: inner }), payload });
-    // The same map, of no given length.
+    // The same map with an indefinite length.
     return random.chance(0.2)
       ? Buffer.concat([Uint8Array.of(0xbf), envelope.subarray(1), Uint8Array.of(0xff)])
       : envelope;
@@ -252,20 +311,28 @@ export class Drafts {
   }
 }
 
-/** What an envelope without a format has inside, of what is made here: JSON begins with a brace, YAML with its version. */
+/** The format of a generated payload that has no label: JSON starts with a brace, and YAML with `apiVersion`. */
 function formatFound(payload: Uint8Array): ResourceFormat | undefined {
   const start = new TextDecoder().decode(payload.subarray(0, 12));
   return start.startsWith("{") ? "json" : start.startsWith("apiVersion") ? "yaml" : undefined;
 }
 
-/** A long text that differs from others of its length in a letter or two. */
+/** A long string that differs from others of its length in one or two characters. */
 function padding(random: Random, length: number): string {
   const text = "x".repeat(length);
   const at = random.chance(0.3) ? random.pick([0, length - 1, length >> 1]) : random.below(length);
   return text.slice(0, at) + random.pick(["A", "B", "C"]) + text.slice(at + 1);
 }
 
-/** What it is, for a story. */
-export function tell({ ref, text }: Entry): string {
-  return `${tellReference(ref)} (${text})`;
+/** Describes an entry for the trace. */
+export function describeEntry({ ref, text }: Entry): string {
+  return `${describeReference(ref)} (${text})`;
+}
+
+/** Describes the states that a resource may be in, for a failure message. */
+export function describeStates(entries: readonly (Entry | undefined)[]): string {
+  const texts = entries.map((entry) =>
+    entry === undefined ? "no resource" : `the body (${entry.text})`,
+  );
+  return [...new Set(texts)].join(" or ");
 }

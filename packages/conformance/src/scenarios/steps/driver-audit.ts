@@ -1,0 +1,55 @@
+/** A step that compares the SDK's cache with what the driver below it has stored. */
+
+import type { ResourceRef } from "@engenho/sdk";
+import { assertBytes, fail } from "../../checkers/assertions.ts";
+import { keepsBytes } from "../../fixtures/kind-claims.ts";
+import { refOf } from "../model.ts";
+import { describeReference } from "../references.ts";
+import { type Step, step } from "../step.ts";
+
+/** The key of the SDK's hook. It is a registered symbol, so it also works if the subject uses another copy of the SDK. */
+const auditKey = Symbol.for("engenho.backend.auditDriver");
+
+type Audit = (refs: readonly ResourceRef[]) => Promise<
+  readonly {
+    readonly ref: ResourceRef;
+    readonly cached: Uint8Array | undefined;
+    readonly stored: Uint8Array | undefined;
+  }[]
+>;
+
+/** Reads every resource that was ever written from the driver, bypassing the cache. */
+export function auditDriver(): Step {
+  return step(async (scenario) => {
+    const { backend, capabilities, model } = scenario;
+    const audit = Reflect.get(backend, auditKey) as Audit | undefined;
+    if (typeof audit !== "function")
+      return scenario.skipStep(
+        "an unwrapped backend that createBackend built from a Driver without changes()",
+      );
+    const refs = [...new Set(model.log)].map(refOf);
+    const results = await scenario.awaitLongCall("reading from the driver", audit(refs));
+    // A wrapper that renames resources hides them from the hook.
+    if (results.every(({ cached }) => cached === undefined))
+      return scenario.skipStep("a backend that passes references to its Driver unchanged");
+    scenario.record(
+      "read every resource from the driver's read() or load(), bypassing the SDK's cache",
+    );
+    for (const { ref, cached, stored } of results) {
+      const name = describeReference(ref);
+      if (cached === undefined) {
+        if (stored !== undefined) fail(`${name} was removed, but the driver still returns it`);
+      } else if (stored === undefined) {
+        fail(
+          `${name} was acknowledged, but the driver does not return it: only the SDK's cache has it`,
+        );
+      } else if (keepsBytes(capabilities, ref.kind)) {
+        assertBytes(
+          stored,
+          cached,
+          `${name} as the driver returns it, compared with the last acknowledged write`,
+        );
+      }
+    }
+  });
+}
