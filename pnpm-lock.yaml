@@ -440,6 +440,21 @@ importers:
 
   packages/conformance:
     dependencies:
+      '@engenho/backend-fs':
+        specifier: workspace:^
+        version: link:../backend-fs
+      '@engenho/backend-kube':
+        specifier: workspace:^
+        version: link:../backend-kube
+      '@engenho/backend-nomad':
+        specifier: workspace:^
+        version: link:../backend-nomad
+      '@engenho/backend-raft':
+        specifier: workspace:^
+        version: link:../backend-raft
+      '@engenho/backend-systemd':
+        specifier: workspace:^
+        version: link:../backend-systemd
       '@engenho/sdk':
         specifier: workspace:^
         version: link:../sdk

@@ -126,6 +126,8 @@ export const tasks = {
           "--conditions=@engenho/source",
           "packages/conformance/src/cli/bin.ts",
           ...SUBJECTS,
+          "--workers",
+          "auto",
           "--report",
           "reports",
           ...passedArguments,

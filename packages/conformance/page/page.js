@@ -1,4 +1,6 @@
-/** Narrows the table of requirements, turns the theme, and opens what a link or a printer needs. */
+/**
+ * Filters the table of requirements, switches the theme, and expands rows for links and printing.
+ */
 
 /**
  * @template {Element} E
@@ -34,7 +36,7 @@ const controls = [search, status, profile, subject];
 const matches = one("#matches", HTMLElement);
 const table = one("table.requirements", HTMLTableElement);
 
-/** What lies before the cells of the subjects: id and sentence. */
+/** The number of columns before the subjects: the id and the sentence. */
 const FIRST_SUBJECT = 2;
 
 const rows = all("tbody tr[id]", HTMLTableRowElement, table).map((row) => ({
@@ -116,7 +118,7 @@ open.addEventListener("click", () => {
   for (const each of shown) each.open = isOpening;
 });
 
-/** A link to a requirement shows it, whatever is narrowed. */
+/** Shows the linked requirement even if a filter hides it. */
 function showLinked() {
   const id = decodeURIComponent(location.hash.slice(1));
   const linked = rows.find(({ row }) => row.id === id);
@@ -127,7 +129,9 @@ function showLinked() {
 }
 addEventListener("hashchange", showLinked);
 
-/** What a printer cannot open is open while it prints, if it says more than how to repeat it. @type {HTMLDetailsElement[]} */
+/**
+ * Rows expanded for printing because they hold more than a command. @type {HTMLDetailsElement[]}
+ */
 let openedToPrint = [];
 addEventListener("beforeprint", () => {
   openedToPrint = all("details:not([open]):has(dl, table)", HTMLDetailsElement);
@@ -159,7 +163,7 @@ theme.addEventListener("click", () => {
   try {
     localStorage.setItem(THEME, chosen);
   } catch {
-    // Where nothing may be kept, the choice lasts as long as the page.
+    // Without storage, the choice lasts until the page closes.
   }
 });
 systemIsDark.addEventListener("change", nameTheme);
@@ -168,11 +172,11 @@ try {
   const chosen = localStorage.getItem(THEME);
   if (chosen === "dark" || chosen === "light") root.dataset["theme"] = chosen;
 } catch {
-  // As above.
+  // Without storage, use the system's theme.
 }
 nameTheme();
 theme.hidden = false;
 one("search", HTMLElement).hidden = false;
-// A browser that comes back to the page fills in what was typed.
+// The browser may have restored the form's values after going back.
 narrow();
 showLinked();

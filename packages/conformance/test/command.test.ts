@@ -19,34 +19,34 @@ function expectRefusal({ status, stderr }: CommandRun, message: string | RegExp)
 describe("exit status 2: the suite cannot run", () => {
   test.each([
     [
-      "a path that is not there",
+      "a missing file",
       ["test/fixtures/missing.ts"],
       "test/fixtures/missing.ts: there is no such file",
     ],
-    ["a directory", ["test/fixtures"], /test\/fixtures: is a directory, not a module/],
+    ["a package's directory", ["."], ". is a package: name its subject module"],
     [
       "a backend that ends the process",
       ["test/fixtures/exits.ts"],
-      /the subject has ended the process \(process\.exit\)/,
+      /the subject called process\.exit\(\)/,
     ],
     [
-      "a module that is never done loading",
+      "a module that never finishes loading",
       ["test/fixtures/never-loads.ts"],
-      /the subject awaits what never comes/,
+      /never finished: a promise was left pending/,
     ],
     [
-      "a report where nothing can be made",
+      "a report directory that cannot be created",
       ["subjects/in-memory.ts", "--report", "/proc/nowhere/reports"],
       /the report cannot be written: /,
     ],
     ["a module without a default export", ["test/fixtures/no-default.ts"], "has no default export"],
     [
-      "a default export that is no subject",
+      "a default export that is not a subject",
       ["test/fixtures/no-open.ts"],
       "the subject has no open()",
     ],
     [
-      "a subject with a hook that there is not",
+      "a subject with an unknown hook",
       ["test/fixtures/misspelt.ts"],
       'unknown subject member "reOpen"; use one of name, open, reopen, crash, cutPower, fail, disconnect, compact, cleanup, outside, steps, damage, module, manifest, samples, knownFailures',
     ],
@@ -78,32 +78,31 @@ describe("exit status 2: the suite cannot run", () => {
 
   test.each([
     [
-      "a format that there is not, and no place",
+      "an unknown format without --report",
       ["x.ts", "--format", "pdf"],
-      "--format pdf is none of html, markdown, junit, json, badge",
+      "--format pdf is not one of html, markdown, junit, json, badge",
     ],
+    ["zero workers", ["x.ts", "--workers", "0"], "--workers 0 must be auto or a number"],
+    ["invalid steps", ["x.ts", "--scenario", "x"], "--scenario x is invalid"],
+    ["invalid steps under the old name", ["x.ts", "--life", "x"], "--life x is invalid"],
     ["no subject", [], "no subject given"],
     ["an unknown option", ["--nope"], "Unknown option '--nope'"],
     [
       "an unknown profile",
       ["x.ts", "--profile", "nope"],
-      "--profile nope is none of core, watch, snapshot",
+      "--profile nope is not one of core, watch, snapshot",
     ],
     [
-      "a format that there is not",
+      "an unknown format",
       ["x.ts", "--report", "reports", "--format", "pdf"],
-      "--format pdf is none of html, markdown, junit, json, badge",
+      "--format pdf is not one of html, markdown, junit, json, badge",
     ],
+    ["a format without --report", ["x.ts", "--format", "html"], "--format needs --report DIR"],
+    ["a seed that is not an integer", ["x.ts", "--seed", "1.5"], "--seed 1.5 is not an integer"],
     [
-      "a format without a place",
-      ["x.ts", "--format", "html"],
-      "--format says how a report is written, and --report DIR where: give both",
-    ],
-    ["a seed that is no integer", ["x.ts", "--seed", "1.5"], "--seed 1.5 is no integer"],
-    [
-      "a time limit that is no number",
+      "a timeout that is not a number",
       ["x.ts", "--timeout", "soon"],
-      "--timeout soon is no number of seconds",
+      "--timeout soon is not a valid number of seconds",
     ],
   ])("%s, in one line", async (_, args, message) => {
     expectRefusal(await runHere(args), message);
@@ -140,7 +139,7 @@ describe("exit status 1: not conformant", () => {
     );
   });
 
-  test("an error that nobody caught is a failure, not a crash", async () => {
+  test("an uncaught error is a failure, not a crash", async () => {
     const { status, stdout } = await runCommand([
       "test/fixtures/drops-errors.ts",
       "--filter",
@@ -180,9 +179,10 @@ describe("--report", () => {
   });
   afterEach(() => rm(directory, { recursive: true, force: true }));
 
-  test("writes every format and nothing beside them, and says where the page is", async () => {
+  test("writes every format and nothing else, and says where the page is", async () => {
     const reports = join(directory, "new", "reports");
-    const args = ["subjects/in-memory.ts", "--filter", firstId, "--seed", "7", "--report", reports];
+    const subject = fileURLToPath(new URL("../subjects/in-memory.ts", import.meta.url));
+    const args = [subject, "--filter", firstId, "--seed", "7", "--report", reports];
     const { stdout } = await runCommand(args);
     expect(stdout.trimEnd().endsWith(`Report: ${join(reports, "conformance.html")}`)).toBe(true);
     expect((await readdir(reports)).toSorted()).toEqual([
@@ -234,28 +234,28 @@ describe("--report", () => {
   });
 });
 
-test("a subject that holds the event loop is ended by force, and that is said", async () => {
-  // What is ended by force removes nothing.
+test("a subject that blocks the event loop is killed, with a message", async () => {
+  // A killed process cannot remove its directories.
   const directory = await mkdtemp(join(tmpdir(), "command-test-"));
   onTestFinished(() => rm(directory, { recursive: true, force: true }));
   const args = ["test/fixtures/blocks.ts", "--timeout", "0.2"];
   const { status, stderr } = await runCommand(args, { TMPDIR: directory });
   expect(stderr).toMatch(
-    /^conformance: the subject has held the event loop for 2 s: [^\n]*; the last call was open\n$/,
+    /^conformance: the subject blocked the event loop for 2 s: [^\n]*; the last call was open\n$/,
   );
   expect(status).not.toBe(0);
 });
 
 test.each([
   ["a full disk", "> /dev/full", 2],
-  ["a reader that has seen enough", "| head -1", 1],
+  ["a closed pipe", "| head -1", 1],
 ])("output to %s does not make a subject conformant", (_, redirection, status) => {
   const script = `"${process.execPath}" --conditions=@engenho/source src/cli/bin.ts test/fixtures/falls-short.ts --filter CORE-00 ${redirection}; exit \${PIPESTATUS[0]}`;
   const directory = fileURLToPath(new URL("..", import.meta.url));
   expect(spawnSync("bash", ["-c", script], { cwd: directory }).status).toBe(status);
 });
 
-describe("what needs no subject", () => {
+describe("options that need no subject", () => {
   test("--list prints every requirement, aligned", async () => {
     const { status, stdout } = await runHere(["--list"]);
     expect(status).toBe(0);

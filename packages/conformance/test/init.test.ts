@@ -1,12 +1,13 @@
-/** `conformance init`: what it writes and what it refuses. What becomes of it outside is in tests/packaging. */
+/** `conformance init`: what it writes and refuses. tests/packaging installs and runs the result. */
 
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import type { Driver } from "@engenho/sdk";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { kitSource } from "../src/cli/init/kit-source.ts";
 import { toolVersions } from "../src/cli/init/project-settings.ts";
-import { checkPackageName, pascalCase } from "../src/cli/init/package-name.ts";
+import { checkPackageName, pascalCase, schemeFor } from "../src/cli/init/package-name.ts";
 import { runSuite } from "../src/runner/run-suite.ts";
 import { isConformant } from "../src/report/report.ts";
 import { requirements } from "../src/requirements/index.ts";
@@ -29,6 +30,8 @@ const files = [
   "package.json",
   "src/driver.ts",
   "src/index.ts",
+  "src/open.ts",
+  "src/plugin.ts",
   "tsconfig.build.json",
   "tsconfig.json",
 ];
@@ -53,11 +56,13 @@ describe("conformance init", () => {
       const text = readFileSync(join(directory, path), "utf8");
       expect(text, path).not.toMatch(/my-?backend(?!\.ts)/i);
     }
-    const index = readFileSync(join(directory, "src/index.ts"), "utf8");
+    const index = readFileSync(join(directory, "src/open.ts"), "utf8");
     expect(index).toContain(
-      "export async function openRedisStreams(_options: RedisStreamsOptions = {})",
+      "export async function openRedisStreams(options: RedisStreamsOptions = {})",
     );
     expect(index).toContain('name: "redis-streams"');
+    const manifest: unknown = JSON.parse(readFileSync(join(directory, "package.json"), "utf8"));
+    expect(manifest).toMatchObject({ name: "engenho-backend-redis-streams" });
   });
 
   test("--name gives a package in a directory of another name a scope", async () => {
@@ -96,7 +101,7 @@ describe("conformance init", () => {
     [["init", "/dev/null/x"], "/dev/null/x cannot be used: "],
     [["init", "package.json", "--name", "x"], "package.json cannot be used: "],
     [["init", "/proc/nowhere"], "/proc/nowhere cannot be written: "],
-    [["init", "My-Backend"], '"My-Backend" cannot be the name of a package: it takes lowercase'],
+    [["init", "My-Backend"], '"My-Backend" cannot be the name of a package: use lowercase'],
   ])("%j is status 2, in one line", async (args, message) => {
     const { status, stdout, stderr } = await runHere(args);
     expect(stdout).toBe("");
@@ -106,7 +111,39 @@ describe("conformance init", () => {
   });
 });
 
+describe("the new package installs the kit from where this one came", () => {
+  const installedWith = (dependencies: object, kit: string) => {
+    writeFileSync(join(place, "package.json"), JSON.stringify({ dependencies }));
+    return kitSource(join(place, "new"), join(place, "node_modules", kit)).dependencies;
+  };
+
+  test("a git URL", () => {
+    const bundle = { "engenho-backends": "git+file:///src/engenho" };
+    expect(
+      installedWith(bundle, "engenho-backends/dist/node_modules/@engenho/conformance"),
+    ).toEqual(bundle);
+  });
+
+  test("tarballs under pnpm", () => {
+    const tarballs = { "@engenho/sdk": "file:a.tgz", "@engenho/conformance": "file:b.tgz" };
+    expect(installedWith(tarballs, ".pnpm/x/node_modules/@engenho/conformance")).toEqual({
+      "@engenho/sdk": "file:../a.tgz",
+      "@engenho/conformance": "file:../b.tgz",
+    });
+  });
+});
+
 describe("names", () => {
+  test.each([
+    ["redis", "redis"],
+    ["engenho-backend-redis", "redis"],
+    ["@acme/redis_streams", "redis-streams"],
+    ["3d", "my-3d"],
+    ["etcd", "my-etcd"],
+  ])("%s gets the scheme %s", (name, scheme) => {
+    expect(schemeFor(name)).toBe(scheme);
+  });
+
   test.each(["a", "my-backend", "3d-store", "a.b_c", "@acme/redis", "x".repeat(214)])(
     "%s",
     (name) => {
@@ -155,18 +192,33 @@ test("the scaffolded backend is conformant, with nothing skipped", async () => {
   expect(skipped).toEqual([]);
 });
 
-/** What a Map has no use for. */
+/** Driver members that the template mentions but does not implement. */
 const namedOnly = [
-  ...(["changes", "sync", "syncResource", "mintRevision", "confirm"] as const),
-  ...(["check", "restoreOrder", "live", "mustKeep", "checkReadable", "apiResources"] as const),
+  "changes",
+  "sync",
+  "syncResource",
+  "mintRevision",
+  "confirm",
+  "check",
+  "restoreOrder",
+  "live",
+  "mustKeep",
+  "checkReadable",
+  "apiResources",
   "failureSignal",
 ] as const;
 
 test("the scaffolded driver has, and explains, every method of a Driver, or names it", () => {
   // The compiler refuses this list once a Driver has a member that is not in it.
   const members: Record<Exclude<keyof Driver, (typeof namedOnly)[number]>, true> = {
-    ...{ load: true, put: true, remove: true, close: true, replaceAll: true, read: true },
-    ...{ maxConcurrentWrites: true, diagnostics: true },
+    load: true,
+    put: true,
+    remove: true,
+    close: true,
+    replaceAll: true,
+    read: true,
+    maxConcurrentWrites: true,
+    diagnostics: true,
   };
   const driver = createMyBackendDriver(new Map());
   expect(Object.keys(driver).toSorted()).toEqual(Object.keys(members).toSorted());

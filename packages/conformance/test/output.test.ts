@@ -8,7 +8,7 @@ import { createTerminal } from "../src/cli/terminal.ts";
 import { StoryError } from "../src/runner/story-error.ts";
 import { runSuite } from "../src/runner/run-suite.ts";
 import { kitVersion } from "../src/report/kit-version.ts";
-import { asCommanded } from "../src/report/replay-command.ts";
+import { asCommanded } from "./support/as-commanded.ts";
 import type { Requirement } from "../src/requirements/requirement.ts";
 import { fakeSubject, requirement } from "./support/fake-backend.ts";
 
@@ -26,7 +26,7 @@ const subject = fakeSubject({
   knownFailures: { "T-4": "the author knows", "T-9": "no such thing" },
 });
 
-/** A stream that is, or is not, a terminal, and what was written to it. */
+/** A stream that may pose as a terminal, and a way to read what was written to it. */
 function stream(isTTY: boolean, columns = 80) {
   const through = Object.assign(new PassThrough(), { isTTY, columns });
   return { through, written: () => String(through.read() ?? "") };
@@ -57,7 +57,7 @@ describe("the summary", () => {
   });
 });
 
-test("of lives that go wrong, the shortest is told", async () => {
+test("of failed scenarios with one cause, the shortest is shown", async () => {
   const failing = [3, 1, 2].map((steps, i) =>
     requirement(`T-${i}`, () => {
       throw new StoryError(`wrong ${i}`, Array<string>(steps).fill("a step"), "0:1x1");
@@ -69,11 +69,11 @@ test("of lives that go wrong, the shortest is told", async () => {
     "  failed T-1 MUST title of T-1",
     "    wrong 1",
     "      1. a step",
-    "    the same for T-2, T-0",
+    "    same cause: T-2, T-0",
   ]);
 });
 
-test("failures that say the same are told once, with the ids of the others", async () => {
+test("failures with the same message are shown once, with the ids of the others", async () => {
   const failing = Array.from({ length: 11 }, (_, i) =>
     requirement(`T-${i}`, () => {
       throw new Error(i === 5 ? "another line" : "one and the same");
@@ -85,7 +85,7 @@ test("failures that say the same are told once, with the ids of the others", asy
   expect(summaryLines(report, options).slice(2, -5)).toEqual([
     "  failed T-0 MUST title of T-0",
     "    one and the same",
-    "    the same for T-1, T-2, T-3, T-4, T-6, T-7, T-8, T-9 and 1 more",
+    "    same cause: T-1, T-2, T-3, T-4, T-6, T-7, T-8, T-9 and 1 more",
     "    conformance ./my.ts --filter T-0 --seed 5",
     "  failed T-5 MUST title of T-5",
     "    another line",
@@ -93,7 +93,7 @@ test("failures that say the same are told once, with the ids of the others", asy
   ]);
 });
 
-test("a provisional failure says that it decides nothing, under no other's name", async () => {
+test("a provisional failure is marked as such, and not grouped with a binding one", async () => {
   const falls = (): never => {
     throw new Error("falls short");
   };
@@ -105,7 +105,7 @@ test("a provisional failure says that it decides nothing, under no other's name"
   expect(summaryLines(report, options).slice(2, -5)).toEqual([
     "  failed T-1 MUST title of T-1",
     "    falls short",
-    "    provisional: it decides nothing before the next major version",
+    "    provisional: does not affect the verdict until the next major version",
     "    conformance ./my.ts --filter T-1 --seed 5",
     "  failed T-2 MUST title of T-2",
     "    falls short",
@@ -113,7 +113,7 @@ test("a provisional failure says that it decides nothing, under no other's name"
   ]);
 });
 
-test("what does not apply is counted in the table, and failures are told without a command", async () => {
+test("the table counts what does not apply, and a report without a command has no replay line", async () => {
   const others = ["T-5", "T-6"].map((id) => requirement(id, () => {}, { appliesTo: () => false }));
   const report = await runSuite([fakeSubject()], [...suite.slice(0, 2), ...others], { seed: 5 });
   const lines = summaryLines(report, { paint: createPaint(false), reportPath: undefined });
@@ -144,12 +144,37 @@ describe("progress", () => {
     return written();
   };
 
-  test("in a log: a line at the start, for the first failure and at the end", async () => {
+  test("in a log: a line at the start, for each failure and at the end", async () => {
     const lines = (await run(false, {})).trimEnd().split("\n");
     expect(lines).toHaveLength(3);
     expect(lines[0]).toMatch(/^fake: 0\/4 checked/);
     expect(lines[1]).toBe("fake: failed T-2 falls short");
     expect(lines[2]).toMatch(/^fake: 4\/4 checked, 1 failed, \d+\.\d s$/);
+  });
+
+  test("each failure prints at once with its command, and a repeated cause only by name", async () => {
+    const { through, written } = stream(false);
+    const progress = createProgress(
+      createTerminal(through, {}),
+      false,
+      (_, { id }) => `repeat ${id}`,
+    );
+    const failing = ["one", "other", "one"].map((message, i) =>
+      requirement(`T-${i}`, () => {
+        throw new Error(message);
+      }),
+    );
+    await runSuite([fakeSubject()], failing, {
+      concurrency: 1,
+      observe: (event) => progress.observe(event),
+    });
+    expect(written().split("\n").slice(1, -2)).toEqual([
+      "fake: failed T-0 one",
+      "    repeat T-0",
+      "fake: failed T-1 other",
+      "    repeat T-1",
+      "fake: failed T-2 (same cause as T-0)",
+    ]);
   });
 
   test("says how many do not apply", async () => {

@@ -1,7 +1,7 @@
-import { join } from "node:path";
 import { expect, test } from "vitest";
 import { runSuite } from "../src/runner/run-suite.ts";
-import { asCommanded, replayCommand } from "../src/report/replay-command.ts";
+import { replayCommand } from "../src/report/replay-command.ts";
+import { asCommanded } from "./support/as-commanded.ts";
 import { fakeSubject, requirement } from "./support/fake-backend.ts";
 
 const suite = [requirement("T-1", () => {})];
@@ -15,7 +15,7 @@ async function commanded(modules: readonly string[], full = false) {
   );
 }
 
-test("one command for as many subjects as are asked about", async () => {
+test("one command covers all the given subjects", async () => {
   const report = await commanded(["./a.ts", "./it's b.ts"]);
   expect(replayCommand(report, report.subjects, "T-1")).toBe(
     `npx conformance ./a.ts './it'\\''s b.ts' --filter T-1 --seed 7`,
@@ -25,17 +25,12 @@ test("one command for as many subjects as are asked about", async () => {
   );
 });
 
-test("a run at full size is repeated at full size: a smaller one may not come as far", async () => {
+test("a run at full size is repeated at full size, because a smaller one may miss the bug", async () => {
   const report = await commanded(["a.ts", "b.ts"], true);
   expect(replayCommand(report, report.subjects, "T-1")).toMatch(/ --seed 7 --full$/);
 });
 
-test("a path below the working directory is told from there", async () => {
-  const report = await commanded([join(process.cwd(), "deep/a.ts"), "../b.ts"]);
-  expect(report.subjects.map(({ module }) => module)).toEqual(["deep/a.ts", "../b.ts"]);
-});
-
-test("a report that no command made has none", async () => {
+test("a report from runSuite has no command", async () => {
   const report = await runSuite(subjects, suite, { seed: 7 });
   expect(replayCommand(report, report.subjects, "T-1")).toBeUndefined();
 });

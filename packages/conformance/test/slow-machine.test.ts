@@ -1,4 +1,6 @@
-/** The command on a machine that is slow in truth: its process is stopped most of the time. */
+/**
+ * Runs the command on a machine that really is slow, by suspending its process most of the time.
+ */
 
 import type { ChildProcess } from "node:child_process";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
@@ -20,7 +22,7 @@ function slowDown(child: ChildProcess): void {
   });
 }
 
-test("a limit that is hit there is not judged, in the exit status and in every report", async () => {
+test("a timeout on an overloaded machine is inconclusive, in the exit status and in every report", async () => {
   const reports = await mkdtemp(join(tmpdir(), "slow-machine-"));
   onTestFinished(() => rm(reports, { recursive: true }));
   const args = ["test/fixtures/never-answers.ts", "--filter", "CORE-060", "--timeout", "1"];
@@ -29,14 +31,14 @@ test("a limit that is hit there is not judged, in the exit status and in every r
   expect(status).toBe(2);
   const why =
     /timed out after 1 s without progress: get \S+ \S+ has been pending for \S+ s; the machine is slow: it took \S+ m?s for 100 ms of work/;
-  expect(stdout).toMatch(/^ +not judged CORE-060 MUST /m);
+  expect(stdout).toMatch(/^ +inconclusive CORE-060 MUST /m);
   expect(stdout).toMatch(why);
-  expect(stdout).toMatch(/^Not judged to the end in what was selected: never-answers\./m);
+  expect(stdout).toMatch(/^Inconclusive in what was selected: never-answers\./m);
 
   const read = (name: string): Promise<string> => readFile(join(reports, name), "utf8");
-  expect(await read("conformance.md")).toMatch(/^- \*\*not judged\*\* `CORE-060` MUST: /m);
-  expect(await read("conformance.xml")).toMatch(/<skipped message="not judged: timed out after/);
-  expect(await read("conformance.html")).toMatch(/<td class="not-judged">not judged /);
+  expect(await read("conformance.md")).toMatch(/^- \*\*inconclusive\*\* `CORE-060` MUST: /m);
+  expect(await read("conformance.xml")).toMatch(/<skipped message="inconclusive: timed out after/);
+  expect(await read("conformance.html")).toMatch(/<td class="not-judged">inconclusive /);
   expect(JSON.parse(await read("conformance.json"))).toMatchObject({
     subjects: [
       {

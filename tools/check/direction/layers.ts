@@ -44,7 +44,7 @@ export const layers: readonly Layer[] = [
   sdkLayer("backend", adapters),
   sdkLayer("plugin", contract),
   sdkLayer("plugins", [...contract, "sdk/plugin"]),
-  sdkLayer("internal", [...contract, "sdk/plugin"]),
+  sdkLayer("internal", [...backend, "sdk/plugin"]),
   sdkLayer("memory", [...backend, "sdk/plugin"]),
   sdkLayer("stub", backend),
   sdkLayer("files", contract),

@@ -2,7 +2,7 @@
 
 import { stripVTControlCharacters } from "node:util";
 
-/** The rows as lines, every column as wide as its widest cell; the columns named in `right` lean right. */
+/** Pads each column to its widest cell. The columns listed in `right` are right-aligned. */
 export function align(
   rows: readonly (readonly string[])[],
   right: readonly number[] = [],

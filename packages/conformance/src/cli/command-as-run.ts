@@ -1,12 +1,12 @@
-/** What a person types to run the command as it was run. */
+/** Works out how the user invoked the command. */
 
 import { existsSync } from "node:fs";
 import { relative } from "node:path";
 
-/** From source, in this repository, the command is a file; everywhere else npm has put it on a path. */
+/** Returns `npx conformance`, or the Node command line when running from TypeScript source. */
 export function commandAsRun(script: string | undefined): string {
   if (script?.endsWith(".ts") !== true) return "npx conformance";
-  // The workspace brings the Node that reads TypeScript; the machine's own may be older.
+  // Prefer the workspace's Node, because the system's may be too old to run TypeScript.
   const node = existsSync("node_modules/.bin/node") ? "node_modules/.bin/node" : "node";
   return `${node} --conditions=@engenho/source ${relative(process.cwd(), script)}`;
 }

@@ -1,6 +1,6 @@
-/** Tells how far two words are apart. */
+/** The Levenshtein distance, for "did you mean" suggestions. */
 
-/** How many letters must be put in, taken out or changed. */
+/** The number of insertions, deletions and substitutions that turn one word into the other. */
 export function editDistance(from: string, to: string): number {
   let previous = Array.from({ length: to.length + 1 }, (_, i) => i);
   for (const [i, letter] of [...from].entries()) {

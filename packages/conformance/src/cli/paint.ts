@@ -1,6 +1,6 @@
 /** Colour for terminals. */
 
-/** Colours a text, or returns it as it is where colour is not wanted. */
+/** Functions that colour text, or return it unchanged if colour is off. */
 export interface Paint {
   readonly green: (text: string) => string;
   readonly red: (text: string) => string;

@@ -1,112 +1,95 @@
-/** Reads the command line. */
+/** Parses the command line of a run. */
 
-import { profiles } from "../runner/select-requirements.ts";
+import { availableParallelism } from "node:os";
 import { type ReportFormat, reportFormats } from "../report/formats.ts";
 import type { Profile } from "../requirements/requirement.ts";
+import { profiles } from "../runner/select-requirements.ts";
 import { integer, milliseconds, profileNamed, readOptions } from "./read-options.ts";
 import { subcommandHelp } from "./subcommands.ts";
 import { UsageError } from "./usage-error.ts";
 
-/** What the command was asked to do. */
+/** The parsed command line. Undefined means that the option was not given. */
 export interface Arguments {
+  /** Subject modules and store addresses. */
   readonly subjects: readonly string[];
+  /** The values of `--backend`. */
+  readonly backends: readonly string[];
   readonly profiles: readonly Profile[] | undefined;
   readonly filter: string | undefined;
+  readonly skip: readonly string[] | undefined;
+  readonly failed: boolean;
+  readonly bail: boolean;
+  readonly workers: number | undefined;
   readonly seed: number | undefined;
-  readonly timeoutMs: number | undefined;
-  /** How long random lives of a store are tried; undefined is a few lives. */
-  readonly thoroughSeconds: number | undefined;
-  /** One of them to repeat. */
-  readonly life: string | undefined;
-  /** Where the report goes; nowhere by default. */
-  readonly reportDirectory: string | undefined;
-  /** The formats that the report is wanted in; undefined is all of them. */
-  readonly formats: readonly ReportFormat[] | undefined;
   readonly full: boolean | undefined;
+  readonly timeoutMs: number | undefined;
+  /** The time budget for scenarios. */
+  readonly thoroughSeconds: number | undefined;
+  /** The scenario to replay. */
+  readonly life: string | undefined;
+  readonly reportDirectory: string | undefined;
+  readonly formats: readonly ReportFormat[] | undefined;
   readonly verbose: boolean;
-  /** What to print instead of running anything. */
+  /** What to print instead of running the suite. */
   readonly print: "help" | "version" | "list" | undefined;
 }
 
 /** The text of `--help`. */
-export const helpText: string = `Usage: conformance <subject.ts…> [options]
+export const helpText: string = `Usage: conformance <subject.ts | address>… [options]
        conformance <subcommand> …
 
-Holds the backends that these modules export to the requirements of the store contract.
+Tests backends against the store contract. Give a module that exports a subject, or a store address
+such as ./data or redis://localhost. An address is tested in scratch stores, which are removed
+afterwards. The store at the address itself is not touched.
 
-Subcommands (each with --help):
+Subcommands (each has --help):
 ${subcommandHelp}
 
-Options:
-  --profile NAME   only this profile: ${profiles.join(", ")} (may be repeated)
-  --filter TEXT    only requirements with this in their id or title; /…/ is a regular expression
-  --seed N         make other random choices, or those of an earlier run (default: 1)
-  --thorough       go on with other and larger lives of a store for two minutes
-  --lives S        the same for S seconds; below 10 it is a quick look that leaves out large stores
-  --life STEPS     repeat one of those lives, as a failure names it
-  --timeout S      seconds without progress after which a check is given up (default: 30; 60 with CI=true)
-  --report DIR     write the report into DIR: conformance.html, .md, .xml (JUnit), .json, badge.svg, badge.json
-  --format NAME    with --report, only this: ${reportFormats.join(", ")} (may be repeated)
-  --list           print the requirements and stop
-  --verbose        print every requirement, and failures with their stacks
-  --version        print the version
-  --help           print this
+Selecting:
+  --profile NAME        only this profile (repeatable): ${profiles.join(", ")}
+  --filter TEXT         only requirements with TEXT in their id or title; /…/ is a regular expression
+  --skip TEXT           leave out requirements that match TEXT (repeatable)
+  --failed              only requirements that failed when they last ran, with the same seed
+  --list                print the selected requirements and exit
 
-Exit status: 0 every profile of every subject is conformant, 1 not, 2 the suite cannot run, or the machine was too slow to
-tell, 137 a subject held the event loop for ten times --timeout and was ended by force.`;
+Running:
+  --bail                stop at the first failure
+  --workers N|auto      run checks in N processes, each of which imports the subject
+                        (default: 1 for modules, auto for addresses)
+  --backend SCHEME=MOD  load the plugin for an address's scheme from MOD (also ENGENHO_BACKENDS)
+  --timeout S           seconds that a check may go without progress (default: 30; 60 at full size)
 
-/** Throws a UsageError for anything that the help text does not offer. */
-export function parseArguments(args: readonly string[]): Arguments {
-  const { values, positionals } = readOptions(
-    args.map((arg) =>
-      arg.replace(/^--scenario-seconds\b/, "--lives").replace(/^--scenario\b/, "--life"),
-    ),
-    options,
-  );
-  const print = values.help
-    ? "help"
-    : values.version
-      ? "version"
-      : values.list
-        ? "list"
-        : undefined;
-  if (print === undefined && positionals.length === 0) {
-    throw new UsageError("no subject given");
-  }
-  const formats = values.format?.map(formatNamed);
-  if (values.format !== undefined && values.report === undefined) {
-    throw new UsageError(
-      "--format says how a report is written, and --report DIR where: give both",
-    );
-  }
-  return {
-    subjects: positionals,
-    profiles: values.profile?.map(profileNamed),
-    filter: values.filter,
-    seed: values.seed === undefined ? undefined : integer("--seed", values.seed),
-    timeoutMs: values.timeout === undefined ? undefined : milliseconds("--timeout", values.timeout),
-    thoroughSeconds:
-      values.lives !== undefined
-        ? milliseconds("--lives", values.lives) / 1_000
-        : values.thorough
-          ? 120
-          : undefined,
-    life: values.life === undefined ? undefined : life(values.life),
-    reportDirectory: values.report,
-    formats,
-    full: values.full,
-    verbose: values.verbose ?? false,
-    print,
-  };
-}
+Size:
+  --seed N              the seed of all random choices (default: 1)
+  --full, --no-full     more random cases and kill tests (default: on if CI=true)
+  --thorough            run varied and larger scenarios for two minutes
+  --scenario-seconds S  the same for S seconds; below 10, run only a few small ones (alias: --lives)
+  --scenario STEPS      replay one scenario, as a failure printed it (alias: --life)
+
+Output:
+  --report DIR          write conformance.html, .md, .xml (JUnit), .json, badge.svg and badge.json
+  --format NAME         write only this format (repeatable): ${reportFormats.join(", ")}
+  --verbose             print every result, and the stacks of failures
+  --version, --help
+
+Exit status: 0 conformant; 1 not conformant; 2 the suite could not run, or is inconclusive;
+130 interrupted; 137 the subject blocked the event loop for ten times --timeout.`;
 
 const options = {
   profile: { type: "string", multiple: true },
   filter: { type: "string" },
+  skip: { type: "string", multiple: true },
+  failed: { type: "boolean" },
+  bail: { type: "boolean" },
+  workers: { type: "string" },
+  backend: { type: "string", multiple: true },
   seed: { type: "string" },
   full: { type: "boolean" },
+  "no-full": { type: "boolean" },
   thorough: { type: "boolean" },
+  "scenario-seconds": { type: "string" },
   lives: { type: "string" },
+  scenario: { type: "string" },
   life: { type: "string" },
   timeout: { type: "string" },
   report: { type: "string" },
@@ -117,14 +100,64 @@ const options = {
   help: { type: "boolean", short: "h" },
 } as const;
 
-/** `12:0x1,7x30`: the number of a life, and its steps with their sizes. */
-function life(text: string): string {
+/** Each worker loads the whole suite, and beyond this many the longest check sets the time. */
+const mostAutomaticWorkers = 8;
+const mostWorkers = 64;
+
+/** Throws a UsageError for an unknown option or an invalid value. */
+export function parseArguments(args: readonly string[]): Arguments {
+  const { values, positionals } = readOptions(args, options);
+  const print = (["help", "version", "list"] as const).find((name) => values[name]);
+  if (print === undefined && positionals.length === 0) {
+    throw new UsageError("no subject given: name a subject module or a store address");
+  }
+  const formats = values.format?.map(formatNamed);
+  if (values.format !== undefined && values.report === undefined) {
+    throw new UsageError("--format needs --report DIR");
+  }
+  if (values.skip?.includes("")) throw new UsageError("--skip needs a non-empty pattern");
+  const budgetFlag = values.lives === undefined ? "scenario-seconds" : "lives";
+  const budget = values[budgetFlag] ?? (values.thorough ? "120" : undefined);
+  const scenarioFlag = values.life === undefined ? "scenario" : "life";
+  const scenario = values[scenarioFlag];
+  return {
+    subjects: positionals,
+    backends: values.backend ?? [],
+    profiles: values.profile?.map(profileNamed),
+    filter: values.filter,
+    skip: values.skip,
+    failed: values.failed ?? false,
+    bail: values.bail ?? false,
+    workers: values.workers === undefined ? undefined : workerCount(values.workers),
+    seed: values.seed === undefined ? undefined : integer("--seed", values.seed),
+    full: values["no-full"] ? false : values.full,
+    timeoutMs: values.timeout === undefined ? undefined : milliseconds("--timeout", values.timeout),
+    thoroughSeconds:
+      budget === undefined ? undefined : milliseconds(`--${budgetFlag}`, budget) / 1_000,
+    life: scenario === undefined ? undefined : scenarioSteps(`--${scenarioFlag}`, scenario),
+    reportDirectory: values.report,
+    formats,
+    verbose: values.verbose ?? false,
+    print,
+  };
+}
+
+/** Parses a number of processes, or `auto` for one per processor. */
+export function workerCount(text: string): number {
+  if (text === "auto") return Math.min(availableParallelism(), mostAutomaticWorkers);
+  const count = Number(text);
+  if (/^\d+$/.test(text) && count >= 1 && count <= mostWorkers) return count;
+  throw new UsageError(`--workers ${text} must be auto or a number from 1 to ${mostWorkers}`);
+}
+
+/** Checks text such as `12:0x1,7x30`: a scenario's number, then its steps with their sizes. */
+function scenarioSteps(option: string, text: string): string {
   if (/^\d+:\d+x\d+(?:,\d+x\d+)*$/.test(text)) return text;
-  throw new UsageError(`--life ${text} names no steps, as 12:0x1,7x30 does`);
+  throw new UsageError(`${option} ${text} is invalid; copy it from a failure, as in 12:0x1,7x30`);
 }
 
 function formatNamed(name: string): ReportFormat {
   const format = reportFormats.find((each) => each === name);
   if (format !== undefined) return format;
-  throw new UsageError(`--format ${name} is none of ${reportFormats.join(", ")}`);
+  throw new UsageError(`--format ${name} is not one of ${reportFormats.join(", ")}`);
 }

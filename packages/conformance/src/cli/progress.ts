@@ -1,45 +1,71 @@
-/** Shows how far a run has come: a status line for people, plain lines now and then for logs. */
+/** Shows a run's progress: each failure as it happens, and a status line or periodic log lines. */
 
-import type { RunEvent } from "../runner/run-subject.ts";
+import { causeOf } from "../report/failure-groups.ts";
 import type { RequirementReport } from "../report/report.ts";
 import { outcomeOf, outcomeWords } from "../report/verdict.ts";
+import type { RequirementOutcome } from "../runner/outcome.ts";
+import type { RunEvent } from "../runner/run-subject.ts";
 import type { Terminal } from "./terminal.ts";
 
-/** Takes the events of a run and shows them. */
 export interface Progress {
   observe(event: RunEvent): void;
-  /** Takes the status line away. */
+  /** Removes the status line. */
   stop(): void;
 }
 
-/** How often a status line is redrawn, and how often a log gets a line. */
-const liveIntervalMs = 100;
+/** Returns the command that repeats a result of the named subject. */
+export type Replay = (subject: string, result: RequirementReport) => string | undefined;
+
+const statusIntervalMs = 100;
 const logIntervalMs = 10_000;
 
-/** A progress display; `verbose` gives every requirement a line, and failures their details. */
-export function createProgress(terminal: Terminal, verbose: boolean): Progress {
+/** With `verbose`, prints every result, and the stacks of failures. */
+export function createProgress(
+  terminal: Terminal,
+  verbose: boolean,
+  replay: Replay = () => undefined,
+): Progress {
   const { paint } = terminal;
   let subject = "";
   let count = 0;
   let done = 0;
   let failed = 0;
   let notApplicable = 0;
-  let started = performance.now();
+  let started = 0;
+  let timer: NodeJS.Timeout | undefined;
+  /** The id of the first failure for each cause. */
+  const firstIds = new Map<string, string>();
 
-  const elapsed = (): string => `${((performance.now() - started) / 1000).toFixed(1)} s`;
   const state = (): string => {
     const failures = failed === 0 ? "" : `, ${failed} failed`;
     const others = notApplicable === 0 ? "" : `, ${notApplicable} not applicable`;
-    return `${subject}: ${done}/${count} checked${failures}${others}, ${elapsed()}`;
+    const seconds = ((performance.now() - started) / 1000).toFixed(1);
+    return `${subject}: ${done}/${count} checked${failures}${others}, ${seconds} s`;
   };
   const show = (): void => {
     if (terminal.isLive) terminal.status(state());
     else terminal.line(state());
   };
-  let timer: NodeJS.Timeout | undefined;
   const stop = (): void => {
     clearInterval(timer);
     terminal.status("");
+  };
+  const showReplay = (report: RequirementReport): void => {
+    const command = replay(subject, report);
+    if (command !== undefined) terminal.line(paint.dim(`    ${command}`));
+  };
+  const showFailure = (report: RequirementReport): void => {
+    const head = `${subject}: ${paint.red("failed")} ${report.id}`;
+    const firstId = firstIds.get(causeOf(report));
+    if (firstId !== undefined) return terminal.line(`${head} (same cause as ${firstId})`);
+    firstIds.set(causeOf(report), report.id);
+    terminal.line(`${head} ${report.message}`);
+    showReplay(report);
+  };
+  const showResult = ({ report, details }: RequirementOutcome): void => {
+    terminal.line(resultLine(terminal, report));
+    if (details !== undefined) terminal.line(details.replace(/^/gm, "    "));
+    if (report.status === "failed") showReplay(report);
   };
 
   return {
@@ -47,22 +73,27 @@ export function createProgress(terminal: Terminal, verbose: boolean): Progress {
     observe(event) {
       switch (event.type) {
         case "subject-start":
-          ({ subject, count, notApplicable } = event);
-          [done, failed, started] = [0, 0, performance.now()];
+          subject = event.subject;
+          count = event.count;
+          notApplicable = event.notApplicable;
+          done = 0;
+          failed = 0;
+          started = performance.now();
+          firstIds.clear();
           show();
-          timer = setInterval(show, terminal.isLive ? liveIntervalMs : logIntervalMs);
+          timer = setInterval(show, terminal.isLive ? statusIntervalMs : logIntervalMs);
           break;
         case "requirement-end": {
-          const { report, details } = event.outcome;
-          done++;
-          if (report.status === "failed") failed++;
-          if (verbose) {
-            terminal.line(requirementLine(terminal, report));
-            if (details !== undefined) terminal.line(indent(details));
-          } else if (report.status === "failed" && failed === 1) {
-            // Later ones often have the same cause: the summary sorts them.
-            terminal.line(`${subject}: ${paint.red("failed")} ${report.id} ${report.message}`);
+          const { report } = event.outcome;
+          if (report.notApplicable === true) {
+            count--;
+            notApplicable++;
+          } else {
+            done++;
           }
+          if (report.status === "failed") failed++;
+          if (verbose) showResult(event.outcome);
+          else if (report.status === "failed") showFailure(report);
           break;
         }
         case "subject-end":
@@ -74,14 +105,10 @@ export function createProgress(terminal: Terminal, verbose: boolean): Progress {
   };
 }
 
-function requirementLine({ paint }: Terminal, report: RequirementReport): string {
+function resultLine({ paint }: Terminal, report: RequirementReport): string {
   const outcome = outcomeOf(report);
   const colour = { passed: paint.green, failed: paint.red }[outcome as string] ?? paint.yellow;
-  const status = colour(outcomeWords[outcome].padEnd("known failure".length));
+  const status = colour(outcomeWords[outcome].padEnd(outcomeWords["not-applicable"].length));
   const message = report.message === undefined ? "" : `: ${report.message}`;
   return `${status} ${report.id} ${report.level} ${report.title} ${paint.dim(`${report.durationMs} ms`)}${message}`;
-}
-
-function indent(text: string): string {
-  return text.replace(/^/gm, "    ");
 }

@@ -1,11 +1,11 @@
-/** Reads options and positionals, with this command's own words for what is wrong. */
+/** Helpers that parse options and throw a UsageError for invalid ones. */
 
 import { parseArgs, type ParseArgsOptionsConfig } from "node:util";
 import { profiles } from "../runner/select-requirements.ts";
 import type { Profile } from "../requirements/requirement.ts";
 import { UsageError } from "./usage-error.ts";
 
-/** What `parseArgs` of Node makes of the arguments. Throws a UsageError for what these options do not offer. */
+/** Calls Node's `parseArgs`, and turns its errors into UsageErrors. */
 export function readOptions<const Options extends ParseArgsOptionsConfig>(
   args: readonly string[],
   options: Options,
@@ -13,7 +13,7 @@ export function readOptions<const Options extends ParseArgsOptionsConfig>(
   try {
     return parseArgs({ args: [...args], options, allowPositionals: true });
   } catch (error) {
-    // Node adds advice after the first sentence; ours follows.
+    // Keep only Node's first sentence. `main` appends a pointer to --help.
     const message = error instanceof Error ? error.message : String(error);
     throw new UsageError(message.split(/\.(?:\s|$)/)[0] ?? message, { cause: error });
   }
@@ -23,14 +23,14 @@ export function readOptions<const Options extends ParseArgsOptionsConfig>(
 export function profileNamed(name: string): Profile {
   const profile = profiles.find((each) => each === name);
   if (profile !== undefined) return profile;
-  throw new UsageError(`--profile ${name} is none of ${profiles.join(", ")}`);
+  throw new UsageError(`--profile ${name} is not one of ${profiles.join(", ")}`);
 }
 
 /** `--seed N`. Throws a UsageError for anything but an integer. */
 export function integer(option: string, text: string): number {
   const value = Number(text);
   if (/^-?\d+$/.test(text) && Number.isSafeInteger(value)) return value;
-  throw new UsageError(`${option} ${text} is no integer`);
+  throw new UsageError(`${option} ${text} is not an integer`);
 }
 
 /** `--timeout S`, as milliseconds. Throws a UsageError for anything but a number of seconds. */
@@ -38,5 +38,5 @@ export function milliseconds(option: string, text: string): number {
   const value = Number(text) * 1000;
   // Node's timers hold no more than 2^31 - 1 milliseconds.
   if (/^\d+(\.\d+)?$/.test(text) && value >= 1 && value < 2 ** 31) return value;
-  throw new UsageError(`${option} ${text} is no number of seconds`);
+  throw new UsageError(`${option} ${text} is not a valid number of seconds`);
 }

@@ -1,18 +1,23 @@
-/** What a subcommand is: a name, its help, and what it does. */
+/** The interface of subcommands. */
 
 import type { Terminal } from "./terminal.ts";
 
-/** 0: every profile of every subject is conformant, or what was asked for is done; 1: not; 2: it cannot run. */
+/**
+ * 0: conformant, or the subcommand succeeded. 1: not conformant. 2: cannot run, or inconclusive.
+ */
 export type ExitStatus = 0 | 1 | 2;
 
-/** One of the things that the command does beside judging. */
+/** A subcommand of `conformance`. */
 export interface Subcommand {
-  /** As it is typed: `explain`. */
+  /** For example `explain`. */
   readonly name: string;
   /** What follows the name, for the help text. */
   readonly parameters: string;
   /** One line for the help text. */
   readonly summary: string;
-  /** Reads the arguments behind its name and does it. Throws what `main` puts into one line. */
+  /**
+   * Runs with the arguments after its name. `main` prints a UsageError or CannotRunError as one
+   * line.
+   */
   run(args: readonly string[], terminal: Terminal): Promise<ExitStatus>;
 }

@@ -1,4 +1,4 @@
-/** Every subcommand. A subject module with the name of one is given with its path: `./list`. */
+/** All subcommands. To test a module with one of these names, give its path: `./list`. */
 
 import { align } from "./align.ts";
 import { explain } from "./explain/explain.ts";
@@ -9,7 +9,7 @@ import type { Subcommand } from "./subcommand.ts";
 
 export const subcommands: readonly Subcommand[] = [init, explain, list, interop];
 
-/** Their lines in the help text of the command. */
+/** The subcommands' section of `--help`. */
 export const subcommandHelp: string = align(
   subcommands.map(({ name, parameters, summary }) => [
     `  ${`${name} ${parameters}`.trimEnd()}`,

@@ -1,19 +1,20 @@
-/** Where the command writes to: lines, and on a terminal one line below them that changes. */
+/** The command's output: lines, and on a terminal a status line below them. */
 
 import type { WriteStream } from "node:tty";
 import { createPaint, type Paint } from "./paint.ts";
+import { redact } from "./secrets.ts";
 
 /** Writes lines; a status line stays below them until it is cleared. */
 export interface Terminal {
   readonly paint: Paint;
-  /** Whether there is a status line at all: not in a pipe, a file or a dumb terminal. */
+  /** Whether a status line is shown. False for pipes, files and dumb terminals. */
   readonly isLive: boolean;
   line(text: string): void;
-  /** Shows this as the status line, cut to the terminal's width; an empty text takes it away. */
+  /** Replaces the status line, cut to the terminal's width. Empty text removes it. */
   status(text: string): void;
 }
 
-/** A terminal over a stream; colours and status only if a person is looking and wants them. */
+/** Wraps a stream. Uses colours and a status line only on an interactive terminal. */
 export function createTerminal(
   stream: NodeJS.WritableStream & Partial<Pick<WriteStream, "isTTY" | "columns">>,
   environment: Readonly<Record<string, string | undefined>>,
@@ -25,12 +26,13 @@ export function createTerminal(
   return {
     paint,
     isLive,
-    line(text) {
+    line(raw) {
+      const text = redact(raw);
       stream.write(shown === "" ? `${text}\n` : `${eraseLine}${text}\n${shown}`);
     },
     status(text) {
       if (!isLive) return;
-      // A terminal that does not know its width says 0.
+      // A terminal of unknown width reports 0 columns.
       const fitting = text.slice(0, (stream.columns || 80) - 1);
       if (fitting !== shown) stream.write(eraseLine + fitting);
       shown = fitting;

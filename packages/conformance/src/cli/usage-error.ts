@@ -1,4 +1,4 @@
-/** The error of a command line that cannot be read. */
+/** The error for an invalid command line. */
 
 /** What is wrong with the arguments, in one line. */
 export class UsageError extends Error {

@@ -1,6 +1,6 @@
 /** Breaks text into lines. */
 
-/** The text in lines of at most `width` columns, each behind `indent`; a longer word has a line of its own. */
+/** Wraps text to `width` columns, starting each line with `indent`. Long words are not split. */
 export function wrap(text: string, width: number, indent: string): string[] {
   const lines: string[] = [];
   for (const word of text.split(" ")) {

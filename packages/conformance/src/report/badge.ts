@@ -1,8 +1,8 @@
-/** A badge that says whether a report's subjects are conformant, as a picture and for shields.io. */
+/** Renders a conformance badge, as an SVG and as a shields.io endpoint. */
 
 import { markup } from "./markup.ts";
 import type { ProfileReport, Report } from "./report.ts";
-import { verdictOf } from "./verdict.ts";
+import { isNarrowed, verdictOf } from "./verdict.ts";
 
 /** What a badge says, and its colour for shields.io. */
 interface Badge {
@@ -12,7 +12,9 @@ interface Badge {
 
 const label = "conformance";
 
-/** White on these is read easily (a contrast of 4.5 at least), unlike on the colours that shields.io has by these names. */
+/**
+ * Darker than the shields.io colours of the same names, for a contrast of at least 4.5 with white.
+ */
 const fills: Readonly<Record<Badge["color"], string>> = {
   brightgreen: "#1a7f37",
   yellow: "#8a6100",
@@ -47,18 +49,18 @@ export function renderBadgeEndpoint(report: Report): string {
   return `${JSON.stringify({ schemaVersion: 1, label, ...badgeOf(report) }, null, 2)}\n`;
 }
 
-/** A part of the suite makes no badge green: it says what it is. */
+/** Only a complete run of the whole suite gets a green badge. */
 function badgeOf(report: Report): Badge {
   const { isConformant, words } = verdictOf(report);
-  const judged = report.subjects.flatMap(({ profiles }) => Object.values(profiles));
-  const held = judged.filter(({ result }) => result === "conformant").length;
-  const isPart = report.selection.profiles !== null || report.selection.filter !== null;
-  if (isConformant)
+  const results = report.subjects.flatMap(({ profiles }) => Object.values(profiles));
+  const passing = results.filter(({ result }) => result === "conformant").length;
+  const isPart = isNarrowed(report);
+  if (isConformant && passing === results.length)
     return { message: words.toLowerCase(), color: isPart ? "yellow" : "brightgreen" };
   return {
-    message: `${held} of ${judged.length} profiles${isPart ? " in what was selected" : ""}`,
+    message: `${passing} of ${results.length} profiles${isPart ? " in what was selected" : ""}`,
     color:
-      judged.some(isBroken) || report.subjects.some(({ errors }) => errors.length > 0)
+      results.some(isBroken) || report.subjects.some(({ errors }) => errors.length > 0)
         ? "red"
         : "yellow",
   };
@@ -68,7 +70,7 @@ function isBroken({ result }: ProfileReport): boolean {
   return result === "not-conformant";
 }
 
-/** In pixels, of Verdana at 11: about right; `textLength` makes it so. */
+/** Estimates the width in pixels of 11 px Verdana. `textLength` corrects the error. */
 function textWidth(text: string): number {
   const narrow = /[fijlrt ,.:]/;
   return Math.round([...text].reduce((sum, each) => sum + (narrow.test(each) ? 4.4 : 7.2), 0));

@@ -1,9 +1,9 @@
-/** What a run ran on. */
+/** Describes the platform of a run. */
 
 import { availableParallelism } from "node:os";
 import type { Environment } from "./report.ts";
 
-/** The present process and machine; nothing that names a person or a machine. */
+/** The current platform. It identifies neither the user nor the machine. */
 export function currentEnvironment(): Environment {
   return {
     node: process.versions.node,

@@ -1,4 +1,4 @@
-/** The formats that a report is written in, and the files of each. */
+/** The report formats and their files. */
 
 import { renderBadge, renderBadgeEndpoint } from "./badge.ts";
 import { renderHtml } from "./html/page.ts";
@@ -6,10 +6,13 @@ import { renderJUnit } from "./junit.ts";
 import { renderMarkdown } from "./markdown.ts";
 import type { Report } from "./report.ts";
 
-/** `html`: one page for people; `markdown`: a summary; `junit`: for CI servers; `json`: everything; `badge`: for a README. */
+/**
+ * `html`: a standalone page. `markdown`: a summary. `junit`: for CI servers. `json`: all data.
+ * `badge`: for a README.
+ */
 export type ReportFormat = "html" | "markdown" | "junit" | "json" | "badge";
 
-/** Every format, first what a person would open. */
+/** All formats. The command points the user to the first one that it wrote. */
 export const reportFormats: readonly ReportFormat[] = [
   "html",
   "markdown",
@@ -30,7 +33,7 @@ const renderers: Readonly<
 };
 
 /**
- * The files of one format, name and text. Equal reports make equal files.
+ * Renders one format, as a map from file name to content. Equal reports give equal files.
  *
  * @example
  * const { "conformance.md": summary } = renderReport(report, "markdown");

@@ -1,31 +1,34 @@
-/** A report as JUnit XML, which CI servers show: a suite for each subject and profile, a test for each requirement. */
+/** Renders a report as JUnit XML: one suite per subject and profile, one test per requirement. */
 
 import { profiles } from "../runner/select-requirements.ts";
 import { type Markup, markup } from "./markup.ts";
-import { decides } from "./provisional.ts";
+import { failsRun } from "./provisional.ts";
 import { replayCommand } from "./replay-command.ts";
 import type { Report, RequirementReport, SubjectReport } from "./report.ts";
+import { describeSize } from "./run-size.ts";
+import { selectionWords } from "./verdict.ts";
 
-/** What a test came to, as JUnit knows it. */
+/** A JUnit test case. */
 interface Case {
   readonly name: string;
   readonly durationMs: number;
   readonly outcome: "passed" | "failure" | "error" | "skipped";
   readonly message: string;
-  /** What stands below the message. */
+  /** The body of the failure element. */
   readonly text: string;
 }
 
 interface Suite {
   readonly name: string;
-  /** CI servers group by what stands before its last dot. */
+  /** CI servers group by the part before the last dot. */
   readonly classname: string;
   readonly cases: readonly Case[];
 }
 
 /**
- * The whole file. Only what decides is a failure, so that a server is not red where the command is not: a SHOULD or a
- * provisional requirement that is not met, and a known failure, are skipped tests that say so.
+ * Renders the whole file. Only results that affect the verdict are failures, so that CI agrees with
+ * the exit status. Known failures, failed SHOULDs and failed provisional requirements are skipped
+ * tests with the reason.
  */
 export function renderJUnit(report: Report): string {
   const suites = report.subjects.flatMap((subject) => suitesOf(report, subject));
@@ -72,21 +75,24 @@ function caseOf(report: Report, subject: SubjectReport, requirement: Requirement
   } = requirement;
   const base = { name: `${id} ${level} ${title}`, durationMs, text: "" };
   if (status === "passed") return { ...base, outcome: "passed", message: "" };
-  if (status === "failed" && (decides(requirement) || requirement.unexpectedPass === true)) {
+  if (failsRun(requirement)) {
     const text = replayCommand(report, [subject], id) ?? "";
     return { ...base, outcome: "failure", message, text };
   }
-  const skipped = notJudged === true ? "not judged: " : "";
-  const why = { failed: "not met, which decides nothing: ", skipped };
+  const skipped = notJudged === true ? "inconclusive: " : "";
+  const why = { failed: "failed, but does not affect the verdict: ", skipped };
   const prefix = status === "known-failure" ? `known failure: ${reason}: ` : why[status];
   return { ...base, outcome: "skipped", message: prefix + message };
 }
 
 function suiteLines(report: Report, { name, classname, cases }: Suite): readonly Markup[] {
   const { date, kit, seed, environment } = report;
+  const selection = selectionWords(report);
   const properties = {
     kit: kit.version,
     seed: String(seed),
+    size: describeSize(report),
+    ...(selection !== undefined && { selection }),
     node: environment.node,
     platform: `${environment.platform} ${environment.arch}`,
   };

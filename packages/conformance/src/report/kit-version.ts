@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 
-/** Reads the version; the path holds from `src` and from `dist` alike. */
+/** Reads the version. The relative path is the same from `src` and from `dist`. */
 export function kitVersion(): string {
   const manifest: unknown = JSON.parse(
     readFileSync(new URL("../../package.json", import.meta.url), "utf8"),

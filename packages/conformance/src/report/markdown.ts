@@ -1,22 +1,36 @@
-/** A report as Markdown: the table, and what did not pass. For the summary of a CI job or a comment. */
+/** Renders a report as Markdown, for a CI job summary or a comment. */
 
+import { groupFailures } from "./failure-groups.ts";
 import { pieces } from "./prose.ts";
 import { replayCommand } from "./replay-command.ts";
 import type { Report, RequirementReport, SubjectReport } from "./report.ts";
-import { outcomeOf, outcomeWords, profilesOf, selectionWords, verdictOf } from "./verdict.ts";
+import { describeSize, untestedLines } from "./run-size.ts";
+import { traceLines } from "./trace-lines.ts";
+import {
+  labelledCounts,
+  outcomeOf,
+  outcomeWords,
+  profilesOf,
+  selectionWords,
+  stoppedWords,
+  verdictOf,
+} from "./verdict.ts";
 import { visible } from "./visible.ts";
 
-/** The whole file, in the Markdown of GitHub and GitLab. */
+/** Renders the whole file in GitHub-flavoured Markdown. */
 export function renderMarkdown(report: Report): string {
   const { words, subjects } = verdictOf(report);
   const { kit, date, seed, environment } = report;
   const selection = selectionWords(report);
+  const stopped = stoppedWords(report);
   const facts = [
     `conformance ${code(kit.version)}`,
     code(date),
     `seed ${seed}`,
+    describeSize(report),
     `Node ${code(environment.node)} on ${code(`${environment.platform} ${environment.arch}`)}`,
     ...(selection === undefined ? [] : [`narrowed to ${code(selection)}`]),
+    ...(stopped === undefined ? [] : [stopped]),
   ];
   const lines = [
     "# Conformance",
@@ -38,16 +52,10 @@ function table(report: Report): readonly string[] {
     ...profiles.map((profile) => {
       const counts = subject.profiles[profile];
       if (counts === undefined) return outcomeWords["not-applicable"];
-      const others = [
-        [counts.failed, "failed"],
-        [counts.skipped - (counts.notJudged ?? 0), "skipped"],
-        [counts.notJudged ?? 0, "not judged"],
-        [counts.knownFailures, "known failures"],
-        [counts.notApplicable, "not applicable"],
-      ] as const;
-      const told = others.filter(([count]) => count > 0).map(([count, word]) => `${count} ${word}`);
-      const result = counts.result.replace("-", " ");
-      return `**${result}**: ${[`${counts.passed} passed`, ...told].join(", ")}`;
+      const shown = labelledCounts(counts)
+        .filter(([label, count]) => label === "passed" || count > 0)
+        .map(([label, count]) => `${count} ${label}`);
+      return `**${counts.result.replace("-", " ")}**: ${shown.join(", ")}`;
     }),
   ]);
   const head = ["subject", ...profiles];
@@ -55,32 +63,45 @@ function table(report: Report): readonly string[] {
 }
 
 function findings(report: Report, subject: SubjectReport): readonly string[] {
+  const others = subject.requirements.filter(
+    ({ status, notRun }) => status !== "passed" && status !== "failed" && notRun !== true,
+  );
   const items = [
     ...subject.errors.map((error) => `- **error**: ${code(error)}`),
-    ...subject.requirements
-      .filter(({ status }) => status !== "passed")
-      .map((each) => finding(report, subject, each)),
+    ...groupFailures(subject.requirements).map((group) =>
+      finding(report, subject, group.first, group.others),
+    ),
+    ...others.map((each) => finding(report, subject, each, [])),
+    ...untestedLines(subject).map((line) => `- **note**: ${code(line)}`),
   ];
   return items.length === 0 ? [] : ["", `## ${code(subject.name)}`, "", ...items];
 }
 
-function finding(report: Report, subject: SubjectReport, requirement: RequirementReport): string {
-  const { id, level, provisional, title, status, message, story = [], reason } = requirement;
+function finding(
+  report: Report,
+  subject: SubjectReport,
+  requirement: RequirementReport,
+  sameCause: readonly RequirementReport[],
+): string {
+  const { id, level, provisional, title, status, message, reason } = requirement;
   const isRepeated = status === "failed" || requirement.notJudged === true;
   const replay = isRepeated ? replayCommand(report, [subject], id) : undefined;
   const notes = [
     ...(reason === undefined ? [] : [`known: ${code(reason)}`]),
     ...(message === undefined ? [] : [code(message)]),
-    ...story.map((step, index) => `${index + 1}: ${code(step)}`),
+    ...traceLines(requirement).map(code),
+    ...(sameCause.length === 0
+      ? []
+      : [`same cause: ${sameCause.map((each) => code(each.id)).join(", ")}`]),
     ...(replay === undefined ? [] : [code(replay)]),
   ];
   const kind = provisional === true ? `${level}, provisional` : level;
   const head = `- **${outcomeWords[outcomeOf(requirement)]}** ${code(id)} ${kind}: ${prose(title)}`;
-  // A backslash at the end of a line breaks it.
+  // A trailing backslash is a hard line break.
   return [head, ...notes].join("\\\n  ");
 }
 
-/** A sentence of the suite: what it has between backticks is code, and nothing else in it means anything. */
+/** Escapes a requirement's sentence, keeping only its code spans as markup. */
 function prose(sentence: string): string {
   return pieces(visible(sentence).replace(/\s+/g, " "))
     .map(({ text, isCode }) => (isCode ? code(text) : text.replace(/[\\`*_[\]<>&|~!#]/g, "\\$&")))
@@ -88,8 +109,8 @@ function prose(sentence: string): string {
 }
 
 /**
- * Text of anybody's that nothing is made of: no link, no mention of a person. Between backticks where they can hold
- * it, as they cannot in a table or around themselves; else what could mean anything in it is written in numbers.
+ * Renders untrusted text so that it cannot become a link or a mention. Uses backticks where that is
+ * safe, and otherwise a `code` element with numeric character references.
  */
 function code(text: string): string {
   const seen = visible(text);

@@ -1,13 +1,13 @@
-/** Writes XML and HTML: whatever is not markup already is escaped. */
+/** A template tag for XML and HTML that escapes everything except other markup. */
 
 import { visible } from "./visible.ts";
 
-/** Text that is markup. Only {@link markup} and {@link trusted} make it. */
+/** Text that is already escaped. Only {@link markup} and {@link trusted} create it. */
 export interface Markup {
   readonly markup: string;
 }
 
-/** What may stand in a template: text, markup, several of them, or nothing. */
+/** A value that can be interpolated into a template. */
 export type Part = Markup | string | number | undefined | readonly Part[];
 
 /**
@@ -20,7 +20,7 @@ export function markup(strings: TemplateStringsArray, ...parts: readonly Part[])
   return { markup: String.raw({ raw: strings }, ...parts.map(written)) };
 }
 
-/** Text of our own that is markup as it stands. */
+/** Marks the suite's own text as markup, without escaping it. */
 export function trusted(text: string): Markup {
   return { markup: text };
 }
@@ -31,7 +31,7 @@ function written(part: Part): string {
   return "markup" in part ? part.markup : part.map(written).join("");
 }
 
-/** Line feeds and tabs too: in an attribute a parser would make blanks of them. */
+/** Also escapes line breaks and tabs, which a parser would turn into spaces in an attribute. */
 function escape(text: string): string {
   return visible(text).replace(/[&<>"'\t\n\r]/g, (character) => {
     return entities[character] ?? `&#${character.codePointAt(0)};`;

@@ -1,4 +1,4 @@
-/** Reads the sentences of docs/specification.md, in which code stands between backticks. */
+/** Splits a requirement's sentence into text and code spans. */
 
 /** A piece of a sentence. */
 export interface Piece {
@@ -6,7 +6,7 @@ export interface Piece {
   readonly isCode: boolean;
 }
 
-/** The pieces of a sentence; a backtick without its other one is text. */
+/** Splits at pairs of backticks. An unpaired backtick is plain text. */
 export function pieces(sentence: string): readonly Piece[] {
   return sentence.split(/(`[^`]+`)/).flatMap((text) => {
     if (text === "") return [];

@@ -1,6 +1,5 @@
 /** Builds the command that repeats a result. */
 
-import { isAbsolute, relative } from "node:path";
 import type { Report, RequirementReport, SubjectReport } from "./report.ts";
 import { shellQuote } from "./shell-quote.ts";
 
@@ -48,19 +47,4 @@ export function replayCommand(
   const words = [...targets, ...commandOptions].map(shellQuote);
   const options = replayOptions(result, { seed, full, scenarioSeconds: settings?.scenarioSeconds });
   return `${command} ${words.join(" ")} ${options}`;
-}
-
-/** The report of a run of the command: it knows what was typed, and so how to repeat it. */
-export function asCommanded(report: Report, command: string, modules: readonly string[]): Report {
-  const subjects = report.subjects.map((subject, index) => {
-    const module = modules[index];
-    return module === undefined ? subject : { ...subject, module: fromHere(module) };
-  });
-  return { ...report, command, subjects };
-}
-
-/** A path below the working directory says nothing of the machine. */
-function fromHere(path: string): string {
-  const inside = isAbsolute(path) ? relative(process.cwd(), path) : path;
-  return inside === "" || inside.startsWith("..") ? path : inside;
 }

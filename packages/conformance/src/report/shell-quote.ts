@@ -1,6 +1,6 @@
-/** Writes a text so that a shell reads it as one word. */
+/** Quotes text as one shell word. */
 
-/** As it is where that does no harm, else in single quotes. */
+/** Adds single quotes only if they are needed. */
 export function shellQuote(text: string): string {
   return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
 }

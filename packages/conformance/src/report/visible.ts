@@ -1,15 +1,14 @@
-/** Makes characters seen that are not meant to be looked at. */
+/** Escapes invisible and unsafe characters for display. */
 
 /**
- * Halves of a pair and control characters, most of which XML 1.0 cannot hold at all, code points that are no
- * characters, marks that turn the direction of the text behind them, and the byte order mark, which decoders take for
- * their own. Tab, line feed and carriage return stay.
+ * Lone surrogates, noncharacters, bidirectional controls, the byte order mark, and control
+ * characters other than tab, line feed and carriage return. XML 1.0 cannot represent most of them.
  */
 const unseen =
   /[\p{Surrogate}\p{Noncharacter_Code_Point}\p{Bidi_Control}\u{feff}]|(?![\t\n\r])\p{Control}/gu;
 
 /**
- * The text with such characters as JavaScript writes them.
+ * Replaces those characters with JavaScript escapes.
  *
  * @example
  * visible("a\0b"); // a\u{0}b

@@ -1,4 +1,4 @@
-/** Writes a report into a directory, in every format that is wanted. */
+/** Writes report files to a directory. */
 
 import { existsSync } from "node:fs";
 import { mkdir, rename, rm, stat, writeFile } from "node:fs/promises";
@@ -7,8 +7,8 @@ import { type ReportFormat, reportFormats, renderReport } from "./formats.ts";
 import type { Report } from "./report.ts";
 
 /**
- * Makes a directory with what it lies in. Not by `mkdir`'s own recursion, which never ends where a
- * file system says that a parent is missing and that it is there (`/proc`).
+ * Creates a directory and its parents. Avoids `mkdir`'s `recursive` option, which loops forever
+ * under `/proc`.
  */
 export async function makeReportDirectory(directory: string): Promise<void> {
   const parent = dirname(resolve(directory));
@@ -17,14 +17,14 @@ export async function makeReportDirectory(directory: string): Promise<void> {
   if (!(await stat(directory)).isDirectory()) throw new Error(`${directory} is not a directory`);
 }
 
-/** Another run may have made it meanwhile. */
+/** Another run may have created it in the meantime. */
 function unlessThere(error: NodeJS.ErrnoException): void {
   if (error.code !== "EEXIST") throw error;
 }
 
 /**
- * Writes the report's files into the directory, which is made if need be, and resolves to their paths, what a
- * person would open first: the page, if it is among them. A reader finds an old file or a new one, never a part.
+ * Writes the report into the directory, creating it if needed. Returns the paths, with the HTML
+ * page first. Each file is replaced atomically.
  *
  * @example
  * const [page] = await writeReports(await runSuite([subject], requirements), "reports");
@@ -47,7 +47,7 @@ export async function writeReports(
   return paths;
 }
 
-/** Writes a text in a file's place: a reader finds the old one or the new one. */
+/** Replaces a file atomically. */
 export async function replaceFile(path: string, text: string): Promise<void> {
   const draft = `${path}.${process.pid}.tmp`;
   try {

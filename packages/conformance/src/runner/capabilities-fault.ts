@@ -39,6 +39,7 @@ const shape: Readonly<Record<keyof Capabilities, Test>> = {
   position: oneOf(undefined, true, false),
   selection: oneOf(undefined, true, false),
   defaultNamespace: (value) => value === undefined || (typeof value === "string" && value !== ""),
+  implicitNamespace: (value) => value === undefined || typeof value === "string",
   kinds: (value) =>
     value === "any" ||
     (Array.isArray(value) &&

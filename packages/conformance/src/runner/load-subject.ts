@@ -4,8 +4,8 @@ import { existsSync, statSync } from "node:fs";
 import { extname, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { inspect } from "node:util";
-import { register as registerCommonJs } from "tsx/cjs/api";
-import { register as registerModules } from "tsx/esm/api";
+import { importUserModule } from "@engenho/sdk/plugins";
+import { addressSubject } from "./address-subject.ts";
 import { CannotRunError } from "./cannot-run-error.ts";
 import { errorLine } from "./error-line.ts";
 import type { Subject } from "./subject.ts";
@@ -13,6 +13,7 @@ import { rememberSource, type SubjectSource } from "./subject-source.ts";
 
 /** Loads in a child process the subject that the parent has loaded. */
 export async function loadSource(source: SubjectSource): Promise<Subject> {
+  if ("address" in source) return await addressSubject(source);
   return await loadSubject(fileURLToPath(source.module));
 }
 
@@ -32,9 +33,8 @@ export async function loadSubject(path: string): Promise<Subject> {
 }
 
 async function importModule(path: string, file: string): Promise<unknown> {
-  acceptTypeScript();
   try {
-    const module: Record<string, unknown> = await import(pathToFileURL(file).href);
+    const module = await importUserModule(pathToFileURL(file).href, import.meta.url);
     return defaultExport(module);
   } catch (error) {
     const more = "(--verbose shows where)";
@@ -44,18 +44,7 @@ async function importModule(path: string, file: string): Promise<unknown> {
   }
 }
 
-let accepted = false;
-
-/** Lets this process import TypeScript from now on: a subject may import more when it opens. */
-function acceptTypeScript(): void {
-  if (accepted) return;
-  // Both: outside a package of type "module", Node may load a file as CommonJS.
-  registerCommonJs();
-  registerModules();
-  accepted = true;
-}
-
-/** A module that was compiled to CommonJS has its own exports object as default. */
+/** A module compiled to CommonJS has its whole exports object as the default export. */
 function defaultExport(module: Record<string, unknown>): unknown {
   const exported = module["default"];
   const isWrapped = typeof exported === "object" && exported !== null && "__esModule" in exported;

@@ -3,7 +3,15 @@
 import type { Subject } from "./subject.ts";
 
 /** Plain data from which a subject can be loaded. */
-export interface SubjectSource {
+export type SubjectSource = ModuleSource | AddressSource;
+
+export interface AddressSource {
+  readonly address: string;
+  /** The values of `--backend`. */
+  readonly backends: readonly string[];
+}
+
+export interface ModuleSource {
   /** The URL of a module whose default export is the subject. */
   readonly module: string;
 }
@@ -15,6 +23,11 @@ export function rememberSource(subject: Subject, source: SubjectSource): void {
   sources.set(subject, source);
 }
 
+/** Where the command loaded the subject from. Its `module` may be that of a subject that it copies. */
+export function loadedFrom(subject: Subject): SubjectSource | undefined {
+  return sources.get(subject);
+}
+
 /** The subject's own `module`, or else where it was loaded from. */
 export function sourceOf(subject: Subject): SubjectSource | undefined {
   return subject.module === undefined ? sources.get(subject) : { module: subject.module };
@@ -22,5 +35,6 @@ export function sourceOf(subject: Subject): SubjectSource | undefined {
 
 /** The URL of the subject's module, if it is known. */
 export function moduleOf(subject: Subject): string | undefined {
-  return sourceOf(subject)?.module;
+  const source = sourceOf(subject);
+  return source !== undefined && "module" in source ? source.module : undefined;
 }

@@ -1,54 +1,52 @@
-/** How the suite opens my-backend: `npm run conformance`. */
+/** Tells the suite how to open my-backend. Run it with `npm run conformance`. */
 
 import { defineSubject, type Subject } from "@engenho/conformance";
 import { openMyBackend } from "./src/index.ts";
 
 const subject: Subject = defineSubject({
   name: "my-backend",
+  module: import.meta.url,
 
-  // Gets { directory }, an empty one for each store: no two stores may share anything.
-  open: ({ directory }) => openMyBackend({ directory }),
+  // Opens a new, empty store. Each store gets its own directory. For a server, derive a key prefix
+  // or a schema from the directory's path.
+  open: ({ directory }) => openMyBackend({ location: directory }),
 
-  // Opens the same store once more: needed as soon as `durability` or `sharing` claims something. It is called while the
-  // store is open, too, where a store that is locked throws `new BackendError("locked", "it is open", { verb: "open" })`:
-  //   reopen: ({ directory }) => openMyBackend({ directory }),
+  // Add the hooks below as the backend declares more. The end of a run names those that it lacks.
   //
-  // Leaves in the place of `survivor` what a sudden end of the process would at this instant: copies the store
-  // before it awaits anything. Of a directory of files (`cpSync` is of `node:fs`):
-  //   crash: ({ directory }, survivor) => {
-  //     cpSync(directory, survivor.directory, { recursive: true });
-  //     return openMyBackend({ directory: survivor.directory });
+  // Removes what a store keeps outside its directory:
+  //   cleanup: ({ directory }) => deleteKeys(prefixOf(directory)),
+  //
+  // For `durability` or `sharing`. Opens the same store again, possibly while it is still open:
+  //   reopen: ({ directory }) => openMyBackend({ location: directory }),
+  //
+  // For `durability`. Copies the store as it is now and opens the copy. Finish the copy before the
+  // first await, or copy in one transaction on a server:
+  //   crash: ({ directory }, copy) => {
+  //     cpSync(directory, copy.directory, { recursive: true });
+  //     return openMyBackend({ location: copy.directory });
   //   },
   //
-  // The same for a loss of power, where `power-loss` is claimed: write what was synced, and of the rest leave out as much
-  // as you like, each time something else. It takes a layer of yours below the driver that knows what was synced:
-  //   cutPower: ({ directory }, survivor) => {
-  //     disk.copySyncedFiles(directory, survivor.directory);
-  //     return openMyBackend({ directory: survivor.directory });
-  //   },
+  // For `durability`. Corrupts one resource of a closed store:
+  //   damage: { truncate: ({ directory }, ref) => truncate(fileOf(directory, ref), 20) },
   //
-  // Processes that write are killed, and open the store by `reopen`. The command knows this module; vitest does not:
-  //   module: import.meta.url,
+  // For `durability: "power-loss"`. Like `crash`, but drops data that was not synced. If you cannot
+  // simulate that, declare "process":
+  //   cutPower: (store, copy) => …,
   //
-  // Damages what a closed store keeps of a resource, below the backend, so that it cannot be read:
-  //   damage: { truncate: async ({ directory }, ref) => truncate(fileOf(directory, ref), 20) },
+  // For a driver with `changes`. Breaks the open handles' connections, and trims the change history:
+  //   disconnect: ({ directory }) => killClientsOf(prefixOf(directory)),
+  //   compact: ({ directory }) => trimStream(prefixOf(directory)),
   //
-  // Whether your backend calls `step` of what `open` gets before each single change: stores are then ended at each.
-  //   steps: true,
-  //
-  // Makes the system below an open store fail for good, to see what the backend makes of it:
-  //   fail: async ({ directory }) => void failing.add(directory), // and the driver's put throws a StoreFailedError
-  //
-  // Writes to the system itself, behind the back of a backend that claims `externalWrites`:
+  // For `externalWrites` without `sharing: "shared"`. Writes directly to the system:
   //   outside: async ({ directory }) => ({ put: async (envelope) => …, remove: async (ref) => … }),
   //
-  // Whether your system checks what is in its objects: then it refuses the suite's manifests, and takes these.
-  //   manifest: { write: ({ kind, name, namespace, value, format }) => …, read: (format, body) => … },
+  // Makes the system fail permanently, so that the driver throws a StoreFailedError:
+  //   fail: async ({ directory }) => void failing.add(directory),
   //
-  // Manifests of your own, beside the suite's: samplesFrom(new URL("./manifests", import.meta.url))
-  //   samples: …,
+  // For a system that validates objects and would refuse the suite's manifests:
+  //   manifest: { write: ({ kind, name, namespace, value }) => …, read: (format, body) => … },
   //
-  // What you know to be wrong, with the reason. It is shown everywhere, and an entry that passes is a failure:
+  // Requirements that you know fail, with the reason. An entry that passes is reported as a failure:
   //   knownFailures: { "CORE-072": "the database orders by UTF-16" },
 });
 

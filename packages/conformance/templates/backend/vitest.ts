@@ -1,4 +1,4 @@
-/** One test for each requirement, beside tests of your own. */
+/** Runs the suite as one vitest test per requirement. */
 
 import { conformance } from "@engenho/conformance/vitest";
 import subject from "./conformance.ts";

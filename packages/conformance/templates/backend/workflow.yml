@@ -14,17 +14,17 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The floor, and the present one.
+        # The oldest supported version and the current one.
         node: ["22.19", "24"]
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
           node-version: ${{ matrix.node }}
-      # Commit package-lock.json: what was judged can then be installed again.
+      # Needs a committed package-lock.json.
       - run: npm ci
       - run: npm run check
-      # GitHub sets CI=true: the suite runs at its full size.
+      # GitHub sets CI=true, so the suite runs at full size.
       - run: npm test
       - run: npm run conformance -- --report reports
       - uses: actions/upload-artifact@v4

@@ -92,5 +92,5 @@ function told(
   if (status === "passed") return { status };
   if (status === "skipped") return { status, message: "the subject has no crash()" };
   if (status === "failed") return { status, message, seed: 1290887 };
-  return { status, message, seed: 1290887, reason: "sorts by UTF-16, mended in 2.0" };
+  return { status, message, seed: 1290887, reason: "sorts by UTF-16, fixed in 2.0" };
 }

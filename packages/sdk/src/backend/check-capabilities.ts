@@ -52,6 +52,7 @@ const capabilityRules: Rules<Capabilities> = {
   position: flag,
   selection: flag,
   defaultNamespace: text,
+  implicitNamespace: text,
 };
 
 /**

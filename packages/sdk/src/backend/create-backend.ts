@@ -110,13 +110,17 @@ async function openBackend(driver: Driver, options: BackendOptions): Promise<Sto
     reads: driver.changes === undefined || driver.sync ? "linearizable" : "read-your-writes",
     formats: registry.formats,
     selection: true,
+    ...(options.defaultNamespace !== undefined && { implicitNamespace: options.defaultNamespace }),
     ...checkCapabilities(options.capabilities),
     // Override the options, which may have been copied from a backend that this one wraps.
     position: positions !== undefined,
   });
   checkDriverSupports(capabilities, driver, registry.formats);
   // Validate all options before the driver loads anything.
-  const domain = new Domain(capabilities, options.defaultNamespace);
+  const domain = new Domain(
+    capabilities,
+    options.defaultNamespace ?? capabilities.implicitNamespace,
+  );
   const state = new StoreState(
     registry,
     domain,

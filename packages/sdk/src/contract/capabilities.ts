@@ -113,6 +113,11 @@ export interface Capabilities {
   readonly selection?: boolean;
   /** The namespace that a command should use when neither the manifest nor the user names one. Default: the command's own. */
   readonly defaultNamespace?: string;
+  /**
+   * The namespace that the store itself gives to a reference without one, if its kind is one of Kubernetes' namespaced kinds and
+   * has no entry of its own in `kinds`. `createBackend` sets it from its `defaultNamespace` option. Default: none.
+   */
+  readonly implicitNamespace?: string;
 }
 
 /**

@@ -1,5 +1,6 @@
 /** Helpers that the `@engenho` packages share. This subpath is unstable: any release may change it, so do not import it. */
 
+export { namespacedKinds } from "../backend/namespaced-kinds.ts";
 export { readFileOfVariable } from "./read-file-of-variable.ts";
 export { UsageError } from "./usage-error.ts";
 export { visible } from "./visible.ts";

@@ -72,6 +72,8 @@ export interface PluginTesting {
    * @param name Unique for each store: lower-case letters, digits and hyphens.
    */
   scratch(address: string, name: string): string;
+  /** Discards a scratch store's change history and keeps its resources. The suite then checks that gaps are noticed. */
+  compact?(address: string): Promise<void>;
   /** Removes a scratch store completely. A store that does not exist is not an error. */
   destroy(address: string): Promise<void>;
   /** Copies what the system holds for a store at one instant, without its locks. The suite uses the copy as a crash image. */

@@ -1,4 +1,4 @@
-/** `conformance init`: a package for a new backend, which is judged before a line of it is changed. */
+/** `conformance init`: creates a plugin package for a new backend. */
 
 import { basename, resolve } from "node:path";
 import { shellQuote } from "../../report/shell-quote.ts";
@@ -6,23 +6,27 @@ import { align } from "../align.ts";
 import { readOptions } from "../read-options.ts";
 import type { Subcommand } from "../subcommand.ts";
 import { UsageError } from "../usage-error.ts";
-import { checkPackageName } from "./package-name.ts";
-import { scaffold } from "./scaffold.ts";
+import { bundleName, kitSource } from "./kit-source.ts";
+import { checkPackageName, pluginPrefix, schemeFor } from "./package-name.ts";
+import { type Project, scaffold } from "./scaffold.ts";
 
 const help = `Usage: conformance init <directory> [options]
 
-Makes a package for a new backend: a driver over a Map with every method explained, how the
-suite opens it, its tests and a CI workflow. It is conformant as it stands; put your system in
-place of the Map. A directory with anything in it is refused.
+Creates a plugin package for a new backend: a driver that stores resources in a Map, a plugin, a
+subject, tests and a CI workflow. It passes the suite unchanged; then replace the Map with your
+system. The directory must be empty or missing.
+
+For the directory redis, the package is engenho-backend-redis and its addresses start with redis:.
+The commands find an installed package by that name.
 
 Options:
-  --name NAME      the package's name, @acme/my-backend (default: the directory's)
+  --name NAME      another package name, such as @acme/redis; users then pass --backend
   --help           print this`;
 
 export const init: Subcommand = {
   name: "init",
   parameters: "<directory>",
-  summary: "make a package for a new backend",
+  summary: "create a plugin package for a new backend",
   async run(args, terminal) {
     const { values, positionals } = readOptions(args, options);
     if (values.help) {
@@ -33,40 +37,43 @@ export const init: Subcommand = {
     if (path === undefined) throw new UsageError("no directory given");
     if (another !== undefined) throw new UsageError(`one directory at a time: what is ${another}?`);
     const directory = resolve(path);
-    const name = checkPackageName(values.name ?? basename(directory));
-    await scaffold(directory, name);
-    for (const line of nextSteps(name, path)) terminal.line(line);
+    const given = checkPackageName(values.name ?? basename(directory));
+    const scheme = schemeFor(given);
+    const name = checkPackageName(values.name ?? pluginPrefix + scheme);
+    const project = { name, scheme, kit: kitSource(directory) };
+    await scaffold(directory, project);
+    for (const line of nextSteps(project, path)) terminal.line(line);
     return 0;
   },
 };
 
 const options = { name: { type: "string" }, help: { type: "boolean", short: "h" } } as const;
 
-function nextSteps(name: string, directory: string): string[] {
+function nextSteps({ name, scheme, kit }: Project, directory: string): string[] {
   const files = [
-    ["src/driver.ts", "what your system must be able to do, method by method: begin here"],
-    ["src/index.ts", "what users import, and what the backend claims"],
-    ["conformance.ts", "how the suite opens it"],
-    ["conformance.test.ts", "the suite in vitest, a test for each requirement"],
-    [
-      ".github/workflows/conformance.yml",
-      "all of it on GitHub, on the oldest Node and the present one",
-    ],
+    ["src/driver.ts", "reads and writes your system: start here"],
+    ["src/open.ts", "the factory, and the capabilities that the backend declares"],
+    ["src/plugin.ts", `parses ${scheme}: addresses for the commands`],
+    ["conformance.ts", "tells the suite how to open a store"],
   ];
   const commands = [
-    ...(resolve(directory) === process.cwd() ? [] : [[`cd ${shellQuote(directory)}`]]),
-    ["npm install"],
-    ["npm run conformance", "conformant as it stands: a Map keeps what it claims"],
-    ["npm test"],
+    ...(kit.preparation === undefined ? [] : [kit.preparation]),
+    ...(resolve(directory) === process.cwd() ? [] : [`cd ${shellQuote(directory)}`]),
+    "npm install",
+    "npm run conformance",
   ];
+  const hasCommand = "@engenho/cli" in kit.dependencies || bundleName in kit.dependencies;
   return [
-    `${name} is ready.`,
+    `Created ${name}.`,
     "",
     ...align(files).map((line) => `  ${line}`),
     "",
     "Next:",
-    ...align(commands.map(([command = "", about = ""]) => [command, about])).map(
-      (line) => `  ${line}`,
-    ),
+    ...commands.map((line) => `  ${line}`),
+    "",
+    hasCommand
+      ? "To use it with kubectl:"
+      : "To use it with kubectl, install @engenho/cli and run:",
+    `  npx engenho serve ${scheme}:demo --backend ${scheme}=./src/index.ts`,
   ];
 }

@@ -1,54 +1,86 @@
-/** Where a new package gets the kit from: the place that this one was installed from. */
+/** Finds out how this kit was installed, so that a new package can install it the same way. */
 
-import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
-import { dirname, join, relative, resolve } from "node:path";
+import { existsSync, readFileSync } from "node:fs";
+import { dirname, join, relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
+import { kitVersion } from "../../report/kit-version.ts";
+import { shellQuote } from "../../report/shell-quote.ts";
 
-const packages = ["@engenho/sdk", "@engenho/conformance"] as const;
+/** The one package that installing the repository by its git URL produces. */
+export const bundleName: string = "engenho-backends";
 
-/** What `package.json` says of each package of the kit. */
-export type KitSpecifiers = Readonly<Record<(typeof packages)[number], string>>;
+const required = ["@engenho/sdk", "@engenho/conformance"];
 
-/** The versions at hand at least; tarballs where the kit comes from such, with paths from the new package's directory. */
-export function kitSpecifiers(directory: string): KitSpecifiers {
-  const tarballs = installedTarballs();
-  const specifiers = packages.map((name) => {
-    const tarball = tarballs.get(name);
-    return [
-      name,
-      tarball === undefined ? `^${versionOf(name)}` : `file:${relative(directory, tarball)}`,
-    ];
-  });
-  return Object.fromEntries(specifiers) as KitSpecifiers;
+/** How a new package gets the kit. */
+export interface KitSource {
+  /** Entries for `devDependencies`, with paths relative to the new package. */
+  readonly dependencies: Readonly<Record<string, string>>;
+  /** A command to run before `npm install`, if one is needed. */
+  readonly preparation?: string;
 }
 
-function versionOf(name: string): string {
-  const require = createRequire(import.meta.url);
-  const { version } = require(`${name}/package.json`) as { readonly version: string };
-  return version;
-}
+/** The root of this package. The relative path is the same from `src` and from `dist`. */
+const thisKit = resolve(dirname(fileURLToPath(import.meta.url)), "../../..");
 
-/** npm notes in `node_modules` what it installed from where; anything else is an installation from a registry. */
-function installedTarballs(): ReadonlyMap<string, string> {
-  // node_modules/@engenho/conformance/dist/cli/init: the path holds from `src` too, and leads nowhere there.
-  const modules = resolve(dirname(fileURLToPath(import.meta.url)), "../../../../..");
-  const tarballs = new Map<string, string>();
-  for (const name of packages) {
-    const from = resolvedBy(modules, name);
-    if (from?.startsWith("file:") === true)
-      tarballs.set(name, resolve(dirname(modules), from.slice("file:".length)));
+/** @param directory Where the new package goes. */
+export function kitSource(directory: string, kit: string = thisKit): KitSource {
+  const modulesAt = kit.indexOf(`${sep}node_modules${sep}`);
+  if (modulesAt === -1) return fromCheckout(directory, resolve(kit, "../.."));
+
+  const project = kit.slice(0, modulesAt);
+  const installed = installedFrom(project);
+  const rebase = (specifier: string): string =>
+    specifier.startsWith("file:")
+      ? `file:${relative(directory, resolve(project, specifier.slice("file:".length)))}`
+      : specifier;
+
+  const bundleAt = kit.lastIndexOf(join(sep, "dist", "node_modules", "@engenho"));
+  if (bundleAt !== -1) {
+    // A global installation records no origin, so link to it.
+    const specifier = installed.get(bundleName) ?? `file:${kit.slice(0, bundleAt)}`;
+    return { dependencies: { [bundleName]: rebase(specifier) } };
   }
-  return tarballs;
+  // Take every tarball, because they depend on each other and no registry may have them.
+  const tarballs = [...installed]
+    .filter(([name, specifier]) => name.startsWith("@engenho/") && specifier.startsWith("file:"))
+    .map(([name, specifier]) => [name, rebase(specifier)]);
+  const released = required.map((name) => [name, `^${kitVersion()}`]);
+  return { dependencies: Object.fromEntries([...released, ...tarballs]) };
 }
 
-function resolvedBy(modules: string, name: string): string | undefined {
+function fromCheckout(directory: string, root: string): KitSource {
+  const tarballOf = (name: string): string =>
+    join(root, "packs", `${name.slice(1).replace("/", "-")}-${kitVersion()}.tgz`);
+  const dependencies = Object.fromEntries(
+    required.map((name) => [name, `file:${relative(directory, tarballOf(name))}`]),
+  );
+  if (required.every((name) => existsSync(tarballOf(name)))) return { dependencies };
+  return { dependencies, preparation: `npm run pack --prefix ${shellQuote(root)}` };
+}
+
+/** Maps package names to where they came from, by the project's manifest and npm's own record. */
+function installedFrom(project: string): ReadonlyMap<string, string> {
+  type Dependencies = Record<string, string>;
+  const manifest = readJson<{ dependencies: Dependencies; devDependencies: Dependencies }>(
+    join(project, "package.json"),
+  );
+  const origins = new Map(
+    Object.entries({ ...manifest.dependencies, ...manifest.devDependencies }),
+  );
+  const { packages = {} } = readJson<{ packages: Record<string, { resolved?: string }> }>(
+    join(project, "node_modules", ".package-lock.json"),
+  );
+  for (const [path, { resolved = "" }] of Object.entries(packages)) {
+    const name = path.slice("node_modules/".length);
+    if (!origins.has(name) && /^(?:file:|git\+)/.test(resolved)) origins.set(name, resolved);
+  }
+  return origins;
+}
+
+function readJson<T>(file: string): Partial<T> {
   try {
-    const lock = JSON.parse(readFileSync(join(modules, ".package-lock.json"), "utf8")) as {
-      readonly packages?: Readonly<Record<string, { readonly resolved?: string }>>;
-    };
-    return lock.packages?.[`node_modules/${name}`]?.resolved;
+    return JSON.parse(readFileSync(file, "utf8")) as Partial<T>;
   } catch {
-    return undefined;
+    return {};
   }
 }

@@ -1,9 +1,33 @@
-/** What a new package may be called, and what is made of its name. */
+/** Validates a new package's name, and derives its scheme and identifiers. */
 
 import { isBuiltin } from "node:module";
 import { UsageError } from "../usage-error.ts";
 
-/** Returns the name. Throws a UsageError if npm would not take it for a new package. */
+/** The commands find a plugin by itself if its package is named with this prefix and the scheme. */
+export const pluginPrefix: string = "engenho-backend-";
+
+const builtInSchemes = new Set([
+  "dir",
+  "memory",
+  "etcd",
+  "etcds",
+  "kube",
+  "nomad",
+  "systemd",
+  "http",
+  "https",
+]);
+
+/** Turns `redis`, `engenho-backend-redis` or `@acme/redis` into the scheme `redis`. */
+export function schemeFor(name: string): string {
+  const bare = unscopedName(name);
+  const stem = bare.startsWith(pluginPrefix) ? bare.slice(pluginPrefix.length) : bare;
+  const scheme = stem.replaceAll("_", "-");
+  const isUsable = /^[a-z][a-z0-9.-]+$/.test(scheme) && !builtInSchemes.has(scheme);
+  return isUsable ? scheme : `my-${scheme}`;
+}
+
+/** Returns the name. Throws a UsageError if npm would refuse it. */
 export function checkPackageName(name: string): string {
   const wrong = faultOf(name);
   if (wrong === undefined) return name;
@@ -15,17 +39,17 @@ function faultOf(name: string): string | undefined {
   const parts = name.startsWith("@") ? name.slice(1).split("/") : [name];
   if (name.startsWith("@") && parts.length !== 2) return "a scoped name is @scope/name";
   if (!parts.every((part) => /^[a-z0-9][a-z0-9._-]*$/.test(part)))
-    return "it takes lowercase letters, digits, dots, dashes and underscores, the first a letter or digit";
-  if (name === "node_modules" || name === "favicon.ico") return "npm keeps it for itself";
-  return isBuiltin(name) ? "it is a module of Node's own" : undefined;
+    return "use lowercase letters, digits, dots, dashes and underscores, starting with a letter or digit";
+  if (name === "node_modules" || name === "favicon.ico") return "npm reserves it";
+  return isBuiltin(name) ? "it is the name of a Node module" : undefined;
 }
 
-/** `redis-streams` of `@acme/redis-streams`. */
-export function unscopedName(name: string): string {
+/** Turns `@acme/redis-streams` into `redis-streams`. */
+function unscopedName(name: string): string {
   return name.slice(name.indexOf("/") + 1);
 }
 
-/** `RedisStreams` of `@acme/redis-streams`: for identifiers, behind another word. */
+/** Turns `@acme/redis-streams` into `RedisStreams`, for use in identifiers. */
 export function pascalCase(name: string): string {
   const words = unscopedName(name).split(/[._-]+/);
   return words.map((word) => word.slice(0, 1).toUpperCase() + word.slice(1)).join("");

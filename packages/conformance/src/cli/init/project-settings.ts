@@ -1,61 +1,63 @@
-/** The settings of a new package: `package.json` and what TypeScript needs. */
+/** The configuration files of a new package. */
 
-import type { KitSpecifiers } from "./kit-source.ts";
+import { bundleName, type KitSource } from "./kit-source.ts";
 
-/** What is tested with; a test holds them to the versions of this repository. */
+/** The tool versions that this repository is tested with. A test keeps them in step. */
 export const toolVersions: Readonly<Record<string, string>> = {
   "@types/node": "24.19.2",
   typescript: "7.0.2",
   vitest: "5.1.1",
 };
 
-/** Its `package.json`. */
-export function packageJson(name: string, kit: KitSpecifiers): object {
+export function packageJson(name: string, kit: KitSource): object {
   const tools = Object.entries(toolVersions).map(([tool, version]) => [tool, `^${version}`]);
   return {
     name,
     version: "0.1.0",
     private: true,
-    description: "A StoreBackend",
+    description: "An engenho backend plugin",
     type: "module",
     exports: { ".": { types: "./dist/index.d.ts", default: "./dist/index.js" } },
     files: ["dist"],
     scripts: {
       build: "tsc -p tsconfig.build.json",
       check: "tsc",
-      conformance: "conformance ./conformance.ts",
-      prepack: "npm run build",
+      conformance: "conformance ./conformance.ts --workers auto",
+      prepare: "npm run build",
       test: "vitest run",
     },
-    dependencies: { "@engenho/sdk": kit["@engenho/sdk"] },
-    devDependencies: {
-      "@engenho/conformance": kit["@engenho/conformance"],
-      ...Object.fromEntries(tools),
-    },
+    // Optional, because the commands supply their own copy if the project has none.
+    peerDependencies: { "@engenho/sdk": "*" },
+    peerDependenciesMeta: { "@engenho/sdk": { optional: true } },
+    devDependencies: { ...kit.dependencies, ...Object.fromEntries(tools) },
     engines: { node: ">=22.19" },
   };
 }
 
-/** For the check of everything: Node runs the sources as they are, which `erasableSyntaxOnly` keeps so. */
-export const tsconfig: object = {
-  compilerOptions: {
-    target: "es2024",
-    lib: ["es2024", "esnext.disposable"],
-    types: ["node"],
-    module: "nodenext",
-    noEmit: true,
-    rewriteRelativeImportExtensions: true,
-    erasableSyntaxOnly: true,
-    verbatimModuleSyntax: true,
-    strict: true,
-    noUncheckedIndexedAccess: true,
-    exactOptionalPropertyTypes: true,
-    skipLibCheck: true,
-  },
-  exclude: ["node_modules", "dist"],
-};
+/** For type checking. `erasableSyntaxOnly` keeps the sources runnable by Node without a build. */
+export function tsconfig(kit: KitSource): object {
+  const paths = { "@engenho/*": [`./node_modules/${bundleName}/dist/*.d.ts`] };
+  return {
+    compilerOptions: {
+      target: "es2024",
+      lib: ["es2024", "esnext.disposable"],
+      types: ["node"],
+      module: "nodenext",
+      noEmit: true,
+      rewriteRelativeImportExtensions: true,
+      erasableSyntaxOnly: true,
+      verbatimModuleSyntax: true,
+      strict: true,
+      noUncheckedIndexedAccess: true,
+      exactOptionalPropertyTypes: true,
+      skipLibCheck: true,
+      ...(bundleName in kit.dependencies && { paths }),
+    },
+    exclude: ["node_modules", "dist"],
+  };
+}
 
-/** For what is published. */
+/** For the published build. */
 export const tsconfigBuild: object = {
   extends: "./tsconfig.json",
   compilerOptions: {
@@ -67,3 +69,9 @@ export const tsconfigBuild: object = {
   },
   include: ["src"],
 };
+
+/** The `vitest.config.js` for a kit installed by git URL, where `@engenho/*` are subpaths of one package. */
+export const bundleVitestConfig: string = `export default {
+  resolve: { alias: [{ find: /^@engenho\\/(.*)$/, replacement: "${bundleName}/$1" }] },
+};
+`;

@@ -1,37 +1,50 @@
-/** Writes a new package, and nothing that is there already. */
+/** Writes a new package without overwriting anything. */
 
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { CannotRunError } from "../../runner/cannot-run-error.ts";
 import { errorLine } from "../../runner/error-line.ts";
 import { makeReportDirectory as makeDirectory } from "../../report/write-reports.ts";
-import { kitSpecifiers } from "./kit-source.ts";
-import { pascalCase, unscopedName } from "./package-name.ts";
-import { packageJson, tsconfig, tsconfigBuild } from "./project-settings.ts";
+import { bundleName, type KitSource } from "./kit-source.ts";
+import { pascalCase } from "./package-name.ts";
+import { bundleVitestConfig, packageJson, tsconfig, tsconfigBuild } from "./project-settings.ts";
 
-/** The files that are copied from `templates/backend`, each with its place. npm publishes no `.gitignore`, hence the names. */
+/** What varies between new packages. */
+export interface Project {
+  readonly name: string;
+  readonly scheme: string;
+  readonly kit: KitSource;
+}
+
+/**
+ * Maps files in `templates/backend` to their destinations. npm would not publish a `.gitignore`.
+ */
 const templates: Readonly<Record<string, string>> = {
   "README.md": "README.md",
   "conformance.ts": "conformance.ts",
   "src/driver.ts": "src/driver.ts",
   "src/index.ts": "src/index.ts",
+  "src/plugin.ts": "src/plugin.ts",
+  "src/open.ts": "src/open.ts",
   "vitest.ts": "conformance.test.ts",
   "workflow.yml": ".github/workflows/conformance.yml",
   gitignore: ".gitignore",
 };
 
 /**
- * Writes the package into the directory, which is made if need be. Rejects with a CannotRunError if there is anything in
- * it (but for a new `.git`), or it cannot be written.
+ * Creates the directory if needed and writes the package. Throws a CannotRunError if the directory
+ * contains anything but `.git`, or cannot be written.
  */
-export async function scaffold(directory: string, name: string): Promise<void> {
-  refuseWhatIsThere(directory);
-  const files: readonly (readonly [string, string])[] = [
-    ["package.json", json(packageJson(name, kitSpecifiers(directory)))],
-    ["tsconfig.json", json(tsconfig)],
+export async function scaffold(directory: string, project: Project): Promise<void> {
+  const { name, kit } = project;
+  refuseNonEmpty(directory);
+  const files: (readonly [string, string])[] = [
+    ["package.json", json(packageJson(name, kit))],
+    ["tsconfig.json", json(tsconfig(kit))],
     ["tsconfig.build.json", json(tsconfigBuild)],
-    ...Object.entries(templates).map(([from, to]) => [to, filledIn(from, name)] as const),
+    ...Object.entries(templates).map(([from, to]) => [to, filledIn(from, project)] as const),
   ];
+  if (bundleName in kit.dependencies) files.push(["vitest.config.js", bundleVitestConfig]);
   try {
     for (const [path, text] of files) {
       const file = join(directory, path);
@@ -45,7 +58,7 @@ export async function scaffold(directory: string, name: string): Promise<void> {
   }
 }
 
-function refuseWhatIsThere(directory: string): void {
+function refuseNonEmpty(directory: string): void {
   let names: readonly string[];
   try {
     names = readdirSync(directory);
@@ -58,13 +71,13 @@ function refuseWhatIsThere(directory: string): void {
     throw new CannotRunError(`${directory} is not empty (it has ${found}): nothing was written`);
 }
 
-/** A template with the package's own name in it. */
-function filledIn(template: string, name: string): string {
-  // The path holds from `src` and from `dist` alike.
+/** Reads a template and substitutes the project's names. */
+function filledIn(template: string, { name, scheme }: Project): string {
+  // The relative path is the same from `src` and from `dist`.
   const url = new URL(`../../../templates/backend/${template}`, import.meta.url);
   return readFileSync(url, "utf8")
-    .replaceAll("MyBackend", pascalCase(name))
-    .replaceAll("my-backend", unscopedName(name));
+    .replaceAll("MyBackend", pascalCase(scheme))
+    .replaceAll(/(engenho-backend-)?my-backend/g, (_, prefix) => (prefix ? name : scheme));
 }
 
 function json(value: object): string {

@@ -1,4 +1,4 @@
-/** `conformance interop`: whether backends can take each other's place. */
+/** `conformance interop`: checks that backends can restore each other's snapshots. */
 
 import { join } from "node:path";
 import { resolveSettings } from "../../runner/check-settings.ts";
@@ -8,35 +8,35 @@ import { runInterop } from "../../interop/run-interop.ts";
 import { makeReportDirectory, replaceFile } from "../../report/write-reports.ts";
 import { loadSubject } from "../../runner/load-subject.ts";
 import { milliseconds, readOptions } from "../read-options.ts";
-import { reportable } from "../reportable.ts";
+import { withReportErrors } from "../report-errors.ts";
 import type { Subcommand } from "../subcommand.ts";
 import { UsageError } from "../usage-error.ts";
-import { startWatchdog } from "../watchdog.ts";
+import { startWatchdog } from "../../runner/watchdog.ts";
 import { matrixLines } from "./matrix-lines.ts";
 
 const help = `Usage: conformance interop <subject.ts…> [options]
 
-Takes a snapshot of every backend into every other one and back, and prints what came of it:
-  identical   references, bytes and snapshot bytes are the same, there and back
-  equal       references are, and every field is, where a backend promises no more
-  differs     something is not; what, is said below
-  impossible  one makes no snapshots, or restores none
-  not judged  the time was up, and the machine was slow
+Restores each backend's snapshot into every other backend and back, and prints a matrix:
+  identical   references, bodies and snapshot bytes are unchanged
+  equal       references and fields are unchanged, and a backend does not promise exact bytes
+  differs     something changed; the details follow the matrix
+  impossible  the source cannot take snapshots, or the target cannot restore them
+  not judged  inconclusive: a timeout expired on an overloaded machine
 
-What travels: the subjects' samples, and the references and contents that careless stores
-lose, as far as both claim to hold them. The last row is what the Rust implementation wrote.
+The snapshots hold the subjects' samples, plus unusual references and bodies that both backends
+declare support for. The last row uses a snapshot written by the Rust implementation.
 
 Options:
-  --timeout S      seconds without progress after which a cell is given up (default: 30; 60 with CI=true)
+  --timeout S      seconds that a cell may go without progress (default: 30; 60 with CI=true)
   --report DIR     write DIR/interop.json
   --help           print this
 
-Exit status: 0 nothing differs, 1 something does, 2 nothing can be compared, or a cell was not judged.`;
+Exit status: 0 nothing differs, 1 something does, 2 nothing can be compared, or a cell is inconclusive.`;
 
 export const interop: Subcommand = {
   name: "interop",
   parameters: "<subject.ts…>",
-  summary: "take every backend's snapshot into every other one and back",
+  summary: "check that backends can restore each other's snapshots",
   async run(args, terminal) {
     const { values, positionals } = readOptions(args, options);
     if (values.help) {
@@ -46,13 +46,13 @@ export const interop: Subcommand = {
     if (positionals.length === 0) throw new UsageError("no subject given");
     const timeoutMs =
       values.timeout === undefined ? undefined : milliseconds("--timeout", values.timeout);
-    // Loading a subject runs its code already.
-    startWatchdog(10 * resolveSettings({ timeoutMs }).timeoutMs);
+    // Start it first, because importing a subject already runs its code.
+    startWatchdog(resolveSettings({ timeoutMs }).timeoutMs);
     const subjects: Subject[] = [];
     for (const path of positionals) subjects.push(await loadSubject(path));
     const directory = values.report;
-    // Before the run: nobody should wait for a report that cannot be written.
-    if (directory !== undefined) await reportable(makeReportDirectory(directory));
+    // Find out before the run whether the report can be written.
+    if (directory !== undefined) await withReportErrors(makeReportDirectory(directory));
 
     const count = subjects.length * (subjects.length + 1);
     let done = 0;
@@ -73,7 +73,7 @@ export const interop: Subcommand = {
       const [written] = await Promise.allSettled([writing]);
       const readable = written.status === "fulfilled" ? path : undefined;
       for (const line of matrixLines(report, terminal.paint, readable)) terminal.line(line);
-      await reportable(Promise.resolve(writing));
+      await withReportErrors(Promise.resolve(writing));
       if (!isInteroperable(report)) return 1;
       const isOpen = report.cells.some(({ result }) => result === "not judged");
       return isOpen || report.cells.every(({ result }) => result === "impossible") ? 2 : 0;

@@ -1,4 +1,4 @@
-/** Prints the matrix, and below it what its words stand for. */
+/** Formats the interop matrix and the details of its cells. */
 
 import {
   type CellResult,
@@ -9,7 +9,7 @@ import {
 import { align } from "../align.ts";
 import type { Paint } from "../paint.ts";
 
-/** The lines that end a run. */
+/** The lines that end an interop run. */
 export function matrixLines(
   report: InteropReport,
   paint: Paint,
@@ -50,14 +50,14 @@ function details({ from, to, result, problems }: InteropCell, paint: Paint): str
   return ["", `${from} → ${to}: ${colour(result)}`, ...problems.map((problem) => `  ${problem}`)];
 }
 
-/** What did not travel, said once for all cells that have the same reason. */
+/** Lists what was left out of the snapshots, once per reason. */
 function leftOut(cells: readonly InteropCell[]): string[] {
   const counts = new Map<string, number>();
   for (const { leftOut: each } of cells)
     for (const { why, count } of each) counts.set(why, Math.max(counts.get(why) ?? 0, count));
   if (counts.size === 0) return [];
   const lines = [...counts].map(([why, count]) => `  ${why}: up to ${count} in a cell`);
-  return ["", "Left out, as claimed:", ...lines];
+  return ["", "Left out because of declared capabilities:", ...lines];
 }
 
 function verdict(report: InteropReport, paint: Paint): string {

@@ -1,4 +1,4 @@
-/** Prints the suite itself. */
+/** Formats the list of requirements. */
 
 import { isProvisional } from "../../report/provisional.ts";
 import type { Requirement } from "../../requirements/requirement.ts";

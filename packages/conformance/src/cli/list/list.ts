@@ -47,13 +47,18 @@ const options = {
   help: { type: "boolean", short: "h" },
 } as const;
 
-/** One requirement as JSON; a field that says nothing is left out. */
+/** One requirement as JSON. Undefined fields are omitted. */
 function asData(requirement: Requirement): Readonly<Record<string, unknown>> {
   const { id, level, profile, title, since, why, fix } = requirement;
   return {
-    ...{ id, level, profile, title, since },
+    id,
+    level,
+    profile,
+    title,
+    since,
     provisional: isProvisional(requirement) || undefined,
     applies: applicability(requirement),
-    ...{ why, fix },
+    why,
+    fix,
   };
 }

@@ -1,19 +1,20 @@
-/** What the page says of one requirement beyond its row: messages, reasons, and the command that repeats it. */
+/** The expandable details of a requirement's row: messages, traces and the replay command. */
 
 import { type Markup, markup } from "../markup.ts";
 import { pieces } from "../prose.ts";
 import { replayCommand } from "../replay-command.ts";
 import type { Report, RequirementReport } from "../report.ts";
+import { traceLines } from "../trace-lines.ts";
 import { outcomeOf, outcomeWords } from "../verdict.ts";
 
-/** What one or several subjects have in common. */
+/** A result that one or more subjects share. */
 interface Entry {
-  /** Their places in the report. */
+  /** Indexes into the report's subjects. */
   readonly subjects: number[];
   readonly result: RequirementReport;
 }
 
-/** What opens below a requirement's sentence; results stand in the order of the subjects. */
+/** Renders the details. `results` are in the order of the subjects. */
 export function detail(
   report: Report,
   id: string,
@@ -21,12 +22,14 @@ export function detail(
   results: readonly (RequirementReport | undefined)[],
 ): Markup {
   const entries = entriesOf(results).map((each) => entryLine(report, each));
-  const judged = report.subjects.filter((_, index) => results[index] !== undefined);
+  const tested = report.subjects.filter((_, index) => results[index] !== undefined);
   const failed = report.subjects.filter((_, index) => results[index]?.status === "failed");
-  const command = replayCommand(report, failed.length > 0 ? failed : judged, id);
+  const command = replayCommand(report, failed.length > 0 ? failed : tested, id);
   const list = entries.length > 0 ? markup`<dl>${entries}</dl>` : undefined;
   const none =
-    judged.length === 0 ? markup`<p>It applies to none of these subjects.</p>` : undefined;
+    tested.length === 0 ? markup`<p>It applies to none of these subjects.</p>` : undefined;
+  const reasons = new Set(report.subjects.flatMap((each) => each.notApplicableReasons?.[id] ?? []));
+  const notApplicable = [...reasons].map((reason) => markup`<p>Not applicable: ${reason}</p>`);
   const replay =
     command === undefined
       ? undefined
@@ -35,41 +38,45 @@ export function detail(
     report.command === undefined || failed.length === 0
       ? undefined
       : markup`<p>Explain: <code class="command">${report.command} explain ${id}</code></p>`;
-  return markup`<p>${kind}</p>${list}${none}${replay}${explain}`;
+  return markup`<p>${kind}</p>${list}${none}${notApplicable}${replay}${explain}`;
 }
 
-/** Subjects with the same to say share an entry, as those do that share a bug. */
+/** Merges subjects that have identical results. */
 function entriesOf(results: readonly (RequirementReport | undefined)[]): readonly Entry[] {
   const entries = new Map<string, Entry>();
   results.forEach((result, index) => {
     if (result === undefined || result.status === "passed") return;
     const { message, reason, seed } = result;
-    const likeness = JSON.stringify([outcomeOf(result), message, reason, seed]);
-    const entry = entries.get(likeness) ?? { subjects: [], result };
+    const key = JSON.stringify([outcomeOf(result), message, reason, seed]);
+    const entry = entries.get(key) ?? { subjects: [], result };
     entry.subjects.push(index);
-    entries.set(likeness, entry);
+    entries.set(key, entry);
   });
   return [...entries.values()];
 }
 
 function entryLine(report: Report, { subjects, result }: Entry): Markup {
-  const { message, story = [], reason, seed } = result;
+  const { message, reason, seed } = result;
   const outcome = outcomeOf(result);
   const names = subjects.map(
     (index) => markup`<bdi data-subject="${index}">${report.subjects[index]?.name}</bdi> `,
   );
   const notes = [
     ...(message === undefined ? [] : [markup`<code>${message}</code>`]),
-    ...(story.length === 0
-      ? []
-      : [markup`<ol>${story.map((step) => markup`<li>${step}</li>`)}</ol>`]),
+    trace(result),
     ...(reason === undefined ? [] : [markup` Known: ${reason}.`]),
     ...(seed === undefined ? [] : [markup` <small>seed of the check ${seed}</small>`]),
   ];
   return markup`<div><dt>${names}<b class="${outcome}">${outcomeWords[outcome]}</b></dt><dd>${notes}</dd></div>`;
 }
 
-/** A sentence of docs/specification.md, with its code. */
+/** Renders the trace of a failed scenario, if there is one. */
+export function trace(result: RequirementReport): Markup | undefined {
+  const items = traceLines(result).map((line) => markup`<li>${line}</li>`);
+  return items.length === 0 ? undefined : markup`<ul class="trace">${items}</ul>`;
+}
+
+/** Renders a requirement's sentence with its code spans. */
 export function sentence(title: string): readonly Markup[] {
   return pieces(title).map(({ text, isCode }) =>
     isCode ? markup`<code>${text}</code>` : markup`${text}`,

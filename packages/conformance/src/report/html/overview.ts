@@ -1,13 +1,13 @@
-/** The page's first table: what each profile of each subject came to. */
+/** The overview table: the result of each profile for each subject. */
 
 import { type Markup, markup } from "../markup.ts";
 import type { ProfileReport, Report } from "../report.ts";
 import type { Profile } from "../../requirements/requirement.ts";
-import { profilesOf } from "../verdict.ts";
+import { labelledCounts, profilesOf } from "../verdict.ts";
 
 const classes = { conformant: "passed", partial: "skipped", "not-conformant": "failed" } as const;
 
-/** Subjects × profiles; with scripts, a cell narrows the requirements to what it is about. */
+/** With scripts enabled, clicking a cell filters the table of requirements. */
 export function overviewSection(report: Report): readonly Markup[] {
   const profiles = profilesOf(report);
   const rows = report.subjects.map((subject, index) => {
@@ -32,18 +32,11 @@ export function overviewSection(report: Report): readonly Markup[] {
 
 function cell(subject: number, profile: Profile, counts: ProfileReport | undefined): Markup {
   if (counts === undefined) return markup`<td class="not-applicable">not applicable</td>`;
-  const { result, passed, failed, skipped, notJudged = 0, knownFailures, notApplicable } = counts;
-  const others = [
-    [failed, "failed"],
-    [skipped - notJudged, "skipped"],
-    [notJudged, "not judged"],
-    [knownFailures, "known to fail"],
-    [notApplicable, "not applicable"],
-  ] as const;
-  // A count and its word stay on one line.
-  const told = others
-    .filter(([count]) => count > 0)
-    .map(([count, word]) => `, ${count} ${word}`.replaceAll(/(?<!,) /g, "\u{a0}"));
+  const { result, passed } = counts;
+  // Non-breaking spaces keep a count and its label on one line.
+  const others = labelledCounts(counts)
+    .filter(([label, count]) => label !== "passed" && count > 0)
+    .map(([label, count]) => `, ${count} ${label}`.replaceAll(/(?<!,) /g, "\u{a0}"));
   const words = result.replace("-", " ");
-  return markup`<td><a class="${classes[result]}" href="#requirements" data-subject="${subject}" data-profile="${profile}">${words}</a> <small>${passed} passed${told}</small></td>`;
+  return markup`<td><a class="${classes[result]}" href="#requirements" data-subject="${subject}" data-profile="${profile}">${words}</a> <small>${passed} passed${others}</small></td>`;
 }

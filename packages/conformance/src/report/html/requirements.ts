@@ -1,4 +1,4 @@
-/** The page's main table: each requirement, and how it came out for each subject. */
+/** The main table: one row per requirement, one column per subject. */
 
 import { profiles } from "../../runner/select-requirements.ts";
 import { type Markup, markup } from "../markup.ts";
@@ -6,22 +6,24 @@ import type { Report, RequirementReport, SelectedRequirement } from "../report.t
 import { type Outcome, outcomeOf, outcomeWords, profilesOf } from "../verdict.ts";
 import { detail, sentence } from "./detail.ts";
 
-/** One row: a requirement, and its results in the order of the subjects; none where it does not apply. */
+/**
+ * A requirement and its results in subject order. A result is undefined where it does not apply.
+ */
 interface Row {
   readonly requirement: SelectedRequirement;
   readonly results: readonly (RequirementReport | undefined)[];
 }
 
-/** With this many failures at most, what failed lies open at once. */
+/** Failed rows start expanded if there are at most this many. */
 const openAtMost = 10;
 
-/** Beyond this, a result has two lines. */
+/** With more subjects than this, a result cell wraps onto two lines. */
 const columnsInOneLine = 3;
 
-/** Beyond this, the table scrolls in its own place on every screen. */
+/** With more subjects than this, the table always scrolls horizontally. */
 const columnsThatFit = 8;
 
-/** The table, a group for each profile, under the controls that narrow it. */
+/** Renders the filter controls and the table, grouped by profile. */
 export function requirementsSection(report: Report): readonly Markup[] {
   const rows = rowsOf(report);
   const isOpen = rows.filter(hasFailure).length <= openAtMost ? hasFailure : () => false;
@@ -87,10 +89,13 @@ function duration(milliseconds: number): string {
   return milliseconds < 1_000 ? `${milliseconds} ms` : `${(milliseconds / 1_000).toFixed(1)} s`;
 }
 
-/** Hidden until the script is there that makes them work. */
+/** The controls stay hidden until the script that drives them has loaded. */
 function controls(report: Report, rows: readonly Row[]): readonly Markup[] {
   const outcomes = rows.flatMap(({ results }) => results.map(outcomeOf));
-  const statuses = (Object.keys(outcomeWords) as Outcome[]).map((outcome) => {
+  const offered = (Object.keys(outcomeWords) as Outcome[]).filter(
+    (outcome) => outcome !== "not-run" || report.stopped !== undefined,
+  );
+  const statuses = offered.map((outcome) => {
     const count = outcomes.filter((each) => each === outcome).length;
     return markup`<option value="${outcome}">${outcomeWords[outcome]} (${count})</option>`;
   });

@@ -179,15 +179,16 @@ async function invalidReferencesAreRejected({
 }
 
 async function emptyNamespaceIsNone({ backend }: CheckContext): Promise<void> {
+  const kind = backend.capabilities.implicitNamespace === undefined ? "ConfigMap" : "Node";
   for (const [name, namespace] of Object.entries({ empty: "", null: null })) {
     const body = JSON.stringify({
       apiVersion: "v1",
-      kind: "ConfigMap",
+      kind,
       metadata: { name, namespace },
     });
     const { ref } = await backend.apply("json", new TextEncoder().encode(body));
-    assertReference(ref, { kind: "ConfigMap", name }, `a manifest whose namespace is ${name}`);
-    await backend.get({ kind: "ConfigMap", name }, "json");
+    assertReference(ref, { kind, name }, `a manifest whose namespace is ${name}`);
+    await backend.get({ kind, name }, "json");
   }
 }
 

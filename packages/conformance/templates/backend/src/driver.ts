@@ -1,81 +1,77 @@
-/** What the system below must be able to do. Everything else is done by `createBackend`. */
+/** The driver reads and writes your system. `createBackend` does everything else. */
 
 import { type Driver, type LoadedEntry, referenceKey } from "@engenho/sdk";
 
-/**
- * Where the resources are kept. Put your system's client here: a connection, a directory, a URL.
- * Until then it is a Map, which is a whole backend already: it keeps nothing when it is closed, and claims nothing else.
- */
+/** Replace this with your system's client, such as a connection or a directory. */
 export type MyBackendSystem = Map<string, LoadedEntry>;
 
 /**
- * A driver over an open system. Replace method by method, and run `npm run conformance` after each.
+ * Replace one method at a time, and run `npm run conformance` after each.
  *
- * `createBackend` has checked every reference and every body before it calls, copies what it hands out, compares
- * revisions, makes events, and never calls twice at once for one reference. An entry is `{ ref, envelope, revision }`:
- * the key, some bytes, a short text. Keep the three and give them back exactly.
+ * `createBackend` validates references and bodies, compares revisions, emits watch events, and
+ * never runs two writes of one reference at once. An entry is `{ ref, envelope, revision }`: a key,
+ * some bytes and a short string. Store all three and return them unchanged.
  *
- * Errors: throw a `BackendError` where you know the cause, with `outcome: "none"` if nothing was changed. Throw a
- * `StoreFailedError` when the store can no longer vouch for what it acknowledged. Anything else becomes `internal`,
- * with outcome `unknown`, and the resource is read again before it is written.
+ * Throw a `BackendError` if you know the cause, with `outcome: "none"` if nothing changed. Throw a
+ * `StoreFailedError` if acknowledged writes may have been lost. Any other error becomes `internal`
+ * with an unknown outcome, and the resource is read again before its next write.
  *
- * Where others write to the system as well, two more methods report it: `changes` and `sync`, beside which `syncResource` may
- * make reads of one resource faster; `mintRevision` is for one that keeps revisions in a form of its own, `confirm` for one
- * that may find what was stored less durably than it claims, and `live` for one that runs what it stores and can say how that
- * goes.
- *
- * A system that looks into what it is given has `check` to refuse it before anything is written, and `restoreOrder` where some
- * resources need others. One that others share throws a `ForeignObjectError` rather than write over what is theirs, unless the
- * factory was given `adopt: true`. A system that manages objects itself may also need `mustKeep`, `checkReadable` and
- * `apiResources`, `failureSignal`. The type `Driver` says how.
+ * The `Driver` type documents the other optional methods. If other processes write to the system,
+ * add `changes` and `sync`, and optionally `syncResource`. If the system has its own revisions, add
+ * `mintRevision`. If it validates objects or needs them in a certain order, add `check` and
+ * `restoreOrder`. Add `confirm` to make loaded entries durable, and `live` to report the status of
+ * running objects. For a system that manages its objects, as Kubernetes does, see `mustKeep`,
+ * `checkReadable` and `apiResources`. Use `failureSignal` to report a failure outside a write.
  */
 export function createMyBackendDriver(system: MyBackendSystem): Driver {
   return {
     /**
-     * Everything that is stored, in any order; called when the backend opens. `entries` may be an async iterable.
-     * What is there and cannot be read goes into `damaged`, and the rest of the store still works. An entry without
-     * a revision gets a new one. A revision that you have stored as a text is given back `as Revision`, a type of the SDK.
+     * Returns all entries in any order, as an iterable or an async iterable. Called when the
+     * backend opens. List entries that cannot be read in `damaged`, and the rest of the store still
+     * works. Cast a stored revision with `as Revision`; an entry without one gets a new one.
      */
     load: async () => ({ entries: [...system.values()], damaged: [] }),
 
     /**
-     * Creates or replaces one entry, and resolves when it is as durable as you claim, not before. Old or new at every
-     * instant: write aside and rename, or use a transaction. `referenceKey(ref)` is a text that no other reference
-     * has. A system with limits of its own (length, letter case, slashes) takes a hash of it instead:
-     * `createHash("sha256").update(referenceKey(ref)).digest("hex")`. Which reference that was, `load` learns from
-     * the envelope: `decodeEnvelope(envelope).ref`. A second parameter says what must be there, for systems that others write to as well.
+     * Creates or replaces one entry atomically, and resolves only when it is as durable as you
+     * declare. `referenceKey(ref)` is unique per reference. If your system restricts keys (length,
+     * case, slashes), use its hash, and recover the reference in `load` with
+     * `decodeEnvelope(envelope).ref`. If other processes write too, enforce the precondition in the
+     * second parameter.
      */
     put: async (entry) => {
       system.set(referenceKey(entry.ref), entry);
     },
 
-    /** Removes one entry, likewise. Removing what is not there is no error. */
+    /** Removes one entry, with the same guarantees. A missing entry is not an error. */
     remove: async (ref) => {
       system.delete(referenceKey(ref));
     },
 
-    /** Frees everything that the driver holds: connections, files, timers, locks. Called once. */
+    /** Releases connections, files, timers and locks. Called once. */
     close: async () => {
       system.clear();
     },
 
     /**
-     * Optional. Makes these entries all that is stored, old or new at every instant: one transaction, one rename. With
-     * it a restore is `atomic`; without it, entries are put and removed one by one, and it is `resumable`.
+     * Optional. Replaces all entries atomically, which makes restores `atomic`. Without it, a
+     * restore writes entries one by one and is `resumable`.
      */
     replaceAll: async (entries) => {
-      // Nothing else runs before this is done: there is no await in between.
+      // This is atomic because it contains no await.
       system.clear();
       for (const entry of entries) system.set(referenceKey(entry.ref), entry);
     },
 
-    /** Optional. One entry as it is now, to find out what became of a write that failed. Without it, `load` is called. */
+    /** Optional. Reads one entry, to learn the outcome of a failed write. Default: call `load`. */
     read: async (ref) => system.get(referenceKey(ref)),
 
     /** Optional: how many writes of different references may run at once. 64 is the default. */
     maxConcurrentWrites: 64,
 
-    /** Optional: fields of your own for `diagnostics()`. Data only, from memory, without secrets. */
+    /**
+     * Optional: extra fields for `diagnostics()`. Return plain data without secrets, and do no I/O.
+     */
     diagnostics: () => ({ system: "a Map" }),
   };
 }

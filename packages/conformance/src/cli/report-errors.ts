@@ -1,10 +1,10 @@
-/** Failures of reports, apart from those of what they report. */
+/** Reports a failure to write the report, so that it is not mistaken for a test failure. */
 
 import { CannotRunError } from "../runner/cannot-run-error.ts";
 import { errorLine } from "../runner/error-line.ts";
 
-/** What an operation on the report resolves to; its failure says that it was the report's. */
-export async function reportable<T>(operation: Promise<T>): Promise<T> {
+/** Awaits the operation, and turns its error into a CannotRunError about the report. */
+export async function withReportErrors<T>(operation: Promise<T>): Promise<T> {
   try {
     return await operation;
   } catch (error) {

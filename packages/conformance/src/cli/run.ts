@@ -1,0 +1,136 @@
+/** Runs the suite for the command: loads the subjects, shows progress and writes the reports. */
+
+import { kitVersion } from "../report/kit-version.ts";
+import { type Invocation, replayCommand } from "../report/replay-command.ts";
+import type { Report } from "../report/report.ts";
+import { verdictOf } from "../report/verdict.ts";
+import { makeReportDirectory, writeReports } from "../report/write-reports.ts";
+import { requirements } from "../requirements/index.ts";
+import { CannotRunError } from "../runner/cannot-run-error.ts";
+import { resolveSettings } from "../runner/check-settings.ts";
+import { errorLine } from "../runner/error-line.ts";
+import { type RunOptions, runSuite, runSuiteOn } from "../runner/run-suite.ts";
+import { selectRequirements } from "../runner/select-requirements.ts";
+import { startWatchdog } from "../runner/watchdog.ts";
+import { WorkerPool } from "../runner/workers/worker-pool.ts";
+import { commandAsRun } from "./command-as-run.ts";
+import { interruptible } from "./interruption.ts";
+import { readLastFailures, recordFailures } from "./last-failures.ts";
+import { type Arguments, workerCount } from "./parse-arguments.ts";
+import { createProgress } from "./progress.ts";
+import { withReportErrors } from "./report-errors.ts";
+import { redactReport } from "./secrets.ts";
+import type { ExitStatus } from "./subcommand.ts";
+import { summaryLines } from "./summary.ts";
+import { loadTargets, type Target } from "./targets.ts";
+import type { Terminal } from "./terminal.ts";
+
+export async function run(parsed: Arguments, terminal: Terminal): Promise<ExitStatus> {
+  // Start it first, because importing a subject already runs its code.
+  startWatchdog(resolveSettings(parsed).timeoutMs);
+  const targets = await loadTargets(parsed.subjects, parsed.backends);
+  const options = parsed.failed ? onlyLastFailures(parsed, targets) : parsed;
+  // Find out before the run whether the report can be written.
+  if (parsed.reportDirectory !== undefined) {
+    await withReportErrors(makeReportDirectory(parsed.reportDirectory));
+  }
+
+  const { seed, full } = resolveSettings(options);
+  const typed = { command: commandAsRun(process.argv[1]), ...commandOptions(parsed) };
+  const settings = { scenarioSeconds: options.thoroughSeconds };
+  const invocation: Invocation = { ...typed, seed, full, settings };
+  const progress = createProgress(terminal, parsed.verbose, (name, result) => {
+    const label = targets.find(({ subject }) => subject.name === name)?.label;
+    return replayCommand(invocation, [{ ...label, requirements: [result] }], result.id);
+  });
+  terminal.line(terminal.paint.dim(`conformance ${kitVersion()}, seed ${seed}`));
+
+  return await interruptible(async (signal) => {
+    const results = await runTargets(targets, workersFor(parsed, options, targets), terminal, {
+      ...options,
+      signal,
+      observe: (event) => progress.observe(event),
+    }).finally(() => progress.stop());
+    const subjects = results.subjects.map((each, index) => ({ ...each, ...targets[index]?.label }));
+    return await conclude(redactReport({ ...results, ...typed, subjects }), parsed, terminal);
+  });
+}
+
+/** The options that a replay command must repeat, other than those which decide the cases. */
+function commandOptions({ backends }: Arguments): Pick<Report, "commandOptions"> {
+  if (backends.length === 0) return {};
+  return { commandOptions: backends.flatMap((backend) => ["--backend", backend]) };
+}
+
+/** Selects the recorded failures, with the settings that found them unless others are given. */
+function onlyLastFailures(options: RunOptions, targets: readonly Target[]): RunOptions {
+  const records = targets.flatMap(({ label }) => readLastFailures(label) ?? []);
+  const [first] = records;
+  if (first === undefined) {
+    throw new CannotRunError("no failures are recorded for this subject; run without --failed");
+  }
+  return {
+    ...options,
+    ids: [...new Set(records.flatMap(({ ids }) => ids))].toSorted(),
+    seed: options.seed ?? first.seed,
+    full: options.full ?? first.full,
+    thoroughSeconds: options.thoroughSeconds ?? first.scenarioSeconds,
+  };
+}
+
+function workersFor(
+  { workers }: Arguments,
+  options: RunOptions,
+  targets: readonly Target[],
+): number {
+  // One short requirement finishes before a worker has started.
+  const selected = selectRequirements(requirements, options);
+  if (selected.length === 1 && selected[0]?.isBroad !== true) return 1;
+  // Importing a subject module may start a server, so modules get workers only on request.
+  const areAddresses = targets.every(({ label }) => label.address !== undefined);
+  return workers ?? (areAddresses ? workerCount("auto") : 1);
+}
+
+async function runTargets(
+  targets: readonly Target[],
+  workers: number,
+  terminal: Terminal,
+  options: RunOptions & { readonly signal: AbortSignal },
+): Promise<Report> {
+  const subjects = targets.map(({ subject }) => subject);
+  if (workers === 1) return await runSuite(subjects, requirements, options);
+  const pool = new WorkerPool(subjects, resolveSettings(options), workers);
+  try {
+    const signal = AbortSignal.any([options.signal, pool.failure]);
+    const report = await runSuiteOn(pool, subjects, requirements, { ...options, signal });
+    // Ctrl-C kills a worker that is still starting, which is not an error.
+    if (!options.signal.aborted) pool.failure.throwIfAborted();
+    return report;
+  } finally {
+    for (const problem of await pool.close()) {
+      terminal.line(`A test store may be left behind: ${problem}`);
+    }
+  }
+}
+
+async function conclude(
+  report: Report,
+  parsed: Arguments,
+  terminal: Terminal,
+): Promise<ExitStatus> {
+  const { reportDirectory, formats } = parsed;
+  await recordFailures(report).catch((error: unknown) => {
+    terminal.line(`The failures could not be recorded for --failed: ${errorLine(error)}`);
+  });
+  const writing =
+    reportDirectory === undefined ? undefined : writeReports(report, reportDirectory, formats);
+  const [written] = await Promise.allSettled([writing]);
+  const reportPath = written.status === "fulfilled" ? written.value?.[0] : undefined;
+  // Print the results even if the report could not be written.
+  for (const line of summaryLines(report, { paint: terminal.paint, reportPath })) {
+    terminal.line(line);
+  }
+  await withReportErrors(Promise.resolve(writing));
+  const { isConformant, isUndecided } = verdictOf(report);
+  return isConformant ? 0 : isUndecided ? 2 : 1;
+}

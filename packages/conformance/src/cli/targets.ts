@@ -1,0 +1,61 @@
+/** Turns the command's arguments into subjects. Each is a module or a store address. */
+
+import { existsSync, statSync } from "node:fs";
+import { isAbsolute, join, relative } from "node:path";
+import { redactAddress } from "@engenho/sdk";
+import { hasScheme } from "@engenho/sdk/plugins";
+import type { SubjectReport } from "../report/report.ts";
+import { addressSubject } from "../runner/address-subject.ts";
+import { loadSubject } from "../runner/load-subject.ts";
+import type { Subject } from "../runner/subject.ts";
+import { editDistance } from "./edit-distance.ts";
+import { subcommands } from "./subcommands.ts";
+import { UsageError } from "./usage-error.ts";
+
+export interface Target {
+  readonly subject: Subject;
+  /** How reports and replay commands refer to it. */
+  readonly label: Pick<SubjectReport, "module" | "address">;
+}
+
+/** @param backends The values of `--backend`. */
+export async function loadTargets(
+  texts: readonly string[],
+  backends: readonly string[],
+): Promise<Target[]> {
+  const targets: Target[] = [];
+  for (const text of texts) {
+    if (isAddress(text)) {
+      const subject = await addressSubject({ address: text, backends });
+      targets.push({ subject, label: { address: redactAddress(text) } });
+    } else {
+      refuseMistypedSubcommand(text);
+      targets.push({ subject: await loadSubject(text), label: { module: shortPath(text) } });
+    }
+  }
+  return targets;
+}
+
+/** A path counts only if it is an existing directory, so that a mistyped module cannot pass. */
+function isAddress(text: string): boolean {
+  if (!existsSync(text)) return hasScheme(text);
+  if (!statSync(text).isDirectory()) return false;
+  if (!existsSync(join(text, "package.json"))) return true;
+  throw new UsageError(
+    `${text} is a package: name its subject module, or write dir:${text} to test the directory backend there`,
+  );
+}
+
+function refuseMistypedSubcommand(path: string): void {
+  if (!/^[a-z]+$/.test(path) || existsSync(path)) return;
+  const near = subcommands.find(({ name }) => editDistance(path, name) <= 2);
+  if (near !== undefined) {
+    throw new UsageError(`${path}: there is no such file; did you mean \`${near.name}\`?`);
+  }
+}
+
+/** Makes a path inside the working directory relative, so that reports do not reveal the rest. */
+function shortPath(path: string): string {
+  const inside = isAbsolute(path) ? relative(process.cwd(), path) : path;
+  return inside === "" || inside.startsWith("..") ? path : inside;
+}

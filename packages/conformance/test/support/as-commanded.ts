@@ -1,0 +1,11 @@
+/** Makes a report look as if the command had produced it. */
+
+import type { Report } from "../../src/report/report.ts";
+
+export function asCommanded(report: Report, command: string, modules: readonly string[]): Report {
+  const subjects = report.subjects.map((each, index) => ({
+    ...each,
+    module: modules[index] ?? "",
+  }));
+  return { ...report, command, subjects };
+}
