@@ -126,7 +126,7 @@ describe.skipIf(noBrowser !== undefined)(
       await page.getByRole("searchbox", { name: "Search" }).fill(linked.toLowerCase());
       expect(await rowIds(page)).toEqual([linked]);
       expect(await page.getByRole("status").textContent()).toBe("1 of 150 requirements");
-      await page.getByRole("searchbox").fill("utf-16 mended");
+      await page.getByRole("searchbox").fill("utf-16 fixed");
       expect(await rowIds(page)).toEqual(withStatus("known-failure"));
       await page.getByRole("searchbox").fill("no such words");
       expect(await matches(page)).toBe("None of 150 requirements");
@@ -255,7 +255,7 @@ describe.skipIf(noBrowser !== undefined)(
           bypassCSP: true,
         });
         await page.getByRole("button", { name: "Open details" }).click();
-        await page.getByText("What the subjects claim").click();
+        await page.getByText("What each backend declares").click();
         await page.evaluate(axe.source);
         const violations: unknown = await page.evaluate(
           "axe.run({ resultTypes: ['violations'] }).then(({ violations }) => violations.map(({ id, nodes }) => ({ id, nodes: nodes.map(({ html }) => html) })))",
