@@ -1,6 +1,12 @@
 /** Mixes with a part whose system manages its objects, as a Kubernetes cluster does. */
 
-import { type ApiResource, type KindDomain, managedBy, type StoreBackend } from "@engenho/sdk";
+import {
+  type ApiResource,
+  encodeEnvelope,
+  type KindDomain,
+  managedBy,
+  type StoreBackend,
+} from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { Face, faces, mix } from "../src/index.ts";
 import { altered, failureOf, manifest, memory } from "./support.ts";
@@ -107,4 +113,42 @@ test("a face passes on what each part keeps in a restore", async () => {
   const kept: unknown[] = [];
   await face.restore(await face.snapshot(), { onKept: (ref) => void kept.push(ref) });
   expect(kept).toEqual([shop]);
+});
+
+const stayOpen = { close: async (): Promise<void> => {} };
+
+test("misplaced resources move into a cluster, but never into another namespace", async () => {
+  const managed = await cluster(stayOpen);
+  const plain = altered(await memory("plain"), stayOpen);
+  await plain.apply("json", manifest("ConfigMap", "one", "other"));
+  const routes = [{ namespaces: ["other"], backend: managed }];
+  await mix({ routes, otherwise: plain, misplaced: "move" });
+  expect([managed.resourceCount(), plain.resourceCount()]).toEqual([1, 0]);
+
+  const ref = { kind: "ConfigMap", name: "two", namespace: "other" };
+  const payload = manifest("ConfigMap", "two");
+  await plain.apply("native", encodeEnvelope({ ref, format: "json", payload }));
+  const failure = await failureOf(mix({ routes, otherwise: plain, misplaced: "move" }));
+  expect(failure).toMatchObject({ code: "conflict", ref });
+  expect([managed.resourceCount(), plain.resourceCount()]).toEqual([1, 1]);
+});
+
+test.each([
+  ["a Namespace", manifest("Namespace", "other")],
+  ["an owner of other objects", manifest("ConfigMap", "owner", "shop")],
+])("%s is not moved out of a cluster, and nothing else is", async (_, body) => {
+  const managed = await cluster({
+    wouldKeep: async ({ removing }) =>
+      removing
+        .filter(({ name }) => name === "owner")
+        .map((ref) => ({ ref, reason: "it owns more" })),
+  });
+  await managed.apply("json", manifest("ConfigMap", "first", "shop"));
+  const { ref } = await managed.apply("json", body);
+  const routes = [{ namespaces: ["other"], backend: managed }];
+  const failure = await failureOf(
+    mix({ routes, otherwise: await memory("plain"), misplaced: "move" }),
+  );
+  expect(failure).toMatchObject({ code: "conflict", ref });
+  expect(managed.resourceCount()).toBe(2);
 });

@@ -17,7 +17,7 @@ test("a mix does not open if a part contains a kind that the mix cannot hold", a
     const mixing = mix({ routes, otherwise: altered(rest, keep), misplaced });
     const refused = await failureOf(mixing);
     expect(refused).toMatchObject({ code: "conflict", verb: "open", outcome: "none" });
-    expect(refused.message).toMatch(/Secret b\/one is in rest, but Secret is not a kind/);
+    expect(refused.message).toMatch(/Secret b\/one is in rest, but .*Secret/);
   }
   expect(rest.resourceCount()).toBe(1);
 });

@@ -2,11 +2,13 @@
 
 import {
   BackendError,
+  createAdapterRegistry,
   decodeEnvelope,
   decodeSnapshot,
   type Domain,
   encodeEnvelope,
   formatReference,
+  managedBy,
   referenceKey,
   type Resource,
   type ResourceFormat,
@@ -57,10 +59,14 @@ export async function moveMisplaced(placement: Placement, domain: Domain): Promi
   const keyOf = ({ from, ref }: Misplaced): string =>
     `${placement.parts.indexOf(from)} ${referenceKey(ref)}`;
   const revisions = new Map<string, Revision>();
-  for (const one of await findMisplaced(placement, domain)) {
-    const isNative = acceptsEnvelopes(one.from, one.ref.kind);
-    const format = isNative ? "native" : (decodeEnvelope(one.envelope).format ?? "yaml");
-    const here = await find(one.from, one.ref, format);
+  const misplaced = await findMisplaced(placement, domain);
+  for (const [part, leaving] of Map.groupBy(misplaced, ({ from }) => from))
+    await refuseCascade(
+      part,
+      leaving.map(({ ref }) => ref),
+    );
+  for (const one of misplaced) {
+    const here = await find(one.from, one.ref, bodyFor(one.from, one.ref, one.envelope).format);
     if (here !== undefined) revisions.set(keyOf(one), here.revision);
   }
   if (revisions.size === 0) return;
@@ -71,17 +77,60 @@ export async function moveMisplaced(placement: Placement, domain: Domain): Promi
   }
 }
 
+/** A move ends with a delete. In a system that manages its objects, that can delete other objects too. */
+async function refuseCascade(part: StoreBackend, removing: readonly ResourceRef[]): Promise<void> {
+  const container = removing.find(
+    ({ kind }) =>
+      (kind === "Namespace" || kind === "CustomResourceDefinition") &&
+      managedBy(part.capabilities, kind) === "objects",
+  );
+  const leaving = new Set(removing.map(referenceKey));
+  const staying = (await contentOf(part))
+    .map(({ ref }) => ref)
+    .filter((ref) => !leaving.has(referenceKey(ref)));
+  const ref = container ?? (await part.wouldKeep?.({ removing, staying }))?.[0]?.ref;
+  if (ref === undefined) return;
+  const problem = `${formatReference(ref)} cannot be moved out of ${part.name}, because deleting it there could delete other objects`;
+  const reason = `${problem}: route ${ref.kind} to ${part.name}`;
+  throw new BackendError("conflict", reason, { verb: "open", ref });
+}
+
+/** The envelope itself, or its payload for a part that does not accept envelopes. */
+function bodyFor(
+  part: StoreBackend,
+  { kind }: ResourceRef,
+  envelope: Uint8Array,
+): { readonly format: ResourceFormat; readonly body: Uint8Array } {
+  if (acceptsEnvelopes(part, kind)) return { format: "native", body: envelope };
+  const { format = "yaml", payload } = decodeEnvelope(envelope);
+  return { format, body: payload };
+}
+
+/** Without an envelope, the part takes the namespace from the manifest or from its own default. */
+function checkNamespace(
+  part: StoreBackend,
+  ref: ResourceRef,
+  format: ResourceFormat,
+  body: Uint8Array,
+): void {
+  const declared = createAdapterRegistry().select(format).reference(body).namespace;
+  if ((declared ?? entryOf(part, ref.kind)?.defaultNamespace) === ref.namespace) return;
+  const reason = `${formatReference(ref)} cannot be moved to ${part.name}: add the namespace to its manifest`;
+  throw new BackendError("conflict", reason, { verb: "open", ref });
+}
+
 async function move(
   { ref, envelope, from, full, to }: Misplaced,
   revision: Revision,
 ): Promise<void> {
   const isSameReference = full.namespace === ref.namespace;
-  const body = isSameReference
+  const complete = isSameReference
     ? envelope
     : encodeEnvelope({ ...decodeEnvelope(envelope), ref: full });
-  const there = await find(to, full, "native");
-  if (there === undefined)
-    await to.apply("native", body, precondition(to, ref, "create", "absent"));
+  const { format, body } = bodyFor(to, full, complete);
+  if (format !== "native") checkNamespace(to, full, format, body);
+  const there = await find(to, full, format);
+  if (there === undefined) await to.apply(format, body, precondition(to, ref, "create", "absent"));
   else if (!isSame(there.body, body)) {
     const reason = `${formatReference(ref)} exists in both ${from.name} and ${to.name} with different content: delete one of them`;
     throw new BackendError("conflict", reason, { verb: "open", ref });
