@@ -37,7 +37,7 @@ export async function applyAll(
         terminal.print(visible(`${nameOf(kind, manifest.ref.name)} ${result}`));
       } catch (error) {
         if (!BackendError.is(error)) throw error;
-        terminal.tell(visible(`${manifest.place}: ${error.reason}`));
+        terminal.log(visible(`${manifest.place}: ${error.reason}`));
       }
     }
   }

@@ -12,7 +12,7 @@ process.stdout.on("error", (error: NodeJS.ErrnoException) => {
 });
 process.stderr.on("error", () => undefined);
 
-function untilEnded(): Promise<void> {
+function untilInterrupted(): Promise<void> {
   onFirstSignal(process, () => ended.resolve());
   return ended.promise;
 }
@@ -24,8 +24,8 @@ function status(line: string): void {
 
 process.exitCode = await main(process.argv.slice(2), {
   print: (line) => void process.stdout.write(`${line}\n`),
-  tell: (line) => void process.stderr.write(`${line}\n`),
+  log: (line) => void process.stderr.write(`${line}\n`),
   ...(process.stderr.isTTY && process.env["TERM"] !== "dumb" && { status }),
   environment: process.env,
-  untilEnded,
+  untilInterrupted,
 });

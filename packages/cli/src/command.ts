@@ -8,14 +8,14 @@ export interface Terminal {
   /** Writes a line of the result to standard output. */
   readonly print: (line: string) => void;
   /** Writes a message to standard error. */
-  readonly tell: (line: string) => void;
+  readonly log: (line: string) => void;
   /** Replaces the progress line, or clears it if `line` is empty. Missing if standard error is not a terminal. */
   readonly status?: (line: string) => void;
   readonly environment: NodeJS.ProcessEnv;
   /** The values of `--backend`. */
   readonly backends?: readonly string[];
   /** Resolves on the first Ctrl-C or termination signal. Until a command calls it, a signal terminates the process at once. */
-  readonly untilEnded: () => Promise<void>;
+  readonly untilInterrupted: () => Promise<void>;
 }
 
 /** The parsed options, by long name. */

@@ -22,6 +22,6 @@ export function readFileOptions(
   return readFiles(listOption(options, "filename"), {
     recursive: options["recursive"] === true,
     onSkipped: (directory) =>
-      terminal.tell(visible(`skipping the subdirectories of ${directory}: add -R to read them`)),
+      terminal.log(visible(`skipping the subdirectories of ${directory}: add -R to read them`)),
   });
 }

@@ -6,6 +6,9 @@ import { BackendError } from "@engenho/sdk";
 
 const manifestExtension = /\.(?:ya?ml|json|nomad|nomad\.hcl)$/;
 
+/** Every directory store has this file. It is not a manifest. */
+export const storeMarker = "_meta.json";
+
 export interface FindOptions {
   /** Whether to descend into subdirectories. Default: false. */
   readonly recursive?: boolean;
@@ -28,7 +31,7 @@ export function findFiles(values: readonly string[], options: FindOptions = {}):
 /** Yields the manifest files of a directory in name order. Hidden entries, such as `.github`, are skipped. */
 export function* walkManifestFiles(directory: string, depth: number): Generator<string> {
   const entries = readdirSync(directory, { withFileTypes: true })
-    .filter(({ name }) => !name.startsWith("."))
+    .filter(({ name }) => !name.startsWith(".") && name !== storeMarker)
     .sort((a, b) => (a.name < b.name ? -1 : 1));
   for (const entry of entries) {
     const path = join(directory, entry.name);

@@ -70,11 +70,11 @@ export async function main(args: readonly string[], output: Terminal): Promise<E
   } catch (error) {
     const start = `engenho${command === undefined ? "" : ` ${name}`}`;
     if (error instanceof UsageError) {
-      terminal.tell(`${start}: ${visible(error.message)} (see ${start} --help)`);
+      terminal.log(`${start}: ${visible(error.message)} (see ${start} --help)`);
       return 2;
     }
     const message = BackendError.is(error) ? error.reason : (error as Error).message;
-    terminal.tell(`${start}: ${visible(message)}`);
+    terminal.log(`${start}: ${visible(message)}`);
     return error instanceof Findings ? 3 : 1;
   }
 }
@@ -86,10 +86,10 @@ function withoutSecrets(terminal: Terminal, args: readonly string[]): Terminal {
     .filter((address) => redactAddress(address) !== address);
   const redact = (line: string): string =>
     addresses.reduce((text, one) => text.replaceAll(one, () => redactAddress(one)), line);
-  const { tell, status } = terminal;
+  const { log, status } = terminal;
   return {
     ...terminal,
-    tell: (line) => tell(redact(line)),
+    log: (line) => log(redact(line)),
     ...(status !== undefined && { status: (line: string) => status(redact(line)) }),
   };
 }

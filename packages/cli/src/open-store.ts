@@ -59,7 +59,7 @@ export async function openFaceFor(
   );
   try {
     for (const problem of await checkRoutes(plan, store, manifests))
-      terminal.tell(visible(`warning: ${problem}`));
+      terminal.log(visible(`warning: ${problem}`));
     return store;
   } catch (error) {
     await store.close();

@@ -2,7 +2,7 @@
 
 import { statSync } from "node:fs";
 import { join } from "node:path";
-import { isDirectory, isFile, walkManifestFiles } from "./find-files.ts";
+import { isDirectory, isFile, storeMarker, walkManifestFiles } from "./find-files.ts";
 import { parseFile } from "./read-files.ts";
 import { readText } from "./read-input.ts";
 
@@ -12,7 +12,7 @@ const maxFiles = 200;
 const maxFileBytes = 8 * 1024 * 1024;
 
 export function containsStore(directory: string): boolean {
-  return isFile(join(directory, "_meta.json"));
+  return isFile(join(directory, storeMarker));
 }
 
 /** Returns the first file in the directory that contains a manifest. Below the top level of a store, nothing is searched. */

@@ -13,6 +13,7 @@ import {
   writeJson,
 } from "@engenho/sdk";
 import { findFiles, type FindOptions } from "./find-files.ts";
+import { findPasteMistake } from "./paste-mistakes.ts";
 import { at, readText } from "./read-input.ts";
 
 /** A manifest and the place it was read from. */
@@ -40,7 +41,12 @@ export async function readFiles(
   const files: (readonly ReadManifest[])[] = [];
   for (const file of findFiles(names, options)) {
     const text = await readText(file);
-    files.push(await at(file, () => parseFile(file, text)));
+    const parsed = await at(file, () => parseFile(file, text)).catch((cause: unknown) => {
+      const mistake = isHcl(file) ? undefined : findPasteMistake(text);
+      if (mistake === undefined) throw cause;
+      throw new BackendError("invalid_manifest", `${file}:${mistake}`, { cause });
+    });
+    files.push(parsed);
   }
   const manifests = files.flat();
   if (names.length === 0 || manifests.length > 0) return manifests;
@@ -50,8 +56,7 @@ export async function readFiles(
 /** @throws BackendError if the text contains anything other than manifests. */
 export function parseFile(file: string, text: string): readonly ReadManifest[] {
   const bytes = new TextEncoder().encode(text);
-  if (/\.(?:hcl|nomad)$/i.test(file))
-    return [nomadJob(file, nomadHcl.reference(bytes), "hcl", bytes)];
+  if (isHcl(file)) return [nomadJob(file, nomadHcl.reference(bytes), "hcl", bytes)];
   const job = nomadJsonReference(text);
   if (job !== undefined) return [nomadJob(file, job, "json", bytes)];
   const { format, manifests } = splitManifests(text, bytes);
@@ -62,6 +67,10 @@ export function parseFile(file: string, text: string): readonly ReadManifest[] {
     const ref = manifestReference(value);
     return { place: `${file}:${line}`, ref, format, body, json, apiVersion, kind };
   });
+}
+
+function isHcl(file: string): boolean {
+  return /\.(?:hcl|nomad)$/i.test(file);
 }
 
 function nomadJob(

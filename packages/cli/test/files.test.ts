@@ -38,6 +38,17 @@ test("a truncated JSON file applies nothing", async () => {
   expect(result.told).toContain("x.json: document 2");
 });
 
+test.each([
+  ["```yaml\n" + configMap("a") + "```\n", "x.yaml:1: this is a Markdown code fence"],
+  [
+    configMap("a").replace("kind: ", "kind:\u00a0"),
+    "x.yaml:2: the colon is followed by a no-break",
+  ],
+  [`// settings\n${json("a")}`, "x.yaml:1: comments cannot start with //"],
+])("pasted text is rejected with its cause: %j", async (text, message) => {
+  expect((await apply("-f", await fileWith("x.yaml", text))).told).toContain(message);
+});
+
 test("-f accepts directories, -R, comma-separated lists and patterns", async () => {
   const root = await directoryWith({
     "a.yaml": configMap("a"),
@@ -45,6 +56,7 @@ test("-f accepts directories, -R, comma-separated lists and patterns", async () 
     "notes.txt": "not a manifest",
     "x.yaml/d.json": json("d"),
     "x.yaml/deep/e.yaml": configMap("e"),
+    "data/_meta.json": "{}",
     ".github/ci.yaml": "on: push",
   });
   await symlink(root, join(root, "loop.yaml"));

@@ -3,7 +3,15 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { configMap, engenho, filled, start, storeWith, temporaryDirectory } from "./support.ts";
+import {
+  configMap,
+  engenho,
+  fileWith,
+  filled,
+  start,
+  storeWith,
+  temporaryDirectory,
+} from "./support.ts";
 
 test("watch follows a served directory, and fails when the server goes away", async () => {
   const store = await storeWith(configMap("one"));
@@ -52,4 +60,31 @@ test("doctor finds a missing store and a damaged file", async () => {
   expect(status).toBe(3);
   expect(printed).toMatch(/^problem +there is no store in/m);
   expect(printed).toMatch(/^problem .*one.envelope is damaged/m);
+});
+
+test("commands use a backend's default namespace, and doctor shows its warnings, also when served", async () => {
+  const sdk = new URL("../../sdk/src/index.ts", import.meta.url);
+  const plugin = await fileWith(
+    "plugin.mjs",
+    `import { createInMemoryBackend } from ${JSON.stringify(sdk)};
+    async function open() {
+      const store = await createInMemoryBackend({ capabilities: { defaultNamespace: "team" } });
+      const diagnostics = { ...store.diagnostics(), warnings: ["no locks"], unreadable: ["no Widgets"] };
+      return Object.assign(store, { diagnostics: () => diagnostics });
+    }
+    export const plugin = { version: 1, parse: () => ({ key: "mine", open }) };`,
+  );
+  const backend = `--backend=mine=${plugin}`;
+  const file = await fileWith("one.yaml", configMap("one"));
+  const server = start(["serve", "mine:", "--port", "0", "-f", file, backend]);
+  const url = await filled(await server.shows(/is at (\S+),/), configMap("two"));
+  expect((await engenho("get", "cm", "-A", "-s", url)).printed).toMatch(
+    /^team +one .*\nteam +two /m,
+  );
+  expect((await engenho("delete", "cm/one", "-s", url)).status).toBe(0);
+  expect((await engenho("get", "cm", "-s", "mine:", backend)).told).toContain("in team namespace");
+  for (const address of ["mine:", url]) {
+    const { printed } = await engenho("doctor", address, backend);
+    expect(printed).toMatch(/^note .*: no locks\nproblem .*: no Widgets$/m);
+  }
 });

@@ -150,7 +150,7 @@ test.each([
       restore: () => Promise.reject(new BackendError("no_space", "the disk is full", { outcome })),
     });
     const never = new Promise<void>(() => {});
-    const terminal = { print() {}, tell() {}, environment: {}, untilEnded: () => never };
+    const terminal = { print() {}, log() {}, environment: {}, untilInterrupted: () => never };
     const snapshot = { bytes: await store.snapshot(), entries: [] };
     const error = await runRestore(failing, "./data", snapshot, terminal).catch(String);
     expect(error).toContain("the disk is full");

@@ -32,10 +32,10 @@ test.each([
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const lines: string[] = [];
-  const tell = (line: string): void => void lines.push(line);
-  const terminal = { print() {}, tell, environment: {}, untilEnded: async () => {} };
+  const log = (line: string): void => void lines.push(line);
+  const terminal = { print() {}, log, environment: {}, untilInterrupted: async () => {} };
   await withProgress(
-    isTerminal ? { ...terminal, status: tell } : terminal,
+    isTerminal ? { ...terminal, status: log } : terminal,
     "work",
     async (report) => {
       report("half");

@@ -19,9 +19,9 @@ export function start(args: readonly string[], environment: NodeJS.ProcessEnv = 
   const interrupt = Promise.withResolvers<void>();
   const ended = main(args, {
     print: (line) => void printed.push(line),
-    tell: (line) => void told.push(line),
+    log: (line) => void told.push(line),
     environment,
-    untilEnded: () => interrupt.promise,
+    untilInterrupted: () => interrupt.promise,
   }).then((status): Result => ({ status, printed: printed.join("\n"), told: told.join("\n") }));
   const stop = (): Promise<Result> => {
     interrupt.resolve();

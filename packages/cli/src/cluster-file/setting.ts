@@ -1,6 +1,7 @@
 /** A value in a YAML file together with its line number, so that every error can name the line. */
 
 import { BackendError, type ManifestValue, readSettings, type Settings } from "@engenho/sdk";
+import { findPasteMistake } from "../paste-mistakes.ts";
 
 interface Source extends Settings {
   readonly file: string;
@@ -107,13 +108,8 @@ function invalid(place: string, problem: string): BackendError {
 
 function readSource(file: string, text: string): Source {
   const lines = text.split(/\r\n?|\n/);
-  // Text copied from a web page can have a no-break space after the colon. The parser would blame a different line.
-  const copied = lines.findIndex((line) => /^[\s\w-]+:\u00a0/.test(line));
-  if (copied !== -1)
-    throw invalid(
-      `${file}:${copied + 1}`,
-      'expected "key: value", with an ordinary space after the colon',
-    );
+  const mistake = findPasteMistake(text);
+  if (mistake !== undefined) throw new BackendError("invalid_manifest", `${file}:${mistake}`);
   try {
     return { ...readSettings(Buffer.from(text)), file };
   } catch (error) {

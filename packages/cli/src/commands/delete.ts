@@ -51,7 +51,7 @@ export const remove: Command = {
       const group = groupOf(manifest.apiVersion);
       const kind = kinds.find((one) => one.kind === manifest.kind && one.group === group);
       if (kind === undefined)
-        terminal.tell(visible(`${manifest.place}: ${describeUnknownKind(manifest, kinds)}`));
+        terminal.log(visible(`${manifest.place}: ${describeUnknownKind(manifest, kinds)}`));
       else targets.push({ kind, query: { namespace, ...manifest.ref } });
     }
 
@@ -93,7 +93,7 @@ async function deleteAll(targets: readonly Selected[], terminal: Terminal): Prom
       terminal.print(`${label(target)} deleted`);
     } catch (error) {
       if (!BackendError.is(error, "not_found")) throw error;
-      terminal.tell(visible(error.reason));
+      terminal.log(visible(error.reason));
     }
   }
   for (const target of deleted) {

@@ -34,7 +34,7 @@ export const diff: Command = {
       throw new Findings(
         `${counted(found.length, "difference")} (- only in ${from}, + only in ${to})`,
       );
-    terminal.tell(`no differences in ${counted(first.length, "resource")}`);
+    terminal.log(`no differences in ${counted(first.length, "resource")}`);
   },
 };
 

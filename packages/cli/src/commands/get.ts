@@ -30,7 +30,7 @@ export const get: Command = {
     for (const line of lines) terminal.print(line);
     if (lines.length > 0) return;
     const namespace = textOption(options, "namespace") ?? client.defaultNamespace;
-    terminal.tell(
+    terminal.log(
       `No resources found${options["all-namespaces"] ? "" : ` in ${namespace} namespace`}.`,
     );
   },

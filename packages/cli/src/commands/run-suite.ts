@@ -14,7 +14,7 @@ export const runSuite: Command = {
   help: "run the conformance suite on your backend",
   options: {},
   passesArguments: true,
-  async run(values, _, { environment, untilEnded }) {
+  async run(values, _, { environment, untilInterrupted }) {
     if (values.length === 0)
       throw new UsageError("no subject file given: create one with engenho test init");
     if (!isSuiteInstalled()) {
@@ -28,7 +28,7 @@ export const runSuite: Command = {
       stdio: "inherit",
       env: environment,
     });
-    void untilEnded().then(() => child.kill());
+    void untilInterrupted().then(() => child.kill());
     const [status] = await once(child, "exit");
     if (status === 1) throw new Findings("the suite found failures");
     if (status !== 0) throw new Error("the suite did not finish");

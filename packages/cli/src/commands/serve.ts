@@ -2,7 +2,7 @@
 
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { createKubeFace, type KubeFace, type KubeFaceOptions } from "@engenho/kube-face";
 import { BackendError, type StoreBackend } from "@engenho/sdk";
 import { applyAll } from "../apply-all.ts";
@@ -110,11 +110,12 @@ async function checkForPlainManifests(address: string, terminal: Terminal): Prom
   const file = await findPlainManifest(directory);
   if (file === undefined) return;
   if (containsStore(directory)) {
-    terminal.tell(visible(`warning: ${file} is not part of the store: apply it with -f`));
+    terminal.log(visible(`warning: ${file} is not part of the store: apply it with -f`));
     return;
   }
-  const recursive = join(dirname(file), ".") === join(directory, ".") ? "" : " -R";
-  const command = `engenho serve ./data -f ${shellWord(directory)}${recursive}`;
+  const recursive = resolve(dirname(file)) === resolve(directory) ? "" : " -R";
+  const store = resolve(directory) === resolve("data") ? "./store" : "./data";
+  const command = `engenho serve ${store} -f ${shellWord(directory)}${recursive}`;
   const reason = `${directory} contains manifest files, not a store. To serve them, run: ${command}`;
   throw new BackendError("conflict", reason);
 }
@@ -147,7 +148,7 @@ async function start(
   if (service.manifests.length > 0) {
     await using client = await clientOf(store, service.faceOptions);
     // Standard output is kept for the `export` line, so that a script can evaluate it.
-    const toStderr = { ...terminal, print: terminal.tell };
+    const toStderr = { ...terminal, print: terminal.log };
     rejected = await applyAll(client, service.manifests, undefined, toStderr);
   }
   await using server = await service.listen(store);
@@ -157,13 +158,13 @@ async function start(
 async function announceAndWait(started: readonly Started[], terminal: Terminal): Promise<void> {
   for (const { name, store, server } of started)
     if (server === undefined)
-      terminal.tell(`${name} has ${counted(store.resourceCount(), "resource")}`);
+      terminal.log(`${name} has ${counted(store.resourceCount(), "resource")}`);
   if (started.every(({ server }) => server === undefined)) {
     const rejected = started.reduce((sum, one) => sum + one.rejected, 0);
     if (rejected > 0) throw new Error(`${counted(rejected, "manifest")} could not be applied`);
     return;
   }
-  const interrupted = terminal.untilEnded();
+  const interrupted = terminal.untilInterrupted();
   const directory = await mkdtemp(join(tmpdir(), "engenho-"));
   try {
     for (const [index, { name, server, faceOptions, secureSetting }] of started.entries()) {
@@ -171,12 +172,12 @@ async function announceAndWait(started: readonly Started[], terminal: Terminal):
       const kubeconfig = join(directory, index === 0 ? "kubeconfig" : `kubeconfig-${index + 1}`);
       await writeFile(kubeconfig, server.kubeconfig, { mode: 0o600 });
       if (faceOptions?.token === undefined)
-        terminal.tell(
+        terminal.log(
           `Every user of this machine has full access. Add ${secureSetting} to require a token.`,
         );
-      terminal.tell(`${name} is at ${server.url}, until Ctrl-C. In another terminal:\n`);
+      terminal.log(`${name} is at ${server.url}, until Ctrl-C. In another terminal:\n`);
       terminal.print(`export KUBECONFIG=${shellWord(kubeconfig)}`);
-      terminal.tell("kubectl get all --all-namespaces");
+      terminal.log("kubectl get all --all-namespaces");
     }
     await interrupted;
   } finally {

@@ -39,10 +39,10 @@ export const snapshot: Command = {
       await writeToStdout(bytes);
     } else {
       // Let the write finish after a Ctrl-C, so that no temporary file is left behind.
-      void terminal.untilEnded();
+      void terminal.untilInterrupted();
       await writeNewFile(file, bytes);
     }
-    terminal.tell(
+    terminal.log(
       `${counted(entries.length, "resource")} in ${file === "-" ? "standard output" : file}`,
     );
   },
@@ -120,7 +120,7 @@ async function fill(
   const content = `${address} already has ${counted(resources + damaged, "resource")}`;
   if (isDryRun) {
     await previewRestore(store, source.entries, terminal);
-    if (needsReplace) terminal.tell(`${content}, so the real run requires --replace`);
+    if (needsReplace) terminal.log(`${content}, so the real run requires --replace`);
   } else if (needsReplace) {
     const fix = "add --replace to overwrite or delete them, or --dry-run to list the changes";
     throw new BackendError("conflict", `${content}: ${fix}`);

@@ -34,7 +34,7 @@ export const watch: Command = {
       throw new BackendError("unsupported", reason);
     }
     const stop = new AbortController();
-    void terminal.untilEnded().then(() => stop.abort());
+    void terminal.untilInterrupted().then(() => stop.abort());
     const format = textOption(options, "output");
     const linesOf = printerOf(selected, format);
     for await (const event of selected.kind.watch(

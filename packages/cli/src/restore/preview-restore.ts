@@ -27,10 +27,10 @@ export async function previewRestore(
   for (const { ref, reason } of kept)
     terminal.print(visible(`keep   ${formatReference(ref)}: ${reason}`));
   for (const problem of current.unreadable)
-    terminal.tell(visible(`warning: this list is incomplete: ${problem}`));
+    terminal.log(visible(`warning: this list is incomplete: ${problem}`));
   const count = (type: Difference["type"]): number =>
     changes.filter((change) => change.type === type).length;
-  terminal.tell(
+  terminal.log(
     `dry run: ${count("added")} to create, ${count("changed")} to change, ${count("removed")} to delete, ${kept.length} to keep`,
   );
 }

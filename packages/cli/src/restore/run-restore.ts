@@ -32,7 +32,7 @@ export async function runRestore(
   const carriedOver = plan?.carriedOver ?? [];
   const snapshot = carriedOver.length === 0 ? bytes : encodeSnapshot([...entries, ...carriedOver]);
   const onKept = (ref: ResourceRef, reason: string): void =>
-    terminal.tell(visible(`kept ${formatReference(ref)}: ${reason}`));
+    terminal.log(visible(`kept ${formatReference(ref)}: ${reason}`));
 
   const activity = `writing ${counted(entries.length, "resource")} to ${address}`;
   await withProgress(terminal, activity, () =>
@@ -42,8 +42,8 @@ export async function runRestore(
   for (const { ref, reason } of plan?.kept ?? [])
     if (carriedOver.some((entry) => entry.ref === ref)) onKept(ref, reason);
   for (const line of diagnosticLines(store.diagnostics(), "unreadable"))
-    terminal.tell(visible(`warning: old resources may remain: ${line}`));
-  terminal.tell(`${counted(store.resourceCount(), "resource")} in ${address}`);
+    terminal.log(visible(`warning: old resources may remain: ${line}`));
+  terminal.log(`${counted(store.resourceCount(), "resource")} in ${address}`);
 }
 
 /** A restore that is not atomic would be left half done, so the first Ctrl-C only prints a warning. */
@@ -57,11 +57,11 @@ async function finishDespiteSignal(
   let isRunning = true;
   const warn = (): void => {
     if (!isRunning) return;
-    terminal.tell(
+    terminal.log(
       `finishing the restore. Another Ctrl-C stops it and leaves ${address} partly restored: then ${repeatAdvice}`,
     );
   };
-  if (!isAtomic) void terminal.untilEnded().then(warn);
+  if (!isAtomic) void terminal.untilInterrupted().then(warn);
   try {
     await restore();
   } catch (cause) {
