@@ -5,12 +5,12 @@ import { assertBytes } from "../src/checkers/assertions.ts";
 const bytes = (length: number, last = 0): Uint8Array => new Uint8Array(length).fill(last, -1);
 
 test.each([
-  ["sizes only where they differ", bytes(3, 1), bytes(3), /from byte 2 on: expected 00, got 01$/],
+  ["sizes only where they differ", bytes(3, 1), bytes(3), /at offset 2: expected 00, got 01$/],
   [
     "the end of the shorter one",
     bytes(2),
     bytes(3),
-    /2 on \(2 bytes instead of 3\): expected 00, got the end$/,
+    /offset 2 \(2 bytes instead of 3\): expected 00, got the end$/,
   ],
   ["no long dump", bytes(0), bytes(99), /: expected (?:00 ){15}00…, got the end$/],
 ])("a difference in bytes is reported with %s", (_, actual, expected, message) => {
@@ -36,7 +36,7 @@ test.each([
     "the offset in their payloads",
     envelope("a", '{"x": 1}'),
     envelope("a", '{"x": 2}'),
-    'get: payload of the envelope: the bytes differ from byte 6 on: expected "2}", got "1}"',
+    'get: payload of the envelope: the bytes differ at offset 6: expected "2}", got "1}"',
   ],
 ])("a difference in envelopes is reported with %s", (_, actual, expected, message) => {
   expect(() => assertBytes(actual, expected, "get")).toThrow(message);

@@ -1,4 +1,4 @@
-/** A backend that claims less is conformant; mutants are the backends that claim what is not so. */
+/** A backend that declares fewer capabilities than it has still conforms. */
 
 import { createInMemoryBackend, type StoreBackend } from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
@@ -15,7 +15,7 @@ import { delegate } from "./support/delegate.ts";
 import { type Claims, durableMemory } from "./support/durable-memory.ts";
 import { shareOf } from "./support/share.ts";
 
-/** What each claim is when it is denied or narrowed. */
+/** The weaker values of each capability. */
 const denials: Readonly<Record<string, Claims>> = {
   "no snapshot, no restore": {
     snapshot: "none",
@@ -65,7 +65,7 @@ const failuresOf = async (
   return failed.map(({ id, message }) => `${id} ${message}`);
 };
 
-/** Claims that bear on a few profiles only; the soak judges these backends by all. */
+/** Capabilities that affect only a few profiles. A soak run uses all profiles. */
 const bearsOn: Readonly<Record<string, string>> = {
   "a restore that is resumable": "SNAP-",
   "a snapshot per kind": "SNAP-",
@@ -96,7 +96,7 @@ describe("claiming less is conformant", () => {
   });
 });
 
-/** The same backends, saying something else of themselves. */
+/** The same backends with different declared capabilities. */
 function claiming(subject: Subject, claims: Claims): Subject {
   return wrapSubject(subject, (backend) =>
     delegate(backend, { capabilities: { ...backend.capabilities, ...claims } }),
@@ -110,7 +110,7 @@ function withoutReopen({ name, open }: Subject): Subject {
 type Fields = Record<string, unknown>;
 const addStatus = (live: Fields): Fields => ({ ...live, status: { ready: true } });
 
-/** A system that owns its objects: what is read as JSON is not quite what was applied. */
+/** A system that modifies its objects, so the JSON that is read differs from what was applied. */
 function altered(claims: Claims, alter: (live: Fields) => Fields): Subject {
   const open = async (): Promise<StoreBackend> => {
     const backend = await createInMemoryBackend({ capabilities: { formats: ["json"] } });
@@ -124,7 +124,7 @@ function altered(claims: Claims, alter: (live: Fields) => Fields): Subject {
   return claiming({ name: "altered", open }, { formats: ["json"], ...claims });
 }
 
-test("what cannot be tried without a reopen hook is skipped, not failed", async () => {
+test("requirements that need a missing reopen hook are skipped", async () => {
   const subject = withoutReopen(durableMemory({ sharing: "exclusive" }));
   const report = await runSuite([subject], requirements, {
     seed: 1,
@@ -135,20 +135,20 @@ test("what cannot be tried without a reopen hook is skipped, not failed", async 
   expect(report.subjects[0]?.profiles).toMatchObject({ core: { result: "partial", skipped: 1 } });
 });
 
-test("a system that adds fields of its own is conformant where it says so", async () => {
+test("a system that adds fields of its own conforms if it declares semantic fidelity", async () => {
   const subject = altered({ fidelity: "semantic" }, addStatus);
   expect(await failuresOf(subject, "/CORE-0(19|61)/")).toEqual([]);
 });
 
-describe("a claim that cannot be tried is skipped, not passed", () => {
+describe("a capability that cannot be tested is skipped, not passed", () => {
   const untried: readonly (readonly [claim: string, subject: Subject, id: string])[] = [
     [
-      "that power may be lost, with no way offered to cut it",
+      "power-loss durability without a cutPower hook",
       claiming(durableMemory({}), { durability: "power-loss" }),
       "CORE-105",
     ],
     [
-      "that others may write, where nobody can",
+      "external writes without a way to make one",
       claiming(memory({}), { externalWrites: true }),
       "CORE-020",
     ],

@@ -1,4 +1,4 @@
-/** Manifests of a subject's own: a system that checks what it keeps is judged by them, and by nothing else. */
+/** A subject with a `manifest` hook is tested only with the manifests that the hook writes. */
 
 import { createInMemoryBackend } from "@engenho/sdk";
 import { afterAll, expect, test } from "vitest";
@@ -18,7 +18,7 @@ test("a store with a schema conforms in every profile, and nothing is skipped", 
   expect(results).toEqual(Array(6).fill("conformant"));
 });
 
-test("without them it refuses what the suite makes up", async () => {
+test("without the manifest hook, the store rejects the suite's manifests", async () => {
   const { manifest: _, ...without } = subject;
   const chosen = requirements.filter(({ id }) => ["CORE-040", "SNAP-005"].includes(id));
   const { requirements: judged } = await judge(chosen, without);

@@ -1,4 +1,4 @@
-/** Claims that are legal and unusual: such a backend is conformant, or the suite says that it cannot tell. */
+/** A backend with unusual but valid capabilities conforms, or the suite says that it cannot test it. */
 
 import { type BackendOptions, createInMemoryBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
@@ -9,7 +9,7 @@ type Claims = NonNullable<BackendOptions["capabilities"]>;
 
 const isSoak = process.env["SOAK"] === "true";
 
-/** These claims decide which manifests the suite makes up: core has every sort, and the other profiles' lives have some of everything. */
+/** These capabilities decide which manifests the suite generates. The core profile and the stress scenarios cover all of them. */
 const asked = requirements.filter(
   ({ profile, isBroad }) => isSoak || profile === "core" || isBroad,
 );
@@ -127,6 +127,6 @@ test.each<[string, Claims, RegExp]>([
     { kinds: [{ kind: "Widget" }, { kind: "Tiny", maxBodyBytes: 1_023 }] },
     /cannot test them yet: maxBodyBytes is 1023/,
   ],
-])("%s: cannot be judged, which is no failure", async (_, claims, message) => {
+])("%s: cannot be tested, which is not a failure", async (_, claims, message) => {
   await expect(judged(claims)).rejects.toThrow(message);
 });

@@ -1,4 +1,4 @@
-/** Twenty sound backends, each as odd as the contract allows in one or two things: the suite refuses none of them. */
+/** The suite accepts twenty correct backends, each of which takes one or two freedoms of the contract to the extreme. */
 
 import { globSync } from "node:fs";
 import { expect, test } from "vitest";
@@ -21,7 +21,7 @@ const files = globSync("[0-9]*.ts", { cwd: `${import.meta.dirname}/sound` }).toS
 
 const isSoak = process.env["SOAK"] === "true";
 
-/** By their numbers: the profiles that each one's oddity bears on. The soak judges each by all. */
+/** The backends, by number, that are unusual in each profile. A soak run tests every backend in all profiles. */
 const oddIn: Readonly<Record<Profile, readonly number[]>> = {
   core: [1, 2, 3, 4, 5, 6, 8, 9, 19, 20],
   watch: [1, 2, 4, 5, 13, 14, 18],
@@ -31,7 +31,7 @@ const oddIn: Readonly<Record<Profile, readonly number[]>> = {
   external: [15, 16],
 };
 
-test("there are twenty, and each is judged", () => {
+test("all twenty backends are tested", () => {
   expect(files).toHaveLength(20);
   expect(new Set(Object.values(oddIn).flat()).size).toBe(20);
 });
@@ -54,18 +54,21 @@ test.for(files)("%s", async (file) => {
   );
 });
 
-test.for(files.filter((file) => /^1[256]/.test(file)))("%s, with interludes", async (file) => {
-  const module = (await import(`${import.meta.dirname}/sound/${file}`)) as {
-    readonly default: Subject;
-  };
-  const script = [
-    applyAll(),
-    watchAll(),
-    ...repeat(2, floodExternally({ count: 4 }), writeRandomly({ times: 4 }), writeExternally()),
-  ] as const;
-  const seed = Number(process.env["SEED"]);
-  const scripts = [1, 2, 3, 4].map((i) => variation(script, 1, new Random(seed + i)));
-  const check = requirement("T-1", stressScenarios({ scripts, stepPool: [] }));
-  const { requirements: judged } = await judge([check], module.default, { timeoutMs: 120_000 });
-  expect(judged, `seed ${seed}`).toMatchObject([{ status: "passed" }]);
-});
+test.for(files.filter((file) => /^1[256]/.test(file)))(
+  "%s, with external writes between the steps",
+  async (file) => {
+    const module = (await import(`${import.meta.dirname}/sound/${file}`)) as {
+      readonly default: Subject;
+    };
+    const script = [
+      applyAll(),
+      watchAll(),
+      ...repeat(2, floodExternally({ count: 4 }), writeRandomly({ times: 4 }), writeExternally()),
+    ] as const;
+    const seed = Number(process.env["SEED"]);
+    const scripts = [1, 2, 3, 4].map((i) => variation(script, 1, new Random(seed + i)));
+    const check = requirement("T-1", stressScenarios({ scripts, stepPool: [] }));
+    const { requirements: judged } = await judge([check], module.default, { timeoutMs: 120_000 });
+    expect(judged, `seed ${seed}`).toMatchObject([{ status: "passed" }]);
+  },
+);

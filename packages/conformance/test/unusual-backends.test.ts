@@ -1,4 +1,4 @@
-/** Sound backends that are free where docs/specification.md leaves them free: each of them conforms. */
+/** The suite accepts correct backends that use the freedoms of the specification. */
 
 import { createInMemoryBackend, type StoreBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
@@ -12,7 +12,7 @@ import { unorderedWatches } from "./support/unusual/unordered-watches.ts";
 
 const isSoak = process.env["SOAK"] === "true";
 
-/** @param bearsOn The requirements that what is unusual bears on; the soak asks all. */
+/** @param bearsOn The requirements that the unusual behavior affects. A soak run uses all of them. */
 async function failuresOf(subject: Subject, bearsOn: string): Promise<readonly string[]> {
   const { errors, requirements: judged } = await judge(requirements, subject, {
     thoroughSeconds: 0.3,
@@ -29,23 +29,23 @@ test("events of different resources come in any order", async () => {
   ).toEqual([]);
 });
 
-test("handles of one store hear of each other late, and in any order", async () => {
+test("handles of one store see each other's writes late, and in any order", async () => {
   expect(
     await failuresOf(wrapSubject(laggingHandles(), unorderedWatches), "/^(CONC|EXT)-/"),
   ).toEqual([]);
 });
 
-test("what is returned is a Buffer, in the middle of more memory", async () => {
+test("returned bytes are a Buffer inside a larger buffer", async () => {
   expect(
     await failuresOf(wrapSubject(inMemory, returningBuffers), "/^CORE-0[4-7]|^SNAP-/"),
   ).toEqual([]);
 });
 
-test("a store that promises no durability keeps its content all the same", async () => {
+test("a store without durability keeps its data anyway", async () => {
   expect(await failuresOf(durableMemory({ durability: "none" }), "CORE-")).toEqual([]);
 });
 
-test("a store claims one kind more narrowly than every other one", async () => {
+test("one kind has narrower capabilities than the others", async () => {
   const kinds = [
     { kind: "Job", scope: "namespaced", defaultNamespace: "default", names: "[a-z0-9-]+" },
     { kind: "*" },

@@ -1,4 +1,4 @@
-/** Backends that do not come from createBackend: free where docs/specification.md leaves them free, and judged where it does not. */
+/** Backends written without createBackend. The suite allows what the specification allows, and finds the rest. */
 
 import {
   BackendError,
@@ -16,7 +16,7 @@ import { delegate } from "./support/delegate.ts";
 import { expectFailure } from "./support/expect-failure.ts";
 import { judge } from "./support/fake-backend.ts";
 
-/** The parts of a sound backend that are its own. */
+/** The members that replace those of a correct backend. */
 type Parts = (sound: StoreBackend) => Partial<StoreBackend>;
 
 const formatPairs = [["json", "native"] as const, ["yaml", "native"] as const];
@@ -87,7 +87,7 @@ test.each(formatPairs)(
 );
 
 test.each(formatPairs)(
-  "CORE-074 finds a list of %s and %s that labels what it cannot read",
+  "CORE-074 finds a list of %s and %s that mislabels opaque payloads",
   async (...formats) => {
     expect(await statusOf("CORE-074", subject(formats))).toBe("passed");
     await expectFailure(
@@ -99,7 +99,7 @@ test.each(formatPairs)(
   },
 );
 
-/** Takes every payload without a label for one in this format. */
+/** Treats every payload without a `format` as being in this format. */
 function labelling(format: string): Parts {
   return (sound) => ({
     apply: (asked, body, options) => {

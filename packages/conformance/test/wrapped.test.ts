@@ -9,7 +9,7 @@ import { durableMemory } from "./support/durable-memory.ts";
 import { fakeBackend, fakeSubject, judge, judgeOne } from "./support/fake-backend.ts";
 import { shareOf } from "./support/share.ts";
 
-test("tracing with subscribers, around a wrapper that hands everything on, keeps the contract", async () => {
+test("tracing with subscribers, around a pass-through wrapper, keeps the contract", async () => {
   const told = new Set<string>();
   const stops = [
     followVerbs({ start: ({ verb }) => void told.add(verb), asyncEnd: () => {} }),
@@ -19,7 +19,7 @@ test("tracing with subscribers, around a wrapper that hands everything on, keeps
     }),
   ];
   const subject = wrapSubject(durableMemory(), (backend) => traceBackend(delegate(backend)));
-  // Every way in which a watch ends is to be told.
+  // The wrapper must be notified however a watch ends.
   const share = shareOf(requirements, 0);
   const asked = requirements.filter((one) => one.profile === "watch" || share.includes(one));
   try {
@@ -40,7 +40,7 @@ test("tracing with subscribers, around a wrapper that hands everything on, keeps
   );
 });
 
-test("a wrapper that forgets the options of apply fails what they are for", async () => {
+test("a wrapper that forgets the options of apply fails the precondition requirements", async () => {
   const forgetful: BackendWrapper = (backend) =>
     delegate(backend, { apply: (format, body) => backend.apply(format, body) });
   const { requirements: judged } = await judge(requirements, wrapSubject(inMemory, forgetful), {
@@ -50,7 +50,7 @@ test("a wrapper that forgets the options of apply fails what they are for", asyn
 });
 
 describe("wrapSubject", () => {
-  test("wraps what is opened in every way, and keeps the rest", async () => {
+  test("wraps every hook that opens a backend, and keeps the other hooks", async () => {
     const wrapped: string[] = [];
     const opening = (name: string) => () => Promise.resolve(fakeBackend({ name }));
     const fails: string[] = [];
@@ -100,7 +100,7 @@ describe("wrapSubject", () => {
     ]);
   });
 
-  test("offers no more than the subject does, and keeps its this", async () => {
+  test("adds no hooks, and keeps the subject as `this`", async () => {
     class Own implements Subject {
       readonly name = "own";
       readonly #backend = fakeBackend();
@@ -113,7 +113,7 @@ describe("wrapSubject", () => {
     expect(await judgeOne(() => {}, subject)).toMatchObject({ status: "passed" });
   });
 
-  test("closes what cannot be wrapped", async () => {
+  test("closes the backend if wrapping fails", async () => {
     let closes = 0;
     const subject = fakeSubject({
       open: async () => fakeBackend({ close: async () => void closes++ }),

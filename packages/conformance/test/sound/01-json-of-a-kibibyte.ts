@@ -1,8 +1,8 @@
 /**
- * Odd: takes JSON and nothing else, not even `native`, and bodies of at most 1,024 bytes.
+ * Accepts only JSON, not even `native`, and bodies of at most 1,024 bytes.
  *
- * Allowed by the table of claims: `formats` are "the formats of apply and of reads", `maxBodyBytes` is free, and only "below
- * 1,024" can a backend not be judged.
+ * Why this is correct: a backend chooses its `formats` and `maxBodyBytes`, and 1,024 is the smallest limit
+ * that the suite can test.
  */
 
 import { defineSubject } from "@engenho/conformance";

@@ -1,8 +1,8 @@
 /**
- * Odd: takes envelopes only, and in them no payload that is labelled with a format.
+ * Accepts only envelopes, and only those without a `format` field.
  *
- * Allowed by the table of claims: `formats` are "the formats of apply and of reads"; CORE-012: "every verb refuses any other with
- * `unsupported_format`"; Wire formats: the `format` of an envelope is optional.
+ * Why this is correct: a backend chooses its `formats` (CORE-012), and the `format` of an envelope is
+ * optional.
  */
 
 import { defineSubject } from "@engenho/conformance";

@@ -1,8 +1,8 @@
 /**
- * Odd: the first format that it claims is one of its own, which is never translated; of the known ones it takes YAML only.
+ * Its first format is a custom one that is never translated. Of the built-in formats it accepts only YAML.
  *
- * Allowed by Words: a format is "`yaml`, `json`, `hcl`, `native`, or one that an adapter adds"; `get`: "formats without a parser
- * and a printer have no translation at all"; CORE-012 is about those "that the suite can write".
+ * Why this is correct: an adapter may add a format, and a format without a parser and a printer has no
+ * translation.
  */
 
 import { defineSubject } from "@engenho/conformance";
@@ -13,7 +13,7 @@ import {
   type ResourceRef,
 } from "@engenho/sdk";
 
-/** The kind, the name and the namespace, each on a line; then anything. */
+/** One line each for the kind, the name and the namespace, followed by arbitrary content. */
 const lines: FormatAdapter = {
   name: "lines",
   format: "text/x-lines; charset=utf-8",

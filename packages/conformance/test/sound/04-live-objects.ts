@@ -1,8 +1,8 @@
 /**
- * Odd: reads give live objects. They are spelled anew, and have a `status` that nobody has applied.
+ * Reads return live objects, which are reformatted and have a `status` that was never applied.
  *
- * Allowed by the table of claims: with `fidelity` `semantic`, `get` returns "a live object with every applied field equal";
- * CORE-019: "every applied field has an equal value". `native` has the applied bytes, as CORE-064 demands of every backend.
+ * Why this is correct: with `fidelity: "semantic"`, only the applied fields must be equal (CORE-019).
+ * `native` still has the applied bytes (CORE-064).
  */
 
 import { defineSubject } from "@engenho/conformance";
@@ -19,7 +19,7 @@ import { readsWith, variantOf } from "./variants.ts";
 
 const status: ManifestValue = new Map([["phase", "Kept"]]);
 
-/** What cannot be read in its own format (an envelope may say anything of its payload) stays as it is. */
+/** A payload that does not parse in the format that its envelope names is returned unchanged. */
 function live(resource: Resource): Resource {
   const { format, body } = resource;
   if (format !== "yaml" && format !== "json") return resource;

@@ -1,8 +1,7 @@
 /**
- * Odd: what is translated into JSON or YAML has every character of its texts and keys as an escape, and YAML in flow style.
+ * Translations into JSON or YAML escape every character of strings and keys, and YAML is in flow style.
  *
- * Allowed by `get`: in another format than the applied one, the body "is a translation with an equal value"; nothing says how it
- * is spelled.
+ * Why this is correct: a translation must have an equal value. Its formatting is not specified.
  */
 
 import { defineSubject } from "@engenho/conformance";
@@ -17,7 +16,7 @@ import {
   writeYaml,
 } from "@engenho/sdk";
 
-/** JSON in which texts are made of escapes only. */
+/** JSON in which every character of a string is escaped. */
 function escaped(value: ManifestValue, escape: (character: string) => string): string {
   const json = new TextDecoder().decode(writeJson(value));
   return json.replaceAll(/"(?:[^"\\]|\\.)*"/g, (text) => {

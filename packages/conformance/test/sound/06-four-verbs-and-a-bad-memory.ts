@@ -1,9 +1,8 @@
 /**
- * Odd: has the four verbs that every backend has, and no preconditions. Opened anew, a store has every other resource of before.
+ * Has only the four required verbs and no preconditions. A reopened store has every second resource.
  *
- * Allowed by Decisions: "`apply`, `get`, `list` and `delete` cannot be left out of `verbs`; watch, snapshot and restore can";
- * CORE-015; CORE-016: a store whose `durability` is `none` "may be empty when it is opened anew, or not"; CORE-021: opening a
- * `private` store again while it is open may be `locked`.
+ * Why this is correct: the other verbs are optional (CORE-015), and a store without durability may keep any
+ * part of its data (CORE-016). A second open of a `private` store may reject with `locked` (CORE-021).
  */
 
 import { defineSubject, type StoreContext } from "@engenho/conformance";
@@ -12,7 +11,7 @@ import { refuseSecond } from "./systems.ts";
 
 const name = "bad-memory";
 
-/** What stores have left, by directory. */
+/** The data that closed stores left behind, by directory. */
 const remembered = new Map<string, readonly StoredEntry[]>();
 const open = new Set<string>();
 

@@ -1,8 +1,7 @@
 /**
- * Odd: restores snapshots and takes none. Of the preconditions it has that of `delete` only.
+ * Restores snapshots but does not take them, and supports only the `delete` precondition.
  *
- * Allowed by Decisions: "watch, snapshot and restore can" be left out of `verbs`, each by itself; the table of claims:
- * `preconditions` says "which of `create`, `replace`, `delete`".
+ * Why this is correct: each optional verb and each precondition can be omitted separately.
  */
 
 import { defineSubject } from "@engenho/conformance";

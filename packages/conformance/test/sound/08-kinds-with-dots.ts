@@ -1,10 +1,9 @@
 /**
- * Odd: its kinds look like those of API groups and are none, or have blanks and letters beyond ASCII; each has formats and a
- * limit of its own.
+ * Its kinds contain dots without belonging to an API group, or contain spaces and non-ASCII letters. Each has
+ * its own formats and size limit.
  *
- * Allowed by References: a field is any "well-formed Unicode"; only the kind of a group that "has a dot and does not end in
- * `.k8s.io`" is `Kind.group`, and only a kind with "such a suffix" is refused, so that a manifest of `v1` may say `Light.v2`; and
- * by the table of claims: `kinds` may "narrow scope, names, formats, size and fidelity".
+ * Why this is correct: a reference field may be any well-formed Unicode string, and `kinds` may narrow the
+ * formats and the size for each kind.
  */
 
 import { defineSubject } from "@engenho/conformance";

@@ -1,8 +1,9 @@
 /**
- * Odd: nothing can be without a namespace. Where one is left out it is `_cluster`, or refused; names have 32 characters at most.
+ * Every resource has a namespace. A missing one defaults to `_cluster` or is rejected. Names have at most 32
+ * characters.
  *
- * Allowed by CORE-022 ("one that is `namespaced` and has no `defaultNamespace` none without"), CORE-023, CORE-031 ("`_cluster` is a
- * namespace like any other") and Capabilities: `names` need not take more than "up to 32 lower-case letters, digits and hyphens".
+ * Why this is correct: CORE-022, CORE-023 and CORE-031 allow this, and `names` only has to accept 32
+ * lower-case letters, digits and hyphens.
  */
 
 import { defineSubject } from "@engenho/conformance";

@@ -1,9 +1,9 @@
 /**
- * Odd: a snapshot has its kinds from two instants, and a restore writes one resource after another, last kinds first, while
- * everybody looks on.
+ * A snapshot reads its kinds at two different moments. A restore writes one resource at a time, last kind
+ * first, and readers see each step.
  *
- * Allowed by the table of claims: `snapshot` `per-kind` and `restore` `resumable`; SNAP-017: such a snapshot shows one instant "of
- * each kind"; SNAP-018 is about an `atomic` restore only.
+ * Why this is correct: it declares `snapshot: "per-kind"` (SNAP-017) and `restore: "resumable"`, so SNAP-018
+ * does not apply.
  */
 
 import { setImmediate as turn } from "node:timers/promises";
@@ -40,7 +40,7 @@ async function openStore(): Promise<StoreBackend> {
       try {
         second = await inner.snapshot(options);
       } catch (error) {
-        // It was open when it was asked.
+        // The store was open when the call began.
         if (!BackendError.is(error, "closed")) throw error;
       }
       const isEarly = (kind: string): boolean => kind.length % 2 === 0;

@@ -1,8 +1,7 @@
 /**
- * Odd: revisions are numbers of a thousand digits that go down.
+ * Revisions are decreasing numbers with a thousand digits.
  *
- * Allowed by Words: a revision is "opaque text that versions one resource. New on every change, never used twice, compared for
- * equality only."
+ * Why this is correct: revisions are opaque and are compared only for equality.
  */
 
 import { defineSubject } from "@engenho/conformance";
@@ -10,10 +9,10 @@ import { createBackend, type Revision, type StoreBackend } from "@engenho/sdk";
 import { memoryDriver } from "./systems.ts";
 
 async function openStore(): Promise<StoreBackend> {
-  // No two stores begin near each other.
+  // A random start keeps the revisions of different stores apart.
   let next = BigInt(`0x${crypto.randomUUID().replaceAll("-", "")}`) << 64n;
   return await createBackend(
-    { ...memoryDriver, mintRevision: () => String(next--).padStart(1_000, "0") as Revision },
+    { ...memoryDriver(), mintRevision: () => String(next--).padStart(1_000, "0") as Revision },
     { name: "countdown" },
   );
 }

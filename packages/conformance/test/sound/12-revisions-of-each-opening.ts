@@ -1,8 +1,8 @@
 /**
- * Odd: a durable store that keeps no revisions: each opening gives every resource a new one, changed or not.
+ * A durable store that does not persist revisions: every resource gets a new one each time the store opens.
  *
- * Allowed by CORE-100 (what is there after an opening is "the same resources, with the same bytes") and CORE-104, which says of the
- * revisions from before which must not be valid, and of none that it must be.
+ * Why this is correct: CORE-100 requires the same bytes after a reopen, and CORE-104 does not require an
+ * earlier revision to stay valid.
  */
 
 import { hash } from "node:crypto";
@@ -27,7 +27,7 @@ function read(path: string): sdk.LoadedEntry {
   return { ref, envelope: bytes.subarray(end + 1) };
 }
 
-/** Holds the number of the process that has the store open. */
+/** Holds the id of the process that has the store open. */
 const lockOf = ({ directory }: StoreContext): string => join(directory, "lock");
 
 function isRunning(pid: number): boolean {

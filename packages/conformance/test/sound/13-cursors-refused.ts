@@ -1,8 +1,8 @@
 /**
- * Odd: cursors are thousands of characters of any script, with line breaks, and none is ever taken back.
+ * Cursors are thousands of characters of any script, with line breaks, and no watch ever resumes from one.
  *
- * Allowed by Words: a cursor is "opaque text"; the table of claims: `resume` may be false; WATCH-018: then "a watch since any cursor
- * begins with a `reset`, the whole present state and a bookmark".
+ * Why this is correct: cursors are opaque. With `resume: false`, a watch from any cursor starts with a
+ * `reset` (WATCH-018).
  */
 
 import { randomInt } from "node:crypto";

@@ -1,8 +1,8 @@
 /**
- * Odd: a bookmark follows every live event.
+ * A bookmark follows every live event.
  *
- * Allowed by watch: a reader shall "know at a `bookmark` that nothing before it is missing", and "a bookmark comes behind everything
- * that it covers"; nothing says how many there are. Those of WATCH-001, 014, 017 and 029 come where they must.
+ * Why this is correct: the specification says where bookmarks are required (WATCH-001, 014, 017 and 029) and
+ * does not limit their number.
  */
 
 import { defineSubject } from "@engenho/conformance";
@@ -16,9 +16,9 @@ async function openStore(): Promise<StoreBackend> {
       const watch = await inner.watch(kind, namespace, format, options);
       const hasEnded = (): boolean =>
         options?.signal?.aborted === true || inner.diagnostics().state !== "open";
-      /** Whether everything of before was delivered: the first bookmark says so. */
+      /** Whether the first bookmark has ended the initial events. */
       let isLive = false;
-      /** That of the live event before. */
+      /** The cursor of the previous live event. */
       let cursor: Cursor | undefined;
       return watchOf(watch, async (ask) => {
         const covered = cursor;

@@ -1,16 +1,16 @@
 /**
- * Odd: a handle learns late of what others write, of several replacements of a resource as one, and of different resources in
- * another order than they were written in.
+ * A handle sees external writes late, merges consecutive replacements of a resource, and reorders changes to
+ * different resources.
  *
- * Allowed by CORE-018 (only where `reads` is `linearizable` "at once"); Others who write: "Changes of one resource in quick
- * succession may come as one"; watch: "Between resources there is no order".
+ * Why this is correct: only `reads: "linearizable"` requires immediate visibility (CORE-018). External
+ * changes may be merged, and events for different resources have no order.
  */
 
 import { defineSubject, type StoreContext } from "@engenho/conformance";
 import { createBackend, referenceKey, type StoreBackend, type StoreChange } from "@engenho/sdk";
 import { SharedSystem, type Told } from "./systems.ts";
 
-/** The systems that have handles, by directory; the last one that closes takes its system with it. */
+/** The systems with open handles, by directory. Closing the last handle removes the system. */
 const systems = new Map<string, { readonly system: SharedSystem; handles: number }>();
 
 async function openHandle({ directory }: StoreContext): Promise<StoreBackend> {
@@ -26,7 +26,7 @@ async function openHandle({ directory }: StoreContext): Promise<StoreBackend> {
   });
 }
 
-/** By resource, last ones first; without what others have put and replaced themselves. */
+/** Groups changes by resource in reverse order, and drops external puts that a later one replaces. */
 function arrange(told: readonly Told[]): StoreChange[] {
   const byResource = Map.groupBy(told, ({ change }) => keyOf(change));
   return [...byResource.values()]

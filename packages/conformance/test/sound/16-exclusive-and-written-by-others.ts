@@ -1,8 +1,8 @@
 /**
- * Odd: no second handle of the store can be opened, and yet others write to it.
+ * A second handle cannot be opened, but other programs write to the store.
  *
- * Allowed by the table of claims: `externalWrites` is about "changes behind the handle's back", `sharing` about who can open the
- * store, and only `shared` needs the other claim; Others who write: "by a program or a person who writes to the system itself".
+ * Why this is correct: `sharing` and `externalWrites` are separate capabilities, and only `sharing: "shared"`
+ * requires external writes.
  */
 
 import { defineSubject, type StoreContext } from "@engenho/conformance";

@@ -1,8 +1,7 @@
 /**
- * Odd: every answer comes late, all that are due in one go, and the last one first.
+ * Answers are delayed and delivered in batches, in reverse order.
  *
- * Allowed by Words: "Acknowledged: a write whose promise has resolved", which nothing says must be soon; CORE-052 is about the order
- * in which writes "take effect", not that of their answers.
+ * Why this is correct: CORE-052 orders the effects of writes, not their answers.
  */
 
 import { defineSubject } from "@engenho/conformance";

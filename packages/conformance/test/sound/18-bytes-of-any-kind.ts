@@ -1,9 +1,8 @@
 /**
- * Odd: bodies and snapshots are Buffers, or a subclass of Uint8Array, in the middle of larger buffers; references have their fields
- * in another order, no prototype, and are frozen.
+ * Bodies and snapshots are Buffers or a subclass of Uint8Array, in the middle of larger buffers. References
+ * are frozen, have no prototype and list their fields in another order.
  *
- * Allowed by snapshot and restore: bytes are "a `Uint8Array` of any kind, as those of every body are: a Buffer too"; Words: a reference
- * is `{kind, name, namespace?}`, and nothing more is said of it.
+ * Why this is correct: the contract accepts any Uint8Array, and any object with the fields of a reference.
  */
 
 import { defineSubject } from "@engenho/conformance";
@@ -14,7 +13,7 @@ class Chunk extends Uint8Array<ArrayBuffer> {}
 
 let served = 0;
 
-/** The same bytes between others, which are nobody's. */
+/** A view of the same bytes inside a larger buffer. */
 function oddBytes(bytes: Uint8Array): Uint8Array {
   const before = 1 + (served++ % 7);
   const larger = new Uint8Array(before + bytes.length + 5).fill(0x7b);

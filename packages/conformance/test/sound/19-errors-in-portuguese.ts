@@ -1,8 +1,8 @@
 /**
- * Odd: messages are in Portuguese, and errors are those of another copy of the SDK.
+ * Error messages are in Portuguese, and errors come from another copy of the SDK.
  *
- * Allowed by Errors: "Codes are stable within a major version and messages are not". What messages must name (CORE-011, 012, 034,
- * SNAP-009, 010) they name. The contract's `BackendError.is`: "Two copies of this package in one program recognise each other's errors."
+ * Why this is correct: messages are free text apart from what they must name (CORE-011, 012, 034, SNAP-009,
+ * 010), and `BackendError.is` works across copies.
  */
 
 import { defineSubject } from "@engenho/conformance";

@@ -1,9 +1,9 @@
 /**
- * Odd: the backend's members cannot be replaced, and are new ones each time that they are asked for: its capabilities too, whose
- * lists are the other way round. Its name is full of what patterns and formats mean something by; diagnostics have what is no JSON.
+ * The backend's members are read-only, and each access returns a new value. Capability lists are reversed,
+ * the name contains pattern and format characters, and diagnostics contain values that are not JSON.
  *
- * Allowed by Capabilities: claims are "data, fixed once it is open", and `verbs` says "which of the seven verbs", in no order; CORE-008
- * says what diagnostics give, and the contract's `Diagnostics`: "backends add fields of their own".
+ * Why this is correct: capabilities only have to stay equal, their lists have no order, and a backend may add
+ * any field to its diagnostics (CORE-008).
  */
 
 import { defineSubject } from "@engenho/conformance";
@@ -23,7 +23,7 @@ function copyOf(capabilities: Capabilities): Capabilities {
 async function openStore(): Promise<StoreBackend> {
   const began = new Date();
   const driver = {
-    ...memoryDriver,
+    ...memoryDriver(),
     diagnostics: () => ({ began, bytes: 2n ** 70n, peers: new Map([["none", undefined]]) }),
   };
   const inner = await createBackend(driver, { name: "C++ (v1) [$&] %s \\d {0}" });

@@ -1,4 +1,4 @@
-/** Systems that live in this process, and the drivers of backends on them. */
+/** In-process storage systems and their drivers. */
 
 import { setTimeout as sleep } from "node:timers/promises";
 import {
@@ -14,52 +14,57 @@ import {
   type Written,
 } from "@engenho/sdk";
 
-/** A driver that keeps nothing: what the SDK has in memory is all there is. */
-export const memoryDriver: Driver = {
-  load: async () => ({ entries: [] }),
-  put: async () => {},
-  remove: async () => {},
-  replaceAll: async () => {},
-  close: async () => {},
-};
+/** A driver on a Map of its own. */
+export function memoryDriver(): Driver {
+  let entries = new Map<string, StoredEntry>();
+  return {
+    load: async () => ({ entries: [...entries.values()] }),
+    put: async (entry) => void entries.set(referenceKey(entry.ref), entry),
+    remove: async (ref) => void entries.delete(referenceKey(ref)),
+    replaceAll: async (all) => {
+      entries = new Map(all.map((entry) => [referenceKey(entry.ref), entry]));
+    },
+    close: async () => {},
+  };
+}
 
-/** Refuses to open a store that is open; not at once, since whoever is refused may ask again without a pause. */
+/** Rejects a second open. It yields first, because the caller may retry in a tight loop. */
 export async function refuseSecond(backend: string): Promise<never> {
   await nextTurn();
   throw new BackendError("locked", "the store is open already", { backend, verb: "open" });
 }
 
-/** One change of a system, as one of its handles is to tell of it. */
+/** A change that a handle has yet to report. */
 export interface Told {
   readonly change: StoreChange;
-  /** Whether the handle itself has made it: its caller waits until readers see it. */
+  /** Whether this handle made the change. Its caller then waits until readers see it. */
   readonly isOwn: boolean;
 }
 
-/** How a handle tells of the changes of its system. */
+/** How a handle reports the changes of its system. */
 export interface Telling {
-  /** How many steps of 5 ms the changes of others wait. */
+  /** The delay of external changes, in steps of 5 ms. */
   readonly lag: number;
-  /** Makes one event of all changes that have come by then. */
+  /** Combines all pending changes into one event. */
   readonly arrange: (told: readonly Told[]) => readonly StoreChange[];
 }
 
 const atOnce: Telling = { lag: 0, arrange: (told) => told.map(({ change }) => change) };
 
-/** A system that several handles, and others, write to. Its nth change has position n. */
+/** A system that several handles and external clients write to. Its nth change has position n. */
 export class SharedSystem {
   readonly #entries = new Map<string, StoredEntry>();
   readonly #log: { readonly change: StoreChange; readonly writer: unknown }[] = [];
   #next = Promise.withResolvers<void>();
 
-  /** @param writer Whose change it is: a driver, or nothing for those who have none. */
+  /** @param writer The driver that makes the change, or undefined for an external client. */
   put(entry: StoredEntry, expected?: Expected, writer?: Driver): Written {
     const replaced = this.#meet(entry.ref, expected);
     this.#entries.set(referenceKey(entry.ref), entry);
     return { position: this.#append({ type: "put", entry }, writer), replaced };
   }
 
-  /** What is not there is no change. */
+  /** Removing a missing entry logs no change. */
   remove(ref: ResourceRef, expected?: Expected, writer?: Driver): Written {
     const replaced = this.#meet(ref, expected);
     if (!replaced) return { position: BigInt(this.#log.length), replaced };
@@ -107,7 +112,7 @@ export class SharedSystem {
     }
   }
 
-  /** Whether something is there. */
+  /** Checks the precondition and returns whether the entry exists. */
   #meet(ref: ResourceRef, expected: Expected): boolean {
     const found = this.#entries.get(referenceKey(ref))?.revision ?? "absent";
     if (expected === undefined || expected === found) return found !== "absent";
@@ -121,7 +126,7 @@ export class SharedSystem {
     return BigInt(this.#log.length);
   }
 
-  /** Has every handle look again. */
+  /** Wakes the change stream of every handle. */
   #wake(): void {
     this.#next.resolve();
     this.#next = Promise.withResolvers();

@@ -1,8 +1,8 @@
-/** Backends that are another one, with some of its answers changed. */
+/** Wrappers that change some of a backend's answers. */
 
 import type { Resource, StoreBackend, Watch, WatchEvent } from "@engenho/sdk";
 
-/** What an iterator of a watch answers. */
+/** A result of a watch's iterator. */
 export type Step = IteratorResult<WatchEvent, undefined>;
 
 /** A backend with these members in place of its own. */
@@ -27,7 +27,7 @@ export function variantOf(inner: StoreBackend, own: Partial<StoreBackend>): Stor
   return variant;
 }
 
-/** The reads and watches of a backend, with every resource changed that they give. */
+/** The reads and watches of a backend, with `change` applied to every resource that they return. */
 export function readsWith(
   inner: StoreBackend,
   change: (resource: Resource) => Resource,
@@ -48,9 +48,9 @@ export function readsWith(
 }
 
 /**
- * A watch whose steps are made of those of another one. Calls of `next` that do not wait for each other are answered in turn.
+ * A watch built on another one. Overlapping calls of `next` are answered in order.
  *
- * @param stepFrom Gives the next step, until the watch is closed; what it is given asks the other watch for one.
+ * @param stepFrom Produces the next result. Its argument reads one from the inner watch.
  */
 export function watchOf(
   inner: Watch,

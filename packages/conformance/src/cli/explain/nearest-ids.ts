@@ -1,11 +1,11 @@
-/** Finds the requirements that somebody may have meant. */
+/** Suggests requirement ids for a mistyped one. */
 
 import { editDistance } from "../edit-distance.ts";
 
-/** Up to three ids, the most alike first. */
+/** Up to three ids, closest first. */
 export function nearestIds(wanted: string, ids: readonly string[]): readonly string[] {
   const distances = ids.map((id) => ({ id, distance: editDistance(wanted.toUpperCase(), id) }));
-  // Stable: of those that are equally far, the first in the suite.
+  // The sort is stable, so ties keep the suite's order.
   return distances
     .toSorted((a, b) => a.distance - b.distance)
     .slice(0, 3)

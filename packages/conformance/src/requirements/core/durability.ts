@@ -151,7 +151,7 @@ export const durabilityRequirements: readonly Requirement[] = [
     title:
       'With `durability: "none"`, a Driver without `changes` still stores every acknowledged write: its `load` or `read` returns what was put, and omits what was removed.',
     why: "`createBackend` serves reads from its cache. A driver that loses writes looks correct until the SDK has to read from it.",
-    fix: "Make `put` and `remove` change the same storage that `load` and `read` return, and resolve only after the change.",
+    fix: "Make `put` and `remove` change the same storage that `load` and `read` return, and resolve only after the change. A store that needs no storage can use `createInMemoryBackend`.",
     // For durable stores, reopening tests the same thing.
     appliesTo: (capabilities) => !isDurable(capabilities),
     check: scenario(

@@ -1,41 +1,41 @@
-/** What writers do until their process ends, as data that can be sent to another process. */
+/** The writes that a child process makes before it is killed, as data that can be sent to it. */
 
 import type { ResourceFormat, ResourceRef, StoreBackend } from "@engenho/sdk";
 import { assertResolves } from "../../checkers/assertions.ts";
 import { nextTurn } from "../next-turn.ts";
 
-/** An apply without conditions. */
+/** An unconditional apply. */
 export interface ScriptApply {
-  /** Tells it from a delete. */
+  /** The kind of call. */
   readonly verb: "apply";
-  /** What the body is written in. */
+  /** The format of `body`. */
   readonly format: ResourceFormat;
   /** One manifest. */
   readonly body: Uint8Array;
 }
 
-/** A delete without conditions. */
+/** An unconditional delete. */
 export interface ScriptDelete {
-  /** Tells it from an apply. */
+  /** The kind of call. */
   readonly verb: "delete";
-  /** What is to go. It is there when its turn comes. */
+  /** The resource to delete. An earlier call of the script has created it. */
   readonly ref: ResourceRef;
 }
 
 /** One write. */
 export type ScriptCall = ScriptApply | ScriptDelete;
 
-/** Several clients at once, each making one call after another, and when the end comes. */
+/** Concurrent clients that each make one call at a time, and the moment of the kill. */
 export interface Script {
-  /** The calls of each client, in their order. */
+  /** The calls of each client, in order. */
   readonly clients: readonly (readonly ScriptCall[])[];
-  /** The number of acknowledged calls, of all clients together, after which the end is near. */
+  /** The kill is scheduled once this many calls, over all clients, have been acknowledged. */
   readonly acknowledged: number;
-  /** The turns of the event loop that go by until it comes. */
+  /** How many turns of the event loop pass between that moment and the kill. */
   readonly turns: number;
 }
 
-/** Carries a script out. `onAnswer` is told of each acknowledged call of a client, `onEnd` when the end comes. */
+/** Runs a script. Calls `onAnswer` after each acknowledged call and `onEnd` when the kill is due. */
 export async function runScript(
   backend: StoreBackend,
   { clients, acknowledged, turns }: Script,
@@ -52,7 +52,7 @@ export async function runScript(
     for (const call of calls) {
       const done: Promise<unknown> =
         call.verb === "apply" ? backend.apply(call.format, call.body) : backend.delete(call.ref);
-      await assertResolves(done, `${call.verb} of writer ${client}, beside others,`);
+      await assertResolves(done, `${call.verb} by concurrent writer ${client}`);
       onAnswer(client);
       if (++count === acknowledged) ends.push(end());
     }

@@ -1,4 +1,4 @@
-/** A backend on such a server: objects that it checks, each with its envelope in an annotation. */
+/** A backend on the schema server. Each object is validated and carries its envelope in an annotation. */
 
 import {
   BackendError,
@@ -23,7 +23,7 @@ import type { Listed, Step } from "./server.ts";
 export function openSchemaStore(url: string): Promise<StoreBackend> {
   return createBackend(driverOf(url), {
     name: "schema-store",
-    // A busy machine is no outage: what is late fails by the limits of the suite.
+    // A busy machine must not look like an outage, so only the suite's time limits apply.
     feedTimeoutMs: Infinity,
     capabilities: {
       durability: "process",
@@ -79,7 +79,7 @@ async function write(url: string, expected: Expected, content?: unknown): Promis
   throw new BackendError(code, String(answer), { outcome: "none" });
 }
 
-/** Where an object is; `-` stands for no namespace. */
+/** The path of an object; `-` stands for no namespace. */
 export function pathOf({ kind, namespace = "-", name }: ResourceRef): string {
   return `/${kind}/${namespace}/${name}`;
 }
@@ -89,7 +89,7 @@ function refOf(path: string): ResourceRef {
   return namespace === "-" ? { kind, name } : { kind, namespace, name };
 }
 
-/** What the manifest says, at its place, with the envelope beside it. */
+/** The object to store: the manifest, its reference and the envelope. */
 function objectOf({ ref, envelope }: StoredEntry): StoredObject {
   const { format, payload } = decodeEnvelope(envelope);
   const value = (format === "json" ? k8sJson : k8sYaml).parse?.(payload) ?? null;

@@ -1,6 +1,6 @@
-/** What the store takes: a few built-in kinds, each with the fields of its `spec`, all of them texts. */
+/** The server's schema: a few built-in kinds whose `spec` fields are all strings. */
 
-/** An object as it is sent and kept. */
+/** An object as it is sent and stored. */
 export interface StoredObject {
   readonly apiVersion: "v1";
   readonly kind: string;
@@ -12,19 +12,19 @@ export interface StoredObject {
   readonly spec: Readonly<Record<string, string>>;
 }
 
-/** By kind: the field that must be there. `note` may be. */
+/** The required field of each kind. `note` is always optional. */
 export const requiredFields: Readonly<Record<string, string>> = {
   Queue: "owner",
   Topic: "title",
   Region: "label",
 };
 
-/** As the whole of a name. */
+/** Must match the whole name. */
 export const names = "[a-z0-9-]{1,63}";
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Why an object is refused, in one line; undefined if it is taken. */
+/** Why an object is invalid, or undefined if it is valid. */
 export function problemOf(object: unknown): string | undefined {
   if (!isFields(object)) return "the object is none";
   const { kind, metadata, spec } = object;

@@ -1,4 +1,4 @@
-/** A server on loopback whose stores keep what the schema allows: with revisions, conditions and a feed of changes. */
+/** A loopback server that validates objects and has revisions, preconditions and a change stream. */
 
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
@@ -6,27 +6,27 @@ import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
 import { problemOf, type StoredObject } from "./schema.ts";
 
-/** What is, or was, at `/Queue/default/mail`; `-` stands for no namespace. */
+/** A change to the object at a path such as `/Queue/default/mail`; `-` stands for no namespace. */
 interface Change {
   readonly path: string;
-  /** Left out if it is gone. */
+  /** Absent if the object was deleted. */
   readonly object?: StoredObject;
 }
 
-/** What one request has changed, all at once. */
+/** The changes that one request made atomically. */
 export interface Step {
-  /** Counts the steps of a store; the version of the objects that it has written. */
+  /** The step's number, which is also the version of the objects that it wrote. */
   readonly revision: number;
   readonly changes: readonly Change[];
 }
 
-/** What is there now. */
+/** The current contents of a store. */
 export interface Listed {
   readonly revision: number;
   readonly objects: readonly (Required<Change> & { readonly revision: number })[];
 }
 
-/** One store: what is there, all that was ever written, and who is told of more. */
+/** One store: its objects, its history and its listeners. */
 class Store {
   readonly present: Map<string, Listed["objects"][number]> = new Map();
   readonly steps: Step[] = [];
@@ -43,17 +43,17 @@ class Store {
   }
 }
 
-/** An answer: its status, and what it says. */
+/** The status and body of a response. */
 type Answer = readonly [status: number, body: unknown];
 
-/** The server; a store is there as soon as it is asked for. */
+/** The server. It creates a store on first use. */
 export class SchemaServer implements AsyncDisposable {
   readonly #server = createServer((request, response) => {
     this.#answer(request, response).catch((error: unknown) => response.destroy(error as Error));
   });
   readonly #stores = new Map<string, Store>();
 
-  /** Listens on a port that the system gives. */
+  /** Listens on a free port. */
   static async start(): Promise<SchemaServer> {
     const server = new SchemaServer();
     server.#server.listen(0, "127.0.0.1");
@@ -61,18 +61,18 @@ export class SchemaServer implements AsyncDisposable {
     return server;
   }
 
-  /** Where a store is. */
+  /** The URL of a store. */
   url(store: string): string {
     const { port } = this.#server.address() as AddressInfo;
     return `http://127.0.0.1:${port}/${store}`;
   }
 
-  /** Makes a new store what another one is now. */
+  /** Copies a store. */
   copy(from: string, to: string): void {
     for (const { changes } of this.#store(from).steps) this.#store(to).write(changes);
   }
 
-  /** Loses the annotations of an object, and with them what the backend has kept there. */
+  /** Removes an object's annotations, which hold the envelope. */
   loseAnnotations(store: string, path: string): void {
     const { present } = this.#store(store);
     const kept = present.get(path);
@@ -117,7 +117,7 @@ async function answerOf(store: Store, path: string, request: IncomingMessage): P
   return write(store, { path, object }, request.headers["if-match"]);
 }
 
-/** With a condition: the revision that must be there, or `absent`. */
+/** The precondition is the expected revision or `absent`. */
 function write(store: Store, change: Change, expected: string | undefined): Answer {
   const present = store.present.get(change.path);
   if (expected !== undefined && expected !== String(present?.revision ?? "absent"))
@@ -142,7 +142,7 @@ function pathOf({ kind, metadata }: StoredObject): string {
   return `/${kind}/${metadata.namespace ?? "-"}/${metadata.name}`;
 }
 
-/** Sends what came after a revision, and then what comes. */
+/** Streams the changes after a revision, past and future. */
 function follow(store: Store, after: number, response: ServerResponse): void {
   response.writeHead(200, { "content-type": "application/jsonl" });
   response.flushHeaders();

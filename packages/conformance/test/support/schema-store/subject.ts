@@ -1,4 +1,4 @@
-/** The suite on such a server: what `manifest` is for. */
+/** A subject for the schema server, which needs the `manifest` hook. */
 
 import { basename } from "node:path";
 import { defineSubject, type StoreContext, type Subject } from "../../../src/index.ts";
@@ -6,7 +6,7 @@ import { openSchemaStore, pathOf } from "./driver.ts";
 import { requiredFields } from "./schema.ts";
 import type { SchemaServer } from "./server.ts";
 
-/** Its stores are the server's. */
+/** A subject whose stores live on this server. */
 export function schemaSubject(server: SchemaServer): Subject {
   const storeOf = ({ directory }: StoreContext): string => basename(directory);
   const open: Subject["open"] = (context) => openSchemaStore(server.url(storeOf(context)));

@@ -1,4 +1,4 @@
-/** A store that several handles share, each of which hears of the others' changes a while later. */
+/** A shared store whose handles see each other's changes after a delay. */
 
 import {
   BackendError,
@@ -15,10 +15,10 @@ import {
 } from "@engenho/sdk";
 import type { Subject } from "../../../src/index.ts";
 
-/** How long a change is on its way to another handle, in milliseconds. */
+/** The delay until another handle sees a change, in milliseconds. */
 const lagMs = 15;
 
-/** Nobody else can write to it, so that the suite writes through another handle. */
+/** It has no hook for external writes, so the suite writes through a second handle. */
 export function laggingHandles(): Subject {
   const systems = new Map<string, System>();
   const open: Subject["open"] = async ({ directory }) => {

@@ -1,4 +1,4 @@
-/** Watches that keep the order of each resource and no other, as a queue for each would: the latest is told first. */
+/** Watches that keep order only within each resource. The most recently written resource is delivered first. */
 
 import {
   type Cursor,
@@ -13,7 +13,7 @@ import { delegate } from "../delegate.ts";
 
 type ChangeEvent = Extract<WatchEvent, { readonly resource: Resource }>;
 
-/** The backend, with events of different resources in another order than that of their writes. */
+/** Wraps a backend so that events of different resources are delivered out of write order. */
 export function unorderedWatches(backend: StoreBackend): StoreBackend {
   return delegate(backend, {
     watch: async (kind, namespace, format, { since, ...options } = {}) => {
@@ -24,10 +24,10 @@ export function unorderedWatches(backend: StoreBackend): StoreBackend {
   });
 }
 
-/** What a reader has been told: everything up to `since`, and some that came after it. */
+/** What a reader has received: everything up to `since`, and some later events. */
 interface Known {
   readonly since: Cursor;
-  /** By the cursors that they have below. */
+  /** The later events, by their cursors in the inner backend. */
   readonly ahead: readonly Cursor[];
 }
 
@@ -56,14 +56,14 @@ function unordered(watch: Watch, known: Known | undefined): Watch {
 class UnorderedReader {
   readonly #events: AsyncIterator<WatchEvent>;
   #reading: Promise<IteratorResult<WatchEvent>> | undefined;
-  /** Changes that were read and are not told yet, in the order of their writes. */
+  /** Changes that were read but not yet delivered, in write order. */
   #held: ChangeEvent[] = [];
-  /** Whether the present state is being told, which has an order. */
+  /** Whether the initial state is being delivered, which must stay sorted. */
   #isReplay: boolean;
   #since: Cursor | undefined;
-  /** Told, and written after `since`. */
+  /** Delivered changes that were written after `since`. */
   readonly #ahead: Set<Cursor>;
-  /** Read since then, told or not. */
+  /** All changes read after `since`, delivered or not. */
   readonly #seen = new Set<Cursor>();
 
   constructor(events: AsyncIterator<WatchEvent>, known: Known | undefined) {
@@ -75,7 +75,7 @@ class UnorderedReader {
 
   async next(): Promise<IteratorResult<WatchEvent>> {
     for (;;) {
-      // Until nothing more is there, or something that no change may be told after.
+      // Read until no event is ready, or until one that earlier changes must precede.
       const reading = (this.#reading ??= this.#events.next());
       const read = await (this.#held.length === 0 ? reading : firstOf(reading, nextTurn()));
       if (read !== undefined && read.done !== true && this.#isChange(read.value)) {
@@ -125,7 +125,7 @@ class UnorderedReader {
   }
 }
 
-/** Undefined where the other one is first. A rejection is for whoever asks for the promise itself. */
+/** Resolves to undefined if the other promise settles first. Rejections are left to the promise's owner. */
 async function firstOf<T>(promise: Promise<T>, other: Promise<void>): Promise<T | undefined> {
   return await Promise.race([promise, other.then(() => undefined)]).catch(() => undefined);
 }
