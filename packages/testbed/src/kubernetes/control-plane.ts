@@ -1,4 +1,4 @@
-/** A kube-apiserver with an etcd behind it: what a cluster is to a program that only stores objects. */
+/** Runs a kube-apiserver and its etcd, and optionally the controllers. There are no nodes. */
 
 import { generateKeyPairSync } from "node:crypto";
 import { readFile, writeFile } from "node:fs/promises";
@@ -10,29 +10,32 @@ import type { ServerProcess } from "../run/server-process.ts";
 import { until } from "../run/until.ts";
 import { openWorkspace, type Workspace } from "../run/workspace.ts";
 import type { FoundServer } from "../servers/find-server.ts";
+import { startControllers } from "./controllers.ts";
 
-/** What to start. */
+/** The programs to start. */
 export interface ControlPlaneOptions {
   /** A kube-apiserver, as {@link findServer} found it. */
   readonly server: FoundServer;
-  /** The etcd that it keeps its objects in. */
+  /** The etcd that stores its objects. */
   readonly etcd: FoundServer;
+  /** A kube-controller-manager. Without one, nothing collects garbage, finishes deleting a Namespace or creates Pods. */
+  readonly controllers?: FoundServer;
 }
 
-/** One that runs. Closing it leaves nothing behind. */
+/** A running control plane. Closing it leaves nothing behind. */
 export interface ControlPlane extends AsyncDisposable {
   /** `https://127.0.0.1:20000` */
   readonly endpoint: string;
-  /** The authority of its certificate, in PEM. */
+  /** The CA certificate that clients must trust, in PEM. */
   readonly ca: string;
-  /** Of a user who may do everything. */
+  /** The token of a user who may do everything. */
   readonly token: string;
-  /** Of the user `guest`, who may do what roles let him. */
+  /** The token of the user `guest`, who has only the rights that a test grants. */
   readonly guestToken: string;
-  /** The path of a kubeconfig with the first of them. */
+  /** The path of a kubeconfig for the user who may do everything. */
   readonly kubeconfig: string;
   readonly etcd: EtcdCluster;
-  /** Ends the server, with SIGKILL unless told otherwise; the etcd stays. */
+  /** Stops the kube-apiserver, by default with SIGKILL. The etcd keeps running. */
   kill(signal?: "SIGKILL" | "SIGTERM"): Promise<void>;
   /** Starts it again at the same address, and resolves when it is ready. */
   start(): Promise<void>;
@@ -44,20 +47,30 @@ const token = "admin-token";
 const guestToken = "guest-token";
 
 /**
- * Starts both and resolves when the server is ready, after some five seconds. No controllers run: a namespace that is deleted
- * stays, and nothing makes Pods of a Deployment.
+ * Resolves when the kube-apiserver is ready, after about five seconds. Controllers take a few seconds more.
  *
- * @throws Error With the end of the log.
+ * @throws Error that includes the end of the server's log.
  */
 export async function startControlPlane(options: ControlPlaneOptions): Promise<ControlPlane> {
   const etcd = await startEtcd({ server: options.etcd });
   const workspace = await openWorkspace();
+  let controllers: AsyncDisposable | undefined;
   const close = async (): Promise<void> => {
+    const running = controllers;
+    controllers = undefined;
+    await running?.[Symbol.asyncDispose]();
     await workspace.close();
     await etcd.close();
   };
   try {
-    return await startIn(workspace, { ...options, cluster: etcd, close });
+    const plane = await startIn(workspace, { ...options, cluster: etcd, close });
+    if (options.controllers !== undefined) {
+      // The token controller runs only if it has this key.
+      const key = `--service-account-private-key-file=${join(workspace.directory, "accounts.key")}`;
+      const kubeconfig = kubeconfigOf(plane.endpoint, plane.ca);
+      controllers = await startControllers(options.controllers, kubeconfig, [key]);
+    }
+    return plane;
   } catch (error) {
     await close();
     throw error;
@@ -82,15 +95,18 @@ async function startIn(
   await writeFile(file("tokens.csv"), `${users.join("\n")}\n`);
   const flags = [
     `--etcd-servers=${cluster.endpoints.join(",")}`,
-    ...["--bind-address=127.0.0.1", `--secure-port=${port}`, `--cert-dir=${directory}`],
-    ...[`--token-auth-file=${file("tokens.csv")}`, "--authorization-mode=RBAC"],
+    "--bind-address=127.0.0.1",
+    `--secure-port=${port}`,
+    `--cert-dir=${directory}`,
+    `--token-auth-file=${file("tokens.csv")}`,
+    "--authorization-mode=RBAC",
     "--service-account-issuer=https://kubernetes.default.svc",
     `--service-account-signing-key-file=${file("accounts.key")}`,
     `--service-account-key-file=${file("accounts.key")}`,
-    // Nothing makes the accounts that it would ask Pods for.
+    // This plugin rejects Pods until a controller has created their service account.
     "--disable-admission-plugins=ServiceAccount",
     "--endpoint-reconciler-type=none",
-    // Else a watch that is open holds up SIGTERM for a minute.
+    // Without this, an open watch delays SIGTERM by a minute.
     "--shutdown-watch-termination-grace-period=1s",
   ];
   let process: ServerProcess | undefined;
@@ -102,7 +118,7 @@ async function startIn(
     await until(
       log,
       async () => {
-        if (!running.running) throw new Error(`it has ended: ${log()}`);
+        if (!running.running) throw new Error(`the process exited while waiting for ${log()}`);
         return (await isReady(port)) || undefined;
       },
       120_000,
@@ -129,7 +145,7 @@ async function startIn(
   };
 }
 
-/** Asked without credentials, which is allowed, and without a look at the certificate, which is new. */
+/** `/readyz` needs no credentials. The certificate is not verified, because the server may not have written it yet. */
 function isReady(port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const options = { host: "127.0.0.1", port, path: "/readyz", rejectUnauthorized: false };
@@ -142,7 +158,7 @@ function isReady(port: number): Promise<boolean> {
   });
 }
 
-/** JSON, which is YAML too. */
+/** Written as JSON, which is valid YAML. */
 function kubeconfigOf(server: string, ca: string): string {
   const authority = Buffer.from(ca).toString("base64");
   return JSON.stringify({

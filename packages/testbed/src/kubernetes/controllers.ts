@@ -1,4 +1,4 @@
-/** A kube-controller-manager that works on any Kubernetes API. */
+/** Runs a kube-controller-manager against any Kubernetes API. */
 
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -6,13 +6,15 @@ import { openWorkspace } from "../run/workspace.ts";
 import type { FoundServer } from "../servers/find-server.ts";
 
 /**
- * Starts it with its default controllers and resolves at once: wait for what they do. It listens on no port.
+ * Starts it with its default controllers. It resolves before they run, so wait for their effects. It listens on no port.
  *
- * @param kubeconfig Its text.
+ * @param kubeconfig The content of a kubeconfig file.
+ * @param flags Further command-line flags.
  */
 export async function startControllers(
   server: FoundServer,
   kubeconfig: string,
+  flags: readonly string[] = [],
 ): Promise<AsyncDisposable & { endOfLog(): string }> {
   const workspace = await openWorkspace();
   const file = join(workspace.directory, "kubeconfig");
@@ -21,10 +23,11 @@ export async function startControllers(
     await workspace.start(server.name, server.path, [
       `--kubeconfig=${file}`,
       "--secure-port=0",
-      // It exits when it renews its lease late, as on a busy machine.
+      // With leader election it exits when it renews its lease late, which happens on a busy machine.
       "--leader-elect=false",
-      // Else it makes a directory below /usr.
+      // By default it creates this directory below /usr.
       `--flex-volume-plugin-dir=${join(workspace.directory, "plugins")}`,
+      ...flags,
     ]);
   } catch (error) {
     await workspace.close();
