@@ -1,4 +1,4 @@
-/** The Kubernetes backend under judgement, on a real kube-apiserver. */
+/** The conformance subject for the Kubernetes backend, on a real kube-apiserver. */
 
 import { createHash } from "node:crypto";
 import { Agent } from "node:https";
@@ -9,17 +9,17 @@ import type { KubeBackendOptions } from "./src/index.ts";
 import type { KubeObject } from "./src/objects/kube-object.ts";
 import { placeOf } from "./src/objects/kube-object.ts";
 import { envelopeKey, storeLabel } from "./src/objects/marks.ts";
-import { openWithPrefix } from "./src/open-kube-backend.ts";
+import { openKubeBackend } from "./src/open-kube-backend.ts";
 import { type Ask, type Asked, asker } from "./test/ask.ts";
 import { defineKinds, groupOfTests } from "./test/kinds.ts";
 
-/** Of a server that is there already, for processes that this one starts: endpoint, token and authority. */
+/** Passes the endpoint, token and CA of the running server to child processes. */
 const variable = "ENGENHO_KUBE_SERVER";
 
-// Before any requirement runs: the server is no leak of one, and ends with this process.
+// Started before any requirement runs, so that it is not reported as a leak. It ends with this process.
 const server = JSON.parse((process.env[variable] ??= await startServer())) as Asked;
 
-/** Built in and not, with namespaces and without. */
+/** One built-in, one namespaced custom and one cluster-scoped custom kind. */
 const kinds: Readonly<Record<string, string>> = {
   ConfigMap: "/api/v1",
   [`Memo.${groupOfTests}`]: `/apis/${groupOfTests}/v1`,
@@ -28,7 +28,7 @@ const kinds: Readonly<Record<string, string>> = {
 
 const registry = createAdapterRegistry();
 
-/** The subject, with options of the backend's. */
+/** A subject that opens its stores with these options. */
 export function kubeSubject(
   name: string,
   options: Pick<KubeBackendOptions, "kinds" | "reads"> = {},
@@ -38,14 +38,14 @@ export function kubeSubject(
     const { endpoint, token: bearerToken, ca } = server;
     const access = { endpoint, bearerToken, tls: { ca } };
     const held = { kinds: Object.keys(kinds), createNamespaces: true, timeoutMs: 60_000 };
-    return openWithPrefix({ ...access, ...held, ...options, store }, `${store}-`);
+    return openKubeBackend({ ...access, ...held, ...options, store }, { prefix: `${store}-` });
   };
   return defineSubject({
     name,
     open,
     reopen: open,
     async crash(context, survivor) {
-      // A handshake costs more than a request.
+      // A TLS handshake costs more than a request, so the connection is reused.
       const agent = new Agent({ keepAlive: true });
       try {
         await copyObjects(asker(server, agent), storeOf(context), storeOf(survivor));
@@ -73,12 +73,12 @@ async function startServer(): Promise<string> {
   return JSON.stringify({ endpoint, token, ca });
 }
 
-/** A directory stands for a store. */
+/** The suite identifies a store by its directory. */
 function storeOf({ directory }: StoreContext): string {
   return `s${createHash("sha256").update(directory).digest("hex").slice(0, 12)}`;
 }
 
-/** A sudden end leaves what the server has: the objects of one store, as those of another one. */
+/** Makes the crash image: a client's crash leaves what the server has, so this copies one store's objects to another. */
 async function copyObjects(ask: Ask, from: string, to: string): Promise<void> {
   for (const [kind, root] of Object.entries(kinds)) {
     const plural = `${kind.split(".")[0]?.toLowerCase()}s`;
@@ -108,7 +108,7 @@ function renamed<Text extends string | undefined>(text: Text, from: string, to: 
   return text?.replace(`${from}-`, `${to}-`) as Text;
 }
 
-/** Leaves half of what the resource's annotation holds. */
+/** Corrupts a resource by cutting its envelope annotation in half. */
 async function truncate(context: StoreContext, ref: ResourceRef): Promise<void> {
   const ask = asker(server);
   const { name, namespace } = placeOf(ref, `${storeOf(context)}-`);

@@ -22,6 +22,8 @@ const longest: Readonly<Record<string, readonly string[]>> = {
     "test/faults.test.ts",
     "test/manifests.test.ts",
     "test/others.test.ts",
+    "test/restores.test.ts",
+    "test/shared-cluster.test.ts",
   ],
   "packages/backend-nomad": [
     "test/conformance.test.ts",

@@ -1,15 +1,12 @@
-/** Merges the changes of all kinds into one stream, and lets callers wait for them. */
+/** Merges the changes of all kinds into one stream, and lets callers wait for a change. */
 
 import { Readable } from "node:stream";
 import { BackendError, type Position, type StoreChange } from "@engenho/sdk";
 
-/** The reason of a gap after which acknowledged writes may be gone. */
-export const restored = "the cluster was restored to an older state";
-
 export class Feed {
-  /** Counts events and loads: the `resourceVersion`s of different kinds arrive in no common order. */
+  /** Counts events and loads. A `resourceVersion` cannot be the position, because kinds arrive in no common order. */
   position: Position = 0n;
-  /** Aborted while no stream is open. Watches run under it. */
+  /** Aborted whenever no stream is open. Watches end with it. */
   signal: AbortSignal = AbortSignal.abort();
   #ending = new AbortController();
   #stream: Readable | undefined;
@@ -21,15 +18,17 @@ export class Feed {
     this.#timeoutMs = timeoutMs;
   }
 
-  /** Begins a stream of events, which lasts until a gap, a failure or the signal. */
+  /** Opens a stream of events. It ends with a gap, a failure, or when the signal is aborted. */
   open(signal: AbortSignal): Readable {
     signal.throwIfAborted();
-    const stream = (this.#stream = new Readable({ objectMode: true, read() {} }));
-    const ending = (this.#ending = new AbortController());
+    const stream = new Readable({ objectMode: true, read() {} });
+    const ending = new AbortController();
+    this.#stream = stream;
+    this.#ending = ending;
     this.signal = ending.signal;
     signal.addEventListener("abort", () => ending.abort());
     ending.signal.addEventListener("abort", () => stream.push(null));
-    // The reader gets the error from its iterator.
+    // The reader gets errors from its iterator. Without a listener they would crash the process.
     return stream.on("error", () => {});
   }
 
@@ -38,9 +37,14 @@ export class Feed {
     this.#stream?.push({ type: "changes", position: ++this.position, changes });
   }
 
-  gap(reason: string): void {
+  /**
+   * Reports that changes were missed, which makes the SDK load the store again.
+   *
+   * @param isOtherHistory True if the cluster went back to an older state, so that acknowledged writes may be lost.
+   */
+  gap(reason: string, isOtherHistory = false): void {
     if (this.signal.aborted) return;
-    this.#stream?.push({ type: "gap", reason, isOtherHistory: reason === restored });
+    this.#stream?.push({ type: "gap", reason, isOtherHistory });
     this.#ending.abort();
   }
 
@@ -49,12 +53,14 @@ export class Feed {
     this.#ending.abort();
   }
 
-  /** Resolves to the position at which a condition holds. It is tested now and at each `wake`. */
+  /** Resolves to the first position at which the condition holds. It is tested now and at each `wake`. */
   until(holds: () => boolean): Promise<Position> {
     if (holds()) return Promise.resolve(this.position);
     const { promise, resolve, reject } = Promise.withResolvers<Position>();
-    const fail = (code: "timeout" | "closed", when: string): void =>
-      reject(new BackendError(code, `no watch showed the change ${when}`, { outcome: "unknown" }));
+    const fail = (code: "timeout" | "closed", when: string): void => {
+      const reason = `the cluster's watch did not report the change ${when}`;
+      reject(new BackendError(code, reason, { outcome: "unknown" }));
+    };
     const timer = setTimeout(fail, this.#timeoutMs, "timeout", `within ${this.#timeoutMs} ms`);
     const test = (): void => {
       if (holds()) resolve(this.position);
@@ -77,3 +83,6 @@ export class Feed {
     this.wake();
   }
 }
+
+/** The reason of a gap after which acknowledged writes may be lost. */
+export const clusterRestored = "the cluster was restored to an older state";

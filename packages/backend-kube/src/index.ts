@@ -1,4 +1,4 @@
-/** A StoreBackend on a kube-apiserver. */
+/** A StoreBackend that keeps resources as ordinary objects in a Kubernetes cluster. */
 
 export type { KubeBackendOptions } from "./kube-options.ts";
 export { createKubeBackend } from "./open-kube-backend.ts";

@@ -1,113 +1,95 @@
-/** The driver over a kube-apiserver. */
+/** The Driver for a kube-apiserver. */
 
 import { setTimeout as sleep } from "node:timers/promises";
-import { BackendError, type Driver, type StoreChange } from "@engenho/sdk";
-import { definitionKind, mayBeCustom } from "./api/served-kinds.ts";
-import { restored } from "./feed.ts";
+import { BackendError } from "@engenho/sdk";
+import type { DamagedEntry, Driver, Expected, StoredEntry, Written } from "@engenho/sdk";
+import { apiResourceOf, definitionKind, mayBeCustom } from "./api/served-kinds.ts";
+import { clusterRestored } from "./feed.ts";
 import { ObjectClient } from "./object-client.ts";
-import { appliedManifest, versionOf } from "./objects/applied-manifest.ts";
+import { appliedManifest, apiVersionOf, servedVersionOf } from "./objects/applied-manifest.ts";
 import { liveState } from "./objects/live-state.ts";
+import type { Mapping } from "./objects/mapping.ts";
 import { packEnvelope } from "./objects/marks.ts";
+import { withLiveOwners } from "./owner-references.ts";
+import { resourcesToKeep } from "./restore/resources-to-keep.ts";
+import { restoreOrder } from "./restore/restore-order.ts";
 import type { Sources } from "./sources.ts";
 import type { StoreParts } from "./store-parts.ts";
+import { UnreadableParts } from "./unreadable.ts";
 
-/** Every user may poll discovery, while few may watch definitions. */
+/** New kinds are found by polling discovery, which every user may read. Few users may watch definitions. */
 const discoveryMs = 3_000;
 
-/** A restore writes first what other objects need, and last what could refuse them. */
-const ranks = new Map([
-  ["Namespace", 0],
-  [definitionKind, 0],
-  ["MutatingWebhookConfiguration", 2],
-  ["ValidatingWebhookConfiguration", 2],
-]);
+/** The least time that an apply waits for a busy server to start serving a kind that the store has defined. */
+const definitionMs = 60_000;
 
 export function kubeDriver(sources: Sources, parts: StoreParts): Driver {
-  const { client, feed, writing, timeoutMs } = parts;
-  /** Whether the watches begin where a list has just ended. */
-  let isFresh = false;
-  /** Until then, a definition that this handle has applied may still come into force. */
-  let definingUntil = 0;
+  const { client, feed } = parts;
+  const unreadable = new UnreadableParts(sources, parts);
+  let isOpening = true;
+  /** True from the end of a load until the watches start. The server cannot be behind a list that it has just sent. */
+  let isJustLoaded = false;
+
   return {
     async load(signal) {
-      // A position of its own: a caller that waits for a change goes on when readers see what is found here.
+      // The load takes a position of its own, so that a caller who waits for a change continues once readers see the result.
       const position = ++feed.position;
-      isFresh = false;
+      isJustLoaded = false;
       await sources.discover(signal);
-      const found: StoreChange[][] = [];
-      await Promise.all(sources.all.map((each) => each.load((some) => found.push(some), signal)));
-      isFresh = true;
-      const entries = found.flat().flatMap((each) => ("entry" in each ? [each.entry] : []));
-      const damaged = found.flat().flatMap((each) => ("damaged" in each ? [each.damaged] : []));
+      await Promise.all(sources.all.map((source) => source.load(signal)));
+      if (isOpening) unreadable.checkRights();
+      isOpening = false;
+      isJustLoaded = true;
+      const entries: StoredEntry[] = [];
+      const damaged: DamagedEntry[] = [];
+      for (const { content } of sources.all.flatMap((source) => [...source.objects])) {
+        if (content?.type === "put") entries.push(content.entry);
+        else if (content !== undefined) damaged.push(content.damaged);
+      }
       return { position, entries, damaged, consistent: true };
     },
 
     async changes(from, signal) {
-      const [newest] = sources.all.sort((a, b) => Number(b.version - a.version));
-      const isRestored = !isFresh && (await newest?.isAheadOfServer(signal));
-      isFresh = false;
+      const readable = sources.all.filter(({ failure }) => failure === undefined);
+      const [newest] = readable.sort((a, b) => Number(b.version - a.version));
+      const isRestored = !isJustLoaded && (await newest?.isAheadOfServer(signal));
+      isJustLoaded = false;
       const events = feed.open(signal);
-      // The watches report an outage.
+      // A failed poll is ignored, because the watches report an outage.
       const polling = setInterval(() => void sources.discover(signal).catch(() => {}), discoveryMs);
       feed.signal.addEventListener("abort", () => clearInterval(polling));
-      // What was emitted and not taken, or listed by a load that has failed, is not emitted again.
-      if (isRestored || from !== feed.position)
-        feed.gap(isRestored ? restored : "changes were missed");
-      for (const source of sources.all) void source.follow();
+      if (isRestored) feed.gap(clusterRestored, true);
+      // Events that were emitted but never read, and the results of a failed load, cannot be emitted again.
+      else if (from !== feed.position) feed.gap("changes were missed");
+      for (const source of sources.all) source.follow();
       return events;
     },
 
-    async put(entry, expected) {
-      const manifest = appliedManifest(entry);
-      if (entry.ref.kind === definitionKind) definingUntil = performance.now() + timeoutMs;
-      for (let attempt = 1; ; attempt++) {
-        writing.set(entry.revision, { entry, manifest });
-        try {
-          const source = await sources.of(entry.ref);
-          if (source.version === 0n) await source.checkListable();
-          return await new ObjectClient(source, entry.ref, parts).apply(entry, manifest, expected);
-        } catch (error) {
-          if (!isNotServed(error) || (attempt > 1 && performance.now() > definingUntil))
-            throw error;
-        } finally {
-          writing.delete(entry.revision);
-        }
-        if (attempt > 1) await sleep(100);
-        await sources.discover();
-      }
-    },
+    put: (entry, expected) => put(entry, expected, sources, parts),
 
-    remove: async (ref, expected, _signal, options) =>
-      new ObjectClient(await sources.of(ref), ref, parts).remove(expected, options?.wait ?? true),
-
-    async apiResources(signal) {
-      return (await sources.discover(signal)).map((served) => ({
-        group: served.group,
-        versions: served.versions,
-        kind: served.objectKind,
-        referenceKind: served.kind,
-        plural: served.plural,
-        singular: served.singular ?? "",
-        shortNames: served.shortNames ?? [],
-        categories: served.categories ?? [],
-        namespaced: served.isNamespaced,
-      }));
+    async remove(ref, expected, _signal, options) {
+      const object = new ObjectClient(await sources.of(ref), ref, parts);
+      return object.remove(expected, options?.wait ?? true);
     },
 
     async sync(signal) {
       await sources.discover(signal);
-      const conditions = await Promise.all(sources.all.map((source) => source.caughtUp(signal)));
-      return feed.until(() => conditions.every((holds) => holds()));
+      await Promise.all(sources.all.map((source) => source.catchUp(signal)));
+      return feed.position;
     },
 
     async syncResource(ref, signal) {
       const source = await sources.of(ref);
       const object = new ObjectClient(source, ref, parts);
-      let found = await object.look(signal);
-      // A version that is served no longer is a 404 too.
-      if (found === undefined && source.known(ref) && mayBeCustom(source.kind.group))
-        found = await sources.discover(signal).then(() => object.look(signal));
-      return found?.isOwn ? feed.until(() => source.version >= found.version) : undefined;
+      let found = await object.read(signal);
+      // The 404 may only mean that the definition has dropped the version in the URL.
+      if (found === undefined && source.known(ref) && mayBeCustom(source.kind.group)) {
+        await sources.discover(signal);
+        found = await object.read(signal);
+      }
+      if (found?.content === undefined) return undefined;
+      const { version } = found;
+      return source.until(() => source.version >= version);
     },
 
     async live(ref, signal) {
@@ -117,12 +99,16 @@ export function kubeDriver(sources: Sources, parts: StoreParts): Driver {
 
     async check(entry, snapshot) {
       const manifest = appliedManifest(entry);
-      packEnvelope(entry.envelope);
+      packEnvelope(entry.envelope, manifest);
       try {
-        versionOf(manifest, (await sources.of(entry.ref)).kind);
+        const source = await sources.of(entry.ref);
+        servedVersionOf(manifest, source.kind);
+        // A restore must find an object that it may not overwrite before it writes anything.
+        if (snapshot !== undefined && !parts.adopt && source.known(entry.ref) === undefined)
+          await new ObjectClient(source, entry.ref, parts).checkNotForeign();
       } catch (error) {
-        const [group = ""] = (manifest.get("apiVersion") as string).split("/");
-        // A restore may bring the definition along. An apply waits in `put` for one that is coming into force.
+        const { group } = apiVersionOf(manifest);
+        // A snapshot may contain the definition. A plain apply (undefined) is left to `put`, which can wait for the kind.
         const isDefined = snapshot?.some(
           ({ ref }) => ref.kind === definitionKind && ref.name.endsWith(`.${group}`),
         );
@@ -130,8 +116,12 @@ export function kubeDriver(sources: Sources, parts: StoreParts): Driver {
       }
     },
 
-    restoreOrder: ({ kind }) => ranks.get(kind) ?? 1,
-    diagnostics: () => ({ endpoint: client.host }),
+    restoreOrder,
+    mustKeep: (candidates, plan, signal) =>
+      resourcesToKeep(candidates, plan, { sources, parts, signal }),
+    checkReadable: (scope, signal) => unreadable.check(scope, signal),
+    apiResources: async (signal) => (await sources.discover(signal)).map(apiResourceOf),
+    diagnostics: () => ({ endpoint: client.host, unreadable: unreadable.describe() }),
 
     async close() {
       feed.close();
@@ -140,7 +130,46 @@ export function kubeDriver(sources: Sources, parts: StoreParts): Driver {
   };
 }
 
-/** Whether an apply was refused because the server lacks its kind or version. */
+/** Applies one entry. If the store has just defined its kind, waits until the server serves that kind. */
+async function put(
+  entry: StoredEntry,
+  expected: Expected,
+  sources: Sources,
+  parts: StoreParts,
+): Promise<Written> {
+  const { ref, revision } = entry;
+  const manifest = appliedManifest(entry);
+  const deadline = performance.now() + Math.max(parts.timeoutMs, definitionMs);
+  for (let attempt = 1; ; attempt++) {
+    parts.writing.set(revision, { entry, manifest });
+    try {
+      const object = new ObjectClient(await sources.of(ref), ref, parts);
+      const sent = await withLiveOwners(manifest, ref, sources.discovery, parts);
+      return await object.apply(entry, sent, expected);
+    } catch (error) {
+      const mayAppear = (): boolean =>
+        performance.now() < deadline && isDefinedByStore(ref.kind, manifest, sources);
+      if (!isNotServed(error) || (attempt > 1 && !mayAppear())) throw error;
+    } finally {
+      parts.writing.delete(revision);
+    }
+    if (attempt > 1) await sleep(100);
+    await sources.discover();
+  }
+}
+
+/** Whether one of the store's CustomResourceDefinitions serves this kind in the manifest's version. */
+function isDefinedByStore(kind: string, manifest: Mapping, sources: Sources): boolean {
+  const { version } = apiVersionOf(manifest);
+  const definitions = sources.all
+    .filter((source) => source.kind.kind === definitionKind)
+    .flatMap((source) => [...source.objects]);
+  return definitions.some(
+    ({ defines }) => defines?.kind === kind && defines.versions.includes(version),
+  );
+}
+
+/** Whether an apply failed because the server does not serve its kind or version. */
 function isNotServed(error: unknown): boolean {
   if (!BackendError.is(error)) return false;
   return error.code === "not_found" || error.field === "kind" || error.field === "apiVersion";

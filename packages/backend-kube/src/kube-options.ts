@@ -1,53 +1,53 @@
-/** What `createKubeBackend` takes. */
+/** The options of `createKubeBackend`. */
 
-/** Which store, in which cluster, as whom. */
+/** Selects the cluster, the credentials and the store. */
 export interface KubeBackendOptions {
   /**
-   * The path of a kubeconfig file. Default, unless `endpoint` is given: the files of the variable `KUBECONFIG`, or else
-   * `~/.kube/config`, or else the service account of the Pod that this process runs in.
+   * The path of a kubeconfig file. Default, unless `endpoint` is given: the files in `KUBECONFIG`, then `~/.kube/config`,
+   * then the service account of the Pod that this process runs in.
    */
   readonly kubeconfig?: string;
-  /** One of its contexts. Default: the current one. */
+  /** The kubeconfig context to use. Default: the current context. */
   readonly context?: string;
-  /** The URL of a kube-apiserver, `https://host:6443`, in place of a kubeconfig. */
+  /** The URL of a kube-apiserver, such as `https://host:6443`. Use it instead of a kubeconfig. */
   readonly endpoint?: string;
-  /** For `endpoint`: who we are. Never stands in an error. */
+  /** The token to send to `endpoint`. It never appears in an error. */
   readonly bearerToken?: string;
-  /** For `endpoint`, in PEM. Default: the authorities that Node trusts, and no certificate of our own. */
+  /** TLS settings for `endpoint`, in PEM. Default: Node's trusted CAs and no client certificate. */
   readonly tls?: {
-    /** The authority that vouches for the server. */
+    /** The CA certificate that signed the server's certificate. */
     readonly ca?: string | Uint8Array;
-    /** Our certificate, where that says who we are. */
+    /** The client certificate. */
     readonly cert?: string | Uint8Array;
-    /** Its key. */
+    /** The private key of the client certificate. */
     readonly key?: string | Uint8Array;
   };
-  /** The oldest Kubernetes to work with: `1.35`. Default 1.30, and nothing older works. */
+  /** The oldest Kubernetes version to accept, such as `1.35`. Default 1.30, which is also the minimum. */
   readonly apiVersion?: string;
   /**
-   * The store: its objects have this value in the label `engenho.dev/store`. Handles with the same one see one store, and no
-   * store sees another one's objects. A label's value: at most 63 letters, digits, `-`, `_` and `.`. Default `engenho`.
+   * The store's name, which its objects carry in the label `engenho.dev/store`. Handles with the same name share one store.
+   * At most 63 letters, digits, `-`, `_` and `.`. Default `engenho`.
    */
   readonly store?: string;
   /**
-   * The kinds to hold, as references have them: `["ConfigMap", "Widget.example.com"]`. Default: all that the server has or
-   * gets later, without those that controllers write (Event, Lease, Endpoints, EndpointSlice, ReplicaSet and so on).
+   * The kinds that the store holds: `["ConfigMap", "Widget.example.com"]`. Default: every kind that the cluster has or
+   * gets later, except Event.
    */
   readonly kinds?: readonly string[];
   /**
-   * The only namespaces to look at, for users who may not list the whole cluster. Kinds without namespaces are left out then,
-   * unless `kinds` names them. Default: all.
+   * Limits the store to these namespaces. Cluster-scoped kinds are then left out unless `kinds` names them. Default: all
+   * namespaces, or the context's namespace if the user may not list the whole cluster.
    */
   readonly namespaces?: readonly string[];
-  /** Whether an apply takes over an object that is there and not the store's. Default false: that is a `conflict`. */
+  /** Whether an apply takes over an existing object that does not belong to the store. Default false: it is a `conflict`. */
   readonly adopt?: boolean;
-  /** Whether an apply makes the namespace that it needs. Default false: as with kubectl, that is refused. */
+  /** Whether an apply creates a missing namespace. Default false: the apply fails, as with kubectl. */
   readonly createNamespaces?: boolean;
   /**
-   * `linearizable` (the default): a read shows all that was acknowledged to any client before, and asks the server for that.
-   * `read-your-writes`: a read shows at least what this handle has written, and comes from memory.
+   * `linearizable` (default): each read queries the server and shows every write that any client has completed.
+   * `read-your-writes`: reads come from memory and show at least this handle's own writes.
    */
   readonly reads?: "linearizable" | "read-your-writes";
-  /** How long a verb waits for the server, in milliseconds. Default 10,000. */
+  /** How long each request waits for the server, in milliseconds. Default 10,000. */
   readonly timeoutMs?: number;
 }

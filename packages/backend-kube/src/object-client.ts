@@ -1,21 +1,23 @@
-/** Reads, applies and deletes one object. Each write names what it must find, so that no other client's write is lost. */
+/** Reads, applies and deletes one object. Every write has a precondition, so that it never overwrites an unseen change. */
 
-import { BackendError, ForeignObjectError } from "@engenho/sdk";
+import { BackendError, ForeignObjectError, formatReference } from "@engenho/sdk";
 import type { Expected, ResourceRef, StoredEntry, Written } from "@engenho/sdk";
 import { apiError, dataOf } from "./api/api-error.ts";
 import { collectionPath } from "./api/served-kinds.ts";
-import { restored } from "./feed.ts";
-import { applyBody, type Mapping, versionOf } from "./objects/applied-manifest.ts";
+import { clusterRestored } from "./feed.ts";
+import { servedVersionOf } from "./objects/applied-manifest.ts";
+import { applyBody } from "./objects/apply-body.ts";
 import { type KubeObject, placeOf } from "./objects/kube-object.ts";
+import type { Mapping } from "./objects/mapping.ts";
 import { fieldManager } from "./objects/marks.ts";
-import { type KnownObject, knownOf, readObject } from "./objects/read-object.ts";
+import { type KnownObject, readObject } from "./objects/read-object.ts";
 import type { Source } from "./source.ts";
 import type { StoreParts } from "./store-parts.ts";
 
-/** How often a write is tried while something else of its object changes, as a rule its status. */
-const mostAttempts = 16;
+/** How often a write is tried while unrelated changes, usually to the status, keep breaking its precondition. */
+const maxAttempts = 16;
 
-/** An apply refuses unknown fields in any case. Validation would parse the body again, for duplicate keys that it cannot have. */
+/** Server-side apply rejects unknown fields anyway. Validation would only parse the body again to look for duplicate keys. */
 const applyQuery = `?fieldManager=${fieldManager}&force=true&fieldValidation=Ignore`;
 
 export class ObjectClient {
@@ -29,111 +31,145 @@ export class ObjectClient {
     this.#parts = parts;
   }
 
-  /** The live object; undefined if there is none. */
+  /** The live object, or undefined if it does not exist. */
   async get(signal?: AbortSignal): Promise<KubeObject | undefined> {
-    const answer = await this.#parts.client.ask({ path: this.#path(), signal });
-    return dataOf(answer) as KubeObject | undefined;
+    const response = await this.#parts.client.send({ path: this.#path(), signal });
+    return dataOf(response) as KubeObject | undefined;
   }
 
-  /** What the live object is to the store. */
-  async look(signal?: AbortSignal): Promise<KnownObject | undefined> {
+  /** The live object as the store sees it. */
+  async read(signal?: AbortSignal): Promise<KnownObject | undefined> {
     const object = await this.get(signal);
-    return object && this.#read(object);
+    return object && this.#interpret(object);
+  }
+
+  /** @throws ForeignObjectError if the object exists and does not belong to the store. */
+  async checkNotForeign(): Promise<void> {
+    const found = await this.read();
+    if (found !== undefined && found.content === undefined) throw this.#foreignError();
   }
 
   async apply(entry: StoredEntry, manifest: Mapping, expected: Expected): Promise<Written> {
     const { client, adopt, createNamespaces } = this.#parts;
-    const { kind, version: before } = this.#source;
-    const path = this.#path(versionOf(manifest, kind)) + applyQuery;
+    const { kind, version: watchedBefore } = this.#source;
+    const path = this.#path(servedVersionOf(manifest, kind)) + applyQuery;
     const headers = { "content-type": "application/apply-patch+yaml" };
-    // A caller that expects a revision expects the store's own object.
+    // A caller that expects a revision means the store's own object, so nothing is adopted then.
     const mayAdopt = adopt && (expected ?? "absent") === "absent";
     for (let attempt = 1; ; attempt++) {
-      const found = await this.#find(expected, attempt, mayAdopt);
+      const found = await this.#findTarget(expected, attempt, mayAdopt);
       const body = applyBody(manifest, entry, this.#parts, preconditionsOf(found));
-      const answer = await client.ask({ method: "PATCH", path, headers, body });
-      if (answer.status < 300) return this.#applied(dataOf(answer) as KubeObject, found, before);
-      const error = apiError(answer.status, answer.text, "unknown");
-      if (attempt >= mostAttempts) throw error;
+      const response = await client.send({ method: "PATCH", path, headers, body });
+      if (response.status < 300)
+        return this.#awaitApplied(dataOf(response) as KubeObject, found, watchedBefore);
+      const error = apiError(response.status, response.text, "unknown");
+      if (attempt >= maxAttempts) throw error;
       if (error.field === "namespace" && createNamespaces) await this.#createNamespace();
-      else if (answer.status !== 409) throw error;
+      else if (response.status !== 409) throw error;
     }
   }
 
+  /** @param wait Whether to wait for finalizers before reporting the delete as pending. */
   async remove(expected: Expected, wait: boolean): Promise<Written> {
     const { client, feed } = this.#parts;
     for (let attempt = 1; ; attempt++) {
-      const found = await this.#find(expected, attempt, false);
+      const found = await this.#findTarget(expected, attempt, false);
       if (found === undefined) return { position: feed.position, replaced: false };
-      // A Job's default policy would leave its Pods behind.
-      const options = { propagationPolicy: "Background", preconditions: preconditionsOf(found) };
-      const body = JSON.stringify({ apiVersion: "v1", kind: "DeleteOptions", ...options });
-      const { status, text } = await client.ask({ method: "DELETE", path: this.#path(), body });
-      if (status < 300) return this.#removed(JSON.parse(text) as KubeObject, found, wait);
-      if ((status !== 409 && status !== 404) || attempt >= mostAttempts)
+      const body = JSON.stringify({
+        apiVersion: "v1",
+        kind: "DeleteOptions",
+        // The default policy for a Job would leave its Pods behind.
+        propagationPolicy: "Background",
+        preconditions: preconditionsOf(found),
+      });
+      const { status, text } = await client.send({ method: "DELETE", path: this.#path(), body });
+      if (status < 300) return this.#awaitRemoved(JSON.parse(text) as KubeObject, found, wait);
+      if ((status !== 409 && status !== 404) || attempt >= maxAttempts)
         throw apiError(status, text, "unknown");
     }
   }
 
-  /** Waits until the watch shows an apply. `before` is where the watch was when the apply began. */
-  async #applied(object: KubeObject, replaced: KnownObject | undefined, before: bigint) {
-    // Where a webhook has changed the object, this is another revision than the applied one.
-    const { version, revision } = this.#read(object);
-    const stripped = "a webhook has removed the store's label or annotations from the object";
-    if (revision === undefined) throw new BackendError("internal", stripped);
-    if (version <= before && version !== replaced?.version) {
-      this.#parts.feed.gap(restored);
-      throw new BackendError("unavailable", restored, { outcome: "unknown" });
+  /** Waits until the watch shows an apply. `watchedBefore` is the watch's `resourceVersion` when the apply began. */
+  async #awaitApplied(
+    object: KubeObject,
+    replaced: KnownObject | undefined,
+    watchedBefore: bigint,
+  ): Promise<Written> {
+    // If a webhook has changed the object, this revision differs from the one that was applied.
+    const { version, revision } = this.#interpret(object);
+    if (revision === undefined) {
+      const reason =
+        "an admission webhook removed the engenho.dev label or annotations; exempt them from it";
+      throw new BackendError("internal", reason);
     }
-    const position = await this.#parts.feed.until(() => this.#source.version >= version);
-    return { position, revision, replaced: replaced?.isOwn === true };
+    if (version <= watchedBefore && version !== replaced?.version) {
+      this.#parts.feed.gap(clusterRestored, true);
+      throw new BackendError("unavailable", clusterRestored, { outcome: "unknown" });
+    }
+    const position = await this.#source.until(() => this.#source.version >= version);
+    return { position, revision, replaced: replaced?.content !== undefined };
   }
 
-  /** Waits until the watch shows a delete. The answer is a Status if the object is gone, and else the object. */
-  async #removed(
-    { metadata }: KubeObject,
-    { uid, version }: KnownObject,
-    wait: boolean,
-  ): Promise<Written> {
-    if (!wait && metadata.finalizers?.length)
-      throw new BackendError("timeout", "the object is being deleted", { outcome: "pending" });
+  /** Waits until the watch shows a delete. The server's response is the object if it is terminating, or else a Status. */
+  async #awaitRemoved(response: KubeObject, deleted: KnownObject, wait: boolean): Promise<Written> {
     const source = this.#source;
-    // A watch that has yet to show the object has not shown its end.
-    const isGone = () => source.version > version && source.known(this.#ref)?.uid !== uid;
+    const known = (): KnownObject | undefined => source.known(this.#ref);
+    // A watch that has not shown the object yet has not shown its deletion either.
+    const isGone = (): boolean => source.version > deleted.version && known()?.uid !== deleted.uid;
+    const isTerminating = (): boolean =>
+      known()?.uid === deleted.uid && known()?.isTerminating === true;
+    await source.until(() => isGone() || isTerminating());
+    // A Pod that no node runs is marked as terminating and then removed within the same request.
+    const isHeld = holdersOf(response) !== undefined;
+    if (!isGone() && isHeld && !wait) throw pendingError(response);
     try {
       return { position: await this.#parts.feed.until(isGone), replaced: true };
     } catch (error) {
-      if (!metadata.deletionTimestamp || !BackendError.is(error, "timeout")) throw error;
-      const reason = `the object is being deleted, held by ${metadata.finalizers?.join(", ") || "the cluster"}`;
-      throw new BackendError("timeout", reason, { outcome: "pending" });
+      throw isHeld && BackendError.is(error, "timeout") ? pendingError(response) : error;
     }
   }
 
-  /** What a write is to replace or remove. At first that is what the watch has shown, which the server compares with what it has. */
-  async #find(expected: Expected, attempt: number, mayAdopt: boolean) {
-    const isAsked = attempt > 1 || expected === undefined;
-    const found = isAsked ? await this.look() : this.#source.known(this.#ref);
-    if (found?.isOwn === false && !mayAdopt) {
-      const what = `${this.#ref.kind} ${this.#ref.name} is there and not this store's`;
-      throw new ForeignObjectError(`${what}: an apply with adopt: true takes it over`);
+  /** The object that a write will replace or remove. The first attempt trusts the watch, and the server checks that. */
+  async #findTarget(
+    expected: Expected,
+    attempt: number,
+    mayAdopt: boolean,
+  ): Promise<KnownObject | undefined> {
+    const mustRead = attempt > 1 || expected === undefined;
+    const found = mustRead ? await this.read() : this.#source.known(this.#ref);
+    if (found !== undefined && found.content === undefined && !mayAdopt) throw this.#foreignError();
+    if (found?.isTerminating === true) {
+      const reason = "the object is being deleted; wait until its finalizers have finished";
+      throw new BackendError("conflict", reason, { retryable: true });
     }
-    if (found?.isEnding === true)
-      throw new BackendError("conflict", "the object is being deleted", { retryable: true });
-    if (expected !== undefined && (found?.revision ?? "absent") !== expected)
-      throw new BackendError("conflict", "the resource has changed meanwhile");
+    if (expected !== undefined && (found?.revision ?? "absent") !== expected) {
+      const reason = "revision mismatch: the resource was modified; read it again and retry";
+      throw new BackendError("conflict", reason);
+    }
     return found;
   }
 
-  #read(object: KubeObject): KnownObject {
+  #foreignError(): ForeignObjectError {
+    return new ForeignObjectError(
+      `${formatReference(this.#ref)} already exists and does not belong to the store "${this.#parts.store}"; ` +
+        "to take it over, set adopt: true (?adopt=true in an address)",
+    );
+  }
+
+  #interpret(object: KubeObject): KnownObject {
     const known = this.#source.known(this.#ref);
     if (known?.version === BigInt(object.metadata.resourceVersion)) return known;
-    return knownOf(object, readObject(object, this.#source.kind, this.#parts));
+    return readObject(object, this.#source.kind, this.#parts);
   }
 
   async #createNamespace(): Promise<void> {
     const { client, prefix } = this.#parts;
     const body = JSON.stringify({ metadata: { name: placeOf(this.#ref, prefix).namespace } });
-    const { status, text } = await client.ask({ method: "POST", path: "/api/v1/namespaces", body });
+    const { status, text } = await client.send({
+      method: "POST",
+      path: "/api/v1/namespaces",
+      body,
+    });
     if (status >= 300 && status !== 409) throw apiError(status, text, "none");
   }
 
@@ -144,8 +180,22 @@ export class ObjectClient {
 }
 
 function preconditionsOf(found: KnownObject | undefined): Readonly<Record<string, string>> {
-  // No object has the version 1: the server creates, and does not replace.
+  // No object has resourceVersion 1, so the server can create the object but never replace one.
   if (found === undefined) return { resourceVersion: "1" };
-  // Without the uid, an apply would create a deleted object again.
+  // Without the uid, an apply would recreate an object that was deleted meanwhile.
   return { uid: found.uid, resourceVersion: String(found.version) };
+}
+
+/** What a terminating object waits for, in words. Undefined if it waits for nothing. */
+function holdersOf({ kind, metadata }: KubeObject): string | undefined {
+  const { deletionTimestamp, deletionGracePeriodSeconds = 0, finalizers = [] } = metadata;
+  if (deletionTimestamp === undefined) return undefined;
+  if (finalizers.length > 0) return `the finalizers ${finalizers.join(", ")}`;
+  if (kind === "Namespace") return "the deletion of its contents";
+  return deletionGracePeriodSeconds > 0 ? "its grace period" : undefined;
+}
+
+function pendingError(object: KubeObject): BackendError {
+  const reason = `the object is being deleted, and the cluster is waiting for ${holdersOf(object)}`;
+  return new BackendError("timeout", reason, { outcome: "pending" });
 }

@@ -1,6 +1,6 @@
 /** Opens a store in a cluster. */
 
-import { BackendError, createBackend, type StoreBackend } from "@engenho/sdk";
+import { BackendError, createBackend, type KindDomain, type StoreBackend } from "@engenho/sdk";
 import { findAccess } from "./access/find-access.ts";
 import { ApiClient } from "./api/api-client.ts";
 import { dataOf } from "./api/api-error.ts";
@@ -9,66 +9,78 @@ import { checkOptions } from "./check-options.ts";
 import { Feed } from "./feed.ts";
 import { kubeDriver } from "./kube-driver.ts";
 import type { KubeBackendOptions } from "./kube-options.ts";
-import { Sources } from "./sources.ts";
+import { maxBodyBytes } from "./objects/marks.ts";
+import { Sources, staleGroupReason } from "./sources.ts";
+import type { StoreParts } from "./store-parts.ts";
 
-/** What messages call this backend. */
+/** The backend's name in errors and diagnostics. */
 const backendName = "kube-apiserver";
 
-/** Older ones say in another way which kinds they have. */
+/** Older servers lack aggregated discovery v2. */
 const oldestVersion = "1.30";
 
-/** An object of etcd's has 1.5 MiB, for the fields and the annotations. */
-const maxBodyBytes = 1024 * 1024;
+/** The server sends a bookmark every minute, so this is more than two missed ones. */
+const defaultIdleWatchMs = 150_000;
 
 /**
- * Opens the store with this name in a cluster. Its objects are ordinary ones, which controllers act on; they have a label and
- * two annotations of the store's, and no others are the store's.
+ * Opens a store in a cluster. Its resources are ordinary objects that controllers act on. Each carries the store's label
+ * and two annotations, and objects without them are not part of the store.
  *
- * @throws BackendError with verb `open`: `unavailable` where no server is named or answers, `permission_denied` for a user who may not
- * list the kinds, `unsupported` for an older server or a kind that it does not have. TypeError for options that can't be.
+ * @throws BackendError with verb `open`: `unavailable` if no server is configured or none responds, `permission_denied` if
+ * the user may not list the kinds, `unsupported` for an older server or an unknown kind. TypeError for invalid options.
  *
  * @example
  * const store = await createKubeBackend({ context: "staging", kinds: ["ConfigMap", "Deployment"] });
  */
 export function createKubeBackend(options: KubeBackendOptions = {}): Promise<StoreBackend> {
-  return openWithPrefix(options, "");
+  return openKubeBackend(options, {});
 }
 
-/** The same, for tests with many stores in one cluster. */
-export async function openWithPrefix(
+/** Settings that are not public options. */
+interface InternalSettings extends Partial<Pick<StoreParts, "prefix" | "idleWatchMs">> {
+  /** Where `KUBECONFIG` is read from. Default: this process's environment. */
+  readonly environment?: NodeJS.ProcessEnv;
+}
+
+/** Like `createKubeBackend`, for the plugin and for tests. */
+export async function openKubeBackend(
   options: KubeBackendOptions,
-  prefix: string,
+  { prefix = "", idleWatchMs = defaultIdleWatchMs, environment }: InternalSettings,
 ): Promise<StoreBackend> {
   checkOptions(options);
-  const { namespaces, store = "engenho", reads = "linearizable", timeoutMs = 10_000 } = options;
-  const { kinds, adopt = false, createNamespaces = false } = options;
+  const { timeoutMs = 10_000 } = options;
   let client: ApiClient | undefined;
   try {
-    const access = await findAccess(options);
+    const access = await findAccess(options, environment);
     client = new ApiClient(access, timeoutMs);
     await checkVersion(client, options.apiVersion ?? oldestVersion);
-    const settings = { store, prefix, kinds, namespaces, adopt, createNamespaces, timeoutMs };
-    const parts = { ...settings, client, feed: new Feed(timeoutMs), writing: new Map() };
+    const parts: StoreParts = {
+      client,
+      feed: new Feed(timeoutMs),
+      writing: new Map(),
+      store: options.store ?? "engenho",
+      prefix,
+      kinds: options.kinds,
+      namespaces: options.namespaces,
+      defaultNamespace: access.namespace || "default",
+      adopt: options.adopt ?? false,
+      createNamespaces: options.createNamespaces ?? false,
+      timeoutMs,
+      idleWatchMs,
+    };
     const sources = new Sources(parts);
-    const served = await sources.discover();
-    const domains = served.map((kind) => domainOf(kind, access.namespace || "default"));
-    const later = kinds?.filter((name) => !served.some(({ kind }) => kind === name)) ?? ["*"];
-    // Unless the store can define it, a missing kind is most likely a typing error.
-    if (later.length > 0 && kinds?.includes(definitionKind) === false) {
-      const reason = `the kube-apiserver stores no ${later.join(", ")}; a custom kind is written as Kind.group`;
-      throw new BackendError("unsupported", reason);
-    }
+    const kinds = await kindDomains(sources, parts);
     return await createBackend(kubeDriver(sources, parts), {
       name: backendName,
       feedTimeoutMs: Math.max(timeoutMs, 10_000),
       capabilities: {
         durability: "process",
         snapshot: "per-kind",
-        reads,
+        reads: options.reads ?? "linearizable",
         formats: ["yaml", "json"],
         maxBodyBytes,
-        kinds: [...domains, ...later.map((kind) => ({ kind, managed: "objects" as const }))],
-        defaultNamespace: access.namespace || "default",
+        kinds,
+        defaultNamespace: parts.defaultNamespace,
       },
     });
   } catch (error) {
@@ -78,17 +90,39 @@ export async function openWithPrefix(
   }
 }
 
+/** The capabilities of the kinds that the server has now, followed by those that it may get later. */
+async function kindDomains(
+  sources: Sources,
+  { kinds, defaultNamespace }: StoreParts,
+): Promise<KindDomain[]> {
+  const served = await sources.discover();
+  const later = kinds?.filter((name) => !served.some(({ kind }) => kind === name)) ?? ["*"];
+  // Unless the store can define the kind itself, a missing kind is most likely a typo.
+  if (later.length > 0 && kinds?.includes(definitionKind) === false) {
+    const { staleGroups } = sources.discovery.latest;
+    const stale = staleGroups.find((group) => later.some((kind) => kind.endsWith(`.${group}`)));
+    if (stale !== undefined)
+      throw new BackendError("unavailable", staleGroupReason(stale), { outcome: "none" });
+    const reason = `the cluster has no kind ${later.join(", ")}; write a custom kind as Kind.group`;
+    throw new BackendError("unsupported", reason);
+  }
+  return [
+    ...served.map((kind) => domainOf(kind, defaultNamespace)),
+    ...later.map((kind): KindDomain => ({ kind, managed: "objects" })),
+  ];
+}
+
 /** @throws BackendError `unsupported` for an older server. */
 async function checkVersion(client: ApiClient, wanted: string): Promise<void> {
-  const answer = await client.ask({ path: "/version" });
-  const { gitVersion = "unknown" } = (dataOf(answer) ?? {}) as { readonly gitVersion?: string };
-  const least = Math.max(minorOf(oldestVersion), minorOf(wanted));
-  if (minorOf(gitVersion) >= least) return;
-  const reason = `the kube-apiserver is ${gitVersion}, and 1.${least} or later is needed`;
+  const response = await client.send({ path: "/version" });
+  const { gitVersion = "unknown" } = (dataOf(response) ?? {}) as { readonly gitVersion?: string };
+  const required = Math.max(minorOf(oldestVersion), minorOf(wanted));
+  if (minorOf(gitVersion) >= required) return;
+  const reason = `the kube-apiserver has version ${gitVersion}; 1.${required} or later is required`;
   throw new BackendError("unsupported", reason);
 }
 
-/** Of `v1.35.2+k3s1`: 35. */
+/** 35 for `v1.35.2+k3s1`. */
 function minorOf(version: string): number {
   return Number(/^v?1\.(\d+)/.exec(version)?.[1] ?? 0);
 }

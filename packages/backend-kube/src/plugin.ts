@@ -2,7 +2,7 @@
 
 import { type BackendPlugin, invalidAddress, parameter, parseAddress } from "@engenho/sdk";
 import { withoutUndefined } from "@engenho/sdk/internal";
-import { createKubeBackend } from "./open-kube-backend.ts";
+import { openKubeBackend } from "./open-kube-backend.ts";
 
 /**
  * Opens `kube:` (the current kubeconfig context) and `kube:context`, with the parameters `store`, `namespaces`, `kinds`, `adopt`,
@@ -16,7 +16,7 @@ export const plugin: BackendPlugin = {
       "the store's objects in a cluster; parameters: store, namespaces, kinds, adopt, createNamespaces, reads, timeout",
     ],
   ],
-  parse(address) {
+  parse(address, { environment }) {
     const { target: context, parameters } = parseAddress(address, {
       store: parameter.text,
       namespaces: parameter.list,
@@ -36,7 +36,11 @@ export const plugin: BackendPlugin = {
     return {
       key: `kube:${context}?store=${store}`,
       settings,
-      open: () => createKubeBackend({ ...settings, store, ...(context !== "" && { context }) }),
+      open: () =>
+        openKubeBackend(
+          { ...settings, store, ...(context !== "" && { context }) },
+          { environment },
+        ),
     };
   },
 };

@@ -1,140 +1,304 @@
 /** Lists and watches the store's objects of one kind, in one namespace or in all. */
 
-import { BackendError, referenceKey, type ResourceRef, type StoreChange } from "@engenho/sdk";
-import { apiError, dataOf } from "./api/api-error.ts";
+import { type BackendError, referenceKey } from "@engenho/sdk";
+import type { Position, ResourceRef, StoreChange } from "@engenho/sdk";
+import { apiError } from "./api/api-error.ts";
+import { listObjects, type ObjectList } from "./api/list-objects.ts";
 import { parseExactly } from "./api/parse-exactly.ts";
-import { collectionPath, type ServedKind } from "./api/served-kinds.ts";
+import { collectionPath, mayBeCustom, type ServedKind } from "./api/served-kinds.ts";
 import { type KubeObject, referenceOf } from "./objects/kube-object.ts";
 import { storeLabel } from "./objects/marks.ts";
-import { type KnownObject, knownOf, readObject } from "./objects/read-object.ts";
+import { type KnownObject, readObject } from "./objects/read-object.ts";
 import type { StoreParts } from "./store-parts.ts";
 
-interface ObjectList {
-  readonly metadata: { readonly resourceVersion: string; readonly continue?: string };
-  readonly items: readonly KubeObject[] | null;
+/** Why a collection cannot be read while the rest of the cluster works. */
+export interface SourceFailure {
+  readonly error: BackendError;
+  /** True for a 403. Polling would only fill the audit log, so it is retried on demand. */
+  readonly isForbidden: boolean;
 }
 
-const metadataOnly = { accept: "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1" };
+interface ListRequest {
+  readonly signal: AbortSignal | undefined;
+  readonly metadataOnly?: boolean;
+  /** Whether a caller needs this very kind, and so waits the full time limit for it. */
+  readonly isNeeded?: boolean;
+}
 
-/** One collection of objects. */
+/** A list followed by watches. */
+interface Run {
+  /** The signal of the feed's stream that it emits into. */
+  readonly stream: AbortSignal;
+  readonly stop: AbortController;
+  /** Resolves when the list has succeeded or failed. */
+  readonly listed: Promise<void>;
+}
+
+/** The server answers 429 for as long as it cannot fill a kind's cache, which is forever with a broken conversion webhook. */
+const briefRetryMs = 1_500;
+
+/** A watch that ends sooner than this counts as a failure, so that it is not reopened in a tight loop. */
+const shortestWatchMs = 500;
+
+/** The longest that a caller waits for an event before the watches are reopened. */
+const longestStallMs = 5_000;
+
 export class Source {
-  /** Replaced when its definition changes. */
+  /** Replaced when the kind's definition changes. */
   kind: ServedKind;
   /** Every change up to this `resourceVersion` was emitted. 0 before the first list, and while the kind is not served. */
   version = 0n;
+  /** While it is set, nothing is watched and the known objects may be out of date. */
+  failure: SourceFailure | undefined;
+  /** Set when the user may list this kind in the default namespace but not in the whole cluster. */
+  isNarrowed = false;
   readonly #namespace: string | undefined;
   readonly #parts: StoreParts;
+  readonly #onStall: () => void;
   readonly #objects = new Map<string, KnownObject>();
-  /** Whether the kind was defined after the store was opened. */
-  readonly #isLate: boolean;
-  /** The signal of the running watch. */
-  #watching: AbortSignal | undefined;
+  #run: Run | undefined;
+  #watchRequest: AbortController | undefined;
+  #lastEventAt = 0;
+  #hasSeenBookmark = false;
 
-  constructor(kind: ServedKind, namespace: string | undefined, parts: StoreParts) {
+  /** @param onStall Called when the watch seems to be open but dead. */
+  constructor(
+    kind: ServedKind,
+    namespace: string | undefined,
+    parts: StoreParts,
+    onStall: () => void,
+  ) {
     this.kind = kind;
-    this.#namespace = namespace && parts.prefix + namespace;
+    this.#namespace = namespace;
     this.#parts = parts;
-    this.#isLate = parts.feed.position > 0n;
+    this.#onStall = onStall;
+  }
+
+  /** The one namespace that it covers. Undefined for the whole cluster. */
+  get namespace(): string | undefined {
+    return this.isNarrowed ? this.#parts.defaultNamespace : this.#namespace;
+  }
+
+  get objects(): Iterable<KnownObject> {
+    return this.#objects.values();
   }
 
   known(ref: ResourceRef): KnownObject | undefined {
     return this.#objects.get(referenceKey(ref));
   }
 
-  /** Begins anew with what is there. `take` receives it before any waiting caller goes on. */
-  async load(take: (changes: StoreChange[]) => void, signal?: AbortSignal): Promise<void> {
-    const { items, version } = await this.#list(signal);
+  /** Lists the objects again without emitting anything. If that fails, the last known ones stay: they were not deleted. */
+  async load(signal: AbortSignal | undefined): Promise<void> {
+    const list = await this.#list({ signal });
     signal?.throwIfAborted();
-    this.#objects.clear();
-    take(items.flatMap((object) => this.#changesOf("ADDED", object)));
-    this.#reach(version);
+    if (list === undefined) return;
+    this.#replaceObjects(list);
+    this.#reach(list.version);
   }
 
-  /** Emits changes into the feed's open stream, unless it does so already. */
-  async follow(): Promise<void> {
-    const { feed } = this.#parts;
-    const { signal } = feed;
-    if (signal.aborted || this.#watching === signal) return;
-    this.#watching = signal;
+  /** Starts to emit changes into the feed's open stream, unless it already does. */
+  follow(): void {
+    if (this.failure?.isForbidden !== true) void this.#start(false);
+  }
+
+  /** Tries again to list a collection that has failed or was never listed. See `failure` for the result. */
+  retry(): Promise<void> {
+    return this.#start(true);
+  }
+
+  /** Ends the current watch request. The next one continues from the same `resourceVersion`. */
+  reopenWatch(): void {
+    this.#watchRequest?.abort();
+  }
+
+  /** Waits for a change that the server has already made. If the watch stays silent meanwhile, it is reopened. */
+  async until(holds: () => boolean): Promise<Position> {
+    const { feed, timeoutMs } = this.#parts;
+    if (holds()) return feed.position;
+    const stallMs = Math.min(timeoutMs / 4, longestStallMs);
+    const timer = setInterval(() => {
+      if (performance.now() - this.#lastEventAt >= stallMs) this.#onStall();
+    }, stallMs);
     try {
-      if (this.version === 0n) await this.load((changes) => feed.emit(changes), signal);
-      // The server ends each watch after a while.
-      while (this.version > 0n && !signal.aborted) await this.#watch(signal);
-    } catch (error) {
-      // A new kind that cannot be listed yet disturbs no other: the next discovery tries again.
-      if (!signal.aborted && this.version > 0n) feed.fail(error as Error);
+      return await feed.until(holds);
+    } finally {
+      clearInterval(timer);
     }
-    if (this.#watching === signal) this.#watching = undefined;
   }
 
-  /** A condition that holds once everything that is there now was emitted. */
-  async caughtUp(signal: AbortSignal): Promise<() => boolean> {
-    const { items, version } = await this.#list(signal, metadataOnly);
+  /** Resolves when everything that the server has now was emitted, or when the collection turns out to be unreadable. */
+  async catchUp(signal: AbortSignal | undefined): Promise<void> {
+    if (this.failure !== undefined) return;
+    const list = await this.#list({ signal, metadataOnly: true });
+    if (list === undefined) return;
+    const isShown = this.#conditionFor(list);
+    await this.until(() => this.failure !== undefined || isShown());
+  }
+
+  /** Whether the server's `resourceVersion` has gone back, as after a restore from a backup. A watch would then stay silent. */
+  async isAheadOfServer(signal: AbortSignal): Promise<boolean> {
+    const list = await this.#list({ signal, metadataOnly: true });
+    return list !== undefined && list.version > 0n && list.version < this.version;
+  }
+
+  /** A condition that holds once the watch has shown at least what this list shows. */
+  #conditionFor({ items, version }: ObjectList): () => boolean {
     if (version === 0n) return () => this.#objects.size === 0;
     const versions = items.map(({ metadata }) => BigInt(metadata.resourceVersion));
     const newest = versions.reduce((most, each) => (each > most ? each : most), 0n);
     const listed = new Set(items.map(({ metadata }) => metadata.uid));
-    const isRemoved = (known: KnownObject) => known.version <= version && !listed.has(known.uid);
+    const isRemoved = (known: KnownObject): boolean =>
+      known.version <= version && !listed.has(known.uid);
     return () => this.version >= newest && ![...this.#objects.values()].some(isRemoved);
   }
 
-  /** An object of a kind that cannot be listed would be written, and never seen. */
-  async checkListable(): Promise<void> {
-    dataOf(await this.#parts.client.ask({ path: this.#path("limit=1"), headers: metadataOnly }));
+  #start(isNeeded: boolean): Promise<void> {
+    const { feed } = this.#parts;
+    const stream = feed.signal;
+    if (stream.aborted) return Promise.resolve();
+    if (this.#run?.stream === stream) return this.#run.listed;
+    const stop = new AbortController();
+    const signal = AbortSignal.any([stream, stop.signal]);
+    const listing = this.#listIfNeeded(signal, isNeeded);
+    const run = { stream, stop, listed: listing.catch(() => {}) };
+    this.#run = run;
+    void listing
+      .then(() => this.#keepWatching(signal))
+      .catch((error: Error) => {
+        // A collection without a watch disturbs no other. The next discovery starts it again.
+        const wasWatched = this.version > 0n && this.failure === undefined;
+        if (!signal.aborted && wasWatched) feed.fail(error);
+      })
+      .finally(() => {
+        if (this.#run === run) this.#run = undefined;
+      });
+    return run.listed;
   }
 
-  /** Whether the server's count has gone back, as after a restore from a backup: a watch would stay silent. */
-  async isAheadOfServer(signal: AbortSignal): Promise<boolean> {
-    const { version } = await this.#list(signal, metadataOnly);
-    return version > 0n && version < this.version;
+  async #listIfNeeded(signal: AbortSignal, isNeeded: boolean): Promise<void> {
+    if (this.version > 0n && this.failure === undefined) return;
+    const list = await this.#list({ signal, isNeeded });
+    if (list === undefined || signal.aborted) return;
+    this.#parts.feed.emit(this.#replaceObjects(list));
+    this.#reach(list.version);
   }
 
-  async #watch(signal: AbortSignal): Promise<void> {
-    const { client, feed } = this.#parts;
-    const began = performance.now();
-    // A refusal comes as the answer's status or as an event.
-    const refused = (status: number, text: string): void => {
-      if (status === 404 && this.#objects.size === 0) this.#reach(0n);
-      else if (status === 404 || status === 410) feed.gap("the server remembers no older changes");
-      else throw apiError(status, text, "none");
-    };
-    const onLine = (line: string): void => {
-      const { type, object } = parseExactly(line) as { type: string; object: KubeObject };
-      if (type === "ERROR") return refused(Number(object["code"]), JSON.stringify(object));
-      if (type !== "BOOKMARK") feed.emit(this.#changesOf(type, object));
-      this.#reach(BigInt(object.metadata.resourceVersion));
-    };
-    const path = this.#path(`watch=1&allowWatchBookmarks=true&resourceVersion=${this.version}`);
-    const { status, text } = await client.ask({ path, signal, onLine });
-    if (status !== 200) refused(status, text);
-    else if (performance.now() - began < 500)
-      throw new BackendError("unavailable", "the kube-apiserver ends its watches at once");
-  }
-
-  /** All objects with the store's label, and the list's `resourceVersion`: 0 if the kind is not served. */
-  async #list(signal: AbortSignal | undefined, headers = {}) {
-    const items: KubeObject[] = [];
-    for (let next = ""; ;) {
-      const path = this.#path(`limit=500&continue=${encodeURIComponent(next)}`);
-      const answer = await this.#parts.client.ask({ path, headers, signal });
-      // Another team's new definition must not stop a store whose user has no rights to it.
-      const isHidden = answer.status === 403 && this.#isLate && this.version === 0n;
-      const list = isHidden ? undefined : (dataOf(answer) as ObjectList | undefined);
-      items.push(...(list?.items ?? []));
-      next = list?.metadata.continue ?? "";
-      if (next === "") return { items, version: BigInt(list?.metadata.resourceVersion ?? 0) };
+  /** The server ends every watch after a while, so this opens one after another. */
+  async #keepWatching(signal: AbortSignal): Promise<void> {
+    while (this.version > 0n && this.failure === undefined && !signal.aborted) {
+      const request = new AbortController();
+      this.#watchRequest = request;
+      try {
+        await this.#watch(AbortSignal.any([signal, request.signal]));
+      } catch (error) {
+        if (!request.signal.aborted) throw error;
+      }
     }
   }
 
-  /** What an event changes in the store: nothing where only the status or fields of others have changed. */
+  async #watch(signal: AbortSignal): Promise<void> {
+    const { client, feed, idleWatchMs } = this.#parts;
+    const began = performance.now();
+    // The kube-apiserver sends a bookmark every minute. An aggregated server may send none, so it gets more time.
+    const sendsBookmarks = this.#hasSeenBookmark || !mayBeCustom(this.kind.group);
+    const idle = setTimeout(this.#onStall, sendsBookmarks ? idleWatchMs : 4 * idleWatchMs).unref();
+    const onLine = (line: string): void => {
+      idle.refresh();
+      this.#lastEventAt = performance.now();
+      const { type, object } = parseExactly(line) as { type: string; object: KubeObject };
+      if (type === "ERROR") return this.#onRefusal(Number(object["code"]), JSON.stringify(object));
+      if (type === "BOOKMARK") this.#hasSeenBookmark = true;
+      else feed.emit(this.#changesOf(type, object));
+      this.#reach(BigInt(object.metadata.resourceVersion));
+    };
+    const query = `watch=1&allowWatchBookmarks=true&resourceVersion=${this.version}`;
+    const path = `${this.#path(this.namespace)}?labelSelector=${this.#selector()}&${query}`;
+    try {
+      const { status, text } = await client.send({ path, signal, onLine });
+      if (status !== 200) this.#onRefusal(status, text);
+      else if (performance.now() - began < shortestWatchMs && !signal.aborted)
+        this.#onRefusal(503, "the watch ended as soon as it was opened");
+    } finally {
+      clearTimeout(idle);
+    }
+  }
+
+  /** Handles a refused watch. The refusal arrives as the response's status or as an ERROR event. */
+  #onRefusal(status: number, text: string): void {
+    if (status === 404 && this.#objects.size === 0) this.#reach(0n);
+    else if (status === 404 || status === 410)
+      this.#parts.feed.gap("the cluster no longer has the changes since the last event");
+    else this.#fail(status, apiError(status, text, "none"));
+  }
+
+  /** The objects with the store's label. Undefined if the collection is unreadable; `failure` then says why. */
+  async #list(request: ListRequest): Promise<ObjectList | undefined> {
+    let result = await this.#listIn(this.namespace, request);
+    const mayNarrow = this.kind.isNamespaced && this.namespace === undefined && this.version === 0n;
+    if ("error" in result && result.status === 403 && mayNarrow) {
+      result = await this.#listIn(this.#parts.defaultNamespace, request);
+      this.isNarrowed = !("error" in result);
+    }
+    if (!("error" in result)) return result;
+    request.signal?.throwIfAborted();
+    this.#fail(result.status, result.error);
+    return undefined;
+  }
+
+  #listIn(namespace: string | undefined, request: ListRequest): ReturnType<typeof listObjects> {
+    const { client, timeoutMs } = this.#parts;
+    const { signal, metadataOnly = false, isNeeded = false } = request;
+    // A broken kind must fail early enough that the call which is listing all kinds can still succeed.
+    const isBrief = mayBeCustom(this.kind.group) && !isNeeded;
+    return listObjects(client, {
+      path: this.#path(namespace),
+      query: `labelSelector=${this.#selector()}`,
+      metadataOnly,
+      signal,
+      ...(isBrief && { timeoutMs: timeoutMs / 2, retryMs: briefRetryMs }),
+    });
+  }
+
+  /** Records an error that concerns only this collection. Any other error is thrown. */
+  #fail(status: number, error: BackendError): void {
+    const isForbidden = status === 403;
+    const isBroken = mayBeCustom(this.kind.group) && (status >= 500 || status === 429);
+    if (!isForbidden && !isBroken) throw error;
+    this.failure = { error, isForbidden };
+    this.#run?.stop.abort();
+    this.#run = undefined;
+    this.#parts.feed.wake();
+  }
+
+  /** Takes over a full list, and returns how it differs from the objects known before. */
+  #replaceObjects({ items }: ObjectList): StoreChange[] {
+    const missing = new Map(this.#objects);
+    const changes = items.flatMap((object) => {
+      missing.delete(referenceKey(referenceOf(object, this.kind, this.#parts.prefix)));
+      return this.#changesOf("ADDED", object);
+    });
+    for (const [key, { ref }] of missing) {
+      this.#objects.delete(key);
+      changes.push({ type: "remove", ref });
+    }
+    this.failure = undefined;
+    return changes;
+  }
+
+  /** What a watch event changes in the store. Nothing, if only the status or other clients' fields have changed. */
   #changesOf(type: string, object: KubeObject): StoreChange[] {
     const ref = referenceOf(object, this.kind, this.#parts.prefix);
     const before = this.known(ref);
     const found = type === "DELETED" ? undefined : readObject(object, this.kind, this.#parts);
-    if (found === undefined)
+    if (found?.content === undefined)
       return this.#objects.delete(referenceKey(ref)) ? [{ type: "remove", ref }] : [];
-    this.#objects.set(referenceKey(ref), knownOf(object, found));
-    return found.type === "put" && found.entry.revision === before?.revision ? [] : [found];
+    if (found.revision !== undefined && found.revision === before?.revision) {
+      // The SDK already holds the earlier bytes. Sharing them avoids a second copy.
+      this.#objects.set(referenceKey(ref), { ...found, content: before.content });
+      return [];
+    }
+    this.#objects.set(referenceKey(ref), found);
+    return [found.content];
   }
 
   #reach(version: bigint): void {
@@ -142,8 +306,11 @@ export class Source {
     this.#parts.feed.wake();
   }
 
-  #path(query: string): string {
-    const selector = encodeURIComponent(`${storeLabel}=${this.#parts.store}`);
-    return `${collectionPath(this.kind, this.#namespace)}?labelSelector=${selector}&${query}`;
+  #path(namespace: string | undefined): string {
+    return collectionPath(this.kind, namespace && this.#parts.prefix + namespace);
+  }
+
+  #selector(): string {
+    return encodeURIComponent(`${storeLabel}=${this.#parts.store}`);
   }
 }

@@ -1,23 +1,26 @@
-/** What every part of one store's driver needs to know. */
+/** The settings and shared objects of one open store. */
 
 import type { StoredEntry } from "@engenho/sdk";
 import type { ApiClient } from "./api/api-client.ts";
 import type { Feed } from "./feed.ts";
-import type { Mapping } from "./objects/applied-manifest.ts";
+import type { Mapping } from "./objects/mapping.ts";
 
-/** A store in a cluster. */
 export interface StoreParts {
   readonly client: ApiClient;
   readonly feed: Feed;
-  /** Applies under way, by revision: their events need not be unpacked. */
+  /** Applies in flight, by revision. Their watch events reuse the parsed manifest. */
   readonly writing: Map<string, { entry: StoredEntry; manifest: Mapping }>;
-  /** The value of its label. */
+  /** The value of the store's label. */
   readonly store: string;
-  /** Empty but in tests: before namespaces and cluster-scoped names, it lets stores with equal references share a cluster. */
+  /** Only tests set it. It is prepended to namespaces and cluster-scoped names, so that many stores can share a cluster. */
   readonly prefix: string;
   readonly kinds: readonly string[] | undefined;
   readonly namespaces: readonly string[] | undefined;
+  /** The context's namespace, or `default`. */
+  readonly defaultNamespace: string;
   readonly adopt: boolean;
   readonly createNamespaces: boolean;
   readonly timeoutMs: number;
+  /** A watch that delivers nothing for this long, not even a bookmark, is reopened. */
+  readonly idleWatchMs: number;
 }

@@ -1,8 +1,9 @@
-/** Answers that a real server does not give on demand, from a scripted one. */
+/** Uses a scripted server for responses that a real one cannot be made to send. */
 
 import { X509Certificate } from "node:crypto";
 import { once } from "node:events";
 import { createSecureServer, type Http2ServerRequest, type Http2ServerResponse } from "node:http2";
+import { createServer as createHttp1Server } from "node:https";
 import type { AddressInfo } from "node:net";
 import type { TLSSocket } from "node:tls";
 import { expect, onTestFinished, test } from "vitest";
@@ -10,6 +11,7 @@ import type { Access } from "../src/access/access.ts";
 import { ApiClient } from "../src/api/api-client.ts";
 import { apiError } from "../src/api/api-error.ts";
 import { certificate } from "./certificate.ts";
+import { createKubeBackend } from "../src/index.ts";
 import { failureOf } from "./support.ts";
 
 const own = await certificate();
@@ -42,7 +44,7 @@ test("a watch is retried after a 401 with a new token, and after a 429", async (
     else response.end("one\ntwo\n");
   });
   const lines: string[] = [];
-  await client.ask({ path: "/", onLine: (line) => lines.push(line) });
+  await client.send({ path: "/", onLine: (line) => lines.push(line) });
   expect(lines).toEqual(["one", "two"]);
 });
 
@@ -51,7 +53,7 @@ test("a Retry-After beyond the time limit is not waited for", async () => {
   const client = await clientOf((_, response) => {
     response.writeHead(429, { "retry-after": "600" }).end(`${++requests}`);
   });
-  expect(await client.ask({ path: "/" })).toMatchObject({ status: 429, text: "1" });
+  expect(await client.send({ path: "/" })).toMatchObject({ status: 429, text: "1" });
 });
 
 test("a renewed client certificate is presented after a 401", async () => {
@@ -68,7 +70,7 @@ test("a renewed client certificate is presented after a 401", async () => {
       authorization: async () => undefined,
     },
   );
-  expect(await client.ask({ path: "/" })).toMatchObject({ status: 200 });
+  expect(await client.send({ path: "/" })).toMatchObject({ status: 200 });
 });
 
 test("more watches than a connection carries all run at once", async () => {
@@ -76,19 +78,34 @@ test("more watches than a connection carries all run at once", async () => {
   const client = await clientOf((_, response) => {
     if (open.push(response) === 13) for (const each of open) each.end();
   });
-  await Promise.all(Array.from({ length: 13 }, () => client.ask({ path: "/" })));
+  await Promise.all(Array.from({ length: 13 }, () => client.send({ path: "/" })));
   expect(open).toHaveLength(13);
 });
 
-test("half an answer to a write is an unknown outcome", async () => {
+test("a truncated response to a write has an unknown outcome", async () => {
   let cut = (): void => {};
   const client = await clientOf(({ stream }, response) => {
     cut = () => stream.session?.destroy();
     response.write("{\n");
   });
-  const writing = client.ask({ method: "PATCH", path: "/", body: "{}", onLine: () => cut() });
+  const writing = client.send({ method: "PATCH", path: "/", body: "{}", onLine: () => cut() });
   expect(await failureOf(writing)).toMatchObject({ code: "unavailable", outcome: "unknown" });
 });
+
+test.for([{ ALPNProtocols: ["http/1.1"] }, { ALPNProtocols: [] }])(
+  "a proxy without HTTP/2 is reported as such (ALPN: $ALPNProtocols)",
+  async ({ ALPNProtocols }) => {
+    const server = createHttp1Server({ ...own, ALPNProtocols });
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    onTestFinished(() => void server.close());
+    const endpoint = `https://127.0.0.1:${(server.address() as AddressInfo).port}`;
+    expect(await failureOf(createKubeBackend({ endpoint, tls: { ca: own.cert } }))).toMatchObject({
+      code: "unavailable",
+      retryable: false,
+      reason: expect.stringContaining("HTTP/2"),
+    });
+  },
+);
 
 test.for([
   [403, 'pods "a" is forbidden: violates PodSecurity "restricted"', "invalid_manifest", "none"],

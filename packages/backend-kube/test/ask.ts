@@ -1,20 +1,20 @@
-/** Asks a server itself, as another client does. */
+/** Sends requests straight to a server, as another client would. */
 
 import { type Agent, request } from "node:https";
 
-/** Which server, and who asks. */
+/** A server and the credentials for it. */
 export interface Asked {
   readonly endpoint: string;
   readonly token: string;
   readonly ca: string;
 }
 
-/** Sends one request and gives the answer's JSON. */
+/** Sends one request and returns the response's JSON. */
 export type Ask = <T = unknown>(
   method: string,
   path: string,
   body?: unknown,
-  /** Statuses that are as good as success. */
+  /** Error statuses that are not thrown. */
   allowed?: readonly number[],
   type?: string,
 ) => Promise<T>;

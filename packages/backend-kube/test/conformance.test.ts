@@ -1,4 +1,4 @@
-/** The suite, over a real kube-apiserver: with reads that ask it, and with reads from memory. */
+/** Runs the conformance suite on a real kube-apiserver, with linearizable reads and with reads from memory. */
 
 import { execFile } from "node:child_process";
 import { type Profile, requirements } from "@engenho/conformance";
@@ -8,20 +8,20 @@ import { expect, test } from "vitest";
 
 const server = (await serverForTests(etcd)) && (await serverForTests(kubeApiserver));
 
-test("there is a kube-apiserver to judge it on", ({ skip }) => {
+test("there is a kube-apiserver to test against", ({ skip }) => {
   skip(server === undefined, "there is no kube-apiserver");
   expect(server?.name).toBe("kube-apiserver");
 });
 
 const full = process.env["SOAK"] === "true";
 
-/** Reads from memory show where there are several clients. */
+/** Reads from memory behave differently only when there are several clients. */
 const ofReads = new Set<Profile>(["concurrency", "external"]);
 if (full) ofReads.add("core");
 
 if (server !== undefined) {
   const { default: subject, kubeSubject } = await import("../conformance.ts");
-  // Each call goes to real processes, which a busy machine lets wait.
+  // Every call goes to real processes, which are slow on a busy machine.
   const settings = { seed: Number(process.env["SEED"]), timeoutMs: 120_000, full };
   conformance(subject, { ...settings, thoroughSeconds: full ? undefined : 3 });
   conformance(kubeSubject("kube-apiserver, reads from memory", { reads: "read-your-writes" }), {
@@ -34,12 +34,12 @@ if (server !== undefined) {
 // The command finds this file's server in its environment.
 test.skipIf(server === undefined)(
   "snapshots travel between a cluster and other stores",
-  // As in the suite's tests, the command gives up by itself where a store makes no progress.
+  // The command has its own timeout for a store that makes no progress.
   { timeout: 0 },
   async () => {
     const subjects = [
       "../../conformance/subjects/in-memory.ts",
-      // Every subject multiplies the cells.
+      // Every subject is paired with every other, so only the soak run has all of them.
       ...(full ? ["../../backend-fs/conformance.ts", "../../backend-raft/conformance.ts"] : []),
       "./interop-subject.ts",
     ];

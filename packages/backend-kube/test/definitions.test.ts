@@ -1,21 +1,23 @@
 /** Kinds that are defined, changed and removed while a store is open. */
 
-import { createInMemoryBackend } from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
 import { definitionOf, groupOfTests } from "./kinds.ts";
-import { configMap, controlPlane, eventsOf, failureOf, json, open, textOf } from "./support.ts";
+import {
+  configMap,
+  controlPlane,
+  eventsOf,
+  failureOf,
+  json,
+  open,
+  snapshotOf,
+  textOf,
+} from "./support.ts";
 
 const plane = await controlPlane();
 
-function custom(kind: string, namespace?: string, version = "v1"): Uint8Array {
+function custom(kind: string, namespace?: string, version = "v1"): object {
   const metadata = { name: "one", namespace };
-  return json({ apiVersion: `${groupOfTests}/${version}`, kind, metadata, spec: { size: 1 } });
-}
-
-async function snapshotOf(...bodies: readonly Uint8Array[]): Promise<Uint8Array> {
-  const memory = await createInMemoryBackend();
-  for (const body of bodies) await memory.apply("json", body);
-  return memory.snapshot();
+  return { apiVersion: `${groupOfTests}/${version}`, kind, metadata, spec: { size: 1 } };
 }
 
 describe.skipIf(plane === undefined)("without reopening", () => {
@@ -27,45 +29,45 @@ describe.skipIf(plane === undefined)("without reopening", () => {
     const idle = await open(plane, { ...options, reads: "read-your-writes" });
     const kind = `Note.${groupOfTests}`;
     const [notes, maps] = [await eventsOf(idle, kind), await eventsOf(idle, "ConfigMap")];
-    expect(await failureOf(store.apply("json", custom("Note", "default")))).toMatchObject({
+    expect(await failureOf(store.apply("json", json(custom("Note", "default"))))).toMatchObject({
       code: "invalid_reference",
       field: "kind",
       outcome: "none",
     });
     await store.apply("json", json(definitionOf("Note")));
-    await store.apply("json", custom("Note", "default"));
+    await store.apply("json", json(custom("Note", "default")));
     expect((await asking.list(kind, undefined, "json")).items).toHaveLength(1);
     await expect.poll(() => notes).toEqual(["added"]);
     await store.apply("yaml", configMap("beside"));
     await expect.poll(() => maps).toEqual(["added"]);
-    expect(await failureOf(store.apply("json", custom("Note")))).toMatchObject({
+    expect(await failureOf(store.apply("json", json(custom("Note"))))).toMatchObject({
       code: "invalid_reference",
       field: "namespace",
     });
   });
 
-  test("a kind changes its version, goes with its definition, and comes back", async () => {
+  test("a kind can change its version, be deleted with its definition, and be defined again", async () => {
     const kind = `Site.${groupOfTests}`;
     const store = await open(plane, { store: "again", kinds: ["CustomResourceDefinition", kind] });
     const define = (...versions: string[]) =>
       store.apply("json", json(definitionOf("Site", "Cluster", versions)));
     const definition = await define("v1");
-    const { ref } = await store.apply("json", custom("Site"));
+    const { ref } = await store.apply("json", json(custom("Site")));
     await define("v1", "v2");
-    const next = await store.apply("json", custom("Site", undefined, "v2"));
+    const next = await store.apply("json", json(custom("Site", undefined, "v2")));
     expect(next.operation).toBe("replaced");
     expect(await textOf(store, ref, "json")).toContain("/v2");
     await store.delete(definition.ref);
     await expect.poll(() => store.resourceCount()).toBe(0);
     await define("v1");
-    expect(await store.apply("json", custom("Site"))).toMatchObject({ operation: "created" });
+    expect(await store.apply("json", json(custom("Site")))).toMatchObject({ operation: "created" });
   });
 
-  test("one restore writes a namespace, a definition and what needs both", async () => {
+  test("one restore writes a namespace, a definition and an object that needs both", async () => {
     const store = await open(plane, { store: "restored", kinds: "all" });
-    const namespace = json({ apiVersion: "v1", kind: "Namespace", metadata: { name: "shop" } });
-    // In the snapshot an Apple comes before both.
-    const all = await snapshotOf(custom("Apple", "shop"), json(definitionOf("Apple")), namespace);
+    const namespace = { apiVersion: "v1", kind: "Namespace", metadata: { name: "shop" } };
+    // In snapshot order the Apple comes first.
+    const all = await snapshotOf(custom("Apple", "shop"), definitionOf("Apple"), namespace);
     await store.restore(all);
     expect(await store.snapshot()).toEqual(all);
     await store.restore(await snapshotOf(namespace));
@@ -74,10 +76,11 @@ describe.skipIf(plane === undefined)("without reopening", () => {
 
   test("a restore that lacks the definition of its kind writes nothing", async () => {
     const store = await open(plane, { store: "undefined", kinds: "all" });
-    const snapshot = await snapshotOf(
-      custom("Pear", "default"),
-      json({ apiVersion: "v1", kind: "Namespace", metadata: { name: "pears" } }),
-    );
+    const snapshot = await snapshotOf(custom("Pear", "default"), {
+      apiVersion: "v1",
+      kind: "Namespace",
+      metadata: { name: "pears" },
+    });
     expect((await failureOf(store.restore(snapshot))).outcome).toBe("none");
     expect(store.resourceCount()).toBe(0);
   });
@@ -85,9 +88,7 @@ describe.skipIf(plane === undefined)("without reopening", () => {
   test("a restore with a kind that no definition can add writes nothing", async () => {
     const store = await open(plane, { store: "mistyped", kinds: "all" });
     const metadata = { name: "one", namespace: "default" };
-    const bodies = ["ConfigMap", "Secrte"].map((kind) =>
-      json({ apiVersion: "v1", kind, metadata }),
-    );
+    const bodies = ["ConfigMap", "Secrte"].map((kind) => ({ apiVersion: "v1", kind, metadata }));
     expect((await failureOf(store.restore(await snapshotOf(...bodies)))).reason).toContain(
       "Secrte",
     );

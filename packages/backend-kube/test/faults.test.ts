@@ -1,4 +1,4 @@
-/** Clients and watches of a cluster whose servers are killed: each fault once; `npm run soak` goes on for ten minutes. */
+/** Checks clients and watches while the cluster's servers are killed. Each fault runs once; `npm run soak` repeats them for ten minutes. */
 
 import { cp, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -22,7 +22,7 @@ const faults: readonly Fault<{ readonly plane: ControlPlane }>[] = [
   {
     name: "restart of the kube-apiserver",
     async strike({ plane }) {
-      // Where writes stall, these times tell a slow server from a client that does not come back.
+      // If writes stall, these times show whether the server was slow or the client failed to reconnect.
       const began = performance.now();
       await plane.kill("SIGTERM");
       console.log(`ended after ${Math.round(performance.now() - began)} ms`);
@@ -44,7 +44,7 @@ const faults: readonly Fault<{ readonly plane: ControlPlane }>[] = [
 ];
 
 test.skipIf(cluster === undefined)(
-  "what clients and watches are told is true while servers are killed",
+  "results and watch events stay correct while servers are killed",
   { timeout: 900_000 },
   async () => {
     if (cluster === undefined) return;
@@ -79,7 +79,7 @@ test.skipIf(cluster === undefined)(
     member.pause();
     await cp(member.dataDirectory, backup, { recursive: true });
     member.resume();
-    // More than a starting server writes, so that its count stays behind the store's.
+    // More writes than a starting server makes, so that its resourceVersion stays below the store's.
     for (let i = 0; i < 100; i++) await store.apply("yaml", configMap("kept", `lost ${i}`));
     const events = await eventsOf(store, "ConfigMap");
     await cluster.kill();

@@ -4,14 +4,27 @@ import type { Subject } from "@engenho/conformance";
 import { kubeSubject } from "../conformance.ts";
 
 const kinds = [
-  ...["ConfigMap", "CronJob", "DaemonSet", "Deployment", "HorizontalPodAutoscaler", "Ingress"],
-  ...["ClusterRole", "ClusterRoleBinding", "NetworkPolicy", "PodDisruptionBudget", "Role"],
-  ...["PersistentVolumeClaim", "RoleBinding", "ServiceAccount", "StatefulSet", "StorageClass"],
+  "ConfigMap",
+  "CronJob",
+  "DaemonSet",
+  "Deployment",
+  "HorizontalPodAutoscaler",
+  "Ingress",
+  "ClusterRole",
+  "ClusterRoleBinding",
+  "NetworkPolicy",
+  "PodDisruptionBudget",
+  "Role",
+  "PersistentVolumeClaim",
+  "RoleBinding",
+  "ServiceAccount",
+  "StatefulSet",
+  "StorageClass",
 ];
 
 const subject: Subject = {
   ...kubeSubject("kube-apiserver", { kinds }),
-  // Says that the server checks contents, so that no ConfigMaps with made-up fields are sent.
+  // The server validates manifests, so the suite must not invent fields.
   manifest: {
     write: ({ kind, name, namespace, value }) =>
       JSON.stringify({ apiVersion: "v1", kind, metadata: { name, namespace }, data: { value } }),

@@ -1,4 +1,4 @@
-/** Kinds of the tests' own, which take any content. */
+/** Custom kinds for tests. They accept any content. */
 
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Ask } from "./ask.ts";
@@ -7,8 +7,19 @@ export const groupOfTests = "tests.engenho.dev";
 
 export const definitionsPath = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 
-/** A CustomResourceDefinition. Of its versions only the last is served. */
-export function definitionOf(kind: string, scope = "Namespaced", versionNames = ["v1"]): object {
+interface Definition {
+  readonly apiVersion: string;
+  readonly kind: string;
+  readonly metadata: { readonly name: string };
+  readonly spec: { readonly versions: readonly object[]; readonly [field: string]: unknown };
+}
+
+/** A CustomResourceDefinition. Only its last version is served. */
+export function definitionOf(
+  kind: string,
+  scope = "Namespaced",
+  versionNames = ["v1"],
+): Definition {
   const plural = `${kind.toLowerCase()}s`;
   const openAPIV3Schema = { type: "object", "x-kubernetes-preserve-unknown-fields": true };
   const versions = versionNames.map((name) => {
@@ -23,7 +34,7 @@ export function definitionOf(kind: string, scope = "Namespaced", versionNames = 
   };
 }
 
-/** `Memo` has namespaces, `Place` has none. Resolves when both can be listed. */
+/** Defines the namespaced `Memo` and the cluster-scoped `Place`. Resolves when both can be listed. */
 export async function defineKinds(ask: Ask): Promise<void> {
   await ask("POST", definitionsPath, definitionOf("Memo"));
   await ask("POST", definitionsPath, definitionOf("Place", "Cluster"));

@@ -1,9 +1,9 @@
-/** Which server and credentials a kubeconfig means. */
+/** Reading the server and credentials from a kubeconfig. */
 
-import { chmod, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { chmod, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { findAccess } from "../src/access/find-access.ts";
 
 async function directory(): Promise<string> {
@@ -12,7 +12,7 @@ async function directory(): Promise<string> {
   return path;
 }
 
-/** A kubeconfig with one context, whose user is this. */
+/** A kubeconfig with one context, which has this user. */
 function configOf(name: string, user: string, cluster = ""): string {
   return `apiVersion: v1
 kind: Config
@@ -29,10 +29,11 @@ contexts:
 `;
 }
 
-test("the current context counts, and another one where it is named", async () => {
+test("the current context is used unless another one is named", async () => {
   const at = await directory();
-  const [first, second] = [join(at, "first"), join(at, "second")];
-  // As Windows' tools save it.
+  const first = join(at, "first");
+  const second = join(at, "second");
+  // With a byte order mark and CRLF, as Windows tools save it.
   await writeFile(first, `\ufeff${configOf("one", "{token: 1a}").replaceAll("\n", "\r\n")}`);
   const ofShop = configOf("two", "{username: ada, password: 'pa:ss'}");
   await writeFile(second, ofShop.replace("user: two}", "user: two, namespace: shop}"));
@@ -50,7 +51,7 @@ test("the current context counts, and another one where it is named", async () =
   );
 });
 
-test("files lie beside the kubeconfig, and a token's file is read again once it is refused", async () => {
+test("paths are relative to the kubeconfig, and a token file is reread after a refusal", async () => {
   const at = await directory();
   await writeFile(join(at, "ca.pem"), "the authority");
   await writeFile(join(at, "token"), "first\n");
@@ -68,7 +69,7 @@ test("files lie beside the kubeconfig, and a token's file is read again once it 
   expect(await access.authorization(true)).toBe("Bearer second");
 });
 
-test("a plugin is asked once until its credential expires, and told of the cluster", async () => {
+test("a plugin runs again only when its credential is refused", async () => {
   const at = await directory();
   await writeFile(
     join(at, "plugin"),
@@ -86,7 +87,7 @@ echo '{"kind":"ExecCredential","status":{"token":"t'$(wc -l < "$(dirname "$0")/c
     expect(await tokens[index]?.()).toBe(`Bearer ${token}`);
 });
 
-test("what a plugin says of its trouble is told, and what it prints is not", async () => {
+test("a failing plugin's error is reported, and its output is not", async () => {
   const at = await directory();
   await writeFile(
     join(at, "plugin"),
@@ -106,7 +107,7 @@ test("what a plugin says of its trouble is told, and what it prints is not", asy
   await expect(missing.authorization(false)).rejects.toThrow(/no-such-plugin .*: get it$/);
 });
 
-test("what cannot be used is said", async () => {
+test("an unusable kubeconfig is reported with the reason", async () => {
   const at = await directory();
   const config = join(at, "config");
   const opened = async (text: string): Promise<unknown> => {
@@ -114,7 +115,7 @@ test("what cannot be used is said", async () => {
     return findAccess({ kubeconfig: config }, {});
   };
   await expect(opened("a: [")).rejects.toThrow(/config cannot be read as a kubeconfig: /);
-  await expect(opened("")).rejects.toThrow(/names no current-context/);
+  await expect(opened("")).rejects.toThrow(/has no current-context/);
   await expect(opened(configOf("one", "{}").replace("https", "http"))).rejects.toThrow(
     /https:\/\//,
   );
@@ -126,6 +127,62 @@ test("what cannot be used is said", async () => {
   await expect(findAccess({ kubeconfig: join(at, "none") }, {})).rejects.toThrow(
     /no kubeconfig at/,
   );
+});
+
+test("a plugin's prompt is shown, and it receives the cluster's exec extension and server name", async () => {
+  const at = await directory();
+  const script = `#!/bin/sh
+echo "enter the code ABCD" >&2
+echo "$KUBERNETES_EXEC_INFO" > "$(dirname "$0")/info"
+echo '{"status":{"token":"t"}}'
+`;
+  await writeFile(join(at, "plugin"), script, { mode: 0o755 });
+  const user = "{exec: {command: ./plugin, provideClusterInfo: true, interactiveMode: Never}}";
+  const extension = "{name: client.authentication.k8s.io/exec, extension: {audience: shop}}";
+  const cluster = `, tls-server-name: api, extensions: [${extension}]`;
+  await writeFile(join(at, "config"), configOf("one", user, cluster));
+  const write = vi.spyOn(process.stderr, "write").mockReturnValue(true);
+  onTestFinished(() => write.mockRestore());
+  const access = await findAccess({ kubeconfig: join(at, "config") }, {});
+  expect(await access.authorization(false)).toBe("Bearer t");
+  expect(write).toHaveBeenCalledWith("enter the code ABCD\n");
+  expect(JSON.parse(await readFile(join(at, "info"), "utf8")).spec).toEqual({
+    interactive: false,
+    cluster: {
+      server: "https://one.test:6443",
+      "tls-server-name": "api",
+      config: { audience: "shop" },
+    },
+  });
+});
+
+test.for([
+  ["token: 1a", "Bearer 1a"],
+  ["client-certificate-data: YQ==, client-key-data: YQ==", undefined],
+])("a user with %s does not need the plugin", async ([credential, header]) => {
+  const kubeconfig = join(await directory(), "config");
+  await writeFile(kubeconfig, configOf("one", `{${credential}, exec: {command: no-such-plugin}}`));
+  const access = await findAccess({ kubeconfig }, {});
+  await access.tls();
+  expect(await access.authorization(false)).toBe(header);
+});
+
+test.for([
+  ["{}", ", certificate-authority: gone"],
+  ["{tokenFile: gone}", ""],
+  ["{client-certificate: gone, client-key: gone}", ""],
+] as const)("a missing file is named: %s%s", async ([user, cluster]) => {
+  const at = await directory();
+  await writeFile(join(at, "config"), configOf("one", user, cluster));
+  const using = findAccess({ kubeconfig: join(at, "config") }, {}).then(async (access) => {
+    await access.tls();
+    await access.authorization(false);
+  });
+  await expect(using).rejects.toMatchObject({
+    code: "unavailable",
+    retryable: false,
+    reason: expect.stringContaining(`${join(at, "gone")} does not exist`),
+  });
 });
 
 test("a kubeconfig that PowerShell has saved as UTF-16 is read", async () => {

@@ -1,4 +1,4 @@
-/** Real manifests become the same objects as by `kubectl apply`, on a second server, or are refused as there. */
+/** Each example manifest has the same result as with `kubectl apply --server-side` on a second server. */
 
 import { execFile } from "node:child_process";
 import { globSync, readFileSync } from "node:fs";
@@ -13,25 +13,26 @@ import { askOf, controlPlane, open, textOf } from "./support.ts";
 const directory = join(import.meta.dirname, "../../../examples/manifests");
 const files = globSync("*.{yaml,json}", { cwd: directory }).toSorted();
 
-const [ours, theirs] = [await controlPlane(), await controlPlane()];
+const ours = await controlPlane();
+const theirs = await controlPlane();
 const program = await serverForTests(kubectl);
 const registry = createAdapterRegistry();
 
-/** Of definitions that these servers do not have. */
+/** Kinds whose definitions these servers lack. */
 const notServed = new Set([
   "Cache.data.example.com",
   "Certificate.certs.example.org",
   "Service.serving.knative.dev",
 ]);
 
-/** Ours, and those that a Job gets that has no label at all. */
-const added = /^engenho\.dev\/|controller-uid$|job-name$/;
+/** The store's marks, and the one kind of label that a Job gets only if it has no labels at all. */
+const added = /^engenho\.dev\/|controller-uid$/;
 
-/** Names that the server gives by chance. */
-const chance = /[0-9a-f]{8}-[0-9a-f-]{27}/g;
+/** The uids that the server generates. */
+const uids = /[0-9a-f]{8}-[0-9a-f-]{27}/g;
 
-/** What the server and each of the two writers add, and what the server makes up. */
-function meant({ metadata, ...rest }: KubeObject): unknown {
+/** The object without the store's marks and the values that the server allocates. */
+function comparable({ metadata, ...rest }: KubeObject): unknown {
   const { labels = {}, annotations = {}, name, namespace } = metadata;
   const own = (marks: object) => Object.entries(marks).filter(([key]) => !added.test(key));
   const spec = { ...(rest["spec"] as Record<string, unknown> | undefined) };
@@ -76,13 +77,17 @@ describe.skipIf(ours === undefined || program === undefined)("a manifest of", ()
     const store = await open(ours, options);
     expect(await textOf(store, ref, format)).toBe(body.toString());
     const { stdout } = await run(
-      ...["get", ref.kind, ref.name, "--output", "json"],
+      "get",
+      ref.kind,
+      ref.name,
+      "--output",
+      "json",
       ...(namespace === undefined ? [] : ["--namespace", namespace]),
     );
     const live = (await store.live?.(ref))?.object as unknown as KubeObject;
     const [shown, expected] = [JSON.stringify(live), stdout].map(
-      (text) => JSON.parse(text.replaceAll(chance, "")) as KubeObject,
+      (text) => JSON.parse(text.replaceAll(uids, "")) as KubeObject,
     );
-    expect(meant(shown as KubeObject)).toEqual(meant(expected as KubeObject));
+    expect(comparable(shown as KubeObject)).toEqual(comparable(expected as KubeObject));
   });
 });

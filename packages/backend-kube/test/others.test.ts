@@ -1,4 +1,4 @@
-/** Others who work in the same cluster: kubectl, controllers, admission webhooks. */
+/** A store in a cluster that kubectl and controllers also write to. */
 
 import { execFile } from "node:child_process";
 import { randomBytes } from "node:crypto";
@@ -11,22 +11,22 @@ import { askOf, configMap, controlPlane, failureOf, json, open, refOf, textOf } 
 const plane = await controlPlane();
 const program = await serverForTests(kubectl);
 
-/** What the real kubectl prints. */
+/** Runs the real kubectl and returns its output. */
 async function run(...args: readonly string[]): Promise<string> {
   if (program === undefined || plane === undefined) throw new Error("skipped without them");
   const config = ["--kubeconfig", plane.kubeconfig];
   return (await promisify(execFile)(program.path, [...config, ...args])).stdout;
 }
 
-describe.skipIf(plane === undefined || program === undefined)("beside others", () => {
+describe.skipIf(plane === undefined || program === undefined)("with other clients", () => {
   if (plane === undefined) return;
   const ask = askOf(plane);
 
-  test("a body comes back as it was applied, until another client changes what it says", async () => {
+  test("a body comes back as it was applied, until another client changes one of its fields", async () => {
     const store = await open(plane, { store: "edited" });
     const body = configMap("edited", "1", ", other: 'a'");
     const { revision } = await store.apply("yaml", body);
-    // Not of what was applied: nothing is to be seen of it.
+    // The manifest does not name this annotation, so the body must not change.
     await run("annotate", "configmap", "edited", "note=mine");
     expect(await textOf(store, refOf("edited"))).toBe(new TextDecoder().decode(body));
     await run("patch", "configmap", "edited", "--patch", '{"data":{"value":"2"}}');
@@ -51,7 +51,7 @@ describe.skipIf(plane === undefined || program === undefined)("beside others", (
     expect(JSON.parse(await textOf(store, refOf("edited"), "json")).data).toEqual({ value: "1" });
   });
 
-  test("an object that others have made is theirs, unless it is adopted", async () => {
+  test("another client's object is not part of the store unless it is adopted", async () => {
     await run("create", "configmap", "theirs", "--from-literal=value=0");
     const store = await open(plane, { store: "adopting" });
     expect(await failureOf(store.get(refOf("theirs"), "yaml"))).toMatchObject({
@@ -71,7 +71,7 @@ describe.skipIf(plane === undefined || program === undefined)("beside others", (
     expect(await textOf(store, refOf("theirs"))).toContain('value: "1"');
   });
 
-  test("what changes in a status is no event, and live shows it", async () => {
+  test("a status change emits no event, and live shows it", async () => {
     const store = await open(plane, { store: "status", kinds: ["Deployment"] });
     const labels = { app: "web" };
     const deployment = {
@@ -105,7 +105,7 @@ describe.skipIf(plane === undefined || program === undefined)("beside others", (
     await reading;
   });
 
-  test("a finalizer holds a delete, which is pending until it is gone", async () => {
+  test("a delete is pending until its finalizer is removed", async () => {
     const store = await open(plane, { store: "held" });
     const text = new TextDecoder()
       .decode(configMap("held"))
@@ -132,7 +132,7 @@ describe.skipIf(plane === undefined || program === undefined)("beside others", (
     });
   });
 
-  test("a namespace that is not there is named, and made where that is asked for", async () => {
+  test("a missing namespace is reported, or created with createNamespaces", async () => {
     const body = new TextEncoder().encode(
       "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: new-one}\n",
     );
@@ -146,7 +146,7 @@ describe.skipIf(plane === undefined || program === undefined)("beside others", (
     expect(await making.apply("yaml", body)).toMatchObject({ operation: "created" });
   });
 
-  test("a Secret's texts become data, and go when they are left out", async () => {
+  test("a Secret's stringData becomes data, and keys that are left out are removed", async () => {
     const store = await open(plane, { store: "secrets" });
     const secret = (data: string): Uint8Array =>
       new TextEncoder().encode(
@@ -167,7 +167,7 @@ describe.skipIf(plane === undefined || program === undefined)("beside others", (
     expect(String(error)).not.toMatch(/hunter2|aHVudGVyMg/);
   });
 
-  test("what a manifest leaves empty is seen when others fill it", async () => {
+  test("an edit that fills an empty field is detected", async () => {
     const store = await open(plane, { store: "empty", kinds: ["NetworkPolicy", "Deployment"] });
     const policy = {
       apiVersion: "networking.k8s.io/v1",
@@ -182,7 +182,7 @@ describe.skipIf(plane === undefined || program === undefined)("beside others", (
     expect(JSON.parse(await textOf(store, ref, "json")).spec.ingress).toEqual([{}]);
   });
 
-  test("what the server fills in for an empty text or a 0 is still as applied", async () => {
+  test("a default that replaces an empty string or 0 does not count as an edit", async () => {
     const store = await open(plane, { store: "defaults", kinds: ["Service"] });
     const spec = { clusterIP: "", ports: [{ port: 80, targetPort: 0 }] };
     const service = { apiVersion: "v1", kind: "Service", metadata: { name: "web" }, spec };
@@ -190,13 +190,13 @@ describe.skipIf(plane === undefined || program === undefined)("beside others", (
     expect(await textOf(store, ref, "json")).toBe(JSON.stringify(service));
   });
 
-  test("an unknown field, a wrong type and a manifest without room are refused", async () => {
+  test("an unknown field, a wrong type and a manifest too large for its annotation are refused", async () => {
     const store = await open(plane, { store: "refusals" });
     const secret = { apiVersion: "v1", kind: "Secret", metadata: { name: "refused" } };
     for (const [fields, code, reason] of [
       [{ dta: {} }, "invalid_manifest", ".dta"],
       [{ stringData: "hunter2" }, "invalid_manifest", ".stringData"],
-      [{ data: { a: randomBytes(200_000).toString("base64") } }, "too_large", "compressed"],
+      [{ stringData: { a: randomBytes(300_000).toString("base64") } }, "too_large", "compressed"],
     ] as const) {
       const error = await failureOf(store.apply("json", json({ ...secret, ...fields })));
       expect(error).toMatchObject({ code, outcome: "none" });
@@ -205,7 +205,7 @@ describe.skipIf(plane === undefined || program === undefined)("beside others", (
     }
   });
 
-  test("an adopting store deletes no object that others have made", async () => {
+  test("adopt never lets a delete or a conditional apply touch another client's object", async () => {
     const store = await open(plane, { store: "careful", adopt: true });
     const { revision } = await store.apply("yaml", configMap("mine", "1"));
     await run("delete", "configmap", "mine");

@@ -1,4 +1,4 @@
-/** Users who may do less, and servers that cannot be reached. */
+/** Users with limited rights, and servers that cannot be reached. */
 
 import { freePorts } from "@engenho/testbed";
 import { describe, expect, test } from "vitest";
@@ -8,18 +8,18 @@ import { askOf, configMap, controlPlane, failureOf, open, refOf, textOf } from "
 
 const plane = await controlPlane();
 
-test("options that cannot be are refused before anything is asked, without their values", async () => {
+test("invalid options are refused before any request, without quoting their values", async () => {
   for (const [options, message] of [
     [{ endpoint: "http://10.0.0.1" }, /endpoint must be a URL that begins with https/],
     [{ endpoint: "https://a", context: "b" }, /not both/],
-    [{ bearerToken: "s3cret" }, /are for endpoint/],
-    [{ endpoint: "https://a", bearerToken: 5 }, /bearerToken must be a text/],
-    [{ store: "a/b" }, /store must be the value of a label/],
+    [{ bearerToken: "s3cret" }, /require endpoint/],
+    [{ endpoint: "https://a", bearerToken: 5 }, /bearerToken must be a non-empty string/],
+    [{ store: "a/b" }, /store must be a valid label value/],
     [{ kinds: [] }, /kinds must be a list/],
     [{ apiVersion: "v1" }, /apiVersion must be a version such as 1.35/],
     [{ timeoutMs: 0 }, /timeoutMs must be a positive number/],
     [{ timeoutMs: Infinity }, /timeoutMs must be a positive number/],
-    [{ contex: "staging" }, /there is no option contex/],
+    [{ contex: "staging" }, /unknown option contex/],
   ] as const) {
     const opening = createKubeBackend(options as object);
     await expect(opening).rejects.toThrow(TypeError);
@@ -28,7 +28,7 @@ test("options that cannot be are refused before anything is asked, without their
   }
 });
 
-test("a server that is not there is named", async () => {
+test("the error for an unreachable server names it", async () => {
   const [port] = await freePorts(1);
   const opening = createKubeBackend({ endpoint: `https://127.0.0.1:${port}` });
   expect(await failureOf(opening)).toMatchObject({
@@ -44,11 +44,11 @@ describe.skipIf(plane === undefined)("in a cluster", () => {
   const ask = askOf(plane);
   const guest = { bearerToken: plane.guestToken, kinds: ["ConfigMap"] };
 
-  /** The server's authorizer learns of roles by a watch of its own. */
+  /** The server's authorizer sees a new role only after a short delay. */
   const untilGuestMayList = (path: string) =>
     expect.poll(() => askOf({ ...plane, token: plane.guestToken })("GET", path)).toBeDefined();
 
-  /** Lets the guest do this with ConfigMaps in one namespace. */
+  /** Grants the guest these verbs on ConfigMaps in one namespace. */
   async function allow(namespace: string, verbs: readonly string[]): Promise<void> {
     await ask("POST", "/api/v1/namespaces", { metadata: { name: namespace } }, [409]);
     const path = `/apis/rbac.authorization.k8s.io/v1/namespaces/${namespace}`;
@@ -63,7 +63,7 @@ describe.skipIf(plane === undefined)("in a cluster", () => {
     await untilGuestMayList(`/api/v1/namespaces/${namespace}/configmaps`);
   }
 
-  test("an unknown user, an untrusted server and a missing kind are told", async () => {
+  test("an unknown user, an untrusted server and a missing kind are reported", async () => {
     expect(await failureOf(open(plane, { bearerToken: "s3cret" }))).toMatchObject({
       code: "permission_denied",
       message: expect.not.stringContaining("s3cret"),
@@ -82,7 +82,7 @@ describe.skipIf(plane === undefined)("in a cluster", () => {
     });
   });
 
-  test("who may not list the cluster looks at namespaces, and who may only read writes nothing", async () => {
+  test("a store limited to namespaces needs only Roles, and a read-only Role prevents writes", async () => {
     expect(await failureOf(open(plane, guest))).toMatchObject({
       code: "permission_denied",
       reason: expect.stringContaining('cannot list resource "configmaps"'),

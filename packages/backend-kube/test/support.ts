@@ -1,10 +1,17 @@
-/** What the tests here share. */
+/** Helpers for this package's tests. */
 
-import { BackendError, type ResourceRef, type StoreBackend } from "@engenho/sdk";
+import { readFile, writeFile } from "node:fs/promises";
+import {
+  BackendError,
+  createInMemoryBackend,
+  type ResourceRef,
+  type StoreBackend,
+} from "@engenho/sdk";
 import {
   type ControlPlane,
   etcd,
   kubeApiserver,
+  kubeControllerManager,
   serverForTests,
   startControlPlane,
 } from "@engenho/testbed";
@@ -12,11 +19,20 @@ import { afterAll, onTestFinished } from "vitest";
 import { createKubeBackend, type KubeBackendOptions } from "../src/index.ts";
 import { type Ask, asker } from "./ask.ts";
 
-/** A server for the tests of one file; undefined where there is none. */
-export async function controlPlane(): Promise<ControlPlane | undefined> {
-  const [store, server] = [await serverForTests(etcd), await serverForTests(kubeApiserver)];
+/** Starts a cluster for the tests of one file. Undefined if the machine lacks the servers. */
+export async function controlPlane({ withControllers = false } = {}): Promise<
+  ControlPlane | undefined
+> {
+  const store = await serverForTests(etcd);
+  const server = await serverForTests(kubeApiserver);
+  const controllers = withControllers ? await serverForTests(kubeControllerManager) : undefined;
   if (store === undefined || server === undefined) return undefined;
-  const plane = await startControlPlane({ server, etcd: store });
+  if (withControllers && controllers === undefined) return undefined;
+  const plane = await startControlPlane({
+    server,
+    etcd: store,
+    ...(controllers && { controllers }),
+  });
   afterAll(() => plane.close());
   return plane;
 }
@@ -25,7 +41,7 @@ type TestOptions = Omit<KubeBackendOptions, "kinds"> & {
   readonly kinds?: readonly string[] | "all";
 };
 
-/** A store in it, closed when the test ends. */
+/** Opens a store that is closed when the test ends. */
 export async function open(
   plane: ControlPlane,
   { kinds = ["ConfigMap", "Secret"], ...options }: TestOptions = {},
@@ -59,7 +75,13 @@ export function json(manifest: object): Uint8Array {
   return new TextEncoder().encode(JSON.stringify(manifest));
 }
 
-/** The types of a watch's events, without bookmarks, as they come. */
+export async function snapshotOf(...manifests: readonly object[]): Promise<Uint8Array> {
+  await using memory = await createInMemoryBackend();
+  for (const manifest of manifests) await memory.apply("json", json(manifest));
+  return await memory.snapshot();
+}
+
+/** Watches a kind. The returned array receives the type of each event, except bookmarks. */
 export async function eventsOf(store: StoreBackend, kind: string): Promise<readonly string[]> {
   const types: string[] = [];
   const watch = await store.watch(kind, undefined, "json");
@@ -89,4 +111,14 @@ export async function failureOf(promise: Promise<unknown>): Promise<BackendError
   );
   if (BackendError.is(error)) return error;
   throw error;
+}
+
+/** Writes a kubeconfig for the user `guest` whose context has this namespace. It is removed with the cluster. */
+export async function guestKubeconfig(plane: ControlPlane, namespace: string): Promise<string> {
+  const config = JSON.parse(await readFile(plane.kubeconfig, "utf8"));
+  config.users[0].user.token = plane.guestToken;
+  config.contexts[0].context.namespace = namespace;
+  const path = `${plane.kubeconfig}-${namespace}`;
+  await writeFile(path, JSON.stringify(config));
+  return path;
 }

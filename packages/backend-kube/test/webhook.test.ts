@@ -1,4 +1,4 @@
-/** An admission webhook that changes or refuses what is applied. */
+/** An admission webhook that changes or rejects applied objects. */
 
 import { once } from "node:events";
 import { createServer, type Server } from "node:https";
@@ -9,7 +9,7 @@ import { askOf, configMap, controlPlane, failureOf, open, refOf, textOf } from "
 
 const plane = await controlPlane();
 
-/** Adds a label, gives `value` a new text where it is `old`, makes `frozen` mutable, and refuses `bad`. */
+/** Adds a label, replaces the value `old`, makes `frozen` mutable, and rejects `bad`. */
 function answer(review: {
   readonly request: {
     readonly uid: string;
@@ -51,7 +51,7 @@ async function serve(key: string, cert: string): Promise<Server> {
 describe.skipIf(plane === undefined)("a webhook", () => {
   if (plane === undefined) return;
 
-  test("is obeyed: what it changes is shown, and what it refuses is refused", async () => {
+  test("has its changes shown by get, and its rejections reported", async () => {
     const { key, cert } = await certificate();
     const { port } = (await serve(key, cert)).address() as AddressInfo;
     await askOf(plane)(
@@ -78,7 +78,7 @@ describe.skipIf(plane === undefined)("a webhook", () => {
       },
     );
     const [store, other] = [await open(plane), await open(plane)];
-    // The server takes a moment to know of it.
+    // The server starts to call the webhook after a short delay.
     let probes = 0;
     await expect
       .poll(() =>
@@ -91,7 +91,7 @@ describe.skipIf(plane === undefined)("a webhook", () => {
       outcome: "none",
       reason: expect.stringContaining("no such price"),
     });
-    // It has added something that the manifest does not name.
+    // A label that the webhook adds does not count as an edit.
     await store.apply("yaml", configMap("kept", "1"));
     expect(await textOf(store, refOf("kept"))).toBe(
       new TextDecoder().decode(configMap("kept", "1")),

@@ -1,22 +1,22 @@
-/** How a server is reached, and who we are there. */
+/** The address of a server and the credentials for it. */
 
 import { readFile } from "node:fs/promises";
 import type { ConnectionOptions } from "node:tls";
+import { BackendError } from "@engenho/sdk";
 
-/** One server, and credentials for it. */
 export interface Access {
-  /** `https://host:6443`, with a path before those of the API where a gateway has one. */
+  /** `https://host:6443`. A gateway's URL may have a path, which precedes the API's paths. */
   readonly server: URL;
-  /** Where what names no namespace is. Default `default`. */
+  /** The namespace for manifests that name none. Default `default`. */
   readonly namespace?: string | undefined;
-  /** For a new connection. */
+  /** The TLS options for a new connection. */
   tls(): Promise<ConnectionOptions>;
   /**
-   * The header `authorization`; undefined where the certificate says who we are.
+   * The `authorization` header, or undefined if a client certificate identifies the user.
    *
-   * @param isRefused Whether the server did not take the last one: it is not taken from memory then.
+   * @param wasRefused True if the server rejected the previous header. The cached credential is then not used.
    */
-  authorization(isRefused: boolean): Promise<string | undefined>;
+  authorization(wasRefused: boolean): Promise<string | undefined>;
 }
 
 /** The `status` of an ExecCredential. */
@@ -27,26 +27,47 @@ export interface Credential {
   readonly expirationTimestamp?: string | null;
 }
 
-/** Gives what it had until that expires or was refused; callers at the same time share one answer. */
-export function kept(ask: () => Promise<Credential>): (isRefused: boolean) => Promise<Credential> {
-  let value: Promise<Credential> | undefined;
-  let [end, isAsking] = [0, false];
-  return (isRefused) => {
-    if (value !== undefined && (isAsking || (!isRefused && Date.now() < end))) return value;
-    isAsking = true;
-    const asked = ask().finally(() => (isAsking = false));
-    asked.then(
-      ({ expirationTimestamp: time }) => (end = time ? Date.parse(time) : Infinity),
-      () => (end = 0),
-    );
-    return (value = asked);
+export type CredentialSource = (wasRefused: boolean) => Promise<Credential>;
+
+/** Caches a credential until it expires or is refused. Concurrent callers share one fetch. */
+export function cached(fetch: () => Promise<Credential>): CredentialSource {
+  let credential: Promise<Credential> | undefined;
+  let expiresAt = 0;
+  let isFetching = false;
+  const renew = async (): Promise<Credential> => {
+    isFetching = true;
+    expiresAt = 0;
+    try {
+      const fetched = await fetch();
+      expiresAt = fetched.expirationTimestamp ? Date.parse(fetched.expirationTimestamp) : Infinity;
+      return fetched;
+    } finally {
+      isFetching = false;
+    }
+  };
+  return (wasRefused) => {
+    const isUsable = isFetching || (!wasRefused && Date.now() < expiresAt);
+    if (credential === undefined || !isUsable) credential = renew();
+    return credential;
   };
 }
 
-/** A token in a file that something renews long before it ends, as the kubelet does for service accounts. */
-export function tokenFile(path: string): ReturnType<typeof kept> {
-  return kept(async () => ({
-    token: (await readFile(path, "utf8")).trim(),
+/** Rereads a token file every minute. The kubelet renews a service account's token long before it expires. */
+export function tokenFile(path: string): CredentialSource {
+  return cached(async () => ({
+    token: (await readCredentialFile(path, "token")).toString().trim(),
     expirationTimestamp: new Date(Date.now() + 60_000).toISOString(),
   }));
+}
+
+/** @throws BackendError `unavailable` that names the file and its purpose. */
+export async function readCredentialFile(path: string, purpose: string): Promise<Buffer> {
+  try {
+    return await readFile(path);
+  } catch (cause) {
+    const { code } = cause as NodeJS.ErrnoException;
+    const problem = code === "ENOENT" ? "does not exist" : `cannot be read (${code})`;
+    const reason = `the ${purpose} file ${path} ${problem}; check its path in the kubeconfig`;
+    throw new BackendError("unavailable", reason, { outcome: "none", retryable: false, cause });
+  }
 }

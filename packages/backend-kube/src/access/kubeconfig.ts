@@ -4,19 +4,25 @@ import { readFile } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import type { ConnectionOptions } from "node:tls";
 import { BackendError, readYaml, writeJson } from "@engenho/sdk";
-import { type Access, kept, tokenFile } from "./access.ts";
+import { type Access, cached, readCredentialFile, tokenFile } from "./access.ts";
 import { type ExecConfig, runPlugin } from "./exec-plugin.ts";
 
-/** Fields by their names in the file; its other fields are not used. */
+/** Fields by their names in the file. */
 type Fields = Readonly<Record<string, string | undefined>>;
 
-/** An item of one of the lists, which has the part that the list is of. */
+type Cluster = Fields & {
+  readonly extensions?: readonly { readonly name: string; readonly extension?: unknown }[] | null;
+};
+
+type User = Fields & { readonly exec?: ExecConfig };
+
+/** An item of `clusters`, `users` or `contexts`. */
 interface Entry {
   readonly name: string;
-  readonly cluster?: Fields | null;
-  readonly user?: (Fields & { readonly exec?: ExecConfig }) | null;
+  readonly cluster?: Cluster | null;
+  readonly user?: User | null;
   readonly context?: Fields | null;
-  /** Of its file: paths are relative to it. */
+  /** The directory of its file. Its paths are relative to that. */
   readonly directory: string;
 }
 
@@ -27,8 +33,11 @@ type Kubeconfig = { readonly [Name in List]?: readonly Entry[] | null } & {
   readonly directory: string;
 };
 
+const unsupportedFields = ["proxy-url", "auth-provider", "as"];
+
 /**
- * The access of a context; undefined if none of the files is there. Of several files, the first that says something counts.
+ * The access that a context describes, or undefined if none of the files exists. If several files define a name, the first
+ * one wins.
  *
  * @throws BackendError `unavailable` that says what is missing or not supported.
  */
@@ -51,10 +60,10 @@ export async function kubeconfigAccess(
     return found ?? refuse(`has no "${name}" among its ${list} (${names})`);
   };
   const current = contextName ?? files.map((file) => file["current-context"]).find(Boolean);
-  if (current === undefined) return refuse("names no current-context");
+  if (current === undefined) return refuse("has no current-context; name the context to use");
   const { cluster = "", user, namespace } = find("contexts", current).context ?? {};
-  const entry = user ? find("users", user) : { name: "", directory: "" };
-  return { ...(await accessOf(find("clusters", cluster), entry, refuse)), namespace };
+  const userEntry = user ? find("users", user) : { name: "", directory: "" };
+  return { ...(await accessOf(find("clusters", cluster), userEntry, refuse)), namespace };
 }
 
 async function readConfig(path: string): Promise<Kubeconfig | undefined> {
@@ -65,37 +74,36 @@ async function readConfig(path: string): Promise<Kubeconfig | undefined> {
     return { ...config, directory: dirname(resolve(path)) };
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
-    const { reason } = BackendError.from(error);
-    const told = `${path} cannot be read as a kubeconfig: ${reason}`;
-    throw new BackendError("unavailable", told, { outcome: "none", retryable: false });
+    const reason = `${path} cannot be read as a kubeconfig: ${BackendError.from(error).reason}`;
+    throw new BackendError("unavailable", reason, { outcome: "none", retryable: false });
   }
 }
 
 async function accessOf(
-  { cluster: clusterFields, directory: clusterDirectory }: Entry,
-  { user: userFields, directory }: Entry,
+  clusterEntry: Entry,
+  userEntry: Entry,
   refuse: (problem: string) => never,
 ): Promise<Access> {
-  const [cluster, user] = [clusterFields ?? {}, userFields ?? {}];
+  const cluster: Cluster = clusterEntry.cluster ?? {};
+  const user: User = userEntry.user ?? {};
+  const { directory } = userEntry;
   const { server = "" } = cluster;
-  if (!server.startsWith("https://"))
-    return refuse(`has the server "${server}", which must begin with https://`);
-  const unknown = ["proxy-url", "auth-provider", "as"].find(
-    (field) => cluster[field] ?? user[field],
-  );
-  if (unknown !== undefined) return refuse(`has the field ${unknown}, which is not supported`);
-  const ca = await pemOf(cluster, "certificate-authority", clusterDirectory);
-  const told = { server, ...(ca && { "certificate-authority-data": ca.toString("base64") }) };
-  const { exec } = user;
-  const plugin = exec && kept(() => runPlugin(exec, directory, told));
+  if (!server.startsWith("https://") || !URL.canParse(server))
+    return refuse(`has the server "${server}", which must be a URL that begins with https://`);
+  const unsupported = unsupportedFields.find((field) => cluster[field] ?? user[field]);
+  if (unsupported !== undefined)
+    return refuse(`has the field ${unsupported}, which is not supported`);
+  const ca = await pemOf(cluster, "certificate-authority", clusterEntry.directory);
+  const exec = hasStaticCredential(user) ? undefined : user.exec;
+  const plugin = exec && cached(() => runPlugin(exec, directory, clusterInfoOf(cluster, ca)));
   const file = user["tokenFile"] ? tokenFile(resolve(directory, user["tokenFile"])) : undefined;
   return {
     server: new URL(server),
     async tls(): Promise<ConnectionOptions> {
-      const given = await plugin?.(false);
+      const issued = await plugin?.(false);
       const cert =
-        given?.clientCertificateData ?? (await pemOf(user, "client-certificate", directory));
-      const key = given?.clientKeyData ?? (await pemOf(user, "client-key", directory));
+        issued?.clientCertificateData ?? (await pemOf(user, "client-certificate", directory));
+      const key = issued?.clientKeyData ?? (await pemOf(user, "client-key", directory));
       const servername = cluster["tls-server-name"];
       return {
         ...(ca && { ca }),
@@ -104,10 +112,9 @@ async function accessOf(
         rejectUnauthorized: !cluster["insecure-skip-tls-verify"],
       };
     },
-    // In kubectl's order.
-    async authorization(isRefused) {
-      const token =
-        (await file?.(isRefused))?.token ?? (user["token"] || (await plugin?.(isRefused))?.token);
+    async authorization(wasRefused) {
+      // As in kubectl, a token file takes precedence over a token in the kubeconfig.
+      const token = (await (file ?? plugin)?.(wasRefused))?.token || user["token"];
       if (token) return `Bearer ${token}`;
       const { username, password = "" } = user;
       return username && `Basic ${Buffer.from(`${username}:${password}`).toString("base64")}`;
@@ -115,9 +122,32 @@ async function accessOf(
   };
 }
 
-/** What the field `<name>-data` has, or else the file that `<name>` names. */
+/** kubectl does not run the login plugin of a user who also has a token, a password or a client certificate. */
+function hasStaticCredential(user: User): boolean {
+  const has = (name: string): boolean => Boolean(user[name] || user[`${name}-data`]);
+  const hasCertificate = has("client-certificate") && has("client-key");
+  return has("token") || has("tokenFile") || has("username") || hasCertificate;
+}
+
+/** The `spec.cluster` of the ExecCredential that a login plugin receives. JSON leaves out the undefined fields. */
+function clusterInfoOf(cluster: Cluster, ca: Buffer | undefined): Record<string, unknown> {
+  const extension = cluster.extensions?.find(
+    ({ name }) => name === "client.authentication.k8s.io/exec",
+  );
+  return {
+    server: cluster["server"],
+    "tls-server-name": cluster["tls-server-name"],
+    "insecure-skip-tls-verify": cluster["insecure-skip-tls-verify"],
+    "certificate-authority-data": ca?.toString("base64"),
+    "disable-compression": cluster["disable-compression"],
+    config: extension?.extension ?? null,
+  };
+}
+
+/** The content of the field `<name>-data`, or else of the file that `<name>` names. */
 async function pemOf(fields: Fields, name: string, directory: string): Promise<Buffer | undefined> {
-  const { [`${name}-data`]: data, [name]: path } = fields;
+  const data = fields[`${name}-data`];
   if (data) return Buffer.from(data, "base64");
-  return path ? readFile(resolve(directory, path)) : undefined;
+  const path = fields[name];
+  return path ? readCredentialFile(resolve(directory, path), name) : undefined;
 }

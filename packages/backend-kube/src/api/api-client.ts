@@ -8,23 +8,27 @@ import { Connections } from "./connections.ts";
 
 export interface ApiRequest {
   readonly method?: "GET" | "POST" | "PATCH" | "DELETE";
-  /** From `/api` or `/apis` on, with its query. */
+  /** The path and query, starting at `/api` or `/apis`. */
   readonly path: string;
   readonly body?: string;
   readonly headers?: Readonly<Record<string, string>>;
-  /** For reads: a write that is under way goes on. */
+  /** Only reads pass one. A write in flight is never cancelled. */
   readonly signal?: AbortSignal | undefined;
-  /** For watches: receives a successful answer line by line, without a time limit. What it throws ends the request. */
+  /** Default: the client's time limit. */
+  readonly timeoutMs?: number;
+  /** How long a 429 is retried. Default: `timeoutMs`. */
+  readonly retryMs?: number;
+  /** For watches: receives a successful response line by line, with no time limit. If it throws, the request ends. */
   readonly onLine?: (line: string) => void;
 }
 
-export interface ApiAnswer {
+export interface ApiResponse {
   readonly status: number;
   readonly headers: IncomingHttpHeaders;
   readonly text: string;
 }
 
-/** One server, with one user's credentials. */
+/** A client for one server and one user. */
 export class ApiClient {
   readonly host: string;
   readonly #access: Access;
@@ -39,15 +43,17 @@ export class ApiClient {
   }
 
   /**
-   * The server's answer, whatever its status. A 429 is retried after its `Retry-After`, a 401 once with fresh credentials.
+   * Returns the response, whatever its status. Retries a 429 after its `Retry-After`, and a 401 once with new credentials.
    *
-   * @throws BackendError `unavailable` or `timeout`: with outcome `none` only where nothing can have been written.
+   * @throws BackendError `unavailable` or `timeout`. Its outcome is `none` only if nothing can have been written.
    */
-  async ask(request: ApiRequest): Promise<ApiAnswer> {
-    // Before the time runs: a plugin may wait for a person to log in.
+  async send(request: ApiRequest): Promise<ApiResponse> {
+    const { timeoutMs = this.#timeoutMs, retryMs = timeoutMs } = request;
+    // The time limit starts after this, because a login plugin may wait for a person.
     let authorization = await this.#access.authorization(false);
-    const end = performance.now() + this.#timeoutMs;
-    for (let isRenewed = false; ;) {
+    let began = performance.now();
+    let isRenewed = false;
+    for (;;) {
       const stream = await this.#connections.request({
         ":method": request.method ?? "GET",
         ":path": this.#access.server.pathname.replace(/\/$/, "") + request.path,
@@ -58,70 +64,93 @@ export class ApiClient {
         ...request.headers,
       });
       const { session } = stream;
-      const answer = await this.#exchange(stream, request, Math.max(end - performance.now(), 0));
-      if (answer.status === 401 && !isRenewed) {
+      const response = await this.#exchange(stream, request, began + timeoutMs);
+      if (response.status === 401 && !isRenewed) {
         isRenewed = true;
         authorization = await this.#access.authorization(true);
-        // Only a new connection can present a renewed certificate.
+        began = performance.now();
+        // Only a new connection can present a renewed client certificate.
         if (authorization === undefined) session?.close();
         continue;
       }
-      const pauseMs = 1_000 * (Number(answer.headers["retry-after"]) || 0.1);
-      if (answer.status !== 429 || performance.now() + pauseMs >= end) return answer;
+      const pauseMs = 1_000 * (Number(response.headers["retry-after"]) || 0.1);
+      const canRetry = performance.now() + pauseMs < began + Math.min(retryMs, timeoutMs);
+      if (response.status !== 429 || !canRetry) return response;
       await sleep(pauseMs, undefined, { signal: request.signal });
     }
   }
 
-  /** Ends whatever is under way. */
+  /** Makes later requests use a new connection. Requests in flight continue. */
+  retireConnections(): void {
+    this.#connections.retire();
+  }
+
+  /** Ends all requests in flight. */
   close(): void {
     this.#connections.close();
   }
 
-  #exchange(stream: ClientHttp2Stream, request: ApiRequest, leftMs: number): Promise<ApiAnswer> {
-    const { signal, method = "GET", onLine } = request;
-    const { promise, resolve, reject } = Promise.withResolvers<ApiAnswer>();
+  #exchange(
+    stream: ClientHttp2Stream,
+    request: ApiRequest,
+    deadline: number,
+  ): Promise<ApiResponse> {
+    const { signal, method = "GET", onLine, timeoutMs = this.#timeoutMs } = request;
+    const { promise, resolve, reject } = Promise.withResolvers<ApiResponse>();
     const outcome = method === "GET" ? "none" : "unknown";
-    const answer = { status: 0, headers: {}, text: "" };
+    const response = { status: 0, headers: {}, text: "" };
+    let hasFailed = false;
     const fail = (error: unknown): void => {
+      hasFailed = true;
       reject(error);
       stream.removeAllListeners("data");
-      // A stream whose connection has gone would throw.
+      // Closing a stream whose connection is gone would throw.
       if (stream.session?.destroyed === false) stream.close(constants.NGHTTP2_CANCEL);
     };
-    const late = `the kube-apiserver at ${this.host} did not answer within ${this.#timeoutMs} ms`;
-    const timer = setTimeout(() => fail(new BackendError("timeout", late, { outcome })), leftMs);
-    const abort = (): void => fail(signal?.reason);
-    signal?.addEventListener("abort", abort);
+    const onTimeout = (): void => {
+      const reason =
+        `the kube-apiserver at ${this.host} did not respond within ${timeoutMs} ms; ` +
+        "retry, or raise timeoutMs (?timeout= in an address)";
+      fail(new BackendError("timeout", reason, { outcome }));
+    };
+    const timer = setTimeout(onTimeout, Math.max(deadline - performance.now(), 0));
+    const onAbort = (): void => fail(signal?.reason);
+    signal?.addEventListener("abort", onAbort);
     stream.on("response", (headers) => {
-      Object.assign(answer, { status: headers[":status"], headers });
-      if (onLine !== undefined && answer.status === 200) clearTimeout(timer);
+      response.status = headers[":status"] ?? 0;
+      response.headers = headers;
+      if (onLine !== undefined && response.status === 200) clearTimeout(timer);
     });
     stream.setEncoding("utf8").on("data", (chunk: string) => {
-      answer.text += chunk;
-      if (onLine === undefined || answer.status !== 200 || !chunk.includes("\n")) return;
-      const lines = answer.text.split("\n");
-      answer.text = lines.pop() ?? "";
+      response.text += chunk;
+      if (onLine === undefined || response.status !== 200 || !chunk.includes("\n")) return;
+      const lines = response.text.split("\n");
+      response.text = lines.pop() ?? "";
       try {
-        for (const line of lines) onLine(line);
+        for (const line of lines) if (!hasFailed) onLine(line);
       } catch (error) {
         fail(error);
       }
     });
-    // A broken connection ends its streams too, with a code.
-    stream.on("end", () => answer.status !== 0 && !stream.rstCode && resolve(answer));
+    stream.on("end", () => {
+      // A broken connection also ends its streams, but with an error code.
+      if (response.status !== 0 && !stream.rstCode) resolve(response);
+    });
+    // The close event reports errors.
     stream.on("error", () => {});
     stream.on("close", () => {
       clearTimeout(timer);
-      signal?.removeEventListener("abort", abort);
+      signal?.removeEventListener("abort", onAbort);
       const { rstCode, readableEnded, errored: cause } = stream;
-      if (answer.status !== 0 && !rstCode && readableEnded) return;
-      // The server has not looked at the request, as when it is about to stop.
-      if (rstCode === constants.NGHTTP2_REFUSED_STREAM) return resolve({ ...answer, status: 429 });
+      if (response.status !== 0 && !rstCode && readableEnded) return;
+      // The server has not processed the request, for example because it is shutting down, so a retry is safe.
+      if (rstCode === constants.NGHTTP2_REFUSED_STREAM)
+        return resolve({ ...response, status: 429 });
       const reason = `the connection to the kube-apiserver at ${this.host} was lost: ${cause?.message ?? "it was closed"}`;
       reject(new BackendError("unavailable", reason, { outcome, cause }));
     });
     stream.end(request.body);
-    if (signal?.aborted === true) abort();
+    if (signal?.aborted === true) onAbort();
     return promise;
   }
 }

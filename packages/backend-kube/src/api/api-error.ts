@@ -1,7 +1,7 @@
-/** What an answer other than the one hoped for means: the server's own sentence, and a code. */
+/** Turns an error response into a BackendError with the server's own message. */
 
 import { BackendError, type ErrorCode } from "@engenho/sdk";
-import type { ApiAnswer } from "./api-client.ts";
+import type { ApiResponse } from "./api-client.ts";
 import { parseExactly } from "./parse-exactly.ts";
 
 /** `Status` of `meta/v1`. */
@@ -13,14 +13,14 @@ interface Status {
   };
 }
 
-/** By what it says, before what its status is: many refusals are a 403 or a 500. */
+/** Checked before the status. The server reports many different refusals as 403 or 500, and only the message differs. */
 const byText: readonly (readonly [RegExp, ErrorCode])[] = [
   [/request is too large|Too long: may not be more than|larger than max/, "too_large"],
   [/failed calling webhook/, "unavailable"],
   [/custom resource definition is terminating/, "not_found"],
   [/exceeded quota|database space exceeded/, "no_space"],
   [/admission webhook .* denied|ValidatingAdmissionPolicy|violates PodSec/, "invalid_manifest"],
-  // Of the server's reader for server-side apply.
+  // Errors of the server-side apply parser.
   [/typed patch object|declared in schema|failed to convert new object/, "invalid_manifest"],
   [/error decoding YAML|duplicate entries for key/, "invalid_manifest"],
 ];
@@ -42,38 +42,42 @@ const byStatus: Readonly<Record<number, ErrorCode>> = {
   504: "timeout",
 };
 
-/** The Status in an answer, which is plain text where the server had no time for one. */
+/** The Status in a response. An overloaded server or a proxy sends plain text instead. */
 function statusIn(text: string): Status {
   try {
     const status = JSON.parse(text) as Status | null;
     if (typeof status === "object" && status !== null) return status;
-  } catch {} // As it stands, then.
+  } catch {
+    // Not JSON: the text itself is the message.
+  }
   return { message: text.trim().slice(0, 500) };
 }
 
-/** The JSON data of an answer; undefined for a 404. @throws BackendError for every other failure. */
-export function dataOf({ status, text }: ApiAnswer): unknown {
+/** The JSON of a response, or undefined for a 404. @throws BackendError for every other failure. */
+export function dataOf({ status, text }: ApiResponse): unknown {
   if (status >= 300 && status !== 404) throw apiError(status, text, "none");
   return status === 404 ? undefined : parseExactly(text);
 }
 
-/** @param outcome What a failure of the server's own leaves behind; a refusal leaves nothing. */
+/** @param outcome The outcome to report if the server itself has failed. A refused request always has outcome `none`. */
 export function apiError(status: number, text: string, outcome: "none" | "unknown"): BackendError {
   const { message = "", details } = statusIn(text);
   const { reason, field } = details?.causes?.[0] ?? {};
-  const said = `the kube-apiserver says: ${withoutValues(message || `status ${status}`)}`;
+  const description = `the kube-apiserver says: ${withoutValues(message || `status ${status}`)}`;
   if (reason === "NamespaceTerminating")
-    return new BackendError("conflict", said, { field, retryable: true });
+    return new BackendError("conflict", description, { field, retryable: true });
   if (field === "metadata.name" || (status === 404 && details?.kind === "namespaces"))
-    return new BackendError("invalid_reference", said, { field: field ? "name" : "namespace" });
+    return new BackendError("invalid_reference", description, {
+      field: field ? "name" : "namespace",
+    });
   const found = byText.find(([pattern]) => pattern.test(message))?.[1];
-  const isOfEtcd = /etcdserver:|rpc error/.test(message);
-  const code = found ?? byStatus[status] ?? (isOfEtcd ? "unavailable" : "internal");
+  const isFromEtcd = /etcdserver:|rpc error/.test(message);
+  const code = found ?? byStatus[status] ?? (isFromEtcd ? "unavailable" : "internal");
   const isRefusal = status < 500 || (found !== undefined && found !== "no_space");
-  return new BackendError(code, said, { field, outcome: isRefusal ? "none" : outcome });
+  return new BackendError(code, description, { field, outcome: isRefusal ? "none" : outcome });
 }
 
-/** Without the values that it quotes: they may be a Secret's. */
+/** Removes quoted values from a message, because they may come from a Secret. */
 function withoutValues(message: string): string {
   const [sentence = ""] = message.split(/\n|, got &/);
   const values =

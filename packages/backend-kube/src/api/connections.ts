@@ -1,18 +1,33 @@
-/** HTTP/2 connections to one server: one carries a hundred requests and watches, and a new one follows where it is full or gone. */
+/** HTTP/2 connections to one server. One carries about a hundred requests and watches; more are opened as needed. */
 
 import { once } from "node:events";
 import * as http2 from "node:http2";
 import { BackendError } from "@engenho/sdk";
 import type { Access } from "../access/access.ts";
 
-/** A connection that answers no ping for this long is dead. */
+/** A connection that does not answer a ping within this time is dead. */
 const pingMs = 7_500;
 
-/** Opens connections when they are needed. */
+/** Node's default window is 64 KiB, which would cost a large list one round trip for each 64 KiB. */
+const streamWindowBytes = 4 * 2 ** 20;
+const connectionWindowBytes = 2 ** 26;
+
+/** Node's codes for a server that refuses HTTP/2 in the TLS handshake, or answers in another protocol. */
+const notHttp2Codes: ReadonlySet<unknown> = new Set([
+  "ERR_HTTP2_ERROR",
+  "ERR_SSL_TLSV1_ALERT_NO_APPLICATION_PROTOCOL",
+]);
+
+interface Usage {
+  streams: number;
+  /** A retired connection gets no new requests, and is closed after its last one. */
+  isRetired: boolean;
+}
+
 export class Connections {
   readonly #access: Access;
   readonly #timeoutMs: number;
-  readonly #open = new Map<http2.ClientHttp2Session, { streams: number }>();
+  readonly #open = new Map<http2.ClientHttp2Session, Usage>();
   /** Shared by all callers that wait for a connection. */
   #opening: Promise<void> | undefined;
   #isClosed = false;
@@ -22,24 +37,38 @@ export class Connections {
     this.#timeoutMs = Math.ceil(timeoutMs);
   }
 
-  /** Begins a request. Rejects with a BackendError of outcome `none`: nothing was sent. */
+  /** Starts a request. If it rejects, nothing was sent, and the BackendError has outcome `none`. */
   async request(headers: http2.OutgoingHttpHeaders): Promise<http2.ClientHttp2Stream> {
     while (!this.#isClosed) {
-      for (const [session, use] of this.#open) {
-        // A stream beyond the limit waits for another one to end, which watches never do.
+      for (const [session, usage] of this.#open) {
+        // A stream beyond the limit would wait for another one to end, which a watch never does.
         const limit = session.remoteSettings?.maxConcurrentStreams || 1;
-        if (session.closed || session.destroyed || use.streams >= limit) continue;
+        if (session.closed || session.destroyed || usage.isRetired || usage.streams >= limit)
+          continue;
         // By default Node sends a DELETE without its body.
         const stream = session.request(headers, { endStream: headers[":method"] === "GET" });
-        use.streams++;
-        return stream.once("close", () => use.streams--);
+        usage.streams++;
+        return stream.once("close", () => {
+          usage.streams--;
+          if (usage.isRetired && usage.streams === 0) session.destroy();
+        });
       }
-      await (this.#opening ??= this.#connect().finally(() => (this.#opening = undefined)));
+      this.#opening ??= this.#connect().finally(() => {
+        this.#opening = undefined;
+      });
+      await this.#opening;
     }
     throw new BackendError("closed", "the backend was closed");
   }
 
-  /** Ends every connection, and what is under way on it. */
+  retire(): void {
+    for (const [session, usage] of this.#open) {
+      usage.isRetired = true;
+      if (usage.streams === 0) session.destroy();
+    }
+  }
+
+  /** Ends every connection and its requests. */
   close(): void {
     this.#isClosed = true;
     for (const session of this.#open.keys()) session.destroy();
@@ -47,30 +76,51 @@ export class Connections {
 
   async #connect(): Promise<void> {
     const { server } = this.#access;
-    // Node's windows hold 64 KiB: over a network, a list would take a round trip for each.
-    const settings = { initialWindowSize: 4 * 2 ** 20 };
+    const settings = { initialWindowSize: streamWindowBytes };
     const session = http2.connect(server.origin, { ...(await this.#access.tls()), settings });
     // Later errors end the streams, which report them.
     session.on("error", () => {});
     session.once("close", () => session.emit("error", new Error("the connection was closed")));
+    let isOtherProtocol = false;
+    session.once("connect", () => {
+      isOtherProtocol = session.alpnProtocol !== "h2";
+    });
     try {
       await once(session, "remoteSettings", { signal: AbortSignal.timeout(this.#timeoutMs) });
-      session.setLocalWindowSize(2 ** 26);
-    } catch (cause) {
+      session.setLocalWindowSize(connectionWindowBytes);
+    } catch (error) {
       session.destroy();
-      const reason = `no kube-apiserver can be reached at ${server.host}: ${(cause as Error).message}`;
-      throw new BackendError("unavailable", reason, { outcome: "none", cause });
+      throw this.#connectError(error as NodeJS.ErrnoException, isOtherProtocol);
     }
-    this.#open.set(session, { streams: 0 });
-    let isAwaited = false;
-    const pinging = setInterval(() => {
-      if (isAwaited) session.destroy(new Error("it answers no ping"));
-      else if (!session.destroyed) isAwaited = session.ping(() => (isAwaited = false));
-    }, pingMs).unref();
+    this.#open.set(session, { streams: 0, isRetired: false });
+    const pinging = startPinging(session);
     session.once("close", () => {
       clearInterval(pinging);
       this.#open.delete(session);
     });
     if (this.#isClosed) session.destroy();
   }
+
+  #connectError(cause: NodeJS.ErrnoException, isOtherProtocol: boolean): BackendError {
+    const { host } = this.#access.server;
+    if (isOtherProtocol || notHttp2Codes.has(cause.code)) {
+      const reason = `the server at ${host} does not speak HTTP/2; enable it in the proxy, or connect to the kube-apiserver directly`;
+      return new BackendError("unavailable", reason, { outcome: "none", retryable: false, cause });
+    }
+    const detail =
+      cause.name === "AbortError" ? `no response within ${this.#timeoutMs} ms` : cause.message;
+    const reason = `cannot reach the kube-apiserver at ${host}: ${detail}`;
+    return new BackendError("unavailable", reason, { outcome: "none", cause });
+  }
+}
+
+function startPinging(session: http2.ClientHttp2Session): NodeJS.Timeout {
+  let isUnanswered = false;
+  const onAnswer = (): void => {
+    isUnanswered = false;
+  };
+  return setInterval(() => {
+    if (isUnanswered) session.destroy(new Error("it did not answer a ping"));
+    else if (!session.destroyed) isUnanswered = session.ping(onAnswer);
+  }, pingMs).unref();
 }

@@ -1,11 +1,11 @@
-/** Reads JSON whose integers may be larger than a number can hold. */
+/** Parses JSON without rounding large integers. */
 
-/** Since Node 22 a reviver is given the text too, and a text can stand for a number; TypeScript does not know that yet. */
+/** Node 22 has `JSON.rawJSON` and gives a reviver the source text. TypeScript has no types for either yet. */
 const rawJson = (JSON as unknown as { readonly rawJSON: (text: string) => unknown }).rawJSON;
 
-/** The data; integers that a number cannot hold keep their digits, and `JSON.stringify` writes them as they were. */
+/** Integers too large for a number keep their digits, and `JSON.stringify` writes them back unchanged. */
 export function parseExactly(text: string): unknown {
-  // A reviver takes ten times as long.
+  // A reviver makes parsing ten times slower, so it is used only when it can matter.
   if (!/\d{16}/.test(text)) return JSON.parse(text);
   return JSON.parse(text, exactNumber as Parameters<typeof JSON.parse>[1]);
 }

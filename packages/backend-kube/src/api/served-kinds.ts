@@ -1,136 +1,86 @@
-/** Which kinds a server has, and how each is addressed. */
+/** The kinds that a server has, and how their objects are addressed. */
 
-import type { KindDomain } from "@engenho/sdk";
-import type { ApiAnswer, ApiClient } from "./api-client.ts";
-import { dataOf } from "./api-error.ts";
+import type { ApiResource, KindDomain } from "@engenho/sdk";
 
-/** A kind that objects can be stored of. */
 export interface ServedKind {
-  /** As references have it: `Widget.example.com` outside Kubernetes' own groups. */
+  /** The kind as references name it: `Widget.example.com` outside Kubernetes' own groups. */
   readonly kind: string;
-  /** `Widget` */
+  /** The kind as manifests name it: `Widget`. */
   readonly objectKind: string;
   /** Empty for the core group. */
   readonly group: string;
-  /** In paths: `widgets`. */
+  /** The name in URLs: `widgets`. */
   readonly plural: string;
-  /** That are served, the preferred one first. */
+  readonly singular: string;
+  readonly shortNames: readonly string[];
+  readonly categories: readonly string[];
+  /** The served versions, preferred one first. */
   readonly versions: readonly string[];
+  readonly verbs: readonly string[];
   readonly isNamespaced: boolean;
-  readonly singular?: string;
-  readonly shortNames?: readonly string[];
-  readonly categories?: readonly string[];
 }
-
-/** `APIGroupDiscoveryList` of `apidiscovery.k8s.io/v2`. */
-interface Discovery {
-  readonly items: readonly {
-    readonly metadata?: { readonly name?: string };
-    readonly versions: readonly {
-      readonly version: string;
-      readonly resources?: readonly {
-        readonly resource: string;
-        readonly responseKind?: { readonly kind: string };
-        readonly scope: "Namespaced" | "Cluster";
-        readonly verbs: readonly string[];
-        readonly singularResource?: string;
-        readonly shortNames?: readonly string[];
-        readonly categories?: readonly string[];
-      }[];
-    }[];
-  }[];
-}
-
-const accept = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
-
-const neededVerbs = ["create", "delete", "get", "list", "patch", "watch"];
 
 export const definitionKind = "CustomResourceDefinition";
 
-/** What controllers and kubelets write: no manifest declares it, and a restore would delete it. */
-export const madeByControllers: RegExp =
-  /^(CertificateSigningRequest|ControllerRevision|CSINode|CSIStorageCapacity|Endpoints|EndpointSlice|Event|IPAddress|Lease|LeaseCandidate|Node|PodCertificateRequest|PodTemplate|ReplicaSet|ResourceSlice|StorageVersion|VolumeAttachment)$/;
-
-/** Names of most kinds; the server looks at each once more. */
+/** Valid names for most kinds. The server applies each kind's stricter rules. */
 const subdomain = "[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?";
 
-/** Groups in which a name is any segment of a path: `system:node`. */
-const groupsOfPathNames = new Set(["certificates.k8s.io", "rbac.authorization.k8s.io"]);
+/** Groups in which any URL path segment is a valid name: `system:node`. */
+const groupsWithPathNames = new Set(["certificates.k8s.io", "rbac.authorization.k8s.io"]);
 
-/** Whether a definition could add this group: it must have a dot. */
-export const mayBeCustom = (group: string): boolean => group.includes(".");
+/** The server's limit for a ConfigMap's data. */
+const maxConfigMapBytes = 1024 * 1024;
 
-/** A function that asks for the kinds that the server has now. While they stay the same, the answer has no body. */
-export function discovery(client: ApiClient): (signal?: AbortSignal) => Promise<ServedKind[]> {
-  let core: readonly ServedKind[] | undefined;
-  let last = { etag: "", kinds: [] as ServedKind[] };
-  return async (signal) => {
-    core ??= storedKinds(await client.ask({ path: "/api", headers: { accept }, signal }));
-    const headers = { accept, "if-none-match": last.etag };
-    const answer = await client.ask({ path: "/apis", headers, signal });
-    if (answer.status === 304) return last.kinds;
-    // Event is in two groups, and is one object there.
-    const byName = Map.groupBy([...core, ...storedKinds(answer)], ({ kind }) => kind);
-    const kinds = [...byName.values()].flatMap((same) => same.slice(0, 1));
-    last = { etag: answer.headers.etag ?? "", kinds };
-    return kinds;
+/** Whether a definition or an aggregated server could provide this group. Such a group must contain a dot. */
+export function mayBeCustom(group: string): boolean {
+  return group.includes(".");
+}
+
+/** The kind as references name it. This is the rule by which the SDK reads manifests. */
+export function referenceKindOf(group: string, objectKind: string): string {
+  const isForeign = group.includes(".") && !group.endsWith(".k8s.io");
+  return isForeign ? `${objectKind}.${group}` : objectKind;
+}
+
+export function splitApiVersion(apiVersion: string): { group: string; version: string } {
+  const slash = apiVersion.lastIndexOf("/");
+  return { group: apiVersion.slice(0, Math.max(slash, 0)), version: apiVersion.slice(slash + 1) };
+}
+
+/** The capabilities that the backend declares for a kind. */
+export function domainOf(served: ServedKind, defaultNamespace: string): KindDomain {
+  const { kind, group, isNamespaced } = served;
+  const isAddress = kind === "IPAddress";
+  return {
+    kind,
+    ...(isNamespaced ? { scope: "namespaced", defaultNamespace } : { scope: "cluster" }),
+    names: groupsWithPathNames.has(group) || isAddress ? "[^/%]+" : subdomain,
+    ...(kind === "ConfigMap" && { maxBodyBytes: maxConfigMapBytes }),
+    managed: "objects",
   };
 }
 
-/** What a backend claims of a kind. */
-export function domainOf(served: ServedKind, defaultNamespace: string): KindDomain {
-  const { kind, group, isNamespaced } = served;
-  const names = groupsOfPathNames.has(group) ? "[^/%]+" : subdomain;
-  return isNamespaced
-    ? { kind, scope: "namespaced", defaultNamespace, names, managed: "objects" }
-    : { kind, scope: "cluster", names, managed: "objects" };
+export function apiResourceOf(served: ServedKind): ApiResource {
+  return {
+    group: served.group,
+    versions: [...served.versions],
+    kind: served.objectKind,
+    referenceKind: served.kind,
+    plural: served.plural,
+    singular: served.singular,
+    shortNames: [...served.shortNames],
+    categories: [...served.categories],
+    namespaced: served.isNamespaced,
+  };
 }
 
-/** The path of a kind's objects, in one version: those of one namespace, or of all. */
+/** The URL path of a kind's objects in one namespace, or in all. */
 export function collectionPath(
-  { group, plural, versions: [preferred = "v1"] }: ServedKind,
+  { group, plural, versions }: Pick<ServedKind, "group" | "plural" | "versions">,
   namespace: string | undefined,
-  version: string = preferred,
+  version: string = versions[0] ?? "v1",
 ): string {
   const root = group === "" ? `/api/${version}` : `/apis/${group}/${version}`;
   const place = namespace === undefined ? "" : `/namespaces/${encodeURIComponent(namespace)}`;
   return `${root}${place}/${plural}`;
-}
-
-function storedKinds(answer: ApiAnswer): readonly ServedKind[] {
-  const { items = [] } = (dataOf(answer) ?? {}) as Partial<Discovery>;
-  return items.flatMap(({ metadata, versions }) => {
-    const group = metadata?.name ?? "";
-    const isForeign = group.includes(".") && !group.endsWith(".k8s.io");
-    const found = new Map<string, ServedKind>();
-    for (const { version, resources = [] } of versions)
-      for (const {
-        resource: plural,
-        responseKind,
-        scope,
-        verbs,
-        singularResource,
-        shortNames = [],
-        categories = [],
-      } of resources) {
-        const objectKind = responseKind?.kind;
-        if (objectKind === undefined || !neededVerbs.every((verb) => verbs.includes(verb)))
-          continue;
-        const isNamespaced = scope === "Namespaced";
-        const kind = isForeign ? `${objectKind}.${group}` : objectKind;
-        const served = [...(found.get(plural)?.versions ?? []), version];
-        found.set(plural, {
-          kind,
-          objectKind,
-          group,
-          plural,
-          isNamespaced,
-          versions: served,
-          singular: singularResource || objectKind.toLowerCase(),
-          shortNames,
-          categories,
-        });
-      }
-    return [...found.values()];
-  });
 }

@@ -1,10 +1,10 @@
-/** Objects as the API has them. */
+/** Objects as the Kubernetes API returns them. */
 
 import type { ResourceRef } from "@engenho/sdk";
-import type { ServedKind } from "../api/served-kinds.ts";
 
-/** JSON data of an object, with the metadata that are looked at. */
+/** An object's JSON, with types for the metadata that this package reads. */
 export interface KubeObject {
+  readonly kind?: string;
   readonly metadata: {
     readonly name: string;
     readonly namespace?: string;
@@ -12,32 +12,47 @@ export interface KubeObject {
     readonly resourceVersion: string;
     readonly generation?: number;
     readonly deletionTimestamp?: string;
+    readonly deletionGracePeriodSeconds?: number;
     readonly labels?: Readonly<Record<string, string>>;
     readonly annotations?: Readonly<Record<string, string>>;
     readonly finalizers?: readonly string[];
-    /** Which fields each writer has set last. */
-    readonly managedFields?: readonly {
-      readonly manager?: string;
-      readonly operation?: string;
-      readonly subresource?: string;
-      readonly time?: string;
-      readonly fieldsV1?: Readonly<Record<string, unknown>>;
-    }[];
+    readonly ownerReferences?: readonly OwnerReference[];
+    readonly managedFields?: readonly ManagedFields[];
   };
   readonly [field: string]: unknown;
 }
 
+export interface OwnerReference {
+  readonly apiVersion: string;
+  readonly kind: string;
+  readonly name: string;
+}
+
+/** The fields that one client was the last to set. */
+export interface ManagedFields {
+  readonly manager?: string;
+  readonly operation?: string;
+  readonly apiVersion?: string;
+  readonly subresource?: string;
+  readonly time?: string;
+  readonly fieldsV1?: Readonly<Record<string, unknown>>;
+}
+
 type Place = { readonly name: string; readonly namespace?: string };
 
-/** Where a resource is in the cluster. */
+/** The name and namespace that a resource has in the cluster. */
 export function placeOf({ name, namespace }: ResourceRef, prefix: string): Place {
   return namespace === undefined
     ? { name: prefix + name }
     : { name, namespace: prefix + namespace };
 }
 
-/** Which resource an object is. */
-export function referenceOf(object: KubeObject, { kind }: ServedKind, prefix: string): ResourceRef {
+/** The reference that an object has in the store. */
+export function referenceOf(
+  object: KubeObject,
+  { kind }: { readonly kind: string },
+  prefix: string,
+): ResourceRef {
   const { name, namespace } = object.metadata;
   return namespace === undefined
     ? { kind, name: name.slice(prefix.length) }

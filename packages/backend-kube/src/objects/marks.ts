@@ -1,11 +1,20 @@
 /**
- * What a store writes on its objects: the label that they are listed by, and annotations with the envelope, as it was applied,
- * and its revision. Controllers copy labels and annotations to what they make of an object, hence an object is the store's
- * only if the envelope names that very object.
+ * The marks that a store puts on its objects: a label to list them by, and annotations with the applied envelope and its
+ * revision. Controllers copy labels and annotations to objects that they create, so an object belongs to the store only if
+ * the envelope names that same object.
  */
 
-import { deflateSync, inflateSync } from "node:zlib";
+import {
+  brotliCompressSync,
+  brotliDecompressSync,
+  constants,
+  deflateSync,
+  inflateSync,
+} from "node:zlib";
 import { BackendError } from "@engenho/sdk";
+import type { KubeObject } from "./kube-object.ts";
+import { type Mapping, mappingAt } from "./mapping.ts";
+import { cutSharedValues, restoreSharedValues } from "./shared-values.ts";
 
 /** The label with the store's name. */
 export const storeLabel = "engenho.dev/store";
@@ -14,34 +23,72 @@ export const envelopeKey = "engenho.dev/applied";
 /** The annotation with the revision. */
 export const revisionKey = "engenho.dev/revision";
 
-/** Which of an object's fields were set by applies. */
+/** The name under which the server records the fields that the store has applied. */
 export const fieldManager = "engenho";
 
-/** For all annotations of an object together, keys and values: the server's limit. */
-const mostAnnotationBytes = 256 * 1024;
+/** Far above the server's own limit, because indentation and comments are not sent as fields and compress well. */
+export const maxBodyBytes: number = 16 * 1024 * 1024;
 
-/** Below it, compressing takes longer than it saves. */
-const leastCompressed = 1_024;
+/** The server's limit for all annotations of an object together, keys included. */
+const maxAnnotationBytes = 256 * 1024;
 
-/** A deflated envelope begins with this, one that is not with a byte of CBOR's maps, 0xa0 to 0xbf. */
+/** Left free for the revision and for annotations that controllers add. */
+const reservedBytes = 1_024;
+
+/** Smaller envelopes are not worth compressing. */
+const minCompressedBytes = 1_024;
+
+/** The first byte of a deflated envelope. An uncompressed one starts with a CBOR map, 0xa0 to 0xbf. */
 const zlibHeader = 0x78;
 
-/** No envelope of a body that an apply takes is larger. */
-const maxOutputLength = 8 * 1024 * 1024;
+/** Marks the form for large manifests: shared values cut out, then Brotli. A colon never occurs in base64. */
+const brotliPrefix = "br:";
 
-/** @throws BackendError `too_large` for what no object has room for. */
-export function packEnvelope(envelope: Uint8Array): string {
-  const bytes = envelope.length < leastCompressed ? envelope : deflateSync(envelope);
-  const text = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("base64");
-  // The manifest may have annotations of its own: the server looks at those, and at the sum.
-  if (text.length < mostAnnotationBytes - 1_024) return text;
-  const reason = `the manifest takes ${text.length} bytes compressed, and an object has room for ${mostAnnotationBytes} beside its fields`;
-  throw new BackendError("too_large", reason);
+/** Bounds decompression of an annotation that another client has tampered with. */
+const maxOutputLength = 2 * maxBodyBytes + 64 * 1024;
+
+/** The envelope as an annotation value. @throws BackendError `too_large` if it does not fit with the manifest's own annotations. */
+export function packEnvelope(envelope: Uint8Array, manifest: Mapping): string {
+  if (envelope.length < minCompressedBytes) return base64Of(envelope);
+  const room = maxAnnotationBytes - reservedBytes - annotationBytesOf(manifest);
+  const deflated = base64Of(deflateSync(envelope));
+  if (deflated.length < room) return deflated;
+  // Slower, but its large window finds the repeated schemas of a big CustomResourceDefinition.
+  const params = { [constants.BROTLI_PARAM_QUALITY]: 6, [constants.BROTLI_PARAM_LGWIN]: 24 };
+  const packed =
+    brotliPrefix + base64Of(brotliCompressSync(cutSharedValues(envelope, manifest), { params }));
+  if (packed.length < room) return packed;
+  throw new BackendError(
+    "too_large",
+    `the compressed manifest has ${packed.length} bytes, but its annotation has room for ${Math.max(room, 0)}; ` +
+      "split the object, or apply it with kubectl",
+  );
 }
 
-/** @throws Error for what is no such text. */
-export function unpackEnvelope(text: string): Uint8Array {
-  const bytes = Buffer.from(text, "base64");
-  const envelope = bytes[0] === zlibHeader ? inflateSync(bytes, { maxOutputLength }) : bytes;
-  return new Uint8Array(envelope.buffer, envelope.byteOffset, envelope.length);
+/** @throws Error if the text was not made by `packEnvelope`. */
+export function unpackEnvelope(text: string, object: KubeObject): Uint8Array {
+  const isBrotli = text.startsWith(brotliPrefix);
+  let bytes: Buffer = Buffer.from(isBrotli ? text.slice(brotliPrefix.length) : text, "base64");
+  if (isBrotli)
+    bytes = restoreSharedValues(
+      brotliDecompressSync(bytes, { maxOutputLength }),
+      object,
+      maxOutputLength,
+    );
+  else if (bytes[0] === zlibHeader) bytes = inflateSync(bytes, { maxOutputLength });
+  // A copy, because a small Buffer is a view that keeps a much larger one alive.
+  return new Uint8Array(bytes);
+}
+
+function annotationBytesOf(manifest: Mapping): number {
+  let bytes = 0;
+  for (const [key, value] of mappingAt(manifest, "metadata", "annotations")) {
+    // An exported manifest may carry an old envelope, which the new one replaces.
+    if (key !== envelopeKey && typeof value === "string") bytes += Buffer.byteLength(key + value);
+  }
+  return bytes;
+}
+
+function base64Of({ buffer, byteOffset, length }: Uint8Array): string {
+  return Buffer.from(buffer, byteOffset, length).toString("base64");
 }

@@ -1,87 +1,102 @@
-/** What an object in the cluster is to a store: a resource of its own, a damaged one, or none of its concern. */
+/** Interprets a cluster's object: it is one of the store's resources, a corrupt one, or not the store's. */
 
 import { createHash } from "node:crypto";
 import { decodeEnvelope, encodeEnvelope, referenceKey } from "@engenho/sdk";
 import type { ResourceRef, Revision, StoreChange, StoredEntry } from "@engenho/sdk";
-import type { ServedKind } from "../api/served-kinds.ts";
+import { definitionKind, type ServedKind } from "../api/served-kinds.ts";
 import type { StoreParts } from "../store-parts.ts";
-import { appliedManifest, serverMetadata } from "./applied-manifest.ts";
-import { isAsApplied } from "./is-as-applied.ts";
+import { appliedManifest, tokenSecretType } from "./applied-manifest.ts";
+import { canBeServed, type DefinedKind, definitionOf } from "./definition.ts";
+import { isAsApplied } from "./drift.ts";
+import { editedManifest } from "./edited-manifest.ts";
 import { type KubeObject, referenceOf } from "./kube-object.ts";
 import { envelopeKey, revisionKey, storeLabel, unpackEnvelope } from "./marks.ts";
+import { type OwnerName, ownerNameOf } from "./owners.ts";
 
-/** Undefined: the object is not the store's. */
-type Found = Extract<StoreChange, { type: "put" | "damage" }> | undefined;
-
-/** What a write needs to know of an object. */
+/** What the store remembers of an object. */
 export interface KnownObject {
+  readonly ref: ResourceRef;
   readonly uid: string;
-  /** Its `resourceVersion`: a count of the whole cluster. */
+  /** Its `resourceVersion`, which is a counter for the whole cluster. */
   readonly version: bigint;
-  /** Undefined for what cannot be read, or is not the store's. */
+  /** What readers see. Undefined if the object does not belong to the store. */
+  readonly content: Extract<StoreChange, { type: "put" | "damage" }> | undefined;
+  /** Undefined if the object is corrupt or does not belong to the store. */
   readonly revision: Revision | undefined;
-  readonly isOwn: boolean;
-  /** Whether it only waits for its finalizers. */
-  readonly isEnding: boolean;
+  /** Whether it was deleted and only waits for finalizers. */
+  readonly isTerminating: boolean;
+  /** The objects whose deletion makes the cluster delete this one. */
+  readonly needs: readonly OwnerName[];
+  /** For a CustomResourceDefinition: the kind that the server serves, or soon will. */
+  readonly defines: DefinedKind | undefined;
 }
 
-export function knownOf({ metadata }: KubeObject, found: Found): KnownObject {
-  const { uid, resourceVersion, deletionTimestamp } = metadata;
-  const revision = found?.type === "put" ? found.entry.revision : undefined;
-  const isEnding = deletionTimestamp !== undefined;
-  return { uid, version: BigInt(resourceVersion), revision, isOwn: found !== undefined, isEnding };
+type Settings = Pick<StoreParts, "store" | "prefix" | "writing">;
+
+export function readObject(object: KubeObject, kind: ServedKind, settings: Settings): KnownObject {
+  const { uid, resourceVersion, deletionTimestamp } = object.metadata;
+  const ref = referenceOf(object, kind, settings.prefix);
+  const content = contentOf(object, ref, kind, settings);
+  const isDefinition = kind.kind === definitionKind && canBeServed(object);
+  return {
+    ref,
+    uid,
+    version: BigInt(resourceVersion),
+    content,
+    revision: content?.type === "put" ? content.entry.revision : undefined,
+    isTerminating: deletionTimestamp !== undefined,
+    needs: needsOf(object, ref),
+    defines: isDefinition ? definitionOf(object) : undefined,
+  };
 }
 
-export function readObject(object: KubeObject, kind: ServedKind, parts: StoreParts): Found {
+function needsOf({ metadata, type }: KubeObject, { kind }: ResourceRef): OwnerName[] {
+  const needs = (metadata.ownerReferences ?? []).map(ownerNameOf);
+  const account = metadata.annotations?.["kubernetes.io/service-account.name"];
+  if (kind === "Secret" && type === tokenSecretType && account !== undefined)
+    needs.push({ kind: "ServiceAccount", name: account });
+  return needs;
+}
+
+function contentOf(
+  object: KubeObject,
+  ref: ResourceRef,
+  kind: ServedKind,
+  { store, writing }: Settings,
+): KnownObject["content"] {
   const { labels = {}, annotations = {} } = object.metadata;
-  const { [envelopeKey]: applied, [revisionKey]: revision = "" } = annotations;
-  if (labels[storeLabel] !== parts.store || applied === undefined) return undefined;
-  const ref = referenceOf(object, kind, parts.prefix);
+  const packed = annotations[envelopeKey];
+  const revision = annotations[revisionKey] ?? "";
+  if (labels[storeLabel] !== store || packed === undefined) return undefined;
   try {
-    const written = parts.writing.get(revision);
-    const envelope = written?.entry.envelope ?? unpackEnvelope(applied);
-    // A controller's copy of one of the store's objects has its marks too.
-    const { ref: named } = written?.entry ?? decodeEnvelope(envelope);
+    const inFlight = writing.get(revision);
+    const envelope = inFlight?.entry.envelope ?? unpackEnvelope(packed, object);
+    // A controller's copy of one of the store's objects has the same marks, but the envelope names the original.
+    const { ref: named } = inFlight?.entry ?? decodeEnvelope(envelope);
     if (referenceKey(named) !== referenceKey(ref)) return undefined;
-    if (revision === "") throw new Error(`it has no ${revisionKey}`);
-    const entry = written?.entry ?? { ref, envelope, revision: revision as Revision };
-    const isIntact = isAsApplied(written?.manifest ?? appliedManifest(entry), object);
-    return { type: "put", entry: isIntact ? entry : asItIs(object, ref, kind) };
+    if (revision === "") throw new Error(`the annotation ${revisionKey} is missing`);
+    const entry = inFlight?.entry ?? { ref, envelope, revision: revision as Revision };
+    const manifest = inFlight?.manifest ?? appliedManifest(entry);
+    if (isAsApplied(manifest, object)) return { type: "put", entry };
+    return {
+      type: "put",
+      entry: editedEntry(object, ref, editedManifest(object, manifest, ref, kind)),
+    };
   } catch (error) {
-    const where = `${ref.kind} ${ref.namespace === undefined ? "" : `${ref.namespace}/`}${ref.name}`;
+    const place = ref.namespace === undefined ? ref.name : `${ref.namespace}/${ref.name}`;
     const reason = `its annotation ${envelopeKey} cannot be read: ${(error as Error).message}`;
     const known = { ...ref, namespace: ref.namespace ?? null };
-    return { type: "damage", damaged: { where, reason, known } };
+    return { type: "damage", damaged: { where: `${ref.kind} ${place}`, reason, known } };
   }
 }
 
-/**
- * Others have changed what was applied: the object as it is, without what the server and the store have added. Its revision
- * is the same for every handle, and changes with what is shown.
- */
-function asItIs(object: KubeObject, ref: ResourceRef, kind: ServedKind): StoredEntry {
-  const { status: _, metadata, ...fields } = object;
-  const own = Object.entries(metadata).flatMap(([key, value]) => {
-    // Owners are of this cluster only.
-    if (serverMetadata.test(key) || key === "ownerReferences") return [];
-    if (key !== "labels" && key !== "annotations") return [[key, value]];
-    const others = Object.entries(value).filter(([name]) => !marks.has(name));
-    return others.length === 0 ? [] : [[key, Object.fromEntries(others)]];
-  });
-  const { name, namespace } = ref;
-  const shown = {
-    // Lists leave these two out.
-    apiVersion: [kind.group, kind.versions[0]].filter(Boolean).join("/"),
-    kind: kind.objectKind,
-    ...fields,
-    metadata: { ...Object.fromEntries(own), name, ...(namespace && { namespace }) },
-  };
-  const payload = new TextEncoder().encode(JSON.stringify(shown));
+/** The entry of an edited object. Its revision is a digest, so that every handle computes the same one. */
+function editedEntry({ metadata }: KubeObject, ref: ResourceRef, manifest: object): StoredEntry {
+  const payload = new TextEncoder().encode(JSON.stringify(manifest));
   const envelope = encodeEnvelope({ ref, format: "json", payload });
+  // With these, an edit that restores earlier content still gets a new revision.
   const times = metadata.managedFields?.map((each) => (each.subresource ? "" : (each.time ?? "")));
   const change = JSON.stringify([metadata.uid, metadata.generation, times?.toSorted().at(-1)]);
   const digest = createHash("sha256").update(change).update(envelope).digest("base64url");
   return { ref, envelope, revision: `live-${digest.slice(0, 22)}` as Revision };
 }
-
-const marks: ReadonlySet<string> = new Set([storeLabel, envelopeKey, revisionKey]);

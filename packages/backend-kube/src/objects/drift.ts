@@ -1,0 +1,94 @@
+/** Detects whether an object still has every field as it was applied. */
+
+import { DecimalNumber, type ManifestValue } from "@engenho/sdk";
+import {
+  type FieldSet,
+  isAppliedItem,
+  isLeaf,
+  isLiveItem,
+  isSameScalar,
+  isStoreEntry,
+  type ItemKeys,
+} from "./field-sets.ts";
+import type { KubeObject } from "./kube-object.ts";
+import type { Mapping } from "./mapping.ts";
+import { isSameOwner, ownerNameOf, ownersNamedIn } from "./owners.ts";
+
+/** No client owns the name and namespace. Owner references are compared separately, because their uids are rewritten. */
+const uncomparedMetadata: ReadonlySet<string> = new Set(["name", "namespace", "ownerReferences"]);
+
+/**
+ * The store loses ownership of a field when another client changes or removes it. A mutating webhook leaves no such trace,
+ * so values are compared too.
+ */
+export function isAsApplied(manifest: Mapping, object: KubeObject): boolean {
+  const owned = object.metadata.managedFields?.find(isStoreEntry)?.fieldsV1;
+  if (owned === undefined || !hasOwners(manifest, object)) return false;
+  for (const [key, value] of manifest) {
+    if (key === "apiVersion" || key === "kind") continue;
+    const applied = key === "metadata" ? comparedMetadata(value as Mapping) : value;
+    if (!hasField(owned, key, applied, object[key])) return false;
+  }
+  return true;
+}
+
+function hasOwners(manifest: Mapping, { metadata }: KubeObject): boolean {
+  const live = (metadata.ownerReferences ?? []).map(ownerNameOf);
+  return ownersNamedIn(manifest).every((owner) => live.some((each) => isSameOwner(each, owner)));
+}
+
+function comparedMetadata(metadata: Mapping): Mapping {
+  return new Map([...metadata].filter(([key]) => !uncomparedMetadata.has(key)));
+}
+
+function hasField(fields: FieldSet, key: string, applied: ManifestValue, live: unknown): boolean {
+  if (isEmpty(applied) && isEmpty(live)) return true;
+  const owned = fields[`f:${key}`] as FieldSet | undefined;
+  return owned !== undefined && hasValue(owned, applied, live);
+}
+
+function hasValue(fields: FieldSet, applied: ManifestValue, live: unknown): boolean {
+  if (!(applied instanceof Map) && !Array.isArray(applied)) return mayBeNormalized(applied, live);
+  if (isLeaf(fields)) return true;
+  if (applied instanceof Map) {
+    const object = (live ?? {}) as Readonly<Record<string, unknown>>;
+    return [...(applied as Mapping)].every(([key, value]) =>
+      hasField(fields, key, value, object[key]),
+    );
+  }
+  return applied.every((item) => hasItem(fields, item, live as readonly unknown[] | undefined));
+}
+
+/** Checks an item of a list that the server merges by keys or as a set. */
+function hasItem(
+  fields: FieldSet,
+  item: ManifestValue,
+  live: readonly unknown[] | undefined,
+): boolean {
+  return Object.entries(fields).some(([name, owned]) => {
+    if (name === ".") return false;
+    const identity = JSON.parse(name.slice(2)) as unknown;
+    if (name.startsWith("v:")) return isSameScalar(item, identity);
+    const keys = identity as ItemKeys;
+    if (!isAppliedItem(item, keys)) return false;
+    const liveItem = live?.find((each) => isLiveItem(each, keys));
+    return hasValue(owned as FieldSet, item, liveItem);
+  });
+}
+
+/** The server drops empty values, so no client owns them. */
+function isEmpty(value: unknown): boolean {
+  if (value instanceof Map) return value.size === 0;
+  if (value === undefined || value === null || value === "") return true;
+  return typeof value === "object" && Object.keys(value).length === 0;
+}
+
+/** Whether a live scalar can be the server's normal form of the applied one. */
+function mayBeNormalized(applied: ManifestValue, live: unknown): boolean {
+  const value = applied instanceof DecimalNumber ? Number(applied.text) : applied;
+  // Defaults replace "" and 0. Numeric quantities become strings, and another API version may lack the field.
+  if (value === live || value === "" || value === 0 || typeof value !== typeof live) return true;
+  if (typeof value !== "string") return value === null;
+  // The server reformats quantities and times (`1000m` becomes `1`), and removes line breaks from base64.
+  return /^[-+]?\.?\d/.test(value) || value.replaceAll(/[\r\n]/g, "") === live;
+}

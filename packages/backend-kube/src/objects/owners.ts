@@ -1,0 +1,36 @@
+/** Reads owner references by kind and name, which unlike uids mean the same in every cluster. */
+
+import type { ResourceRef } from "@engenho/sdk";
+import { referenceKindOf, splitApiVersion } from "../api/served-kinds.ts";
+import type { OwnerReference } from "./kube-object.ts";
+import { type Mapping, mappingAt, mappingOf } from "./mapping.ts";
+
+/** An owner's reference without a namespace, which an owner reference does not state. */
+export type OwnerName = Pick<ResourceRef, "kind" | "name">;
+
+export function ownerNameOf({ apiVersion, kind, name }: OwnerReference): OwnerName {
+  return { kind: referenceKindOf(splitApiVersion(apiVersion).group, kind), name };
+}
+
+/** The owners that a manifest names. Malformed references are left out. */
+export function ownersNamedIn(manifest: Mapping): OwnerName[] {
+  const references = mappingAt(manifest, "metadata").get("ownerReferences");
+  if (!Array.isArray(references)) return [];
+  return references.map(mappingOf).flatMap((reference) => {
+    const apiVersion = reference.get("apiVersion");
+    const kind = reference.get("kind");
+    const name = reference.get("name");
+    if (typeof apiVersion !== "string" || typeof kind !== "string" || typeof name !== "string")
+      return [];
+    return name === "" ? [] : [ownerNameOf({ apiVersion, kind, name })];
+  });
+}
+
+export function isSameOwner(a: OwnerName, b: OwnerName): boolean {
+  return a.kind === b.kind && a.name === b.name;
+}
+
+/** The references that an owner can have: it is cluster-scoped, or in its dependent's namespace. */
+export function placesOf(owner: OwnerName, { namespace }: ResourceRef): ResourceRef[] {
+  return namespace === undefined ? [owner] : [owner, { ...owner, namespace }];
+}

@@ -1,0 +1,89 @@
+/** The order in which a restore writes objects. It removes them in the opposite order. */
+
+import { referenceKey, type ResourceRef, type StoredEntry } from "@engenho/sdk";
+import { definitionKind } from "../api/served-kinds.ts";
+import { appliedManifest } from "../objects/applied-manifest.ts";
+import { ownersNamedIn, placesOf } from "../objects/owners.ts";
+
+const stages: readonly (readonly string[])[] = [
+  // Other objects are inside these, or are instances of them.
+  ["Namespace", definitionKind],
+  // Admission rejects a Pod without its account or class, and the token controller deletes a Secret without its account.
+  // The server looks up a binding's role to prevent privilege escalation.
+  [
+    "ClusterRole",
+    "IngressClass",
+    "LimitRange",
+    "PriorityClass",
+    "Role",
+    "RuntimeClass",
+    "ServiceAccount",
+    "StorageClass",
+  ],
+  // Workloads read these when they start. A claim without its volume would get a new, empty one.
+  ["ClusterRoleBinding", "ConfigMap", "NetworkPolicy", "PersistentVolume", "RoleBinding", "Secret"],
+  // Every other kind.
+  ["*"],
+  // These can reject other objects until their own server runs or their controller has counted usage.
+  [
+    "APIService",
+    "MutatingAdmissionPolicyBinding",
+    "MutatingWebhookConfiguration",
+    "ResourceQuota",
+    "ValidatingAdmissionPolicyBinding",
+    "ValidatingWebhookConfiguration",
+  ],
+];
+
+const stageByKind = new Map(
+  stages.flatMap((kinds, stage) => kinds.map((kind) => [kind, stage] as const)),
+);
+
+/** Objects of earlier stages never wait for their owner, because too much else needs them. They lose the reference instead. */
+const firstMovableStage = 2;
+
+/** A dependent follows its owner by this much, which keeps it ahead of the next stage. */
+const step = 0.001;
+
+const ranksBySnapshot = new WeakMap<readonly StoredEntry[], Ranks>();
+
+/** Implements `Driver.restoreOrder`. A dependent comes after its owner, whose new uid it needs. */
+export function restoreOrder(ref: ResourceRef, restored: readonly StoredEntry[] = []): number {
+  const ranks = ranksBySnapshot.get(restored) ?? new Ranks(restored);
+  ranksBySnapshot.set(restored, ranks);
+  return ranks.of(ref);
+}
+
+class Ranks {
+  readonly #entries: ReadonlyMap<string, StoredEntry>;
+  readonly #ranks = new Map<string, number>();
+
+  constructor(entries: readonly StoredEntry[]) {
+    this.#entries = new Map(entries.map((entry) => [referenceKey(entry.ref), entry]));
+  }
+
+  of(ref: ResourceRef): number {
+    const key = referenceKey(ref);
+    const known = this.#ranks.get(key);
+    if (known !== undefined) return known;
+    let rank = stageByKind.get(ref.kind) ?? stageByKind.get("*") ?? 0;
+    // Set before the owners are visited, so that a cycle of owners ends here.
+    this.#ranks.set(key, rank);
+    if (rank < firstMovableStage) return rank;
+    for (const owner of this.#ownersOf(key)) rank = Math.max(rank, this.of(owner) + step);
+    this.#ranks.set(key, rank);
+    return rank;
+  }
+
+  /** The owners of an entry that are in the snapshot too. */
+  #ownersOf(key: string): ResourceRef[] {
+    const entry = this.#entries.get(key);
+    if (entry === undefined) return [];
+    const { buffer, byteOffset, length } = entry.envelope;
+    // Few manifests have owners, and searching is much cheaper than parsing.
+    if (!Buffer.from(buffer, byteOffset, length).includes("ownerReferences")) return [];
+    return ownersNamedIn(appliedManifest(entry))
+      .flatMap((owner) => placesOf(owner, entry.ref))
+      .filter((owner) => this.#entries.has(referenceKey(owner)));
+  }
+}

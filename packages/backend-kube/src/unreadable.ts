@@ -1,0 +1,147 @@
+/** Decides which reads must fail because a part of the store cannot be listed. */
+
+import { BackendError, type ReadScope } from "@engenho/sdk";
+import type { Source } from "./source.ts";
+import { checkNamespace, type Sources, staleGroupReason } from "./sources.ts";
+import type { StoreParts } from "./store-parts.ts";
+
+/** A part of the store that cannot be read. */
+interface Problem {
+  readonly reason: string;
+  readonly isForbidden: boolean;
+}
+
+/** The kinds that Kubernetes' `admin` role may list in a namespace. A backup that lacks one of them is incomplete. */
+const namespaceAdminKinds: ReadonlySet<string> = new Set([
+  "ConfigMap",
+  "CronJob",
+  "DaemonSet",
+  "Deployment",
+  "HorizontalPodAutoscaler",
+  "Ingress",
+  "Job",
+  "NetworkPolicy",
+  "PersistentVolumeClaim",
+  "Pod",
+  "PodDisruptionBudget",
+  "Role",
+  "RoleBinding",
+  "Secret",
+  "Service",
+  "ServiceAccount",
+  "StatefulSet",
+]);
+
+export class UnreadableParts {
+  readonly #sources: Sources;
+  readonly #parts: StoreParts;
+
+  constructor(sources: Sources, parts: StoreParts) {
+    this.#sources = sources;
+    this.#parts = parts;
+  }
+
+  /** One line for each part that is unreadable now. */
+  describe(): string[] {
+    return this.#problems({ verb: "snapshot" }).map(({ reason }) => reason);
+  }
+
+  /** @throws BackendError `permission_denied` if the user may not list a kind that `kinds` names, or may list nothing. */
+  checkRights(): void {
+    const { all } = this.#sources;
+    const error = all.find(({ failure }) => failure?.isForbidden)?.failure?.error;
+    if (error === undefined) return;
+    if (this.#parts.kinds !== undefined) throw error;
+    // By default every user may list a few cluster-scoped kinds, so those say nothing about the user's rights.
+    if (all.some(({ kind, failure }) => kind.isNamespaced && !failure?.isForbidden)) return;
+    const remedy = "set the context's namespace, or namespaces (?namespaces= in an address)";
+    throw new BackendError("permission_denied", `${error.reason}; ${remedy}`);
+  }
+
+  /** Implements `Driver.checkReadable`. */
+  async check(scope: ReadScope, signal: AbortSignal | undefined): Promise<boolean> {
+    if (scope.verb === "snapshot") await this.#sources.discover(signal);
+    const sources = this.#sourcesIn(scope);
+    const failed = sources.filter((source) => this.#isMissing(source));
+    await Promise.all(failed.map((source) => source.retry()));
+    for (const source of sources) checkNamespace(source, scope.namespace);
+    // A restore can only remove too little, and another team's broken kind must not block it.
+    const problems = scope.verb === "restore" ? [] : this.#problems(scope);
+    if (problems.length > 0) throw errorOf(problems, scope);
+    return failed.some(({ failure }) => failure === undefined);
+  }
+
+  #sourcesIn({ kind, namespace }: ReadScope): Source[] {
+    return this.#sources.all.filter((source) => {
+      if (kind !== undefined && source.kind.kind !== kind) return false;
+      const coversAll = source.namespace === undefined || source.isNarrowed;
+      return namespace === undefined || coversAll || source.namespace === namespace;
+    });
+  }
+
+  /**
+   * Whether the collection belongs to the store and cannot be listed. A user who is confined to namespaces is always
+   * denied many kinds and can never have written them, so those are outside that user's store.
+   */
+  #isMissing({ kind, failure }: Source): boolean {
+    if (failure === undefined) return false;
+    if (!failure.isForbidden || this.#parts.kinds !== undefined) return true;
+    const isConfined =
+      this.#parts.namespaces !== undefined || this.#sources.all.some((each) => each.isNarrowed);
+    return !isConfined || namespaceAdminKinds.has(kind.kind);
+  }
+
+  #problems(scope: ReadScope): Problem[] {
+    const missing = this.#sourcesIn(scope).filter((source) => this.#isMissing(source));
+    const problems: Problem[] = [];
+    const forbidden = new Set<string>();
+    for (const { kind, failure } of missing) {
+      if (failure?.isForbidden === true) forbidden.add(kind.kind);
+      else problems.push({ reason: `${kind.kind}: ${failure?.error.reason}`, isForbidden: false });
+    }
+    if (forbidden.size > 0) {
+      const reason = `the user may not list ${[...forbidden].join(", ")}`;
+      problems.push({ reason, isForbidden: true });
+    }
+    problems.push(...this.#staleGroups(scope));
+    if (scope.kind === undefined) problems.push(...this.#partlyListed());
+    return problems;
+  }
+
+  /** API groups whose server is down. Their kinds are unknown, so they may hold objects of the store. */
+  #staleGroups({ kind }: ReadScope): Problem[] {
+    const wanted = kind === undefined ? this.#parts.kinds : [kind];
+    const { staleGroups } = this.#sources.discovery.latest;
+    const known = new Set(this.#sources.all.map((source) => source.kind.kind));
+    // Kinds in groups below k8s.io are named without their group.
+    const mayBeIn = (name: string, group: string): boolean =>
+      !known.has(name) &&
+      (name.endsWith(`.${group}`) || (group.endsWith(".k8s.io") && !name.includes(".")));
+    return staleGroups
+      .filter((group) => wanted?.some((name) => mayBeIn(name, group)) ?? true)
+      .map((group) => ({ reason: staleGroupReason(group), isForbidden: false }));
+  }
+
+  /** Kinds that the user may list in one namespace only, although the store spans all namespaces for other kinds. */
+  #partlyListed(): Problem[] {
+    const { all } = this.#sources;
+    const narrowed = all.filter(({ isNarrowed }) => isNarrowed).map(({ kind }) => kind.kind);
+    const spansCluster = all.some(
+      ({ kind, namespace, version }) =>
+        namespaceAdminKinds.has(kind.kind) && namespace === undefined && version > 0n,
+    );
+    if (narrowed.length === 0 || !spansCluster) return [];
+    const reason = `the user may list ${narrowed.join(", ")} only in ${this.#parts.defaultNamespace}`;
+    return [{ reason, isForbidden: true }];
+  }
+}
+
+function errorOf(problems: readonly Problem[], { verb }: ReadScope): BackendError {
+  const code = problems.every(({ isForbidden }) => isForbidden)
+    ? "permission_denied"
+    : "unavailable";
+  const reasons = problems.map(({ reason }) => reason).join("; ");
+  const remedy = "fix that, or limit the store with kinds or namespaces (?kinds=A,B in an address)";
+  const reason = verb === "snapshot" ? `it would be incomplete: ${reasons}; ${remedy}` : reasons;
+  return new BackendError(code, reason, { outcome: "none" });
+}
