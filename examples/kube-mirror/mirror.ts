@@ -1,4 +1,4 @@
-/** Mirrors a directory of YAML manifests into a store in the current cluster, or that store into a new directory. */
+/** Copies a directory of YAML manifests into a store in the current cluster, or that store into a new directory. */
 
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -16,8 +16,10 @@ if (verb === "push") {
   for (const name of (await readdir(directory)).filter((each) => /\.ya?ml$/.test(each)))
     for (const { body } of readManifests(await readFile(join(directory, name)), "yaml"))
       await files.apply("yaml", body);
-  // Writes what differs, and deletes the store's objects that have no manifest any more.
-  await cluster.restore(await files.snapshot());
+  // Writes what differs, and deletes the store's objects that no longer have a manifest.
+  await cluster.restore(await files.snapshot(), {
+    onKept: (ref, reason) => console.error(`kept ${ref.kind} ${ref.name}: ${reason}`),
+  });
 } else {
   await mkdir(directory);
   for (const { ref } of decodeSnapshot(await cluster.snapshot())) {
