@@ -1,4 +1,4 @@
-/** What was written for the first release works with the packages as they are packed now. */
+/** Programs written for a release work with the current tarballs. */
 
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
@@ -7,11 +7,11 @@ import { join } from "node:path";
 import { etcd, serverForTests } from "@engenho/testbed";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { runCommand } from "../run-command.ts";
-import { firstRelease, makeReleasedProject } from "./released-project.ts";
+import { firstRelease, makeReleasedProject, releaseDirectory } from "./released-project.ts";
 
 const repository = join(import.meta.dirname, "../..");
 const server = await serverForTests(etcd);
-/** Whole suites run here, beside whatever else the machine has to do. */
+/** These tests run whole suites while other tests use the same cores. */
 const timeout = 600_000;
 
 let project: string;
@@ -29,7 +29,7 @@ test("every export is there, and the programs' types are right", { timeout }, as
     ...{ module: "nodenext", target: "es2024", lib: ["esnext"], allowImportingTsExtensions: true },
     ...{ types: ["node"], typeRoots: [join(repository, "node_modules/@types")] },
   };
-  // Uses the testbed, which is no package for users.
+  // That folder imports the testbed, which is not published.
   const exclude = ["node_modules", "examples/raft-cluster/test"];
   await writeFile(join(project, "tsconfig.json"), JSON.stringify({ compilerOptions, exclude }));
   await expectToRun("tsc", ["--project", "."]);
@@ -49,13 +49,30 @@ test("every subcommand and option is there", { timeout }, async () => {
   }
 });
 
+test("every flag of the second release is still offered", { timeout }, async () => {
+  const commands: Readonly<Record<string, readonly string[]>> = JSON.parse(
+    readFileSync(join(releaseDirectory("second"), "commands.json"), "utf8"),
+  );
+  for (const [command, flags] of Object.entries(commands)) {
+    const [name, ...subcommand] = command.split(" ");
+    const bin = name === "engenho" ? "cli/dist/bin.js" : "conformance/dist/cli/bin.js";
+    const help = await expectToRun("node", [
+      `node_modules/@engenho/${bin}`,
+      ...subcommand,
+      "--help",
+    ]);
+    expect(help.split(/[\s,]+/), command).toEqual(expect.arrayContaining([...flags]));
+  }
+});
+
 test("the backends are conformant", { timeout }, async () => {
   const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
   const examples = ["custom-backend", "plain-backend"];
   const subjects = examples.map((name) => `examples/${name}/conformance.ts`);
-  // All that the contract promises, and of sudden ends and damage what each way in of a subject takes.
+  // Every profile in full, except durability, where one requirement for each subject hook is enough.
   const whole = "/^(CORE|WATCH|SNAP|CONC|EXT)-|^DUR-0(02|03|12)/";
-  // Today's examples are judged whole by their own tests: while they are the same programs, some of each profile will do.
+  // The current examples run the whole suite in their own tests. While they equal the released ones, a sample is enough
+  // here.
   const some = "/^(CORE|WATCH|SNAP|CONC|EXT)-00[1-4]|^DUR-0(02|12)/";
   const filter = process.env["SOAK"] !== "true" && examples.every(isUnchanged) ? some : whole;
   await expectToRun("node", [
@@ -69,7 +86,7 @@ test("the backends are conformant", { timeout }, async () => {
 });
 
 test("the programs' own tests pass", { timeout }, async () => {
-  // The suite as vitest's tests is what runs above.
+  // Leaves out the conformance tests, which the previous test has run.
   const files = ["examples/opentelemetry", "examples/plain-backend/test/plain"];
   await expectToRun("vitest", ["run", "--root", ".", "--testTimeout", String(timeout), ...files]);
 });
@@ -85,7 +102,7 @@ test.skipIf(server === undefined)(
   },
 );
 
-/** Whether today's example has every source of the released one as it was. */
+/** Whether every source file of the released example is unchanged in the current one. */
 function isUnchanged(example: string): boolean {
   return globSync(`examples/${example}/*.ts`, { cwd: firstRelease }).every((path) => {
     const today = join(repository, path);
@@ -93,7 +110,7 @@ function isUnchanged(example: string): boolean {
   });
 }
 
-/** Gives what it writes. */
+/** Returns the command's output. */
 async function expectToRun(file: string, args: readonly string[]): Promise<string> {
   const { code, output } = await runCommand(file, args, project, process.env, timeout);
   expect(code, `${file} ${args.join(" ")}:\n${output}`).toBe(0);

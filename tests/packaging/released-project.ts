@@ -1,4 +1,4 @@
-/** A project of the first release's users, with the packages as they are packed now. */
+/** Builds a project with the released programs and the current tarballs. */
 
 import { cpSync, globSync, realpathSync } from "node:fs";
 import { mkdir, symlink } from "node:fs/promises";
@@ -7,10 +7,14 @@ import type { PackedPackage } from "../../tools/workspace/pack-packages.ts";
 
 const repository = join(import.meta.dirname, "../..");
 
-/** What the first release's users wrote and were given. It is never changed. */
-export const firstRelease: string = join(repository, "tests/released/first");
+/** The recorded interface, programs and data of a release. They never change. */
+export function releaseDirectory(name: string): string {
+  return join(repository, "tests/released", name);
+}
 
-/** Fills a directory: their programs beside `node_modules`, where others' packages are those of the workspace. */
+export const firstRelease: string = releaseDirectory("first");
+
+/** Copies the released programs and the packages into a directory. Third-party packages are links into the workspace. */
 export async function makeReleasedProject(
   directory: string,
   packages: readonly PackedPackage[],
@@ -25,9 +29,11 @@ export async function makeReleasedProject(
   }
   for (const folder of ["examples", "exports"])
     cpSync(join(firstRelease, folder), join(directory, folder), { recursive: true });
+  const secondExports = join(releaseDirectory("second"), "exports");
+  cpSync(secondExports, join(directory, "second-exports"), { recursive: true });
 }
 
-/** All that packages and examples depend on, by name. */
+/** The third-party dependencies of all packages and examples, by name. */
 function othersPackages(): ReadonlyMap<string, string> {
   const links = globSync("{packages,examples}/*/node_modules/{[!@.]*,@*/*}", { cwd: repository });
   const named = links.map(

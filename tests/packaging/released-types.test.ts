@@ -1,4 +1,4 @@
-/** What the packages export now can be used as what the first release exported: its types are still right. */
+/** The current exports are compatible with the types of each release. */
 
 import { globSync, readFileSync } from "node:fs";
 import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
@@ -6,29 +6,29 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, inject, onTestFinished, test } from "vitest";
 import { runCommand } from "../run-command.ts";
-import { firstRelease } from "./released-project.ts";
+import { releaseDirectory } from "./released-project.ts";
 
 /*
- * Each entry point's module, as a whole, must be assignable to the one that it was. So a function takes what it took (an
- * option or a method of a driver that became required is an error) and gives what it gave (a union that became wider is one).
+ * Each entry point's module must be assignable to its released type. An option or Driver method that became required fails this, and
+ * so does a result type that became wider.
  */
-test("each entry point has the type that it had", async () => {
+test.each(["first", "second"])("entry points have the types of the %s release", async (name) => {
   const directory = await mkdtemp(join(tmpdir(), "engenho-released-types-"));
   onTestFinished(() => rm(directory, { recursive: true }));
   const then = join(directory, "then/node_modules/@engenho");
-  await cp(join(firstRelease, "types/@engenho"), then, { recursive: true });
-  for (const { name, contents } of inject("packedPackages")) {
-    const target = join(directory, "now/node_modules", name);
+  await cp(join(releaseDirectory(name), "types/@engenho"), then, { recursive: true });
+  for (const packed of inject("packedPackages")) {
+    const target = join(directory, "now/node_modules", packed.name);
     const filter = (path: string): boolean => !/\.(js|map)$|\/src$/.test(path);
-    await cp(contents, target, { recursive: true, filter });
+    await cp(packed.contents, target, { recursive: true, filter });
   }
   for (const path of globSync("{now,then}/node_modules/**/*.d.ts", { cwd: directory })) {
     const file = join(directory, path);
     await writeFile(file, comparable(await readFile(file, "utf8")));
   }
   const entryPoints = globSync("*/package.json", { cwd: then }).flatMap((path) => {
-    const { name, exports } = JSON.parse(readFileSync(join(then, path), "utf8"));
-    return Object.keys(exports).map((subpath) => join(name, subpath));
+    const manifest = JSON.parse(readFileSync(join(then, path), "utf8"));
+    return Object.keys(manifest.exports).map((subpath) => join(manifest.name, subpath));
   });
   expect(entryPoints).toContain("@engenho/sdk/tracing");
   const lines = entryPoints.map((specifier, i) => `export * as m${i} from "${specifier}";\n`);
@@ -48,7 +48,7 @@ test("each entry point has the type that it had", async () => {
   expect(code, output).toBe(0);
 });
 
-/** Private members and unique symbols make two declarations differ that say the same. */
+/** Removes private members and unique symbols, which make otherwise equal declarations incompatible. */
 function comparable(declarations: string): string {
   return declarations
     .replace(/^\s*#private;$/gm, "")

@@ -1,0 +1,4 @@
+export {
+  createKubeBackend,
+  type KubeBackendOptions,
+} from "@engenho/backend-kube";

@@ -1,0 +1,4 @@
+export {
+  createNomadBackend,
+  type NomadBackendOptions,
+} from "@engenho/backend-nomad";

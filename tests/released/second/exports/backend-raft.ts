@@ -1,0 +1,8 @@
+export {
+  createRaftBackend,
+  type RaftBackendOptions,
+  type RaftMemberBackend,
+  type RaftMemberOptions,
+  type RaftMemberStatus,
+  type RaftStoreOptions,
+} from "@engenho/backend-raft";

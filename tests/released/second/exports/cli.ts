@@ -1,0 +1,4 @@
+export {
+  openStore,
+  type OpenOptions,
+} from "@engenho/cli";

@@ -1,0 +1,4 @@
+/** A StoreBackend on the HTTP API of Nomad. */
+export { createNomadBackend } from "./create-nomad-backend.ts";
+export type { NomadBackendOptions } from "./nomad-options.ts";
+//# sourceMappingURL=index.d.ts.map

@@ -1,0 +1,71 @@
+/** A face with a coherent declaration, and the builder of one. */
+import { type StoreBackend } from "@engenho/sdk";
+import { type ClusterDeclaration, type Topology } from "./declaration.ts";
+import { type FaceDeclaration, type FaceKind } from "./face-kinds.ts";
+import { Face } from "./face.ts";
+import type { Strategy } from "./strategy.ts";
+/** The state of a cluster as plain data, with the field names of the Rust implementation. */
+export interface ClusterHealth {
+    /** The face's name. */
+    readonly name: string;
+    /** The face's kind. */
+    readonly kind: FaceKind;
+    /** Whether the cluster is started and its backend has neither failed nor been closed. */
+    readonly face_running: boolean;
+    /** Whether the cluster is started. */
+    readonly cluster_running: boolean;
+    /** Resources in the backend. */
+    readonly resource_count: number;
+    /** Open watches. */
+    readonly subscriber_count: number;
+    /** The strategy's name. */
+    readonly strategy_name: string;
+    /** The topology's name. */
+    readonly topology_name: string;
+}
+/**
+ * A face whose strategy and topology have passed the coherence checks.
+ *
+ * @example
+ * await using cluster = await Cluster.builder()
+ *   .strategy(prescribedHomelab)
+ *   .face(faces.kubernetes())
+ *   .topology(topologies.quorum3M)
+ *   .withFaceBackend(await createFsBackend({ root: "./data" }))
+ *   .start();
+ */
+export declare class Cluster extends Face {
+    /** What it was built from. */
+    readonly declaration: ClusterDeclaration;
+    /**
+     * A stopped cluster, which owns the backend from now on.
+     *
+     * @throws BackendError as {@link ClusterBuilder.build} does.
+     */
+    constructor(parts: Omit<ClusterDeclaration, "id">, backend: StoreBackend);
+    /** An empty builder. */
+    static builder(): ClusterBuilder;
+    /** Its state, without I/O. */
+    health(): ClusterHealth;
+}
+/** Takes the parts of a cluster in any order; a later call replaces an earlier one. */
+export declare class ClusterBuilder {
+    #private;
+    /** Sets the strategy. Required. */
+    strategy(strategy: Strategy): this;
+    /** Sets the face. Required. */
+    face(face: FaceDeclaration): this;
+    /** Sets the topology. Required. */
+    topology(topology: Topology): this;
+    /** Sets where the face keeps its resources. Default: in memory. */
+    withFaceBackend(backend: StoreBackend): this;
+    /**
+     * Checks the parts and starts nothing.
+     *
+     * @throws BackendError `missing_part`, or the code of the first coherence check that fails.
+     */
+    build(): ClusterDeclaration;
+    /** A running cluster. Rejects as {@link build} throws, and closes the backend then. */
+    start(): Promise<Cluster>;
+}
+//# sourceMappingURL=cluster.d.ts.map
