@@ -8,7 +8,7 @@ import { SlowestFiles } from "./tools/tests/slowest-files.ts";
 
 type ProjectOptions = NonNullable<TestProjectInlineConfiguration["test"]>;
 
-/** What random choices depend on: the same ones each time, but for `npm run soak`, which looks for new ones. */
+/** The seed of all random tests. It is fixed, except in `npm run soak`, which tries a new one each time. */
 const seed =
   process.env["SEED"] ??
   (process.env["SOAK"] === "true" ? `${Math.floor(Math.random() * 2 ** 31)}` : "1");
@@ -22,38 +22,38 @@ const env = {
   SEED: seed,
   // etcd and kube-apiserver begin with small heaps, which Go would collect all the time.
   GOGC: "300",
-  // The workers fill every core, so that further threads of Go's would only wake each other.
+  // The test workers already use every core, so more Go threads would only add context switches.
   GOMAXPROCS: "1",
   // Memory that malloc gives back has to be faulted in again, which is slow in a virtual machine.
   MALLOC_TRIM_THRESHOLD_: `${2 ** 28}`,
   MALLOC_MMAP_THRESHOLD_: `${2 ** 25}`,
 };
 
-/** Where etcd is not what is tested, and no power is lost, it need not wait for the disk. */
+/** For projects that use etcd without testing its durability: skips its fsyncs. */
 const unsynced = { ...env, ETCD_UNSAFE_NO_FSYNC: "true" };
 
-/** Node loads the packages' sources itself: in vite's module runner each use of an import is a getter's call. */
+/** Lets Node load the packages' sources directly. In vite's module runner, every use of an import calls a getter. */
 const native = { deps: { external: [/\/packages\/[^/]+\/src\/(?!vitest\/)/] } };
 
 /** For projects with `vi.mock`, which reaches only what vite loads. */
 const mockable = { server: {} };
 
-/** For tests of whole programs, which have no progress to show: only one that hangs gets this far. */
+/** For tests of whole programs, which report no progress. Only a program that hangs reaches this limit. */
 const hangsMs = 600_000;
 
 const projects: readonly TestProjectInlineConfiguration[] = [
-  // Loading the SDK takes longer than most of its files, so they share processes: a test undoes what it changes in one.
+  // Loading the SDK takes longer than most test files, so they share processes. Tests must undo global changes.
   project("packages/sdk", { ...mockable, setupFiles, isolate: false }),
-  // Whole suites, several of them in some tests: in a shared process the suite's code is compiled once.
+  // These run whole suites. In a shared process, the suite's code is compiled only once.
   project("packages/conformance", { testTimeout: hangsMs, isolate: false }),
   ...sharingProcesses("packages/backend-fs", {
-    // They replace modules, or timers before a module is loaded.
+    // These files mock modules, or fake timers before a module loads.
     isolated: ["command", "external-writes", "fake-timers", "many", "replaced-lock", "threads"],
     ofIsolated: mockable,
   }),
-  // Its servers are real, and no test is about how soon they answer.
+  // These tests use real servers, and none of them measures response times.
   ...sharingProcesses("packages/backend-raft", {
-    // A cluster that ends with its process, and a warning that comes once in each.
+    // One starts a cluster that lives as long as its process; the other expects a once-per-process warning.
     isolated: ["conformance", "other-etcds"],
     testTimeout: 240_000,
     hookTimeout: 240_000,
@@ -61,7 +61,7 @@ const projects: readonly TestProjectInlineConfiguration[] = [
   }),
   // Real servers and many runs of kubectl.
   project("packages/kube-face", { env: unsynced, hookTimeout: 240_000, isolate: false }),
-  // A real etcd is among what is mixed.
+  // The mixes include a real etcd.
   project("packages/faces", { env: unsynced, hookTimeout: 240_000 }),
   // A real systemd, shared by the stores of each file.
   project("packages/backend-systemd", {
@@ -82,6 +82,7 @@ const projects: readonly TestProjectInlineConfiguration[] = [
   project("examples/plain-backend"),
   project("examples/opentelemetry"),
   project("examples/raft-cluster"),
+  project("examples/redis"),
   project("examples/systemd-host"),
   project("bench", { testTimeout: hangsMs }),
   project("tests/house", { isolate: false }),
@@ -96,7 +97,7 @@ const projects: readonly TestProjectInlineConfiguration[] = [
 export default defineConfig({
   test: {
     projects: [...projects],
-    // vitest would leave one core to itself; but much of this waits for disks, servers and timers.
+    // More workers than cores, because many tests wait for disks, servers and timers.
     maxWorkers: Math.max(4, availableParallelism() - 1),
     sequence: { sequencer: PackagingFirst },
     reporters: ["default", "json", new SlowestFiles()],
@@ -104,7 +105,7 @@ export default defineConfig({
   },
 });
 
-/** Loading the packages takes longer than most files, so they share processes, but for those that are named. */
+/** Lets a project's files share processes, except those in `isolated`. Loading the packages takes longer than most files. */
 function sharingProcesses(
   root: string,
   {
@@ -140,15 +141,15 @@ function project(root: string, options: ProjectOptions = {}): TestProjectInlineC
     test: {
       name: root,
       include: ["**/*.test.ts"],
-      // No test is about how soon it ends: thousands of synced files take half a minute on a busy disk.
+      // No test measures its own duration. Thousands of fsyncs can take half a minute on a busy disk.
       testTimeout: 120_000,
       // Hooks do the same kind of work as their tests.
       hookTimeout: options.testTimeout ?? 120_000,
-      // What is waited for is another process as a rule, on a machine that has others to do.
+      // Polls usually wait for another process on a busy machine.
       expect: { poll: { timeout: 10_000 } },
       env,
       server: native,
-      // The workers fill every core, so that a collector's further threads would only wait for each other.
+      // The workers already use every core, so parallel garbage collection would not help.
       execArgv: ["--single-threaded-gc", "--min-semi-space-size=32"],
       ...options,
       exclude: ["**/node_modules/**", "**/dist/**", ...leftToCi(root), ...(options.exclude ?? [])],

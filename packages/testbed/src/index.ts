@@ -23,3 +23,5 @@ export type { ServerKind } from "./servers/server-kind.ts";
 export { serverForTests } from "./servers/server-for-tests.ts";
 export { kubernetesYaml } from "./servers/yaml-reader.ts";
 export { startSystemd, type SystemdMachine, systemdProblem } from "./systemd/start-systemd.ts";
+export { valkey } from "./servers/valkey.ts";
+export { startValkey, type Valkey } from "./valkey/start-valkey.ts";

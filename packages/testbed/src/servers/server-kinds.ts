@@ -4,6 +4,7 @@ import { etcd, newestEtcd, oldestEtcd, oldestEtcd36 } from "./etcd.ts";
 import { helm, kubeApiserver, kubeControllerManager, kubectl } from "./kubernetes.ts";
 import { nomad } from "./nomad.ts";
 import type { ServerKind } from "./server-kind.ts";
+import { valkey } from "./valkey.ts";
 
 /** All but one etcd are for `CI=true` only: each build takes as long as the first `npm test`, or longer. */
 export const serverKinds: readonly ServerKind[] =
@@ -18,5 +19,6 @@ export const serverKinds: readonly ServerKind[] =
         kubeControllerManager,
         helm,
         nomad,
+        valkey,
       ]
-    : [etcd, nomad];
+    : [etcd, nomad, valkey];
