@@ -9,7 +9,7 @@ immutable: true
 data:
   username: ZXhhbXBsZQ==
   password: ZXhhbXBsZS1wYXNzd29yZA==
-  token: >-
+  token: |-
     ZXhhbXBsZS1leGFtcGxlLWV4YW1wbGUtZXhhbXBsZS1leGFtcGxlLWV4YW1wbGUt
     ZXhhbXBsZQ==
 stringData:
