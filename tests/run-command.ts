@@ -1,4 +1,4 @@
-/** Runs a program to its end, for tests. */
+/** Runs a program to completion, for tests. */
 
 import { execFile } from "node:child_process";
 
@@ -10,12 +10,12 @@ export interface CommandResult {
 }
 
 /**
- * For a program that hangs, and below the tests' own timeout, so that the output is seen. Compilers and installations take a
- * minute of the processor and share it with other tests: a limit near their usual time would measure the machine.
+ * Only for programs that hang. It is below the tests' own timeout, so that the output is shown. A limit near the usual
+ * duration of a compile or an install would fail on a busy machine.
  */
 const TIMEOUT_MS = 540_000;
 
-/** Without a shell; rejects if the program can't be started. What takes longer than `timeout` milliseconds is ended. */
+/** Does not use a shell. Rejects if the program cannot be started, and kills it after `timeout` milliseconds. */
 export function runCommand(
   file: string,
   args: readonly string[],

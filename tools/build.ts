@@ -1,4 +1,4 @@
-/** Builds every package from nothing, so that no file of an earlier build is published. */
+/** Builds every package from scratch, so that no stale file is published. */
 
 import { spawnSync } from "node:child_process";
 import { globSync, rmSync } from "node:fs";

@@ -1,4 +1,4 @@
-/** Imports that go against the direction of dependencies are found, and those that follow it are not. */
+/** The import check refuses imports that break the layering, and accepts the others. */
 
 import { describe, expect, test } from "vitest";
 import { directionProblems } from "../../tools/check/direction/direction-problems.ts";

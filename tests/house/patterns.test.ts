@@ -1,11 +1,11 @@
-/** No pattern that meets bytes of strangers can be made to backtrack: native matching is counted by nobody. */
+/** No regular expression that reads untrusted input can backtrack. The cost tests cannot count native matching. */
 
 import { globSync, readFileSync } from "node:fs";
 import { Visitor, parseSync } from "oxc-parser";
 import { isSafePattern } from "redos-detector";
 import { expect, test } from "vitest";
 
-/** The patterns of a source, with their flags. */
+/** The regular expressions in a source file, with their flags. */
 function patternsOf(file: string): { readonly pattern: string; readonly flags: string }[] {
   const patterns: { pattern: string; flags: string }[] = [];
   const { program } = parseSync(file, readFileSync(file, "utf8"));
@@ -17,7 +17,7 @@ function patternsOf(file: string): { readonly pattern: string; readonly flags: s
   return patterns;
 }
 
-/** Whether some text makes the pattern go back over what it has matched, more often the longer it is. */
+/** Whether some input makes the pattern backtrack more as the input grows. */
 function canBacktrack(pattern: string, flags: string): boolean {
   const options = { unicode: flags.includes("u"), caseInsensitive: flags.includes("i") };
   return !isSafePattern(pattern, { ...options, maxScore: 50 }).safe;

@@ -1,4 +1,4 @@
-/** Who is told that the tasks can't run here. */
+/** The message for a Node version or platform that cannot run the tasks. */
 
 import { expect, test } from "vitest";
 import { platformProblem } from "../../tools/run/platform.mjs";

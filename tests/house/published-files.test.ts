@@ -1,4 +1,4 @@
-/** The reader of packed packages, which the packaging tests believe, sees each kind of fault. */
+/** The tarball reader, on which the packaging tests rely, detects each kind of fault. */
 
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

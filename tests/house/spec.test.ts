@@ -1,4 +1,4 @@
-/** The pages name requirements and error codes that there are, and docs/specification.md's lists have every requirement. */
+/** Pages mention only requirements and error codes that exist, and the specification lists every requirement. */
 
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";

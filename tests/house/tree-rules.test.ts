@@ -1,4 +1,4 @@
-/** What the lockfile and the sources may not name. */
+/** The checks for registry URLs in the lockfile and machine-specific paths in the sources. */
 
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -47,7 +47,7 @@ describe("paths of one machine", () => {
   });
 });
 
-test("the tree is what is written by hand, dot files included", () => {
+test("source files include dot files, and exclude generated ones", () => {
   const root = mkdtempSync(join(tmpdir(), "engenho-tree-"));
   try {
     for (const directory of ["src", "node_modules/a", "a/dist", ".git", "reports"]) {

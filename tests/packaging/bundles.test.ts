@@ -1,4 +1,4 @@
-/** Programs that esbuild has made one ESM file of, with everything that the packages need. */
+/** The packages work when esbuild bundles them into one ESM file. */
 
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";

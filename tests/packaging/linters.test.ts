@@ -1,4 +1,4 @@
-/** The packed packages as the ecosystem's own linters see them. */
+/** Runs publint and attw on the packed packages. */
 
 import { describe, expect, inject, test } from "vitest";
 import { runCommand } from "../run-command.ts";

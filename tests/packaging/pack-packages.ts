@@ -12,7 +12,7 @@ declare module "vitest" {
   }
 }
 
-/** Called by vitest before the tests of this project; what it returns is called after them. */
+/** vitest calls this before the project's tests, and the returned function after them. */
 export async function setup(project: TestProject): Promise<() => Promise<void>> {
   const directory = await mkdtemp(join(tmpdir(), "engenho-packed-"));
   const remove = (): Promise<void> => rm(directory, { recursive: true });

@@ -1,4 +1,4 @@
-/** What a tarball holds: all that its exports need, and nothing else. */
+/** Each tarball holds everything that its exports need, and nothing else. */
 
 import { describe, expect, inject, test } from "vitest";
 import { publishedFiles } from "./published-files.ts";
@@ -6,7 +6,7 @@ import { publishedFiles } from "./published-files.ts";
 describe.each(inject("packedPackages"))("$name", ({ contents }) => {
   const { manifest, files, entryPoints, reachable, missingSources } = publishedFiles(contents);
 
-  test("has the files that a package owes its users", () => {
+  test("has the standard files", () => {
     expect(files).toEqual(expect.arrayContaining(["LICENSE", "package.json"]));
     expect(manifest.engines).toEqual({ node: ">=22.19" });
     expect(manifest.license).toBe("Apache-2.0");
@@ -37,7 +37,7 @@ describe.each(inject("packedPackages"))("$name", ({ contents }) => {
     expect(missingSources).toEqual([]);
   });
 
-  test("has no tests and no leavings of the build", () => {
+  test("has no tests and no build leftovers", () => {
     const unwanted = /(^|\/)(tests?|fixtures)\/|\.test\.|\.tsbuildinfo$|^tsconfig/;
     expect(files.filter((path) => unwanted.test(path))).toEqual([]);
   });

@@ -1,4 +1,4 @@
-/** Reads an unpacked package: what is there, what it exports, and what its exports lead to. */
+/** Reads an unpacked package: its files, its exports, and the modules that those import. */
 
 import { globSync, readFileSync } from "node:fs";
 import { posix } from "node:path";
@@ -10,13 +10,13 @@ export interface PublishedFiles {
   readonly files: readonly string[];
   /** The paths that exports and bin name. */
   readonly entryPoints: readonly string[];
-  /** The paths of the built modules that an entry point imports, at once or through others. */
+  /** The built modules that an entry point imports, directly or indirectly. */
   readonly reachable: ReadonlySet<string>;
   /** `map → source` for each source that a source map names and the package lacks. */
   readonly missingSources: readonly string[];
 }
 
-/** The fields of a package.json that are looked at. */
+/** The fields of package.json that this module reads. */
 interface PublishedManifest {
   readonly license?: string;
   readonly engines?: Readonly<Record<string, string>>;
@@ -47,7 +47,7 @@ export function publishedFiles(directory: string): PublishedFiles {
   };
 }
 
-/** A module of types alone is imported by declarations only, so those count too. */
+/** Declaration files count too, because only they import a module that has nothing but types. */
 function reachableModules(
   entryPoints: readonly string[],
   files: readonly string[],
@@ -70,7 +70,7 @@ function reachableModules(
   return reachable;
 }
 
-/** The scripts of threads and processes: what a module finds beside itself by its own URL. */
+/** The worker and child-process scripts that a module locates relative to its own URL. */
 function scriptsOf(text: string): readonly string[] {
   return [...text.matchAll(/new URL\(([^;]*?),\s*import\.meta\.url/g)].flatMap(
     ([, expression = ""]) =>
@@ -78,7 +78,7 @@ function scriptsOf(text: string): readonly string[] {
   );
 }
 
-/** The module that a declaration or an import of a source stands for: `x.d.ts`, `x.ts` → `x.js`. */
+/** Maps a declaration or source path to its built module: `x.d.ts`, `x.ts` → `x.js`. */
 function modulePath(path: string): string {
   return path.replace(/(\.d)?\.ts$/, ".js");
 }

@@ -6,8 +6,8 @@ import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type Publication, rehearseRelease } from "../../tools/release/rehearse-release.ts";
-import { whyNotYet } from "../../tools/release/why-not-yet.ts";
-import { demand } from "../../tools/workspace/demand.ts";
+import { releaseBlockers } from "../../tools/release/release-blockers.ts";
+import { runOrThrow } from "../../tools/workspace/run-or-throw.ts";
 import { packPackages } from "../../tools/workspace/pack-packages.ts";
 import { type Manifest, readManifest } from "../../tools/workspace/published-packages.ts";
 
@@ -51,7 +51,7 @@ async function packCopy(name: string): Promise<ReadonlyMap<string, Packed>> {
   );
 }
 
-test("every package that is not private would be published, under its name, to everybody", () => {
+test("every package that is not private would be published, under its name, with public access", () => {
   const names = directories.map((path) => readManifest(join(repository, path)).name);
   expect(names).not.toEqual([]);
   expect(publications.map(({ name }) => name).toSorted()).toEqual(names.toSorted());
@@ -114,21 +114,23 @@ test("the checkout is as it was, and the copy has no changeset left", async () =
   }
 });
 
-test("what is neither in a version nor in git is not published", async () => {
-  const reasons = await whyNotYet(copy);
+test("pending changesets and uncommitted changes block a release", async () => {
+  const reasons = await releaseBlockers(copy);
   expect(reasons.join("\n")).toMatch(/not everything is committed/);
   await writeFile(join(copy, ".changeset/more.md"), '---\n"@engenho/sdk": patch\n---\n\nMore.\n');
-  expect((await whyNotYet(copy)).join("\n")).toMatch(/^1 changesets are not in a version yet/);
+  expect((await releaseBlockers(copy)).join("\n")).toMatch(
+    /^1 changesets are not in a version yet/,
+  );
   await rm(join(copy, ".changeset/more.md"));
 });
 
-test("a change that others must follow raises them too, and their ranges with them", async () => {
-  await demand("git", ["add", "--all"], copy);
+test("a breaking change also bumps dependent packages and their ranges", async () => {
+  await runOrThrow("git", ["add", "--all"], copy);
   const identity = ["-c", "user.name=test", "-c", "user.email=test@example.invalid"];
-  await demand("git", [...identity, "commit", "--quiet", "--message=Release"], copy);
+  await runOrThrow("git", [...identity, "commit", "--quiet", "--message=Release"], copy);
   const change = '---\n"@engenho/sdk": major\n---\n\nAnother contract.\n';
   await writeFile(join(copy, ".changeset/breaking.md"), change);
-  await demand("changeset", ["version"], copy);
+  await runOrThrow("changeset", ["version"], copy);
 
   const first = packed;
   const second = await packCopy("second");
@@ -169,7 +171,7 @@ function words(text: string): string {
   return text.replace(/\s+/g, " ").trim();
 }
 
-/** As semver says; below 1.0.0 a minor is a minor too. */
+/** Bumps a version as semver does, also below 1.0.0. */
 function raise(version: string, bump: (typeof bumpKinds)[number]): string {
   const [major = 0, minor = 0, patch = 0] = version.split(".").map(Number);
   if (bump === "major") return `${major + 1}.0.0`;

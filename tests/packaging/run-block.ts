@@ -1,6 +1,6 @@
-/** Runs one block of a README the way its reader would. */
+/** Runs one code block of a page as its reader would. */
 
-import { writeFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type CommandResult, runCommand } from "../run-command.ts";
 import type { CodeBlock } from "./code-blocks.ts";
@@ -9,34 +9,37 @@ import { commandPart, vitestPart, withPart } from "./suite-part.ts";
 
 const modules = join(import.meta.dirname, "../../node_modules");
 
-/** Where a README's blocks run, and how. */
+/** Where and how the blocks of a page run. */
 export interface Reader {
-  /** A directory that the blocks of this README share. */
+  /** A directory that the blocks of the page share. */
   readonly directory: string;
   readonly environment: NodeJS.ProcessEnv;
-  /** What the reader types instead of what stands there, where that cannot be had here. */
+  /** Replaces example addresses and paths with ones that exist in the test. */
   readonly rewrite: (code: string) => string;
 }
 
-/** The name that a block is saved under: the one that its first line says (`// my-backend.ts`), or its own. */
+/** The file name in the block's first line (`// my-backend.ts`), or else one made from its line number. */
 function fileName({ code, line }: CodeBlock): string {
   return /^\/\/ ([\w.-]+\.ts)\n/.exec(code)?.[1] ?? `readme-${line}.ts`;
 }
 
 /**
- * `sh` goes to bash; `ts` is checked as a strict user would, and then run: by the conformance command if it
- * exports a subject, by vitest if it declares tests, else by Node, the oldest that there may be.
+ * Runs `sh` in bash. Type-checks `ts` strictly, and then runs it: with the conformance command if it exports a subject, with vitest if
+ * it declares tests, and otherwise with the oldest supported Node.
  */
 export async function runBlock(block: CodeBlock, reader: Reader): Promise<CommandResult> {
   const code = reader.rewrite(block.code);
   const { directory, environment } = reader;
+  if (block.mode === "excerpt") return await checkExcerpt(code);
+  if (block.language === "sh" && block.mode === "no-run")
+    return runCommand("bash", ["-n", "-c", code], directory);
   if (block.language === "sh")
     return runCommand("bash", ["-euc", withPart(code)], directory, environment);
 
   const name = fileName(block);
   await writeFile(join(directory, name), code);
   const checked = await checkTypes(name, directory);
-  if (checked.code !== 0) return checked;
+  if (checked.code !== 0 || block.mode === "no-run") return checked;
   if (/from "(vitest|@engenho\/conformance\/vitest)"/.test(code)) {
     const part = code.includes("@engenho/conformance/vitest") ? vitestPart : [];
     const args = ["run", name, "--root", directory, ...part];
@@ -46,6 +49,17 @@ export async function runBlock(block: CodeBlock, reader: Reader): Promise<Comman
     ? ["node_modules/.bin/conformance", `./${name}`, ...commandPart]
     : [name];
   return runCommand(oldestNode, command, directory, environment);
+}
+
+/** The file that an excerpt quotes is type-checked and tested itself. The formatter wraps both differently. */
+async function checkExcerpt(code: string): Promise<CommandResult> {
+  const [, path = "", excerpt = ""] = /^\/\/ (\S+)\n(.*)$/s.exec(code) ?? [];
+  const source = await readFile(join(modules, "..", path), "utf8");
+  const withoutLayout = (text: string): string => text.replaceAll(/[\s,;]/g, "");
+  const isQuoted = withoutLayout(source).includes(withoutLayout(excerpt));
+  return isQuoted
+    ? { code: 0, output: "" }
+    : { code: 1, output: `${path} no longer has this code` };
 }
 
 function checkTypes(name: string, directory: string): Promise<CommandResult> {
@@ -63,7 +77,8 @@ function checkTypes(name: string, directory: string): Promise<CommandResult> {
   return runCommand("tsc", [...language, ...imports, ...types, name], directory);
 }
 
-/** What a block says that it writes: the comment behind each `console.log` that is not inside anything. */
-export function shownOutput({ code }: CodeBlock): readonly string[] {
+/** The output that a block promises: the comment after each top-level `console.log`. */
+export function shownOutput({ code, mode }: CodeBlock): readonly string[] {
+  if (mode !== "") return [];
   return [...code.matchAll(/^console\.log\(.*\/\/ (.*)$/gm)].map(([, output]) => output ?? "");
 }

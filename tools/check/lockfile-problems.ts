@@ -1,4 +1,4 @@
-/** Keeps download addresses out of the lockfile: everybody installs from the registry they have. */
+/** Keeps download URLs out of the lockfile, so that each user installs from their own registry. */
 
 const ADDRESS = /\bhttps?:\/\/\S+/;
 

@@ -1,15 +1,15 @@
-/** Keeps paths of one person's machine out of the repository. */
+/** Keeps machine-specific paths out of the repository. */
 
-/** Where this checkout is and whose machine it is on. */
+/** The paths of this checkout and of the user's home directory. */
 export interface Machine {
   readonly checkout: string;
   readonly home: string;
 }
 
-/** Where systems keep home directories, with the name that follows. */
+/** Matches the usual locations of home directories, including the user name. */
 const HOMES = String.raw`/(?:root|(?:home|Users)/\w[\w.-]*)/|[A-Za-z]:\\Users\\`;
 
-/** A path begins a word: `https://example.org/home/x/` is none. */
+/** A path must start a word, so that `https://example.org/home/x/` does not match. */
 const BEFORE = String.raw`(?<![\w./:\\-])`;
 
 /** One line for each line of the file that names a home directory or this checkout. */
@@ -19,7 +19,7 @@ export function machinePathProblems(
   machine: Machine,
 ): readonly string[] {
   const own = [machine.checkout, machine.home]
-    .filter(isTelling)
+    .filter(isSpecific)
     .map((directory) => RegExp.escape(directory));
   const pattern = new RegExp(`${BEFORE}(?:${[...own, HOMES].join("|")})`);
   return text.split("\n").flatMap((line, index) => {
@@ -28,7 +28,7 @@ export function machinePathProblems(
   });
 }
 
-/** A checkout at `/app` is no reason to forbid that word; one at `/srv/me/engenho` is. */
-function isTelling(directory: string): boolean {
+/** Whether a path is specific enough to forbid: `/srv/me/engenho` is, and `/app` is not. */
+function isSpecific(directory: string): boolean {
   return directory.split("/").length > 2;
 }

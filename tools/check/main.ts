@@ -1,4 +1,4 @@
-/** Checks the rules of the house that no ready-made tool knows; prints one line for each offence. */
+/** Checks the repository's rules that no linter covers, and prints one line for each violation. */
 
 import { readFileSync } from "node:fs";
 import { homedir } from "node:os";
@@ -6,6 +6,7 @@ import { directionProblems } from "./direction/direction-problems.ts";
 import { manifestProblems } from "./direction/manifest-problems.ts";
 import { lockfileProblems } from "./lockfile-problems.ts";
 import { machinePathProblems } from "./machine-path-problems.ts";
+import { rootManifestProblems } from "./root-manifest-problems.ts";
 import { sourceFiles } from "./source-files.ts";
 
 const root = process.cwd();
@@ -20,6 +21,7 @@ for (const path of sourceFiles(root)) {
     problems.push(...manifestProblems(path, JSON.parse(text)));
   }
 }
+problems.push(...rootManifestProblems(root));
 problems.push(...lockfileProblems(readFileSync("pnpm-lock.yaml", "utf8")));
 
 for (const problem of problems) console.error(problem);

@@ -1,9 +1,9 @@
-/** Lists the files that the repository is made of. */
+/** Lists the repository's source files. */
 
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 
-/** What .gitignore leaves out; asking git would fail where the sources came without it. */
+/** The directories that .gitignore excludes. Calling git would fail in a copy without a repository. */
 const GENERATED: ReadonlySet<string> = new Set([
   ".git",
   "coverage",

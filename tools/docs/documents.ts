@@ -1,9 +1,9 @@
-/** Finds the texts that stand beside the reference pages. */
+/** Finds the Markdown pages that the API reference includes. */
 
 import { globSync } from "node:fs";
 import { join } from "node:path";
 
-/** The most asked for come first; README.md is the front page and none of them. */
+/** The most used pages come first. README.md is the front page, so it is not listed. */
 const FIRST = [
   "docs/using-a-store.md",
   "docs/writing-a-backend.md",
@@ -11,7 +11,7 @@ const FIRST = [
   "docs/architecture.md",
 ];
 
-/** The paths of every text at the root, of every page below `docs`, and of every example's README. */
+/** The pages in the root and in `docs`, and the README of every example. */
 export function documents(repository: string): string[] {
   const others = globSync(["*.md", "docs/**/*.md", "examples/*/README.md"], {
     cwd: repository,

@@ -3,7 +3,7 @@
 import { join, posix } from "node:path";
 import { type PublishedPackage, publishedPackages } from "../workspace/published-packages.ts";
 
-/** One import path of a published package, and the source behind it. */
+/** One import path of a published package, and its source file. */
 export interface EntryPoint {
   /** As users write it: `@engenho/sdk/stub`. */
   readonly specifier: string;

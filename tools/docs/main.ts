@@ -31,7 +31,7 @@ const app = await Application.bootstrap({
   projectDocuments: isWholeRepository ? documents(repository) : [],
   alwaysCreateEntryPointModule: true,
   excludeExternals: true,
-  // `tsc -b` checks the types, several times as fast.
+  // `tsc -b` already checks the types, and is several times faster.
   skipErrorChecking: true,
   // Without these two, typedoc would ask git where the sources are published.
   disableGit: true,
@@ -57,6 +57,7 @@ const app = await Application.bootstrap({
     "rust",
     "hcl",
     "markdown",
+    "mermaid",
     "text",
   ],
   hideGenerator: true,
@@ -64,7 +65,7 @@ const app = await Application.bootstrap({
 nameModules(app, points);
 titleDocuments(app);
 app.converter.on(Converter.EVENT_RESOLVE_END, ({ project }) => {
-  // The sources are named, not linked: they have no address that every copy of the pages could use.
+  // Source files are named but not linked, because the repository has no fixed URL.
   for (const reflection of Object.values(project.reflections)) {
     const { sources = [] } = reflection as { sources?: SourceReference[] };
     for (const source of sources) delete source.url;
@@ -74,7 +75,7 @@ app.converter.on(Converter.EVENT_RESOLVE_END, ({ project }) => {
 const project = await app.convert();
 if (project !== undefined) {
   app.validate(project);
-  // typedoc looks for types that are used and not exported in one package at a time.
+  // typedoc reports types that are used but not exported for only one package at a time.
   app.options.setValue("validation", {
     notExported: true,
     invalidLink: false,

@@ -14,7 +14,7 @@ import {
 } from "typedoc";
 import type { EntryPoint } from "./entry-points.ts";
 
-/** Acts on every conversion of this application from now on. */
+/** Registers the renaming on a typedoc application. */
 export function nameModules(app: Application, points: readonly EntryPoint[]): void {
   const bySource = new Map(points.map((point) => [point.source, point]));
   app.converter.on(Converter.EVENT_CREATE_DECLARATION, (context, module) => {
@@ -28,7 +28,7 @@ export function nameModules(app: Application, points: readonly EntryPoint[]): vo
   });
 }
 
-/** Links to the README and to its directory lead to the module from then on. */
+/** Also redirects links to the README, and to its directory, to the module's page. */
 function showReadme(
   app: Application,
   { project }: Context,

@@ -1,9 +1,9 @@
-/** Gives each document its own title in place of its file's name, and to a README the links to its folder. */
+/** Names each document after its heading instead of its file, and redirects links to a folder to its README. */
 
 import { dirname } from "node:path";
 import { type Application, Converter, normalizePath } from "typedoc";
 
-/** Acts on every conversion of this application from now on. */
+/** Registers the titling on a typedoc application. */
 export function titleDocuments(app: Application): void {
   app.converter.on(Converter.EVENT_CREATE_DOCUMENT, (_context, document) => {
     const { files } = document.project;

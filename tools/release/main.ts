@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { publicationTable } from "./publication-table.ts";
 import { rehearseRelease } from "./rehearse-release.ts";
-import { whyNotYet } from "./why-not-yet.ts";
+import { releaseBlockers } from "./release-blockers.ts";
 
 const repository = join(import.meta.dirname, "../..");
 const { values } = parseArgs({ options: { "dry-run": { type: "boolean", default: false } } });
@@ -21,7 +21,7 @@ if (values["dry-run"]) {
     rmSync(copy, { recursive: true, force: true });
   }
 } else {
-  const reasons = await whyNotYet(repository);
+  const reasons = await releaseBlockers(repository);
   for (const reason of reasons) console.error(reason);
   if (reasons.length > 0) process.exitCode = 1;
   else {

@@ -1,4 +1,4 @@
-/** Lists the changes that no version has yet. */
+/** Lists the changesets that have not been released. */
 
 import { globSync } from "node:fs";
 

@@ -1,4 +1,4 @@
-/** The next release as a table for people. */
+/** Formats the next release as a table. */
 
 import { align } from "../../packages/conformance/src/cli/align.ts";
 import type { Publication } from "./rehearse-release.ts";

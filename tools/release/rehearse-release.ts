@@ -1,10 +1,10 @@
-/** Goes through a release in a copy of the checkout: everything happens there but the publishing. */
+/** Runs every step of a release except publishing, in a copy of the checkout. */
 
 import { cpSync } from "node:fs";
 import { basename, join } from "node:path";
 import { pendingChangesets } from "./pending-changesets.ts";
 import { copyRepository, installCopy } from "../workspace/copy-repository.ts";
-import { demand } from "../workspace/demand.ts";
+import { runOrThrow } from "../workspace/run-or-throw.ts";
 import { type Manifest, publishedPackages, readManifest } from "../workspace/published-packages.ts";
 
 /** A package that would be published. */
@@ -32,7 +32,7 @@ interface DryRun {
   readonly files: readonly { readonly path: string }[];
 }
 
-/** Nothing listens there: a rehearsal asks no registry. */
+/** Nothing listens on this port, so a dry run cannot contact a registry. */
 const NO_REGISTRY = "http://127.0.0.1:9/";
 
 /**
@@ -49,16 +49,16 @@ export async function rehearseRelease(repository: string, copy: string): Promise
     cpSync(join(repository, built), join(copy, built), { recursive: true });
   }
   await installCopy(copy);
-  // A changelog names the commit that a changeset came with, which a copy has none of.
+  // Changelogs name the commit of each changeset, so the copy needs a commit.
   const identity = ["-c", "user.name=release", "-c", "user.email=release@example.invalid"];
-  await demand("git", ["init", "--quiet", "--initial-branch=main"], copy);
-  await demand("git", ["add", "--all"], copy);
-  await demand("git", [...identity, "commit", "--quiet", "--message=Rehearse a release"], copy);
+  await runOrThrow("git", ["init", "--quiet", "--initial-branch=main"], copy);
+  await runOrThrow("git", ["add", "--all"], copy);
+  await runOrThrow("git", [...identity, "commit", "--quiet", "--message=Rehearse a release"], copy);
 
-  if (pendingChangesets(copy).length > 0) await demand("changeset", ["version"], copy);
+  if (pendingChangesets(copy).length > 0) await runOrThrow("changeset", ["version"], copy);
   const environment = { ...process.env, NPM_CONFIG_REGISTRY: NO_REGISTRY };
   const flags = ["--recursive", "--dry-run", "--no-git-checks", "--json"];
-  const output = await demand("pnpm", ["publish", ...flags], copy, environment);
+  const output = await runOrThrow("pnpm", ["publish", ...flags], copy, environment);
   const dryRuns: readonly DryRun[] = JSON.parse(output.slice(output.indexOf("[")));
   return dryRuns.map(({ name, version, size, files }) => {
     const after = publishedPackages(copy).find(({ manifest }) => manifest.name === name);

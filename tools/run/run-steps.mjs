@@ -1,4 +1,4 @@
-/** Runs steps in stages, says how each went, and leaves no child behind. */
+/** Runs steps in stages, reports each result, and leaves no child process behind. */
 
 import { spawn } from "node:child_process";
 import { constants } from "node:os";
@@ -36,7 +36,7 @@ export async function runSteps(stages) {
       }
       if (code === 0) continue;
       exitCode = code;
-      // A live step has said what is wrong itself, unless it could not start.
+      // A live step has already printed its own errors, unless it could not start.
       const details = [output, step.live ? "" : `Failed: ${step.command.join(" ")}`];
       console.error(details.filter((line) => line !== "").join("\n"));
       stop("SIGTERM");

@@ -1,18 +1,17 @@
 /** The tasks as data: each is a list of stages, and the steps of one stage may run at once. */
 
 import { spawnSync } from "node:child_process";
-import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { existsSync, readFileSync } from "node:fs";
 
 /**
  * One command.
  * @typedef {object} Step
- * @property {string} name What a person sees.
+ * @property {string} name The name that is printed.
  * @property {readonly string[]} command Found on PATH, node_modules/.bin first.
- * @property {Readonly<Record<string, string>>} [environment] Variables beside those that there are.
+ * @property {Readonly<Record<string, string>>} [environment] Additional environment variables.
  * @property {boolean} [live] Shows its output while it runs; others show theirs only if they fail.
- * @property {boolean} [hasLastWord] Where it passes, nothing is said after it.
- * @property {string} [announce] Said before a step that may take long.
+ * @property {boolean} [hasLastWord] Prints its own result, so no summary line follows a success.
+ * @property {string} [announce] Printed before a slow step.
  */
 
 /** @typedef {readonly (readonly Step[])[]} Stages */
@@ -28,7 +27,7 @@ const TESTBED = "packages/testbed/src/cli/main.ts";
 
 const SPEC = ["node", "--conditions=@engenho/source", "tools/spec/main.ts"];
 
-/** The compiler and the linter's types are Go programs, which by default spend a sixth of their time collecting garbage. */
+/** The compiler and the type-aware linter are Go programs, which by default spend a sixth of their time collecting garbage. */
 const lessCollecting = { GOGC: "400" };
 
 /**
@@ -59,7 +58,7 @@ function checks(paths = []) {
 const build = { name: "build", command: ["node", "tools/build.ts"], environment: lessCollecting };
 
 /**
- * The figures beside their floors and peers; --expose-gc lets each run begin with no garbage.
+ * Runs the benchmarks. --expose-gc lets each case start without garbage.
  * @param {readonly string[]} passedArguments
  * @returns {Step}
  */
@@ -70,8 +69,8 @@ function bench(passedArguments) {
 }
 
 /**
- * Where Linux allows it, under its policy for batch work: a process that wakes does not interrupt the one that runs, so that
- * clients and servers do more in each turn. That saves about a twentieth of the processor time.
+ * Runs vitest under Linux's batch scheduling policy where that is allowed. A process that wakes up then does not preempt
+ * the running one, which saves about 5% of CPU time.
  * @returns {readonly string[]}
  */
 function vitest() {
@@ -84,7 +83,7 @@ function vitest() {
 const servers = { name: "servers", command: ["node", TESTBED, "prepare"], live: true };
 
 /**
- * A program of the workspace, run from source, that says itself how it went.
+ * Runs a program of the workspace from source. The program prints its own result.
  * @param {string} name
  * @param {string} file
  * @returns {(passedArguments: readonly string[]) => Step}
@@ -102,18 +101,6 @@ const mutants = program("mutants", "tools/mutants/main.ts");
 const fuzz = program("hostile inputs", "packages/sdk/test/hostile/cli/main.ts");
 const faults = program("faults", "packages/backend-raft/test/faults/cli/main.ts");
 const engenho = program("engenho", "packages/cli/src/bin.ts");
-
-/** As `pnpm publish` packs them, each under its name and version; private packages are of no use to anybody outside. */
-function packAll() {
-  const manifests = readdirSync("packages").map((name) =>
-    JSON.parse(readFileSync(join("packages", name, "package.json"), "utf8")),
-  );
-  const published = manifests.filter((manifest) => manifest.private !== true);
-  return [
-    ...["pnpm", "--recursive", ...published.flatMap(({ name }) => ["--filter", name])],
-    ...["pack", "--pack-destination", join(process.cwd(), "packs")],
-  ];
-}
 
 /** @type {Readonly<Record<string, (passedArguments: readonly string[]) => Stages>>} */
 export const tasks = {
@@ -160,7 +147,7 @@ export const tasks = {
       : [],
   ],
   mutants: (passedArguments) => [[mutants(passedArguments)]],
-  pack: () => [[build], [{ name: "tarballs in packs/", command: packAll() }]],
+  pack: () => [[build], [{ name: "tarballs in packs/", command: ["node", "tools/pack.ts"] }]],
   release: (passedArguments) => [
     [build],
     [
@@ -171,7 +158,7 @@ export const tasks = {
       },
     ],
   ],
-  // What takes hours for certainty: everything at full size, one after another.
+  // Everything at full size, one step after another. This takes hours.
   soak: () => [
     checks(),
     [build],
@@ -203,7 +190,7 @@ export const tasks = {
       {
         name: "tests",
         command: [...vitest(), ...passedArguments],
-        // Files that are asked for by name run, however long they take.
+        // Files that are named on the command line always run, even the slow ones.
         environment: isCi || passedArguments.length > 0 ? {} : { QUICK: "true" },
         live: true,
       },
@@ -212,14 +199,13 @@ export const tasks = {
 };
 
 /**
- * Brings node_modules in line with the lockfile: with the pnpm in it, which takes a moment when
- * nothing changed, or the first time with one that npm fetches.
+ * Updates node_modules to match the lockfile. The first run fetches pnpm through npm; later runs use the installed one.
  * @returns {Step}
  */
 export function install() {
   const pnpmInstall = ["pnpm", "install", "--frozen-lockfile"];
   if (existsSync("node_modules/.bin/pnpm")) return { name: "install", command: pnpmInstall };
-  // A user's npm may be set to refuse what it would have to ask about, hence --yes.
+  // --yes, because a user's npm may be configured to refuse instead of prompting.
   const fetchPnpm = ["npm", "exec", "--yes", `--package=pnpm@${pinnedPnpm()}`, "--"];
   return {
     name: "install",

@@ -1,11 +1,14 @@
-/** Finds a place for temporary files that is a disk: on many systems /tmp is memory, where nothing survives a loss of power. */
+/**
+ * Finds a temporary directory on a real disk. On many systems /tmp is in memory, where the directory backend refuses to
+ * open.
+ */
 
 import { statfsSync } from "node:fs";
 
 /** The type that the kernel gives for tmpfs (linux/magic.h). */
 const tmpfs = 0x01021994;
 
-/** For temporary files that outlive a boot (FHS), and so on a disk. */
+/** The FHS requires this directory to survive a reboot, so it is on a disk. */
 const onDisk = "/var/tmp";
 
 /**

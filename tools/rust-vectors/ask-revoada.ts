@@ -1,4 +1,4 @@
-/** Lets the Rust implementation's own stores do something, and says what came of it. */
+/** Runs steps on the Rust implementation's stores, and returns the results. */
 
 import type { ResourceRef } from "@engenho/sdk";
 import { askCargo } from "./cargo.ts";
@@ -42,10 +42,10 @@ export interface CatalogPut {
   readonly value: string;
 }
 
-/** What a step gave: bytes are in hex. */
+/** The result of a step. Bytes are in hex. */
 export type RustOutcome = { readonly value: unknown } | { readonly error: string };
 
-/** Does the steps in one process, in order, whether or not some of them fail. */
+/** Runs the steps in order in one process, and continues after a failure. */
 export function askRevoada(steps: readonly RustStep[]): readonly RustOutcome[] {
   return askCargo("revoada", steps) as readonly RustOutcome[];
 }

@@ -8,8 +8,7 @@ import { join } from "node:path";
 const here = import.meta.dirname;
 
 /**
- * Builds and runs one of the programs beside this file.
- *
+ * Builds and runs one of the Rust programs in this folder. Throws if cargo is missing or the program fails.
  * @throws Error if there is no cargo, or the program fails.
  */
 function runCargo(program: string, passedArguments: readonly string[]): void {
@@ -22,7 +21,7 @@ function runCargo(program: string, passedArguments: readonly string[]): void {
   if (status !== 0) throw new Error(`cargo run of ${program} ended with ${status ?? "a signal"}`);
 }
 
-/** Gives a program some JSON and reads the JSON that it makes of it. */
+/** Sends JSON to a Rust program, and parses its JSON output. */
 export function askCargo(program: string, question: unknown): unknown {
   const directory = mkdtempSync(join(tmpdir(), "engenho-rust-"));
   try {

@@ -1,4 +1,4 @@
-/** Sealed catalog files against the Rust implementation's own: what one writes, the other reads whole. */
+/** Checks that each implementation reads the sealed catalog files that the other one writes. */
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { CatalogSnapshot, CatalogSnapshotError } from "@engenho/sdk/sealed";
@@ -6,17 +6,17 @@ import { askRevoada, type CatalogPut, type RustOutcome, type RustStep } from "./
 import type { RustLab } from "./rust-lab.ts";
 import { loadBytes, type StoredBytes, storeBytes } from "./stored-bytes.ts";
 
-/** One catalog in a file of each. */
+/** One catalog, as each implementation writes it. */
 interface CatalogVector {
   readonly id: string;
   readonly lastAppliedIndex: string;
   /** Rust's file. */
   readonly rust: StoredBytes;
-  /** Ours of the same catalog, which Rust has read and written again as its own file. */
+  /** Our file for the same catalog. Rust reads it and writes its own file again. */
   readonly ours: StoredBytes;
 }
 
-/** A file that is not sound, and the kinds of error that it gives; null where it is taken. */
+/** A corrupt file, and the kind of error that each implementation reports. Null means that it is accepted. */
 interface UnsoundVector {
   readonly id: string;
   readonly bytes: StoredBytes;
@@ -24,7 +24,7 @@ interface UnsoundVector {
   readonly rust: string | null;
 }
 
-/** What is kept in packages/sdk/test/vectors/rust-sealed.json. */
+/** The contents of packages/sdk/test/vectors/rust-sealed.json. */
 export interface CatalogVectors {
   readonly about: string;
   readonly catalogs: readonly CatalogVector[];
@@ -85,7 +85,7 @@ const cases: readonly CatalogCase[] = [
   },
 ];
 
-/** Damages of a sound file, and what Rust and we say of them. */
+/** Ways to corrupt a valid file, and the error that each implementation reports. */
 const damages: readonly {
   readonly id: string;
   readonly damage: (sound: Uint8Array) => Uint8Array;
@@ -100,7 +100,7 @@ const damages: readonly {
   alike("another hash", "hash_mismatch", (sound) => flipped(sound, 40)),
   alike("another payload", "hash_mismatch", (sound) => flipped(sound, 80)),
   alike("a length before the end", "hash_mismatch", (sound) => announcing(sound, 1n)),
-  // We look at the magic first: what is another kind of file should not be called a broken one of these.
+  // We check the magic number first, so that a file of another type is not reported as truncated.
   { id: "nothing", damage: () => new Uint8Array(), ours: "truncated", rust: "truncated" },
   {
     id: "a short file of another kind",
@@ -108,7 +108,7 @@ const damages: readonly {
     ours: "bad_magic",
     rust: "truncated",
   },
-  // Rust does not look behind the payload; we refuse bytes that nothing vouches for.
+  // Rust ignores bytes after the payload. We refuse them, because the checksum does not cover them.
   {
     id: "bytes behind the payload",
     damage: (sound) => Buffer.concat([sound, new Uint8Array(3)]),
@@ -125,19 +125,19 @@ function alike(
   return { id, damage, ours: kind, rust: kind };
 }
 
-/** The bytes with the lowest bit of one turned over. */
+/** Flips the lowest bit of one byte. */
 function flipped(sound: Uint8Array, index: number): Uint8Array {
   return Uint8Array.from(sound, (byte, at) => (at === index ? byte ^ 1 : byte));
 }
 
-/** The bytes with another length in the header. */
+/** Changes the length in the header. */
 function announcing(sound: Uint8Array, length: bigint): Uint8Array {
   const bytes = Uint8Array.from(sound);
   new DataView(bytes.buffer).setBigUint64(28, length, true);
   return bytes;
 }
 
-/** Does it all; the vectors are right if `lab` has no problems. */
+/** Runs all catalog checks. The vectors are valid if `lab` has no problems afterwards. */
 export async function makeCatalogVectors(lab: RustLab): Promise<CatalogVectors> {
   const files = cases.map(() => ({
     rust: lab.newRoot(),
@@ -163,7 +163,7 @@ export async function makeCatalogVectors(lab: RustLab): Promise<CatalogVectors> 
     lab.expect("rustReads", `Rust reads our catalog ${id}`, read[2 * i], found);
     const loaded = (await CatalogSnapshot.loadFrom(rust)).lastAppliedIndex;
     lab.expect("weRead", `the index of Rust's catalog ${id}`, String(loaded), String(index));
-    // Rust writes one catalog in one way only: its bytes are the same if no value was lost on the way.
+    // Rust's encoding is deterministic, so equal bytes mean that no value was lost.
     const bytes = [again, rust].map((path) => storeBytes(readFileSync(path)));
     lab.expect("weRead", `Rust's catalog ${id}, through us and back`, bytes[0], bytes[1]);
   }

@@ -7,7 +7,7 @@ import { loadBytes, type StoredBytes, storeBytes } from "./stored-bytes.ts";
 /** Paths relative to the root, with `/`, and what the files hold. */
 export type FileTree = Readonly<Record<string, StoredBytes>>;
 
-/** Reads every file below a directory but `_lock`, which holds a process number. */
+/** Reads every file below a directory except `_lock`, which holds a process id. */
 export function readTree(root: string): FileTree {
   const files = readdirSync(root, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())

@@ -1,18 +1,18 @@
-/** Resources that the two implementations put at different places, or call by different names. */
+/** Resources that the two implementations store at different paths, or name differently. */
 
 import type { ResourceRef } from "@engenho/sdk";
 import { yamlOf } from "./root-cases.ts";
 import type { StoredPayload } from "./stored-bytes.ts";
 
-/** What becomes of a resource between the two, as it is seen once the store is opened again. */
+/** What happens to a resource that both implementations handle, as seen after reopening the store. */
 export interface Fate {
   /** Rust replaces what we wrote. */
   readonly rustReplaces: "in place" | "a second file" | "another resource" | "refused";
   /** Rust deletes what we wrote. */
   readonly rustDeletes: "gone" | "comes back";
-  /** Rust writes it, and opens its own root again. */
+  /** Rust writes the resource and reopens its own directory. */
   readonly rustKeeps: "kept" | "lost" | "refused";
-  /** We read what Rust wrote, if it did. */
+  /** We read the resource after Rust has written it. */
   readonly weRead: "as it is" | "as native" | "not seen" | "root refused" | "nothing there";
 }
 
@@ -21,7 +21,7 @@ export interface HardCase {
   readonly id: string;
   readonly ours: ResourceRef;
   readonly rust: ResourceRef;
-  /** The manifest in YAML; the version makes the difference. */
+  /** Returns the manifest in YAML. Each version gives different bytes. */
   readonly body: (version: number) => StoredPayload;
   readonly fate: Fate;
 }
@@ -32,9 +32,9 @@ const plain: Fate = {
   rustKeeps: "kept",
   weRead: "as it is",
 };
-/** Rust looks for it under its name as it is. */
+/** We percent-encode the name, and Rust does not. */
 const encoded: Fate = { ...plain, rustReplaces: "a second file", rustDeletes: "comes back" };
-/** Rust writes it deeper or higher in the tree than where it looks when it opens. */
+/** Rust writes the file at a depth that it does not scan when it opens a store. */
 const misplaced: Fate = { ...encoded, rustKeeps: "lost" };
 const unwritable: Fate = {
   rustReplaces: "refused",
@@ -42,7 +42,7 @@ const unwritable: Fate = {
   rustKeeps: "refused",
   weRead: "nothing there",
 };
-/** Stands where we keep files of our own. */
+/** The path collides with one of our own files. */
 const inTheWay: Fate = { ...encoded, weRead: "root refused" };
 
 const certificate = { kind: "Certificate", name: "tls", namespace: "default" };

@@ -1,4 +1,4 @@
-/** Tries the hard cases: each implementation writes, replaces and deletes what the other one has written. */
+/** Runs the hard cases: each implementation writes, replaces and deletes what the other one has written. */
 
 import { createInMemoryBackend, type ResourceRef } from "@engenho/sdk";
 import { askRevoada, hex, type RustOutcome, type RustStep } from "./ask-revoada.ts";
@@ -8,7 +8,7 @@ import type { RustLab } from "./rust-lab.ts";
 import type { Sight, Stage } from "./stages.ts";
 import { payloadBytes, storeBytes } from "./stored-bytes.ts";
 
-/** The roots of one case, each a life of its own. */
+/** The directories of one case, one for each experiment. */
 interface Roots {
   readonly ours: string;
   readonly replacedByRust: string;
@@ -16,7 +16,7 @@ interface Roots {
   readonly rust: string;
 }
 
-/** What Rust said of them at first. */
+/** Rust's first results for those directories. */
 interface Answers {
   readonly read: RustOutcome;
   readonly replaced: RustOutcome;
@@ -26,7 +26,7 @@ interface Answers {
   readonly afterWriting: RustOutcome;
 }
 
-/** Does it all, and says where a case had another fate than the one it should have. */
+/** Runs all hard cases, and records each outcome that differs from the expected one. */
 export async function liveHard(lab: RustLab): Promise<void> {
   await travelInSnapshot(lab);
   const roots: Roots[] = [];
@@ -47,7 +47,7 @@ export async function liveHard(lab: RustLab): Promise<void> {
       lab.expect("weRead", `${one.id}: ${what}`, is, one.fate[what as keyof Fate]);
     }
     if (fate.rustReplaces === "a second file" && fate.weRead === "as it is") {
-      // Two files hold it: we name both, and a write mends it.
+      // The resource is now in two files. Our error names both, and a write repairs it.
       const root = places.replacedByRust;
       const mend = { apply: one.body(3), format: "yaml" };
       const mended = await lab.live(`Rust replaced ${one.id}`, root, looksAt(one), [mend]);
@@ -76,7 +76,7 @@ export async function liveHard(lab: RustLab): Promise<void> {
   }
 }
 
-/** In memory there are no places: a snapshot of all of them goes into Rust's store and comes back. */
+/** Paths do not matter in memory, so a snapshot of all cases must survive a round trip through Rust's store. */
 async function travelInSnapshot(lab: RustLab): Promise<void> {
   await using ours = await createInMemoryBackend();
   for (const one of hardCases) await ours.apply("yaml", payloadBytes(one.body(1)));
@@ -150,7 +150,7 @@ function askFirst(roots: readonly Roots[]): readonly Answers[] {
   });
 }
 
-/** What is left of a case's resource by Rust's replacing it. Of two files, Rust shows the one that it reads last. */
+/** The outcome after Rust replaces a resource. If there are two files, Rust shows the one that it reads last. */
 function replaces(one: HardCase, { replacedByRust }: Roots, answer: Answers): Fate["rustReplaces"] {
   if ("error" in answer.replaced) return "refused";
   const files = Object.keys(readTree(replacedByRust)).filter((path) => path.endsWith(".envelope"));
@@ -171,7 +171,7 @@ function reads(one: HardCase, { wrote }: Answers, { refused, sees }: Stage): Fat
   return sees.some(({ body }) => body !== undefined) ? "as native" : "not seen";
 }
 
-/** A resource under Rust's name of it, but an empty namespace, which we take for none. */
+/** The references under which Rust stores the resource. We treat an empty namespace as none. */
 function looksAt(one: HardCase): readonly Pick<Sight, "ref" | "format">[] {
   const ref = one.rust.namespace === "" ? one.ours : one.rust;
   return ["yaml", "native"].map((format) => ({ ref, format }));
@@ -186,7 +186,7 @@ function valueOf(outcome: RustOutcome | undefined): unknown {
   return outcome !== undefined && "value" in outcome ? outcome.value : undefined;
 }
 
-/** Lists of steps in one process, and the outcomes of each. */
+/** Runs several lists of steps in one process, and returns the results of each. */
 function inTurn(lists: readonly (readonly RustStep[])[]): readonly (readonly RustOutcome[])[] {
   const outcomes = askRevoada(lists.flat());
   let begin = 0;

@@ -1,4 +1,4 @@
-/** Holds our code against the Rust implementation's, both ways, and keeps what was seen as vectors for the tests. */
+/** Compares our code with the Rust implementation in both directions, and saves the results as test vectors. */
 
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -54,7 +54,7 @@ const verdict = problems.length === 0 ? "No difference" : `${problems.length} di
 console.log(`${verdict}, both ways.`);
 process.exitCode = problems.length === 0 ? 0 : 1;
 
-/** Makes a row of what is compared in a lab. */
+/** Runs one group of comparisons, and returns its row of the table. */
 async function inLab<T>(what: string, lab: RustLab, act: () => Promise<T>): Promise<T> {
   const before = { ...lab.compared };
   const known = lab.problems.length;
@@ -65,7 +65,7 @@ async function inLab<T>(what: string, lab: RustLab, act: () => Promise<T>): Prom
   return result;
 }
 
-/** Writes a file of vectors, an entry of a list on a line of its own so that changes can be read. */
+/** Writes a vectors file with one list entry on each line, to keep diffs readable. */
 function keep(path: string, vectors: object): void {
   const members = Object.entries(vectors).map(([key, value]: [string, unknown]) => {
     if (!Array.isArray(value)) return `${JSON.stringify(key)}: ${JSON.stringify(value)}`;

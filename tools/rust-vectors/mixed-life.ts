@@ -1,4 +1,4 @@
-/** One root that both implementations live in by turns: each finds what the other one left. */
+/** Both implementations take turns writing to one directory, and each must find what the other left. */
 
 import { askRevoada, hex, type RustStep } from "./ask-revoada.ts";
 import { yamlOf } from "./root-cases.ts";
@@ -6,10 +6,10 @@ import { nameOf, type RustLab } from "./rust-lab.ts";
 import type { Operation, Sight } from "./stages.ts";
 import { payloadBytes, type StoredPayload, storeBytes } from "./stored-bytes.ts";
 
-/** What a resource was last given, by its name; all are Pods but those that begin with "node". */
+/** The last version written to each resource, by name. Names that start with "node" are Nodes, and the others are Pods. */
 type State = Readonly<Record<string, number>>;
 
-/** Changes from one state to the next, in the words of both implementations. */
+/** The changes from one state to the next, as steps for each implementation. */
 interface Turn {
   readonly operations: readonly Operation[];
   readonly steps: readonly RustStep[];
@@ -52,7 +52,7 @@ const states: readonly State[] = [
   { a: 5, b: 4, node2: 4, c: 5 },
 ];
 
-/** Rust makes the odd turns and we the even ones; then each restores a state of the other's. */
+/** Rust takes the odd turns and we take the even ones. Then each restores a snapshot of the other. */
 export async function mixedLife(lab: RustLab): Promise<void> {
   const root = lab.newRoot();
   const snapshots: string[] = [];
@@ -71,7 +71,7 @@ export async function mixedLife(lab: RustLab): Promise<void> {
   await weLive(lab, root, "life, Rust has restored", states[3] ?? {}, []);
 }
 
-/** Rust opens the root, must find `state`, and makes the changes; gives its snapshot. */
+/** Rust opens the directory, must find `state`, applies the changes, and returns its snapshot. */
 function rustLives(lab: RustLab, root: string, state: State, changes: readonly RustStep[]): string {
   const gets = Object.keys(state).map((name): RustStep => {
     return { step: "get", on: "life", ref: refOf(name), format: "yaml" };

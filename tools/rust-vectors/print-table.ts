@@ -1,6 +1,6 @@
-/** Prints what was held against each other, aligned. */
+/** Prints the comparison counts as an aligned table. */
 
-/** One line: how many were read by whom. */
+/** How many items each implementation has read. */
 export interface Row {
   readonly what: string;
   readonly rustReads: number;

@@ -1,4 +1,4 @@
-/** Resources that both implementations put at the same place, so that they travel whichever one writes. */
+/** Resources that both implementations store at the same path, so that either can read the other's. */
 
 import { encodeEnvelope, type ResourceRef } from "@engenho/sdk";
 import { payloadBytes, type StoredPayload, storeBytes } from "./stored-bytes.ts";
@@ -35,14 +35,14 @@ const json = {
   data: { greeting: "Grüße 😀", "a/b": "\u0001" },
 };
 
-/** What only Rust applies here: it puts no label on it, and we read its envelope. */
+/** Only Rust applies this one. Its envelope has no format label, and we must still read it. */
 export const nomadJob: RootCase = {
   ref: { kind: "Job", name: "batch", namespace: "team-a" },
   format: "hcl",
   body: { text: 'job "batch" {\n  namespace = "team-a"\n  # kept\n  group "g" { count = 3 }\n}\n' },
 };
 
-/** Every one of them has a reference of its own. */
+/** All cases have distinct references. */
 export const rootCases: readonly RootCase[] = [
   pod("web"),
   pod("WEB"),
@@ -53,7 +53,7 @@ export const rootCases: readonly RootCase[] = [
   pod("web.envelope"),
   pod("web.envelope.tmp"),
   pod("1"),
-  // Their temporary file has the name with ".envelope.tmp" behind it, and 255 bytes at most.
+  // Rust's temporary file name adds ".envelope.tmp", and a file name may have 255 bytes.
   pod("n".repeat(242)),
   {
     ref: { kind: "Pod", name: "commented", namespace: "default" },

@@ -1,4 +1,4 @@
-/** Directories for roots, and the lives of both implementations in them. */
+/** Temporary store directories, and a record of what each implementation did in them. */
 
 import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -9,13 +9,13 @@ import { type FileTree, readTree } from "./file-tree.ts";
 import { lookAt, type Operation, performOperations, type Sight, type Stage } from "./stages.ts";
 import { storeBytes } from "./stored-bytes.ts";
 
-/** A place for roots, gone when it is disposed of; and everything that was seen there. */
+/** Creates store directories, removes them on disposal, and collects the results. */
 export class RustLab {
   readonly #directory = mkdtempSync(join(tmpdir(), "engenho-rust-roots-"));
   #roots = 0;
   /** What our backend did, in the order in which it did it. */
   readonly stages: Stage[] = [];
-  /** What was not as it should be. */
+  /** The mismatches that were found. */
   readonly problems: string[] = [];
   /** How many things were compared. */
   compared = { rustReads: 0, weRead: 0 };
@@ -24,19 +24,19 @@ export class RustLab {
     rmSync(this.#directory, { recursive: true });
   }
 
-  /** A directory that is not there yet. */
+  /** Returns the path of a directory that does not exist yet. */
   newRoot(): string {
     return join(this.#directory, String(this.#roots++));
   }
 
-  /** The same files at another place. */
+  /** Copies a store directory to a new path. */
   copyRoot(root: string): string {
     const copy = this.newRoot();
     cpSync(root, copy, { recursive: true });
     return copy;
   }
 
-  /** Opens our backend over a root, looks, changes, closes; keeps it all as a stage. */
+  /** Opens our backend on a directory, reads, writes and closes, and records all of that as a stage. */
   async live(
     id: string,
     root: string,
@@ -72,7 +72,7 @@ export class RustLab {
     return stage;
   }
 
-  /** Notes a difference between what there is and what there should be. */
+  /** Records a problem if the actual value differs from the expected one. */
   expect(by: "rustReads" | "weRead", what: string, actual: unknown, wanted: unknown): void {
     this.compared[by]++;
     const [is, should] = [JSON.stringify(actual), JSON.stringify(wanted)];

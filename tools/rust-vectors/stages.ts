@@ -1,4 +1,4 @@
-/** What the filesystem backend did with a root, as data: what lay there, what it saw, what it left. */
+/** Records one use of the filesystem backend: the files before, what it read and wrote, and the files after. */
 
 import { BackendError, type ResourceRef, type StoreBackend } from "@engenho/sdk";
 import type { FileTree } from "./file-tree.ts";
@@ -16,7 +16,7 @@ export type Operation =
   | { readonly delete: ResourceRef }
   | { readonly restore: StoredBytes };
 
-/** What a store says of one resource in one format: its body, or the code of the failure. */
+/** The result of reading one resource in one format: its body, or the error code. */
 export interface Sight {
   readonly ref: ResourceRef;
   readonly format: string;
@@ -24,21 +24,21 @@ export interface Sight {
   readonly code?: string;
 }
 
-/** One life of a handle, from open to close. */
+/** The record of one handle, from open to close. */
 export interface Stage {
   readonly id: string;
   /** The files that it found. */
   readonly before: FileTree;
-  /** The code of the failure, if it could not be opened; then nothing below it happened. */
+  /** The error code if the store could not be opened. The fields below are then empty. */
   readonly refused?: string;
-  /** What it saw of them. */
+  /** What it read. */
   readonly sees: readonly Sight[];
   readonly resourceCount: number;
-  /** What it then did, each change successfully. */
+  /** The writes that it made. All of them succeeded. */
   readonly operations: readonly Operation[];
   /** The files that it left. */
   readonly after: FileTree;
-  /** What it then gave as its snapshot; none where a resource was damaged. */
+  /** Its final snapshot. Absent if a resource was corrupt. */
   readonly snapshot?: StoredBytes;
 }
 
@@ -55,7 +55,7 @@ export async function performOperations(
   }
 }
 
-/** Looks at one resource. */
+/** Reads one resource. */
 export async function lookAt(
   backend: StoreBackend,
   { ref, format }: Pick<Sight, "ref" | "format">,
@@ -68,10 +68,10 @@ export async function lookAt(
   }
 }
 
-/** What is kept in packages/backend-fs/test/vectors/rust-roots.json. */
+/** The contents of packages/backend-fs/test/vectors/rust-roots.json. */
 export interface StageVectors {
   readonly about: string;
-  /** Whose roots they are. */
+  /** The Rust crate that the vectors were made with. */
   readonly crate: string;
   readonly stages: readonly Stage[];
 }

@@ -1,4 +1,4 @@
-/** Bytes as the vectors keep them: hex, or packed where that is long, or a payload's rule. */
+/** Encodings of bytes in the vectors files: hex, compressed if they are long, or a formula for generated payloads. */
 
 import { brotliCompressSync, brotliDecompressSync } from "node:zlib";
 

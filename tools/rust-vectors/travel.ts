@@ -1,4 +1,4 @@
-/** Roots and snapshots of resources that travel: each implementation reads what the other one wrote. */
+/** Checks that each implementation reads the directories and snapshots that the other one writes. */
 
 import { createInMemoryBackend } from "@engenho/sdk";
 import { askRevoada, hex, type RustOutcome, type RustStep } from "./ask-revoada.ts";
@@ -18,7 +18,7 @@ const looks: readonly Pick<Sight, "ref" | "format">[] = rootCases.flatMap(({ ref
   [...new Set([format, "native"])].map((each) => ({ ref, format: each })),
 );
 
-/** Does it all, and says what differs. */
+/** Runs all of these checks, and records the differences. */
 export async function travel(lab: RustLab): Promise<void> {
   const root = lab.newRoot();
   const ours = await lab.live("our own root", root, [], operations);
@@ -117,7 +117,7 @@ async function readRust(lab: RustLab): Promise<void> {
   lab.expect("weRead", "Rust's snapshot in our memory", inMemory, seen.snapshot);
 }
 
-/** That each resource reads as what was applied. */
+/** Checks that each resource reads back as it was applied. */
 function checkSights(lab: RustLab, stage: Stage, count: number = rootCases.length): void {
   lab.expect("weRead", `we count ${stage.id}`, stage.resourceCount, count);
   for (const { ref, format, body } of stage.sees) {
@@ -147,7 +147,7 @@ function readSteps(on: string, sights: readonly Sight[]): readonly RustStep[] {
 
 type ListStep = Extract<RustStep, { step: "list" }>;
 
-/** Every kind as a whole, and every namespace of it. */
+/** Lists every kind, in all namespaces and in each one. */
 function listSteps(on: string): readonly ListStep[] {
   const places = rootCases.flatMap(({ ref: { kind, namespace = null } }) => [
     JSON.stringify([kind, null]),

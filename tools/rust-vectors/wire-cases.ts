@@ -3,7 +3,7 @@
 import type { ResourceRef } from "@engenho/sdk";
 import type { StoredPayload } from "./stored-bytes.ts";
 
-/** One resource, with or without a label of what its payload is written in. */
+/** One resource, with or without a format label. */
 export interface WireCase {
   readonly id: string;
   readonly ref: ResourceRef;
@@ -11,7 +11,7 @@ export interface WireCase {
   readonly payload: StoredPayload;
 }
 
-/** Which resources a snapshot has: cases by id, or so many that are alike. */
+/** The resources of a snapshot: a list of case ids, or a number of generated ones. */
 export type SnapshotContent = readonly string[] | { readonly bulk: number };
 
 /** A snapshot of some of the resources. */
@@ -20,7 +20,7 @@ export interface SnapshotCase {
   readonly content: SnapshotContent;
 }
 
-/** What a field of a reference may be, by what is special about it. */
+/** Unusual values for the fields of a reference, by name. */
 const texts: Readonly<Record<string, string>> = {
   plain: "web",
   "of 23 bytes": "a".repeat(23),

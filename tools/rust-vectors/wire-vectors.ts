@@ -1,4 +1,4 @@
-/** The wire formats against serde and ciborium: asks the Rust program, and makes vectors of what it says. */
+/** Checks the wire formats against serde and ciborium, and turns the Rust program's output into vectors. */
 
 import {
   decodeEnvelope,
@@ -21,11 +21,11 @@ import {
 interface Written {
   /** The SDK's, as the Rust program read them. */
   readonly ours: StoredBytes;
-  /** By the name of the spelling, the Rust program's. */
+  /** The Rust program's bytes, by the name of the encoding. */
   readonly rust: Readonly<Record<string, StoredBytes>>;
 }
 
-/** What is kept in packages/sdk/test/vectors/rust.json. */
+/** The contents of packages/sdk/test/vectors/rust.json. */
 export interface WireVectors {
   readonly about: string;
   readonly writtenBy: string;
@@ -33,7 +33,7 @@ export interface WireVectors {
   readonly snapshots: readonly (SnapshotCase & Written)[];
 }
 
-/** What the Rust program says of a case; bytes in hex. */
+/** The Rust program's result for a case. Bytes are in hex. */
 interface Verdict {
   readonly id: string;
   readonly problem: string | null;
@@ -57,7 +57,7 @@ export function snapshotOf(content: readonly WireCase[]): Uint8Array {
   );
 }
 
-/** The vectors, and everything that was not as it should be. */
+/** Returns the vectors, and the mismatches that were found. */
 export function makeWireVectors(): { readonly vectors: WireVectors; readonly problems: string[] } {
   const snapshots = snapshotCases.map((snapshot) => ({
     ...snapshot,
@@ -108,12 +108,12 @@ export function makeWireVectors(): { readonly vectors: WireVectors; readonly pro
   };
 }
 
-/** What the Rust program is told of a resource. */
+/** The input that describes a resource to the Rust program. */
 function questionOf(one: WireCase): object {
   return { ...one, ours: hex(encodeEnvelope(envelopeOf(one))) };
 }
 
-/** The Rust program holds the order of our snapshot against its own, so it must not be told its own. */
+/** Sorts the cases in our order. The Rust program compares that order with its own. */
 function inSnapshotOrder(content: readonly WireCase[]): readonly WireCase[] {
   const byEnvelope = new Map(content.map((one) => [hex(encodeEnvelope(envelopeOf(one))), one]));
   return decodeSnapshot(snapshotOf(content)).map(
@@ -121,7 +121,7 @@ function inSnapshotOrder(content: readonly WireCase[]): readonly WireCase[] {
   );
 }
 
-/** Whether bytes are read as this resource, and written again as our own. */
+/** Whether the bytes decode to this resource, and encode again to our bytes. */
 function readsAs(one: WireCase, bytes: Uint8Array): boolean {
   const wanted = encodeEnvelope(envelopeOf(one));
   return hex(encodeEnvelope(decodeEnvelope(bytes))) === hex(wanted);

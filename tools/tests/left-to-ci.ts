@@ -4,6 +4,7 @@ const longest: Readonly<Record<string, readonly string[]>> = {
   bench: ["test/bench.test.ts"],
   "examples/custom-backend": ["test/conformance.test.ts"],
   "examples/plain-backend": ["test/conformance.test.ts"],
+  "examples/redis": ["test/conformance.test.ts"],
   "examples/raft-cluster": ["test/cluster.test.ts"],
   "packages/backend-fs": [
     "test/command.test.ts",
@@ -69,12 +70,13 @@ const longest: Readonly<Record<string, readonly string[]>> = {
   "packages/sdk": ["test/hostile/cost.test.ts"],
   "packages/testbed": ["test/etcd-cluster.test.ts", "test/leaves-nothing.test.ts"],
   "tests/docs": ["reference-pages.test.ts"],
-  // They install the packages, and type what the pages tell a newcomer to type.
+  // These install the packages and run the commands from the documentation.
   "tests/packaging": [
     "init.test.ts",
     "linters.test.ts",
     "outside-project.test.ts",
-    "package-readmes.test.ts",
+    "pages.test.ts",
+    "git-install.test.ts",
     "readme.test.ts",
     "release.test.ts",
     "released-programs.test.ts",

@@ -1,4 +1,7 @@
-/** The order of test files. By its name `tests/packaging` would come last, and its longest file would end the run on one core. */
+/**
+ * Runs `tests/packaging` first. In alphabetical order it would come last, and its slowest file would leave the other core
+ * idle.
+ */
 
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 

@@ -1,4 +1,4 @@
-/** Runs before each file of a project whose files share processes: what the last one has left stubbed is undone. */
+/** Undoes the stubs of the previous test file, in projects whose files share a process. */
 
 import { vi } from "vitest";
 

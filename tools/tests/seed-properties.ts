@@ -1,4 +1,4 @@
-/** Gives properties the run's seed: a test that fails for one value in a million fails in each run, or in none. */
+/** Seeds fast-check, so that a property that fails for rare values fails on every run or on none. */
 
 import { configureGlobal } from "fast-check";
 

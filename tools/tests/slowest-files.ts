@@ -1,4 +1,4 @@
-/** A vitest reporter that ends a run with its ten slowest files, so that a change that makes one slow shows, and with what it left out. */
+/** A vitest reporter that prints the ten slowest files, and how many files the run left out. */
 
 import { relative } from "node:path";
 import type { Reporter, TestModule } from "vitest/node";
@@ -6,7 +6,7 @@ import { countLeftToCi } from "./left-to-ci.ts";
 
 const shown = 10;
 
-/** Prints them once, behind what the other reporters say. */
+/** Prints after the other reporters. */
 export class SlowestFiles implements Reporter {
   onTestRunEnd(modules: readonly TestModule[]): void {
     const lines = slowest(

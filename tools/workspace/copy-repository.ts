@@ -1,20 +1,20 @@
-/** Copies a checkout, for what changes it or must not lean on what is built there. */
+/** Copies a checkout, for tasks that modify it or must not use its build output. */
 
 import { cpSync, existsSync } from "node:fs";
 import { join } from "node:path";
-import { demand } from "./demand.ts";
+import { runOrThrow } from "./run-or-throw.ts";
 
 /** Copies what git would commit, and no history. */
 export async function copyRepository(repository: string, target: string): Promise<void> {
-  const files = await demand("git", ["ls-files", "-co", "--exclude-standard"], repository);
+  const files = await runOrThrow("git", ["ls-files", "-co", "--exclude-standard"], repository);
   for (const path of files.trim().split("\n")) {
     if (!existsSync(join(repository, path))) continue; // removed, and not yet committed
-    // `cp` hands each file to a thread several times, and on a busy machine each of those waits for a core.
+    // Synchronous, because the asynchronous `cp` waits for the thread pool several times for each file.
     cpSync(join(repository, path), join(target, path));
   }
 }
 
-/** Gives a copy its node_modules, from what pnpm has on this machine already. */
+/** Installs a copy's dependencies, from pnpm's local store where possible. */
 export async function installCopy(target: string): Promise<void> {
-  await demand("pnpm", ["install", "--frozen-lockfile", "--prefer-offline"], target);
+  await runOrThrow("pnpm", ["install", "--frozen-lockfile", "--prefer-offline"], target);
 }

@@ -2,7 +2,7 @@
 
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
-import { demand } from "./demand.ts";
+import { runOrThrow } from "./run-or-throw.ts";
 import { type PublishedPackage, publishedPackages } from "./published-packages.ts";
 
 /** A package as its users get it. */
@@ -14,7 +14,7 @@ export interface PackedPackage {
   readonly contents: string;
 }
 
-/** Packs every published package of a checkout that is built into this directory. */
+/** Packs every published package of a built checkout into the target directory. */
 export function packPackages(repository: string, target: string): Promise<PackedPackage[]> {
   return Promise.all(publishedPackages(repository).map((each) => packPackage(each, target)));
 }
@@ -25,7 +25,7 @@ async function packPackage(source: PublishedPackage, target: string): Promise<Pa
   const tarball = join(target, `${fileName}.tgz`);
   const contents = join(target, fileName);
   await mkdir(contents);
-  await demand("pnpm", ["pack", "--out", tarball], source.directory);
-  await demand("tar", ["-xzf", tarball, "-C", contents, "--strip-components=1"], target);
+  await runOrThrow("pnpm", ["pack", "--out", tarball], source.directory);
+  await runOrThrow("tar", ["-xzf", tarball, "-C", contents, "--strip-components=1"], target);
   return { name, tarball, contents };
 }

@@ -3,7 +3,7 @@
 import { globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
-/** A package.json, as far as the tools look at it. */
+/** The fields of package.json that the tools read. */
 export interface Manifest {
   readonly name: string;
   readonly version: string;
@@ -12,6 +12,7 @@ export interface Manifest {
   readonly publishConfig?: { readonly access?: string };
   readonly repository?: unknown;
   readonly dependencies?: Readonly<Record<string, string>>;
+  readonly devDependencies?: Readonly<Record<string, string>>;
   readonly optionalDependencies?: Readonly<Record<string, string>>;
 }
 
@@ -22,7 +23,7 @@ export interface PublishedPackage {
   readonly manifest: Manifest;
 }
 
-/** By name; a new package is found without being listed anywhere. */
+/** Sorted by name. A new package needs no registration. */
 export function publishedPackages(repository: string): readonly PublishedPackage[] {
   return globSync(join(repository, "packages/*/package.json"))
     .map((path) => ({ directory: dirname(path), manifest: readManifest(dirname(path)) }))

@@ -1,31 +1,13 @@
 #!/usr/bin/env node
-/** The `engenho` command. */
+/** The `engenho` command. It has no static imports, because an old Node would fail on them before the version check. */
 
-import { onFirstSignal } from "./first-signal.ts";
-import { main } from "./main.ts";
+const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
 
-// A reader that has seen enough (`| head`) ends a watch, but must not cut an apply or delete short.
-const ended = Promise.withResolvers<void>();
-process.stdout.on("error", (error: NodeJS.ErrnoException) => {
-  if (error.code === "EPIPE") ended.resolve();
-  else process.exit(1);
-});
-process.stderr.on("error", () => undefined);
-
-function untilInterrupted(): Promise<void> {
-  onFirstSignal(process, () => ended.resolve());
-  return ended.promise;
+if (major > 22 || (major === 22 && minor >= 19)) {
+  await import("./run-in-process.ts");
+} else {
+  console.error(
+    `engenho: Node 22.19 or later is required, but this is ${process.version}: upgrade Node`,
+  );
+  process.exitCode = 1;
 }
-
-/** Cut to the width: only the last row of a wrapped line could be erased. */
-function status(line: string): void {
-  process.stderr.write(`\r\u001b[K${line.slice(0, (process.stderr.columns || 80) - 1)}`);
-}
-
-process.exitCode = await main(process.argv.slice(2), {
-  print: (line) => void process.stdout.write(`${line}\n`),
-  log: (line) => void process.stderr.write(`${line}\n`),
-  ...(process.stderr.isTTY && process.env["TERM"] !== "dumb" && { status }),
-  environment: process.env,
-  untilInterrupted,
-});

@@ -1,11 +1,11 @@
-/** Holds every import of a package's file to the rules in layers.ts. */
+/** Checks every import in a package against the rules in layers.ts. */
 
 import { isBuiltin } from "node:module";
 import { posix } from "node:path";
 import { type Import, importsOf } from "./imports-of.ts";
 import { type Layer, layers } from "./layers.ts";
 
-/** One line for each import that goes against the direction. Files outside packages/ have no rules. */
+/** Returns one line for each forbidden import. Files outside packages/ have no rules. */
 export function directionProblems(path: string, text: string): readonly string[] {
   if (!path.startsWith("packages/")) return [];
   const layer = layerOf(path);
@@ -33,7 +33,7 @@ function offence(path: string, layer: Layer, { specifier }: Import): string | un
 
 function relativeOffence(path: string, layer: Layer, target: string): string | undefined {
   if (!target.startsWith("packages/")) {
-    // What is published has nothing around it; a test may use the repository.
+    // Published code cannot reach files outside its package. Tests can.
     return path.includes("/src/") ? `may not import ${target}` : undefined;
   }
   if (packageOf(target) !== packageOf(path)) {

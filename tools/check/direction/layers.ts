@@ -1,6 +1,6 @@
-/** The direction of dependencies as data: which part of the repository may use which. */
+/** The layers of the repository, and which of them may import which. */
 
-/** A part of the repository: files that have the same rights. */
+/** A group of files with the same import rules. */
 export interface Layer {
   readonly name: string;
   /** Matches the paths of its files; the first layer that matches has the file. */
@@ -9,7 +9,7 @@ export interface Layer {
   readonly uses: readonly string[];
   /** The packages of this workspace that its files may import. */
   readonly packages: readonly string[];
-  /** Whether its files may use what only Node has. */
+  /** Whether its files may use Node's built-in modules. */
   readonly node: boolean;
 }
 
@@ -65,7 +65,7 @@ export const layers: readonly Layer[] = [
     node: true,
   },
   {
-    // They judge through the contract alone, so that they can run wherever a backend can.
+    // Requirements use only the contract, so that they run wherever a backend does.
     name: "conformance/requirements",
     files: /^packages\/conformance\/src\/requirements\//,
     uses: ["conformance/harness"],
@@ -101,7 +101,7 @@ export const layers: readonly Layer[] = [
     node: true,
   },
   {
-    // They hold what clients are told against each other.
+    // The fault runs use the suite's history checkers.
     name: "testbed/faults",
     files: /^packages\/testbed\/src\/faults\//,
     uses: [],
@@ -144,7 +144,7 @@ export const layers: readonly Layer[] = [
     node: true,
   },
   {
-    // They judge it over real backends.
+    // These tests run the face on real backends.
     name: "kube-face tests",
     files: /^packages\/kube-face\//,
     uses: ["kube-face"],
@@ -166,7 +166,7 @@ export const layers: readonly Layer[] = [
     node: true,
   },
   {
-    // They judge mixes of real backends.
+    // These tests mix real backends.
     name: "faces tests",
     files: /^packages\/faces\//,
     uses: ["faces"],

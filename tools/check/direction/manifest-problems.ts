@@ -1,14 +1,14 @@
-/** Holds what a package depends on to the same direction as what it imports. */
+/** Checks a package's dependencies against the same layering as its imports. */
 
 import { layers } from "./layers.ts";
 
-/** A package.json, as far as it matters here. */
+/** The fields of package.json that this check reads. */
 export interface Manifest {
   readonly dependencies?: Readonly<Record<string, string>>;
   readonly peerDependencies?: Readonly<Record<string, string>>;
 }
 
-/** One line for each package of this workspace that this one's published part may not depend on. */
+/** Returns one line for each workspace package that this package must not depend on. */
 export function manifestProblems(path: string, manifest: Manifest): readonly string[] {
   const source = path.replace(/package\.json$/, "src/index.ts");
   const allowed = layers.find(({ files }) => files.test(source))?.packages ?? [];

@@ -2,11 +2,11 @@
 
 import { execFile } from "node:child_process";
 
-/** Longer than any of them takes. */
+/** Only for programs that hang. */
 const TIMEOUT_MS = 300_000;
 
-/** What it writes to stdout; rejects with all that it wrote if it fails. Without a shell. */
-export function demand(
+/** Returns the program's stdout, or rejects with all of its output. Does not use a shell. */
+export function runOrThrow(
   file: string,
   args: readonly string[],
   cwd: string,

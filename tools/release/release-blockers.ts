@@ -1,11 +1,11 @@
-/** Says what keeps a checkout from being published as it is. */
+/** Finds the reasons why a checkout cannot be published yet. */
 
-import { demand } from "../workspace/demand.ts";
+import { runOrThrow } from "../workspace/run-or-throw.ts";
 import { publishedPackages } from "../workspace/published-packages.ts";
 import { pendingChangesets } from "./pending-changesets.ts";
 
-/** One line a person can act on for each reason; none if all is well. */
-export async function whyNotYet(repository: string): Promise<string[]> {
+/** Returns one line for each reason, with the fix. */
+export async function releaseBlockers(repository: string): Promise<string[]> {
   const reasons: string[] = [];
   const pending = pendingChangesets(repository);
   if (pending.length > 0) {
@@ -14,7 +14,7 @@ export async function whyNotYet(repository: string): Promise<string[]> {
         "read the changelogs, commit",
     );
   }
-  const changes = await demand("git", ["status", "--porcelain"], repository);
+  const changes = await runOrThrow("git", ["status", "--porcelain"], repository);
   if (changes !== "") reasons.push("not everything is committed: what is published must be in git");
   for (const { manifest } of publishedPackages(repository)) {
     if (manifest.repository === undefined) {

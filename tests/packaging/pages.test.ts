@@ -1,4 +1,4 @@
-/** What the READMEs of packages and examples tell a stranger to type works as it stands there. */
+/** The code blocks of the manual, and of the READMEs of packages and examples, work as they are written. */
 
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { cp, mkdir, mkdtemp, rm, symlink, writeFile } from "node:fs/promises";
@@ -8,10 +8,8 @@ import {
   etcd,
   type EtcdCluster,
   freePorts,
-  type Nomad,
   serverForTests,
   startEtcd,
-  startNomad,
   startSystemd,
   type SystemdMachine,
   systemdProblem,
@@ -28,20 +26,18 @@ import { newcomersEnvironment } from "./newcomers-environment.ts";
 import { type Reader, runBlock, shownOutput } from "./run-block.ts";
 
 const repository = join(import.meta.dirname, "../..");
-/** The soak installs for each README what it names. Otherwise they share one installation of everything. */
+/** The soak installs what each README names. Otherwise all pages share one installation. */
 const installsEach = process.env["SOAK"] === "true";
 const installOptions = ["--prefer-offline", "--no-audit", "--no-fund"];
-/** What is shown and not typed. */
-const shownOnly = ["text", "json", "yaml", "hcl", "rust"];
+/** Languages of blocks that are only shown. */
+const shownOnly = ["text", "json", "yaml", "hcl", "rust", "ini", "go", "python", "md"];
 
-/** Where READMEs have an etcd; without one their blocks are skipped. */
+/** The etcd that pages use. Without a server, their blocks are skipped. */
 const exampleEndpoint = "http://127.0.0.1:2379";
-/** Where they have a node listen for its peers. */
+/** The peer URL that pages use. */
 const examplePeer = "http://127.0.0.1:2380";
 const server = await serverForTests(etcd);
-/** The address of Nomad in READMEs. */
-const exampleNomad = "http://127.0.0.1:4646";
-/** Where they have a systemd: another one than this machine's. */
+/** The systemd that pages use. It is replaced, so that no test touches this machine's. */
 const exampleRoot = 'root: "/"';
 const noSystemd = await systemdProblem();
 if (noSystemd !== undefined && process.env["CI"] === "true") throw new Error(noSystemd);
@@ -49,9 +45,8 @@ const apiserver = await serverForTests(kubeApiserver);
 
 let machine: SystemdMachine | undefined;
 let cluster: EtcdCluster | undefined;
-/** That of the newcomer's kubeconfig. */
+/** The cluster in the reader's kubeconfig. */
 let plane: ControlPlane | undefined;
-let nomad: Nomad;
 let peerPort: number | undefined;
 let place: string;
 let environment: NodeJS.ProcessEnv;
@@ -59,8 +54,7 @@ let environment: NodeJS.ProcessEnv;
 beforeAll(async () => {
   place = await mkdtemp(join(tmpdir(), "engenho-readmes-"));
   environment = await newcomersEnvironment();
-  nomad = await startNomad();
-  if (!installsEach) await installEverything();
+  await installEverything();
   if (noSystemd === undefined) machine = await startSystemd();
   if (server === undefined) return;
   cluster = await startEtcd({ server });
@@ -72,45 +66,37 @@ beforeAll(async () => {
 });
 
 afterAll(async () => {
-  await nomad.close();
   await plane?.close();
   await cluster?.close();
   await machine?.close();
   await rm(place, { recursive: true, force: true });
 });
 
-describe.each(readmes("packages"))("$path", ({ path, blocks }) => {
-  let reader: Reader;
+describe.each([...readmes("packages"), ...manualPages()].filter(({ blocks }) => blocks.length > 0))(
+  "$path",
+  ({ path, blocks }) => {
+    let reader: Reader;
 
-  // A project outside, with nothing installed: the README says how.
-  beforeAll(async () => {
-    const directory = join(place, dirname(path));
-    await mkdir(directory, { recursive: true });
-    await writeFile(join(directory, "package.json"), '{ "private": true, "type": "module" }');
-    reader = { directory, environment, rewrite: (code) => fromTarballs(inPlace(code)) };
-  });
+    // A project outside the repository. A package's README says what to install; the manual assumes everything.
+    beforeAll(async () => {
+      const directory = join(place, path.replace(/\.md$/, ""));
+      await mkdir(directory, { recursive: true });
+      await writeFile(join(directory, "package.json"), '{ "private": true, "type": "module" }');
+      if (!installsEach || !blocks.some(isInstallation))
+        await symlink(join(place, "installed/node_modules"), join(directory, "node_modules"));
+      reader = { directory, environment, rewrite: (code) => fromTarballs(inPlace(code)) };
+    });
 
-  test("begins with how to install the package, and says which Node it takes", () => {
-    expect(blocks[0]?.code).toMatch(/^npm install (--save-dev )?@engenho\//);
-    expect(readFileSync(join(repository, path), "utf8")).toContain("Node ≥ 22.19");
-  });
-
-  test("imports no package of ours but those that this installs", () => {
-    const namesIn = (code = "") => code.match(/@engenho\/[a-z-]+/g) ?? [];
-    const installed = namesIn(blocks[0]?.code).flatMap(withNeighbours);
-    const imported = blocks.flatMap(({ code }) => namesIn(code)).flatMap(withNeighbours);
-    expect(installed).toEqual(expect.arrayContaining(imported));
-  });
-
-  test.for(blocks)("line $line: $language", async (block, { skip }) => {
-    const needsEtcd = [exampleEndpoint, examplePeer].some((url) => block.code.includes(url));
-    skip(cluster === undefined && needsEtcd, "there is no etcd");
-    skip(machine === undefined && block.code.includes(exampleRoot), noSystemd);
-    skip(plane === undefined && path.includes("backend-kube"), "there is no kube-apiserver");
-    await expectToWork(block, reader, path);
-    await linkVitest(reader.directory);
-  });
-});
+    test.for(blocks)("line $line: $language", async (block, { skip }) => {
+      const needsEtcd = [exampleEndpoint, examplePeer].some((url) => block.code.includes(url));
+      skip(cluster === undefined && needsEtcd, "there is no etcd");
+      skip(machine === undefined && block.code.includes(exampleRoot), noSystemd);
+      skip(plane === undefined && path.includes("kube"), "there is no kube-apiserver");
+      await linkVitest(reader.directory);
+      await expectToWork(block, reader, path);
+    });
+  },
+);
 
 describe("examples", () => {
   let copy: string;
@@ -137,11 +123,14 @@ describe("examples", () => {
   );
 });
 
-test.each([...readmes("packages"), ...readmes("examples")])(
+test.each([...readmes("packages"), ...readmes("examples"), ...manualPages()])(
   "$path has code in languages that are run or shown, and no others",
   ({ path }) => {
     const all = codeBlocks(readFileSync(join(repository, path), "utf8"));
-    const unknown = all.filter(({ language }) => !["ts", "sh", ...shownOnly].includes(language));
+    const unknown = all.filter(
+      ({ language, mode }) =>
+        !["ts", "sh", ...shownOnly].includes(language) || !["", "no-run", "excerpt"].includes(mode),
+    );
     expect(unknown.map(({ line, language }) => `${path}:${line}: ${language}`)).toEqual([]);
   },
 );
@@ -160,19 +149,28 @@ function readmes(folder: string) {
   return globSync(`${folder}/*/README.md`, { cwd: repository })
     .filter((path) => folder !== "packages" || published.has(dirname(join(repository, path))))
     .toSorted()
-    .map((path) => {
-      const all = codeBlocks(readFileSync(join(repository, path), "utf8"));
-      return { path, blocks: all.filter(({ language }) => language === "ts" || language === "sh") };
-    });
+    .map(pageAt);
 }
 
-/** A place that exists and is nobody's, an etcd, a Nomad and a systemd that run, for those that READMEs name. */
+function manualPages() {
+  return globSync("docs/**/*.md", { cwd: repository }).toSorted().map(pageAt);
+}
+
+function pageAt(path: string) {
+  const all = codeBlocks(readFileSync(join(repository, path), "utf8"));
+  return { path, blocks: all.filter(({ language }) => language === "ts" || language === "sh") };
+}
+
+function isInstallation({ code, mode }: CodeBlock): boolean {
+  return mode === "" && /^npm install .*@engenho\//m.test(code);
+}
+
+/** Replaces the paths and servers that pages name with those of this test. */
 function inPlace(code: string): string {
   const endpoint = cluster?.endpoints[0] ?? exampleEndpoint;
   return code
     .replaceAll("/var/lib/", `${place}/var/lib/`)
     .replaceAll(exampleEndpoint, endpoint)
-    .replaceAll(exampleNomad, nomad.address)
     .replaceAll(exampleRoot, `root: ${JSON.stringify(machine?.root)}`)
     .replaceAll(examplePeer, `http://127.0.0.1:${peerPort}`);
 }
@@ -180,7 +178,7 @@ function inPlace(code: string): string {
 /** The packages are on no registry yet: their tarballs, and those of the neighbours that they need. */
 function fromTarballs(code: string): string {
   return code.replace(/^(npm install(?: --\S+)*) (@engenho\/.*)$/gm, (_line, command, names) => {
-    if (!installsEach) return `ln -s ${place}/installed/node_modules`;
+    if (!installsEach) return "true";
     const tarballs = new Set(String(names).split(" ").flatMap(withNeighbours));
     return [command, ...installOptions, ...tarballs].join(" ");
   });

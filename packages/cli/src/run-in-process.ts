@@ -1,0 +1,30 @@
+/** Connects the command to the streams and signals of this process, and runs it. */
+
+import { onFirstSignal } from "./first-signal.ts";
+import { main } from "./main.ts";
+
+// A closed pipe (`| head`) ends a watch, but must not interrupt an apply or delete.
+const ended = Promise.withResolvers<void>();
+process.stdout.on("error", (error: NodeJS.ErrnoException) => {
+  if (error.code === "EPIPE") ended.resolve();
+  else process.exit(1);
+});
+process.stderr.on("error", () => undefined);
+
+function untilInterrupted(): Promise<void> {
+  onFirstSignal(process, () => ended.resolve());
+  return ended.promise;
+}
+
+/** Truncates the line, because only the last row of a wrapped line could be erased. */
+function status(line: string): void {
+  process.stderr.write(`\r\u001b[K${line.slice(0, (process.stderr.columns || 80) - 1)}`);
+}
+
+process.exitCode = await main(process.argv.slice(2), {
+  print: (line) => void process.stdout.write(`${line}\n`),
+  log: (line) => void process.stderr.write(`${line}\n`),
+  ...(process.stderr.isTTY && process.env["TERM"] !== "dumb" && { status }),
+  environment: process.env,
+  untilInterrupted,
+});

@@ -1,0 +1,185 @@
+/** An install by git URL on Node 20, and the Redis example as a plugin of that project. */
+
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { connect } from "node:net";
+import { tmpdir } from "node:os";
+import { delimiter, join } from "node:path";
+import { text } from "node:stream/consumers";
+import { serverForTests, startValkey, valkey, type Valkey } from "@engenho/testbed";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { copyRepository } from "../../tools/workspace/copy-repository.ts";
+import { runCommand } from "../run-command.ts";
+import { codeBlocks } from "./code-blocks.ts";
+import { newcomersEnvironment } from "./newcomers-environment.ts";
+import { readmeBackend } from "./readme-backend.ts";
+import { realKubectl, serve } from "./serve.ts";
+import { quickMode, withPart } from "./suite-part.ts";
+
+const repository = join(import.meta.dirname, "../..");
+const node20 = join(import.meta.dirname, "../node_modules/node-20/bin");
+const hasNode20 = existsSync(node20);
+if (!hasNode20 && process.env["CI"] === "true")
+  throw new Error("this platform has no Node 20 package");
+const redisServer = await serverForTests(valkey);
+
+let place: string;
+let project: string;
+let environment: NodeJS.ProcessEnv;
+
+async function shell(script: string, cwd = project): Promise<string> {
+  const { code, output } = await runCommand("bash", ["-euc", script], cwd, environment);
+  expect(code, `${script}\n${output}`).toBe(0);
+  return output;
+}
+
+beforeAll(async () => {
+  place = await mkdtemp(join(tmpdir(), "engenho-git-"));
+  project = join(place, "project");
+  await mkdir(project);
+  const newcomers = await newcomersEnvironment();
+  environment = {
+    ...newcomers,
+    PATH: [node20, newcomers["PATH"]].join(delimiter),
+    NODE_OPTIONS: undefined,
+    npm_config_prefer_offline: "true",
+    npm_config_audit: "false",
+  };
+  await copyRepository(repository, join(place, "clone"));
+  const commit =
+    "git -c user.name=test -c user.email=test@example.com commit --quiet --message=test";
+  await shell(`git init --quiet && git add --all && ${commit}`, join(place, "clone"));
+  await shell(`npm init --yes && npm install git+file://${place}/clone`);
+  await writeFile(join(project, "my-backend.ts"), readmeBackend);
+});
+
+afterAll(() => rm(place, { recursive: true, force: true }));
+
+test("it adds both commands, and no node", () => {
+  const commands = readdirSync(join(project, "node_modules/.bin"));
+  expect(commands).toEqual(expect.arrayContaining(["conformance", "engenho"]));
+  expect(commands).not.toContain("node");
+});
+
+test("README's backend passes the suite unchanged", async () => {
+  expect(await shell(withPart("npx conformance ./my-backend.ts"))).toContain("Conformant");
+});
+
+test.skipIf(!realKubectl)("README's backend answers kubectl", async () => {
+  const command = "npx engenho serve mine: --backend mine=./my-backend.ts --port 0";
+  const server = await serve(command, project, environment);
+  await server.kubectl("create", "configmap", "hello");
+  expect(await server.kubectl("get", "configmaps")).toContain("hello");
+  await server.stop();
+  expect(existsSync(server.kubeconfig)).toBe(false);
+});
+
+test("the libraries are subpaths with types, and the documented paths make @engenho/* resolve", async () => {
+  const program = `import { createFsBackend } from "engenho-backends/backend-fs";
+    import type { StoreBackend } from "engenho-backends/sdk";
+    const store: StoreBackend = await createFsBackend({ root: "library" });
+    console.log(store.name);
+    await store.close();`;
+  await writeFile(join(project, "library.mts"), program);
+  expect(await shell(`${process.execPath} library.mts`)).toBe("filesystem\n");
+
+  const page = codeBlocks(readFileSync(join(repository, "docs/installing.md"), "utf8"));
+  const documented = JSON.parse(page.find(({ language }) => language === "json")?.code ?? "");
+  const compilerOptions = {
+    ...documented.compilerOptions,
+    noEmit: true,
+    strict: true,
+    module: "nodenext",
+    types: ["node"],
+    typeRoots: [join(repository, "node_modules/@types")],
+  };
+  await writeFile(join(project, "tsconfig.json"), JSON.stringify({ compilerOptions }));
+  const { code, output } = await runCommand("tsc", ["--project", "."], project);
+  expect(code, output).toBe(0);
+  // The commands must also work with that tsconfig.json, which tsx reads.
+  await shell("npx engenho doctor mine: --backend mine=./my-backend.ts");
+});
+
+test.skipIf(!hasNode20).each(["cli/dist/bin.js", "conformance/dist/cli/bin.js"])(
+  "without the launcher, %s says in one line that Node 20 is too old",
+  async (bin) => {
+    const program = `node_modules/engenho-backends/dist/node_modules/@engenho/${bin}`;
+    const { code, output } = await runCommand(
+      join(node20, "node"),
+      [program, "--help"],
+      project,
+      environment,
+    );
+    expect(code).not.toBe(0);
+    expect(output).toMatch(/^.*22\.19.*\n$/);
+  },
+);
+
+describe.skipIf(!redisServer || !realKubectl)("with the Redis example installed", () => {
+  let redis: Valkey;
+  let url: string;
+
+  /** The server's reply to `KEYS *`, as sorted lines. */
+  async function keys(): Promise<readonly string[]> {
+    const reply = await text(
+      connect(redis.port, "127.0.0.1").end("AUTH hunter2\r\nKEYS *\r\nQUIT\r\n"),
+    );
+    return reply
+      .split("\r\n")
+      .filter((line) => line.startsWith("engenho:"))
+      .toSorted();
+  }
+
+  beforeAll(async () => {
+    if (redisServer === undefined) return;
+    redis = await startValkey(redisServer, ["--requirepass", "hunter2"]);
+    url = `redis://127.0.0.1:${redis.port}`;
+    environment["REDISCLI_AUTH"] = "hunter2";
+    // Unpacked by hand: another npm install would build the git dependency again.
+    const plugin = join(project, "node_modules/engenho-backend-redis");
+    await shell(
+      `mkdir ${plugin} && tar -xzf "$(npm pack --silent ${place}/clone/examples/redis)" -C ${plugin} --strip-components=1`,
+    );
+    await shell(
+      `mkdir ${plugin}/node_modules && ln -s ${repository}/examples/redis/node_modules/ioredis ${plugin}/node_modules`,
+    );
+  });
+
+  afterAll(() => redis?.close());
+
+  test("every command works on it", async () => {
+    const store = `${url}/shop`;
+    expect(await shell("npx engenho doctor")).toMatch(/^ok +redis: .*engenho-backend-redis/m);
+    await shell(`npx engenho apply -f ${repository}/examples/shop --store ${store}`);
+    const server = await serve(`npx engenho serve ${store} --port 0`, project, environment);
+    await server.kubectl("scale", "deployment/web", "-n", "shop", "--replicas=7");
+    // The store is shared, so other commands open it while it is served.
+    expect(await shell(`npx engenho get deployments -n shop --store ${store}`)).toContain("0/7");
+    await server.stop();
+    await shell(`
+      npx engenho copy ${store} ./copy
+      npx engenho diff ${store} ./copy
+      npx engenho snapshot ${store} shop.snapshot
+      npx engenho restore ${url}/restored shop.snapshot
+      npx engenho diff ${url}/restored ./copy`);
+  });
+
+  test("a cluster file routes to it", async () => {
+    const store = { routes: [{ kinds: ["Service"], store: `${url}/routed` }], otherwise: "./rest" };
+    const faces = [{ name: "shop", protocol: "kubernetes", store }];
+    await writeFile(join(project, "cluster.yaml"), JSON.stringify({ faces }));
+    await shell(`npx engenho apply -f ${repository}/examples/shop --store cluster.yaml`);
+    expect(await shell(`npx engenho get services -n shop --store ${url}/routed`)).toContain("web");
+    expect(existsSync(join(project, "rest/Deployment"))).toBe(true);
+    expect(existsSync(join(project, "rest/Service"))).toBe(false);
+  });
+
+  test("conformance tests it by its address, and leaves the server as it was", async () => {
+    const before = await keys();
+    expect(before).toContain("engenho:shop:entries");
+    const output = await shell(`npx conformance ${url}/shop ${quickMode.join(" ")}`);
+    expect(output).toMatch(/^Conformant: /m);
+    expect(await keys()).toEqual(before);
+    await shell(`npx engenho diff ${url}/shop ./copy`);
+  });
+});

@@ -1,0 +1,43 @@
+/** Starts a command of an install by git URL, with the Node that came with it if the running one is too old. */
+
+import { spawn } from "node:child_process";
+import { existsSync } from "node:fs";
+import { constants } from "node:os";
+import { fileURLToPath } from "node:url";
+import { isSupportedNode } from "./supported-node.mjs";
+
+const dist = new URL("../../dist/", import.meta.url);
+
+/**
+ * @param {string} command
+ * @param {string} path The command's module, relative to `@engenho/`.
+ */
+export async function launch(command, path) {
+  const program = new URL(`node_modules/@engenho/${path}`, dist);
+  const node = new URL("runtime/node", dist);
+  if (!existsSync(program)) {
+    console.error(
+      `${command}: the package was not built: install it with npm, and allow its prepare script`,
+    );
+    process.exitCode = 1;
+  } else if (isSupportedNode() || !existsSync(node)) {
+    // On an old Node, the command itself reports which version it needs.
+    await import(program.href);
+  } else {
+    runWith(fileURLToPath(node), fileURLToPath(program));
+  }
+}
+
+/**
+ * @param {string} node
+ * @param {string} program
+ */
+function runWith(node, program) {
+  const child = spawn(node, [program, ...process.argv.slice(2)], { stdio: "inherit" });
+  for (const signal of /** @type {const} */ (["SIGINT", "SIGTERM", "SIGHUP"])) {
+    process.on(signal, () => child.kill(signal));
+  }
+  child.on("exit", (status, signal) => {
+    process.exitCode = signal === null ? (status ?? 1) : 128 + constants.signals[signal];
+  });
+}
