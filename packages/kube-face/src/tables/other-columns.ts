@@ -95,7 +95,9 @@ function nodeAddress(type: string): Column["cell"] {
     ) ?? "<none>";
 }
 
-const info = (field: string): Column["cell"] => valueAt("status", "nodeInfo", field)("<unknown>");
+function info(field: string): Column["cell"] {
+  return (node) => textAt(node, "status", "nodeInfo", field) ?? "<unknown>";
+}
 
 function eventTime(event: JsonObject, ...fields: readonly string[]): string {
   const known = fields.flatMap((field) => textAt(event, field) ?? []);

@@ -14,7 +14,7 @@ interface Summary {
   readonly lastRestart: string | undefined;
 }
 
-function endOf(status: Json, state: "state" | "lastState"): string | undefined {
+function terminationReason(status: Json, state: "state" | "lastState"): string | undefined {
   const ended = at(status, state, "terminated");
   if (ended === undefined) return undefined;
   const signal = numberAt(ended, "signal");
@@ -23,10 +23,10 @@ function endOf(status: Json, state: "state" | "lastState"): string | undefined {
 }
 
 /** The state of the first init container that has not finished, if any. */
-function initialization(pod: JsonObject, isSidecar: (status: Json) => boolean): string | undefined {
+function initStatus(pod: JsonObject, isSidecar: (status: Json) => boolean): string | undefined {
   const total = listAt(pod, "spec", "initContainers").length;
   for (const [index, status] of listAt(pod, "status", "initContainerStatuses").entries()) {
-    const end = endOf(status, "state");
+    const end = terminationReason(status, "state");
     if (end !== undefined && numberAt(status, "state", "terminated", "exitCode") === 0) continue;
     if (isSidecar(status) && at(status, "started") === true) continue;
     if (end !== undefined) return `Init:${end}`;
@@ -38,11 +38,15 @@ function initialization(pod: JsonObject, isSidecar: (status: Json) => boolean): 
 }
 
 /** Summarizes the container states. If they differ, the first container's state is shown. */
-function running(statuses: readonly Json[], isPodReady: boolean, otherwise: string): string {
+function containerStatus(
+  statuses: readonly Json[],
+  isPodReady: boolean,
+  otherwise: string,
+): string {
   let reason = otherwise;
   let failure: string | undefined;
   for (const status of statuses.toReversed()) {
-    const end = endOf(status, "state");
+    const end = terminationReason(status, "state");
     reason = textAt(status, "state", "waiting", "reason") ?? end ?? reason;
     if (end !== undefined && numberAt(status, "state", "terminated", "exitCode") !== 0)
       failure = end;
@@ -69,9 +73,9 @@ function summarize(pod: JsonObject): Summary {
   );
   const phase = textAt(pod, "status", "phase") ?? "Pending";
   const general = isGated ? "SchedulingGated" : (textAt(pod, "status", "reason") ?? phase);
-  const initializing = initialization(pod, isSidecar);
+  const initializing = initStatus(pod, isSidecar);
   const counted = initializing === undefined ? [...inits.filter(isSidecar), ...statuses] : inits;
-  const isLeaving =
+  const isTerminating =
     at(pod, "metadata", "deletionTimestamp") !== undefined &&
     phase !== "Succeeded" &&
     phase !== "Failed";
@@ -80,7 +84,9 @@ function summarize(pod: JsonObject): Summary {
     ready: [...inits.filter(isSidecar), ...statuses].filter((one) => at(one, "ready") === true)
       .length,
     total: listAt(pod, "spec", "containers").length + sidecars.size,
-    status: isLeaving ? "Terminating" : (initializing ?? running(statuses, isReady, general)),
+    status: isTerminating
+      ? "Terminating"
+      : (initializing ?? containerStatus(statuses, isReady, general)),
     restarts: counted.reduce<number>((sum, one) => sum + numberAt(one, "restartCount"), 0),
     lastRestart: ends.toSorted().at(-1),
   };

@@ -8,6 +8,9 @@ import { withTimeLimit } from "./budget.ts";
 import { compilePattern } from "./patterns.ts";
 import { schemasIn } from "./schema-walk.ts";
 
+/** Every list item is identified by all of its list's keys, so their number multiplies the cost of each write. */
+const maxListKeys = 32;
+
 export async function validateDefinition(
   definition: JsonObject,
   before: JsonObject | undefined,
@@ -72,6 +75,10 @@ function checkStructure(schema: JsonObject, path: string): readonly InvalidField
   if (schema["x-kubernetes-list-type"] === "map" && keys.length === 0) {
     const detail = "must not be empty if x-kubernetes-list-type is map";
     problems.push(required(`${path}.x-kubernetes-list-map-keys`, detail));
+  }
+  if (keys.length > maxListKeys) {
+    const detail = `must have at most ${maxListKeys} items`;
+    problems.push(invalidValue(`${path}.x-kubernetes-list-map-keys`, keys.length, detail));
   }
   const pattern = textAt(schema, "pattern");
   if (pattern !== undefined && compilePattern(pattern) === undefined) {
