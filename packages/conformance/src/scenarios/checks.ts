@@ -36,8 +36,7 @@ export function scenarioNeeding(
     if (hook === "outside") await context.outside();
     else if (context.subject?.[hook] === undefined) context.skip(`the subject has no ${hook}()`);
     else if (context.subject.reopen === undefined) context.skip("the subject has no reopen()");
-    const unmet = await runFocused(context, script);
-    if (unmet !== undefined) context.skip(`the check needs ${unmet}`);
+    await scenario(...script)(context);
   };
 }
 

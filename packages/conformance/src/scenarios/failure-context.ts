@@ -10,8 +10,14 @@ export function failureContext({ model, watches }: Scenario, message: string): r
   const reader = watches.readers.find(({ name }) => message.startsWith(name));
   if (reader !== undefined)
     lines.push(`(latest events of that watch: ${reader.recentEvents.join(", ") || "none"})`);
-  const [resource] = [...new Set(model.log)]
-    .map((key) => ({ key, name: describeReference(refOf(key)) }))
+  const written = [...new Set(model.log)].map((key) => ({
+    key,
+    name: describeReference(refOf(key)),
+  }));
+  const lookalike = written.find(({ name }) => namesLookalike(message, name));
+  if (lookalike !== undefined)
+    lines.push(`(a different resource with a similar reference was written: ${lookalike.name})`);
+  const [resource] = written
     .filter(({ name }) => message.includes(name))
     .sort((a, b) => b.name.length - a.name.length);
   if (resource === undefined) return lines;
@@ -20,6 +26,13 @@ export function failureContext({ model, watches }: Scenario, message: string): r
   const heading =
     shown.length < writes.length ? `latest ${shown.length} of ${writes.length} writes` : "writes";
   return [...lines, `(${heading} of ${resource.name}: ${shown.map(describeChange).join("; ")})`];
+}
+
+/** Whether the message names a reference that differs from `name` only in case or Unicode normalization. */
+function namesLookalike(message: string, name: string): boolean {
+  const words = ` ${message.replaceAll(/[:,;](?= )/g, "")} `;
+  const fold = (text: string): string => text.normalize("NFKC").toLowerCase();
+  return !words.includes(` ${name} `) && fold(words).includes(fold(` ${name} `));
 }
 
 function describeChange({ entry, revision, step }: Change): string {

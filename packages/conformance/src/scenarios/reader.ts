@@ -237,7 +237,7 @@ export class Reader {
   #take(event: WatchEvent, shown: Revision | null | undefined): void {
     const about =
       "resource" in event
-        ? ` ${event.resource.ref.name.slice(0, 20)}@${event.resource.revision.slice(-8)}`
+        ? ` ${describeReference(event.resource.ref)} @${event.resource.revision.slice(-8)}`
         : "";
     if (this.recentEvents.push(event.type + about) > 14) this.recentEvents.shift();
     if (event.type === "reset") {

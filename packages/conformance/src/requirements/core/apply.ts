@@ -22,6 +22,7 @@ import {
   writeSameNameEverywhere,
   writeWithoutWaiting,
 } from "../../scenarios/index.ts";
+import { notApplicable } from "../../scenarios/not-applicable.ts";
 import { coreMust } from "../chapters.ts";
 import { supportsPreconditions } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
@@ -130,12 +131,15 @@ export const applyRequirements: readonly Requirement[] = [
   }),
 ];
 
-async function malformedManifestsAreRejected({ backend }: CheckContext): Promise<void> {
-  const { capabilities } = backend;
-  for (const { what, format, body } of malformedManifests()) {
+async function malformedManifestsAreRejected(context: CheckContext): Promise<void> {
+  const { backend, capabilities } = context;
+  const cases = malformedManifests().filter(({ format, body }) => {
     const own = maxBodyBytesOf(capabilities, format === "hcl" ? "Job" : "ConfigMap");
     const limit = Math.min(own, capabilities.maxBodyBytes);
-    if (!capabilities.formats.includes(format) || body.length > limit) continue;
+    return capabilities.formats.includes(format) && body.length <= limit;
+  });
+  if (cases.length === 0) notApplicable(context, "the backend accepts no built-in format");
+  for (const { what, format, body } of cases) {
     const applying = `apply of ${what} as ${format}`;
     await assertRejects(backend.apply(format, body), "invalid_manifest", applying, {
       outcome: "none",

@@ -8,6 +8,7 @@ import { fixturesOf } from "../../fixtures/fixtures.ts";
 import { keepsBytes } from "../../fixtures/kind-claims.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { scenario, writeEveryFormat } from "../../scenarios/index.ts";
+import { notApplicable } from "../../scenarios/not-applicable.ts";
 import { coreMust } from "../chapters.ts";
 import { hasOwnManifests, takesAnything } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
@@ -64,7 +65,8 @@ export const getRequirements: readonly Requirement[] = [
 
 async function samplesAreReadBack(context: CheckContext): Promise<void> {
   const samples = await applySamples(context);
-  if (samples.length === 0) context.skip("the subject has no sample in a format of the backend");
+  if (samples.length === 0)
+    notApplicable(context, "the subject has no sample in a format of the backend");
   await assertSamples(context.backend, samples);
 }
 

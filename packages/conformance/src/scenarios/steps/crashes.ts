@@ -9,6 +9,7 @@ import type { Instance } from "../../runner/check-context.ts";
 import { nextTurn } from "../../runner/next-turn.ts";
 import { closeAndReopen, continueWithImage, replaceWithNewStore } from "../lifecycle.ts";
 import { needs } from "../needs.ts";
+import { plural } from "../plural.ts";
 import { awaitedLater } from "../pause.ts";
 import type { Random } from "../random.ts";
 import type { Scenario } from "../scenario.ts";
@@ -77,7 +78,7 @@ export function crashDuring({
       moment
     ];
     scenario.record(
-      `${built ? `restore ${built.text}` : `${size} concurrent applies and deletes`}; ${by === "crash" ? "crash" : "lose power"} at ${point} ${index + 1}; open the crash image`,
+      `${built ? `restore ${built.text}` : `start ${plural(size, "concurrent write")}`}; ${by === "crash" ? "crash" : "lose power"} at ${point} ${index + 1}; open the crash image`,
     );
     let left: Promise<Instance> | undefined;
     let pointsPassed = 0;

@@ -6,6 +6,7 @@ import { restores, snapshots } from "../../fixtures/snapshot-claims.ts";
 import { refOf, snapshotOf } from "../model.ts";
 import { needs } from "../needs.ts";
 import { awaitedLater, paces, pause } from "../pause.ts";
+import { plural } from "../plural.ts";
 import type { Reader } from "../reader.ts";
 import { describeReference, unique } from "../references.ts";
 import type { Scenario } from "../scenario.ts";
@@ -67,7 +68,7 @@ export function readDuringWrites({
       ...random.some(mine, 2),
     ] as ResourceRef[]);
     scenario.record(
-      `${verb} ${model.present.size} resources while a client writes ${targets.map(describeReference).join(", ")} in turn`,
+      `${verb === "watch" ? "open watches on" : `repeatedly ${verb}`} a store of ${plural(model.present.size, "resource")} while a client writes ${targets.map(describeReference).join(", ")} in turn`,
     );
     for (const pace of paces) {
       const [states, start] = [[model.entries()], model.log.length];

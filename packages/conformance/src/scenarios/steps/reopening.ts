@@ -200,7 +200,7 @@ export function crashAtAcknowledgements({
     if (!scenario.canCrash) return scenario.skipStep(needs.crash);
     const { backend } = scenario;
     scenario.record(
-      `${size} applies and deletes ${pace === undefined ? "concurrently" : `a few ${pace} apart`}; take a crash image as each is acknowledged`,
+      `start ${plural(size, "write")} ${pace === undefined ? "concurrently" : `a few ${pace} apart`}; take a crash image as each is acknowledged`,
     );
     const planned = scenario.plan(random, manyRefs(scenario, size));
     const [acknowledged, all] = [scenario.model.entries(), scenario.model.entries()];
