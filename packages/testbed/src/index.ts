@@ -1,4 +1,4 @@
-/** Real servers for tests: found or made, started, ill-treated, and gone without a trace. */
+/** Finds, starts, breaks and cleans up real servers for tests. */
 
 export { type EtcdCluster, type EtcdClusterOptions, startEtcd } from "./etcd/etcd-cluster.ts";
 export type { EtcdMember } from "./etcd/etcd-member.ts";

@@ -1,6 +1,6 @@
-/** Time that passes when a test says so. */
+/** A fake clock that tests advance by hand. */
 
-/** So many turns of the event loop end whatever waits for neither time nor another process. */
+/** This many turns of the event loop complete all work that waits for neither a timer nor another process. */
 const turnsToSettle = 5;
 
 interface Timer {
@@ -9,14 +9,14 @@ interface Timer {
 }
 
 /**
- * A clock, for whatever takes one, that stands still until it is moved. A timer of no milliseconds needs no time: it
+ * A clock that stands still until `move` is called. A timer of 0 ms does not wait for that: it
  * fires in the next turn of the event loop.
  */
 export class ManualClock {
   #now = 0;
   /** In the order in which they were set. */
   readonly #timers = new Set<Timer>();
-  /** Ends when the time of every call has passed. */
+  /** Resolves when all `move` calls so far have finished. */
   #moving: Promise<void> = Promise.resolve();
 
   now(): number {
@@ -34,12 +34,13 @@ export class ManualClock {
     this.#timers.delete(timer as Timer);
   }
 
-  /** Lets so much time pass. What is due happens in its order, each when all that came of the one before has settled. */
+  /** Advances the clock. Timers fire in order, each after the promises from the previous one have settled. */
   move(ms: number): Promise<void> {
-    return (this.#moving = this.#moving.then(() => this.#pass(ms)));
+    this.#moving = this.#moving.then(() => this.#pass(ms));
+    return this.#moving;
   }
 
-  /** Resolves when something is due within so much time: what comes after an answer from outside has come then. */
+  /** Waits until a timer is due within `ms`. Use it when the code under test sets the timer only after real I/O. */
   async due(ms: number): Promise<void> {
     for (let next = this.#next(); next === undefined || next.at > this.#now + ms;) {
       await turn();
@@ -48,13 +49,16 @@ export class ManualClock {
   }
 
   /**
-   * Lets time pass by itself, for tests with real servers: as fast as it really does, but for what holds up this process.
-   * Returns what stops it.
+   * Advances the clock continuously, for tests with real servers. It follows real time, except while this process is stalled.
+   * Returns a function that stops it.
    */
   run(): () => void {
     let isRunning = true;
     void (async () => {
-      for (; isRunning; await this.move(1)) await new Promise((resolve) => setTimeout(resolve, 1));
+      while (isRunning) {
+        await new Promise((resolve) => setTimeout(resolve, 1));
+        await this.move(1);
+      }
     })();
     return () => void (isRunning = false);
   }
@@ -81,7 +85,7 @@ export class ManualClock {
   }
 }
 
-/** Resolves when everything has happened that needs no time and no other process. */
+/** Resolves when all work that waits for neither a timer nor another process has finished. */
 export async function settled(): Promise<void> {
   for (let turns = 0; turns < turnsToSettle; turns++) await turn();
 }

@@ -1,5 +1,5 @@
 /**
- * A process that starts three members, stalls one of them, says where they are, and waits to be
+ * A process that starts three members, pauses one of them, prints their endpoints, and waits to be
  * killed: `node cluster-child.ts <loopback|namespaces>`.
  */
 

@@ -1,4 +1,4 @@
-/** A real cluster does what its handle says. */
+/** The fault-injection methods work on a real etcd cluster. */
 
 import {
   etcd,
@@ -14,7 +14,7 @@ const server = await serverForTests(etcd);
 const noNetwork = await networkProblem();
 if (noNetwork !== undefined && process.env["CI"] === "true") throw new Error(noNetwork);
 
-/** One call to etcd's JSON gateway; undefined if it does not answer well within 3 s. */
+/** Calls etcd's JSON gateway. Returns undefined if the call fails or takes more than 3 s. */
 async function call(endpoint: string, verb: string, body: object): Promise<unknown> {
   const init = { method: "POST", body: JSON.stringify(body), signal: AbortSignal.timeout(3_000) };
   const response = await fetch(`${endpoint}/v3/kv/${verb}`, init).catch(() => undefined);
@@ -37,7 +37,7 @@ describe.skipIf(server === undefined)("etcd", () => {
     return server;
   };
 
-  test("one member keeps its data over kill -9 and takes the flags it is given", async () => {
+  test("one member keeps its data after kill -9, and uses the given flags", async () => {
     await using cluster = await startEtcd({ server: found(), flags: ["--max-txn-ops", "7"] });
     const [member = expect.unreachable()] = cluster.members;
     await put(member.endpoint, "kept");
@@ -53,7 +53,7 @@ describe.skipIf(server === undefined)("etcd", () => {
     ).toBeUndefined();
   });
 
-  test("three members choose another leader when theirs is killed, and when it stalls", async () => {
+  test("three members elect a new leader when the leader is killed or paused", async () => {
     await using cluster = await startEtcd({ server: found(), size: 3 });
     const first = await cluster.leader();
     await first.kill();
@@ -75,7 +75,7 @@ describe.skipIf(server === undefined)("etcd", () => {
     await cluster.healthy();
   });
 
-  test.skipIf(noNetwork !== undefined)("hosts can be separated and connected again", async () => {
+  test.skipIf(noNetwork !== undefined)("hosts can be partitioned and reconnected", async () => {
     await using cluster = await startEtcd({ server: found(), size: 3, namespaces: true });
     const { network } = cluster;
     assert(network !== undefined);
@@ -86,7 +86,7 @@ describe.skipIf(server === undefined)("etcd", () => {
       (await cluster.leader()).name === old.name ? undefined : true,
     );
     const elected = await cluster.leader();
-    // Clients reach both sides: one has a quorum.
+    // Clients reach both sides, but only one side has a quorum.
     await until("a write of the majority", () => put(elected.endpoint, "majority"));
     expect(await get(old.endpoint)).toBeUndefined();
     await network.heal();
@@ -99,7 +99,7 @@ describe.skipIf(server === undefined)("etcd", () => {
     await cluster.healthy();
   });
 
-  test("a member that ends at once fails the start, with what it said", async () => {
+  test("the start fails with a member's log if that member exits at once", async () => {
     const start = startEtcd({
       server: found(),
       flags: ["--initial-cluster", "m9=http://127.0.0.1:1"],

@@ -1,4 +1,4 @@
-/** Which server is taken: the first source in order that has one new enough. */
+/** `findServer` uses the first source that has a recent enough version. */
 
 import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -34,7 +34,7 @@ const failure = (promise: Promise<unknown>): Promise<unknown> =>
   );
 
 describe.skipIf(goRuns !== 0)("with Go", () => {
-  test("it is built once, however many want it, and comes from the cache afterwards", async () => {
+  test("concurrent callers share one build, and later ones use the cache", async () => {
     const kind = toolKind(builds);
     const variables = environment();
     const found = await Promise.all(
@@ -48,7 +48,7 @@ describe.skipIf(goRuns !== 0)("with Go", () => {
     expect(readdirSync(join(again.path, "..")).toSorted()).toEqual(["lock", "tool"]);
   });
 
-  test("a build goes before PATH, and other pins are another build", async () => {
+  test("a build is preferred to PATH, and changed pins cause a new build", async () => {
     const variables = environment();
     variables["PATH"] = `${pathWith("9.0.0").PATH}:${variables["PATH"]}`;
     const first = await findServer(toolKind(builds), { environment: variables });
@@ -59,7 +59,7 @@ describe.skipIf(goRuns !== 0)("with Go", () => {
     expect((await findServer(repinned, { environment: variables })).path).not.toBe(first.path);
   });
 
-  test("a build that fails leaves nothing, and PATH has its turn", async () => {
+  test("a failed build leaves nothing behind, and PATH is tried next", async () => {
     const variables = environment();
     const { PATH } = pathWith("2.1.0");
     variables["PATH"] = `${PATH}:${variables["PATH"]}`;
@@ -71,14 +71,14 @@ describe.skipIf(goRuns !== 0)("with Go", () => {
   });
 });
 
-test("what the variable names is taken before all others", async () => {
+test("the path in the environment variable is preferred to all sources", async () => {
   const path = writeTool(makeDirectory(), "3.0.0");
   const variables = environment({ ENGENHO_TOOL: path });
   const found = await findServer(toolKind(builds), { environment: variables });
   expect(found).toEqual({ name: "tool", path, version: "3.0.0", source: "ENGENHO_TOOL" });
 });
 
-test("what the variable names is taken or nothing is", async () => {
+test("there is no fallback if the environment variable is set", async () => {
   const kind = toolKind(builds);
   const old = writeTool(makeDirectory(), "2.0.9");
   for (const named of [old, "/no/such/tool", "path"]) {
@@ -97,7 +97,7 @@ test("the variable can name a source", async () => {
   expect((await findServer(toolKind(builds), { environment: variables })).source).toBe("PATH");
 });
 
-test("a server that is nowhere new enough is missing, with what each source said, in one line", async () => {
+test("if no source is recent enough, the error gives each source's reason in one line", async () => {
   const variables = environment(pathWith("1.9.0"));
   mkdirSync(join(variables["PATH"] ?? "", "directory"));
   const error = await failure(findServer(toolKind(builds), { environment: variables }));
@@ -108,12 +108,14 @@ test("a server that is nowhere new enough is missing, with what each source said
   expect(message).not.toContain("\n");
 });
 
-test("tests without their server are skipped aloud, and fail in CI", async () => {
+test("tests without their server are skipped with a warning, and fail in CI", async () => {
   const warn = vi.spyOn(console, "warn").mockReturnValue();
   const kind = toolKind(builds);
   const variables = environment({ ENGENHO_TOOL: "/no/such/tool" });
   expect(await serverForTests(kind, { ...variables, CI: "" })).toBeUndefined();
-  expect(warn).toHaveBeenCalledWith(expect.stringMatching(/SKIPPED what needs tool: no tool/));
+  expect(warn).toHaveBeenCalledWith(
+    expect.stringMatching(/SKIPPED the tests that need tool: no tool/),
+  );
   const inCi = serverForTests(kind, { ...variables, CI: "true" });
   await expect(inCi).rejects.toBeInstanceOf(ServerMissingError);
   const path = writeTool(makeDirectory(), "3.0.0");
@@ -122,7 +124,7 @@ test("tests without their server are skipped aloud, and fail in CI", async () =>
   warn.mockRestore();
 });
 
-test("a program that cannot be started holds nobody up", async () => {
+test("a program that cannot be started leaves no timer running", async () => {
   const timers = (): number =>
     process.getActiveResourcesInfo().filter((name) => name === "Timeout").length;
   const before = timers();

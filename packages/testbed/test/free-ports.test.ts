@@ -1,9 +1,9 @@
-/** A server that is down finds its port free when it comes back. */
+/** A stopped server's port is still free when the server restarts. */
 
 import { expect, onTestFinished, test, vi } from "vitest";
 import { freePorts } from "../src/index.ts";
 
-test("a port is not given out again, though no server listens on it", async () => {
+test("a port is not returned twice, even if no server listens on it", async () => {
   const ports = [...(await freePorts(150)), ...(await freePorts(150))];
   expect(new Set(ports).size).toBe(300);
 });

@@ -1,4 +1,4 @@
-/** However a test's process ends, no process, file, mount or interface of its servers is left. */
+/** However a test process ends, its servers leave no process, file, mount or network interface behind. */
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -40,10 +40,10 @@ const expectNothingLeft = (directory: string): Promise<true> =>
     return files === "" && processesNaming(directory).length === 0 ? true : undefined;
   });
 
-describe.skipIf(server === undefined)("three members, one of them stalled", () => {
+describe.skipIf(server === undefined)("three members, one of them paused", () => {
   test.each(["SIGKILL", "SIGTERM", "SIGINT"] as const)("are gone after %s", async (signal) => {
     const { child, directory } = await startChild("loopback");
-    // The child, its keeper and three members.
+    // The child, its supervisor and three members.
     expect(processesNaming(directory)).toHaveLength(5);
     child.kill(signal);
     await expectNothingLeft(directory);
@@ -58,7 +58,7 @@ describe.skipIf(server === undefined)("three members, one of them stalled", () =
   test.skipIf(noNetwork !== undefined)("are gone with their network after SIGKILL", async () => {
     const { child, directory, endpoints } = await startChild("namespaces");
     const subnet = new URL(endpoints[0] ?? "").hostname.replace(/\d+$/, "");
-    // Not Node's networkInterfaces(): it leaves out what the kernel does not call running yet, up to a second after it is.
+    // Node's networkInterfaces() omits an interface until the kernel marks it as running, which can take a second.
     const ours = async (): Promise<boolean> =>
       (await mustRun("ip", ["-oneline", "address"])).includes(` ${subnet}`);
     expect(await ours()).toBe(true);
@@ -67,10 +67,10 @@ describe.skipIf(server === undefined)("three members, one of them stalled", () =
     await until("the interface to go", async () => ((await ours()) ? undefined : true));
   });
 
-  test("are gone after close, as is the keeper", async () => {
+  test("are gone after close, as is the supervisor", async () => {
     assert(server !== undefined);
     const cluster = await startEtcd({ server, size: 3 });
-    // Not all keepers: other tests have some at the same time.
+    // Count only this workspace's processes, because other tests run supervisors too.
     const directory = dirname(cluster.members[0]?.dataDirectory ?? "");
     expect(processesNaming(directory)).toHaveLength(4);
     cluster.members[1]?.pause();
@@ -82,7 +82,7 @@ describe.skipIf(server === undefined)("three members, one of them stalled", () =
 });
 
 describe("a workspace", () => {
-  test("ends what its processes have started, sessions of their own included", async () => {
+  test("kills the descendants of its processes, even in other sessions", async () => {
     const workspace = await openWorkspace();
     await workspace.start("parent", "sh", ["-c", "setsid sleep 1000 & setsid -f sleep 1000; wait"]);
     await until("the children", async () =>
@@ -93,25 +93,25 @@ describe("a workspace", () => {
     expect(existsSync(workspace.directory)).toBe(false);
   });
 
-  test("says that a program cannot be started, and is closed all the same", async () => {
+  test("reports a program that cannot be started, and can still be closed", async () => {
     const workspace = await openWorkspace();
     await expect(workspace.start("none", "/no/such/program", [])).rejects.toThrow("ENOENT");
     await workspace.close();
     expect(existsSync(workspace.directory)).toBe(false);
   });
 
-  test("closes without its keeper", async () => {
+  test("closes without its supervisor", async () => {
     const workspace = await openWorkspace();
     await workspace.start("one", "sleep", ["1000"]);
     for (const pid of processesNaming(workspace.directory)) {
       const command = readFileSync(`/proc/${pid}/cmdline`, "latin1");
-      if (command.includes("keeper.ts")) process.kill(Number(pid), "SIGKILL");
+      if (command.includes("supervisor.ts")) process.kill(Number(pid), "SIGKILL");
     }
     await workspace.close();
     expect(processesNaming(workspace.directory)).toEqual([]);
   });
 
-  test("unmounts what is mounted in it, and keeps what the mount showed", async ({ skip }) => {
+  test("unmounts a bind mount without deleting its contents", async ({ skip }) => {
     const outside = makeDirectory();
     writeFileSync(join(outside, "kept"), "");
     const workspace = await openWorkspace();

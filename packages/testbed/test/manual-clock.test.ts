@@ -1,9 +1,9 @@
-/** Time that passes when a test says so. */
+/** The fake clock. */
 
 import { ManualClock, settled } from "@engenho/testbed";
 import { expect, test } from "vitest";
 
-test("what is due happens in its order and at its time, with promises settled in between", async () => {
+test("timers fire in order and on time, and promises settle between them", async () => {
   const clock = new ManualClock();
   const log: string[] = [];
   const note = (what: string): void => void log.push(`${what} at ${clock.now()}`);
@@ -20,7 +20,7 @@ test("what is due happens in its order and at its time, with promises settled in
   expect(log.slice(1)).toEqual(["last at 30", "also last at 30"]);
 });
 
-test("what is cleared does not happen", async () => {
+test("a cleared timer does not fire", async () => {
   const clock = new ManualClock();
   const calls: number[] = [];
   for (const ms of [0, 1]) clock.clearTimeout(clock.setTimeout(() => calls.push(ms), ms));
@@ -29,7 +29,7 @@ test("what is cleared does not happen", async () => {
   expect(calls).toEqual([]);
 });
 
-test("what needs no time happens while it stands still, once, and not at once", async () => {
+test("a timer of 0 ms fires once, asynchronously, without a move", async () => {
   const clock = new ManualClock();
   let calls = 0;
   clock.setTimeout(() => calls++, 0);

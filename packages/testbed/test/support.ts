@@ -1,4 +1,4 @@
-/** What the tests here share: directories, kinds of servers, and looking for what was left behind. */
+/** Test helpers: temporary directories, fake server kinds, and a search for leftover processes. */
 
 import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -14,7 +14,7 @@ export function makeDirectory(): string {
   return directory;
 }
 
-/** Writes a program that says it is a tool of this version; gives its path. */
+/** Writes a script that prints this version, and returns its path. */
 export function writeTool(directory: string, version: string): string {
   const path = join(directory, "tool");
   writeFileSync(path, `#!/bin/sh\necho tool version ${version}\n`);
@@ -22,7 +22,7 @@ export function writeTool(directory: string, version: string): string {
   return path;
 }
 
-/** A kind of server that Go builds in a second, with one file of this source. */
+/** A server kind that Go builds in a second, from one file with this source. */
 export function toolKind(source: string): ServerKind {
   const directory = makeDirectory();
   writeFileSync(join(directory, "go.mod"), "module engenho.example/tool\n\ngo 1.21\n");
@@ -43,7 +43,7 @@ export function toolKind(source: string): ServerKind {
   };
 }
 
-/** Every process whose command line or environment names this. */
+/** The IDs of all processes whose command line or environment contains this text. */
 export function processesNaming(text: string): readonly string[] {
   return readdirSync("/proc")
     .filter((name) => /^\d+$/.test(name) && name !== String(process.pid))
@@ -54,6 +54,6 @@ function read(pid: string, file: string): string {
   try {
     return readFileSync(`/proc/${pid}/${file}`, "latin1");
   } catch {
-    return ""; // Gone meanwhile.
+    return ""; // The process has just exited.
   }
 }

@@ -1,4 +1,4 @@
-/** A process that boots a systemd, says where it is, and waits to be killed. */
+/** A process that boots a systemd, prints its location, and waits to be killed. */
 
 import { startSystemd } from "@engenho/testbed";
 

@@ -1,4 +1,4 @@
-/** A systemd in namespaces: it is a real one, on its own, and leaves nothing behind. */
+/** The systemd in namespaces is real and isolated, and leaves nothing behind. */
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -24,11 +24,11 @@ ExecStart=/bin/sleep infinity
 WantedBy=testbed.target
 `;
 
-/** What the kernel still has of a systemd that was this process. */
+/** Finds what remains in the kernel of the systemd that had this process ID. */
 const isThere = (pid: number): boolean => existsSync(join(`/proc/${pid}/root`, "run/dbus"));
 
 describe.skipIf(problem !== undefined)("a systemd", () => {
-  test("runs units with the machine's programs, and finds them after a reboot", async () => {
+  test("runs units with the host's programs, and keeps them after a reboot", async () => {
     await using machine = await startSystemd();
     writeFileSync(join(machine.root, "etc/systemd/system/sleeper.service"), service);
     writeFileSync(join(machine.root, "etc/in-memory"), "");
@@ -44,7 +44,7 @@ describe.skipIf(problem !== undefined)("a systemd", () => {
     expect(existsSync(join(machine.root, "etc/in-memory"))).toBe(false);
   });
 
-  test("is gone with its control group after SIGKILL of the tests' process", async () => {
+  test("is removed with its control group when the test process is killed", async () => {
     const directory = makeDirectory();
     const child = spawn(
       process.execPath,

@@ -1,4 +1,4 @@
-/** An etcd cluster of real processes, with what it takes to make its life hard. */
+/** An etcd cluster of real processes, with methods to inject faults. */
 
 import { freePorts } from "../run/free-ports.ts";
 import { type Network, openNetwork } from "../run/network.ts";
@@ -7,14 +7,14 @@ import { openWorkspace, type Workspace } from "../run/workspace.ts";
 import type { FoundServer } from "../servers/find-server.ts";
 import { createMember, type EtcdMember, type MemberPlan, untilHealthy } from "./etcd-member.ts";
 
-/** What cluster to start. */
+/** Which cluster to start. */
 export interface EtcdClusterOptions {
-  /** What {@link findServer} found. */
+  /** The program to run, from {@link findServer}. */
   readonly server: FoundServer;
   /** How many members. Default 1. */
   readonly size?: number;
   /**
-   * Whether each member is a host of its own in network namespaces, which `network` can separate.
+   * Whether each member runs in its own network namespace, so that `network` can partition them.
    * Needs root. Default false: all on the loopback address.
    */
   readonly namespaces?: boolean;
@@ -22,28 +22,28 @@ export interface EtcdClusterOptions {
   readonly flags?: readonly string[];
 }
 
-/** A cluster that runs. Closing it leaves nothing behind. */
+/** A running cluster. Closing it leaves nothing behind. */
 export interface EtcdCluster extends AsyncDisposable {
   /** In a fixed order. */
   readonly members: readonly EtcdMember[];
   /** Where clients reach the members. */
   readonly endpoints: readonly string[];
-  /** Pulls cables, where the members are hosts of their own: their index is the host's. */
+  /** Partitions the members, if `namespaces` is set. Each member has the same index as its host. */
   readonly network: Network | undefined;
-  /** The member that leads, once there is one: of several that think so, that of the latest term. */
+  /** Waits for a leader and returns it. If several members claim to lead, returns the one with the latest term. */
   leader(): Promise<EtcdMember>;
-  /** Starts and resumes nothing: waits until every member is healthy. */
+  /** Waits until every member is healthy. It does not start or resume any. */
   healthy(): Promise<void>;
-  /** Ends all members and removes their data. Idempotent. */
+  /** Kills all members and removes their data. Idempotent. */
   close(): Promise<void>;
 }
 
-/** How often a start is tried with other ports if one was taken meanwhile. */
+/** How often to try starting with new ports if another process has taken one. */
 const ATTEMPTS = 3;
 
 /**
- * Starts a cluster and resolves when it is healthy. It ends when it is closed, and with this process,
- * however that ends.
+ * Starts a cluster and resolves when it is healthy. It stops when it is closed, or when this process
+ * exits or is killed.
  *
  * @example
  * await using cluster = await startEtcd({ server, size: 3 });
@@ -95,7 +95,8 @@ async function planMembers(
   const ports = network === undefined ? await freePorts(2 * size) : [];
   const places = Array.from({ length: size }, (_, index) => {
     const host = network?.hosts[index];
-    const [clientPort, peerPort] = [ports[2 * index] ?? 2379, ports[2 * index + 1] ?? 2380];
+    const clientPort = ports[2 * index] ?? 2379;
+    const peerPort = ports[2 * index + 1] ?? 2380;
     return {
       name: `m${index}`,
       clientUrl: `http://${host?.clientAddress ?? "127.0.0.1"}:${clientPort}`,
@@ -108,7 +109,7 @@ async function planMembers(
   return places.map((place) => ({ ...place, command: [server.path, ...shared, ...flags] }));
 }
 
-/** One that was cut off may think that it leads still: the later term is right. */
+/** A partitioned member may still claim to lead, so the latest term decides. */
 async function leaderOf(members: readonly EtcdMember[]): Promise<EtcdMember | undefined> {
   const terms = await Promise.all(members.map((member) => member.leadsInTerm()));
   const latest = Math.max(...terms.map((term) => term ?? -1));

@@ -1,25 +1,25 @@
-/** One member of an etcd cluster: a real process that tests start, stop and stall. */
+/** One member of an etcd cluster: a real process that tests start, kill and pause. */
 
 import { join } from "node:path";
 import type { ServerProcess } from "../run/server-process.ts";
 import { until } from "../run/until.ts";
 import type { Workspace } from "../run/workspace.ts";
 
-/** Where a member is and how it is started; what a cluster decides. */
+/** A member's addresses and command line, as the cluster assigns them. */
 export interface MemberPlan {
-  /** In the cluster: `m0`. */
+  /** Its name in the cluster: `m0`. */
   readonly name: string;
   /** `http://127.0.0.1:20000` */
   readonly clientUrl: string;
-  /** For the other members. */
+  /** The URL at which the other members reach it. */
   readonly peerUrl: string;
-  /** Before the program: what puts it on a host of its own. */
+  /** The command prefix that runs it in its network namespace, if it has one. */
   readonly prefix: readonly string[];
   /** The program and the arguments that all members share. */
   readonly command: readonly string[];
 }
 
-/** What a member says of itself. */
+/** The response of etcd's status endpoint. */
 interface MemberStatus {
   readonly header: { readonly member_id: string };
   readonly leader?: string;
@@ -28,46 +28,49 @@ interface MemberStatus {
 
 /** A member. */
 export interface EtcdMember {
-  /** In the cluster: `m0`. */
+  /** Its name in the cluster: `m0`. */
   readonly name: string;
   /** Where clients reach it: `http://127.0.0.1:20000`. */
   readonly endpoint: string;
-  /** Where its data are: for copies while it does not run. */
+  /** Its data directory. Copy it only while the member is stopped. */
   readonly dataDirectory: string;
-  /** Whether its process is there; one that is paused is. */
+  /** Whether its process exists. True while it is paused. */
   readonly running: boolean;
-  /** Starts it, again if need be, with the data it had; resolves when the process is there. */
+  /** Starts or restarts it with its existing data. Resolves when the process exists. */
   start(): Promise<void>;
-  /** Ends it, with SIGKILL unless told otherwise, and resolves when it is gone. */
+  /** Kills it, by default with SIGKILL, and resolves when it has exited. */
   kill(signal?: "SIGKILL" | "SIGTERM"): Promise<void>;
-  /** Stalls it (SIGSTOP): its connections stay open and nobody answers. */
+  /** Pauses it with SIGSTOP. Its connections stay open, but it does not respond. */
   pause(): void;
-  /** Lets it go on (SIGCONT). */
+  /** Resumes it with SIGCONT. */
   resume(): void;
-  /** What is wrong, as its `/health` says: no answer, no leader, an alarm. Undefined where nothing is. */
+  /** The problem that `/health` reports, such as no leader or an alarm, or a connection error. Undefined if it is healthy. */
   trouble(): Promise<string | undefined>;
-  /** The term in which it leads; undefined if it does not, as far as it knows, or does not answer. */
+  /** Its Raft term if it claims to be the leader. Undefined if it does not, or does not respond. */
   leadsInTerm(): Promise<number | undefined>;
-  /** What it has said last, for messages. */
+  /** The last lines of its log, for error messages. */
   endOfLog(): string;
 }
 
-/** Nothing is waited for longer than this in one question. */
+/** The timeout of one request. */
 const ANSWER_TIMEOUT_MS = 2_000;
 
-/** A member that has not been started. */
+/** Creates a member without starting it. */
 export function createMember(workspace: Workspace, plan: MemberPlan): EtcdMember {
   const { name, clientUrl, peerUrl, prefix, command } = plan;
   const dataDirectory = join(workspace.directory, name);
-  const [file = "", ...args] = [
+  const [file, ...args] = [
     ...prefix,
     ...command,
-    ...["--name", name, "--data-dir", dataDirectory],
-    ...["--listen-client-urls", clientUrl, "--advertise-client-urls", clientUrl],
-    ...["--listen-peer-urls", peerUrl, "--initial-advertise-peer-urls", peerUrl],
+    `--name=${name}`,
+    `--data-dir=${dataDirectory}`,
+    `--listen-client-urls=${clientUrl}`,
+    `--advertise-client-urls=${clientUrl}`,
+    `--listen-peer-urls=${peerUrl}`,
+    `--initial-advertise-peer-urls=${peerUrl}`,
   ];
   let process: ServerProcess | undefined;
-  const ask = async (path: string, init: RequestInit = {}): Promise<Response> => {
+  const request = async (path: string, init: RequestInit = {}): Promise<Response> => {
     const signal = AbortSignal.timeout(ANSWER_TIMEOUT_MS);
     return fetch(`${clientUrl}${path}`, { ...init, signal });
   };
@@ -90,7 +93,7 @@ export function createMember(workspace: Workspace, plan: MemberPlan): EtcdMember
     resume: () => process?.signal("SIGCONT"),
     async trouble() {
       try {
-        const response = await ask("/health");
+        const response = await request("/health");
         return response.ok ? undefined : (await response.text()).trim();
       } catch (error) {
         const { message, cause } = error as Error;
@@ -98,8 +101,8 @@ export function createMember(workspace: Workspace, plan: MemberPlan): EtcdMember
       }
     },
     async leadsInTerm() {
-      const request = { method: "POST", body: "{}" };
-      const response = await ask("/v3/maintenance/status", request).catch(() => undefined);
+      const post = { method: "POST", body: "{}" };
+      const response = await request("/v3/maintenance/status", post).catch(() => undefined);
       if (response?.ok !== true) return undefined;
       const { header, leader, raftTerm } = (await response.json()) as MemberStatus;
       return leader === header.member_id ? Number(raftTerm) : undefined;
@@ -108,7 +111,7 @@ export function createMember(workspace: Workspace, plan: MemberPlan): EtcdMember
   };
 }
 
-/** Resolves when all are healthy; throws an Error with the log of one that is not, at once where it has ended. */
+/** Waits until all members are healthy. Throws an Error with a member's log after the timeout, or at once if it has exited. */
 export async function untilHealthy(members: readonly EtcdMember[]): Promise<void> {
   let troubles: readonly string[] = [];
   const what = (): string => ["etcd to be healthy", ...troubles].join("; ");

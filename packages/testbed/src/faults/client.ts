@@ -1,25 +1,25 @@
-/** One of the clients that work on a store while its cluster is in trouble. */
+/** A client that reads and writes a store at random while faults are injected. */
 
 import { setTimeout as sleep } from "node:timers/promises";
 import type { HistoryRecorder, OperationResult } from "@engenho/conformance";
 import type { ResourceRef, Revision, StoreBackend } from "@engenho/sdk";
 import type { Random } from "./random.ts";
 
-/** Between two calls, in milliseconds, at most: what a round records is to be judged, too. */
+/** The longest pause between two calls. Pauses keep the history small enough to check. */
 const LONGEST_PAUSE_MS = 30;
 
-/** What a client works with. */
+/** A client's store, resources and recorder. */
 export interface ClientPlan {
   readonly id: number;
   readonly backend: StoreBackend;
   readonly random: Random;
   readonly recorder: HistoryRecorder;
   readonly refs: readonly [ResourceRef, ...ResourceRef[]];
-  /** Is told what each write came to. */
-  readonly told: (result: OperationResult) => void;
+  /** Called with the result of each write. */
+  readonly onWrite: (result: OperationResult) => void;
 }
 
-/** Calls one verb after another until it is over. */
+/** Makes one call after another until `isOver` returns true. */
 export async function runClient(plan: ClientPlan, isOver: () => boolean): Promise<void> {
   const { random } = plan;
   const seen = new Map<ResourceRef, Revision>();
@@ -30,7 +30,7 @@ export async function runClient(plan: ClientPlan, isOver: () => boolean): Promis
 }
 
 async function call(
-  { id, backend, random, recorder, refs, told }: ClientPlan,
+  { id, backend, random, recorder, refs, onWrite }: ClientPlan,
   turn: number,
   seen: Map<ResourceRef, Revision>,
 ): Promise<void> {
@@ -41,7 +41,7 @@ async function call(
     learn(ref, seen, await recorder.get(id, backend, ref));
     return;
   }
-  // Every body is another one, so that who reads it says which write it was.
+  // Each value is unique, so a read identifies the write that it saw.
   const value = dice < 85 ? `c${id}x${turn}` : undefined;
   const result = await recorder.write(id, backend, {
     ref,
@@ -49,7 +49,7 @@ async function call(
     ifRevision: precondition(random, seen.get(ref), value !== undefined),
   });
   learn(ref, seen, result);
-  told(result);
+  onWrite(result);
 }
 
 function precondition(
@@ -61,7 +61,7 @@ function precondition(
   return known ?? (isApply ? "absent" : undefined);
 }
 
-/** A client knows the revisions that it was told itself. */
+/** Remembers the revision in a result, for this client's later preconditions. */
 function learn(ref: ResourceRef, seen: Map<ResourceRef, Revision>, result: OperationResult): void {
   if ("revision" in result && result.revision !== undefined)
     seen.set(ref, result.revision as Revision);

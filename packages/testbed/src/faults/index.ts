@@ -1,4 +1,4 @@
-/** Clients and watches on a system in trouble, and the judgement of what they were told. */
+/** Runs clients and watches on a system while faults are injected, and checks what they observed. */
 
 export { faultsTable, heapLine, roundLine } from "./report.ts";
 export { Random } from "./random.ts";

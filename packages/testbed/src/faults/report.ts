@@ -1,9 +1,9 @@
-/** A run of faults as a table, and what it comes to. */
+/** Formats the results of a fault run. */
 
-import type { RoundResult } from "./judge-round.ts";
+import type { RoundResult } from "./check-round.ts";
 import type { RoundsResult } from "./run-rounds.ts";
 
-/** A line for each fault, and one for all. */
+/** A table with a row for each fault, and a total. */
 export function faultsTable(rounds: readonly RoundResult[]): readonly string[] {
   const names = [...new Set(rounds.map(({ fault }) => fault))];
   const head = [
@@ -38,16 +38,16 @@ export function faultsTable(rounds: readonly RoundResult[]): readonly string[] {
   );
 }
 
-/** One round in a line. */
+/** Summarizes one round in a line. */
 export function roundLine(round: RoundResult): string {
   const { fault, operations, unknown, refused, events, resets } = round;
   const counts = `${text(operations)} operations (${unknown} unknown, ${refused} refused), ${text(events)} events, ${resets} resets`;
   return `${fault}: ${counts}: ${verdictOf([round])}`;
 }
 
-/** How much the heap has grown. */
+/** Describes how much the heap has grown. */
 export function heapLine({ heapGrowth }: RoundsResult): string {
-  return `heap after collection: ${(heapGrowth / 1e6).toFixed(1)} MB more than after each fault once`;
+  return `heap growth since the first cycle of faults: ${(heapGrowth / 1e6).toFixed(1)} MB`;
 }
 
 function rowOf(name: string, rounds: readonly RoundResult[]): readonly string[] {

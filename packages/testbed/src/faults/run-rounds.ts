@@ -1,31 +1,31 @@
-/** One fault after another, for as long as asked. */
+/** Runs rounds of faults for a given time. */
 
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { HistoryRecorder } from "@engenho/conformance";
 import type { StoreBackend } from "@engenho/sdk";
-import type { RoundResult } from "./judge-round.ts";
+import type { RoundResult } from "./check-round.ts";
 import { type Fault, runRound, type Stage } from "./run-round.ts";
 import { WatchObserver } from "./watch-observer.ts";
 
-/** How long to go on, and how. */
+/** The length and seed of a run. */
 export interface RoundsPlan {
-  /** Decides what clients do, and whom faults hit. The n-th round has the seed plus n. */
+  /** Determines the clients' calls and the targets of faults. Round n uses the seed plus n. */
   readonly seed: number;
-  /** At least so long; each fault once at least. */
+  /** The minimum duration. Each fault runs at least once. */
   readonly minutes: number;
-  /** Is told of each round as it ends. */
+  /** Called after each round. */
   readonly progress?: (round: RoundResult) => void;
 }
 
-/** What became of it. */
+/** The result of a run. */
 export interface RoundsResult {
   readonly rounds: readonly RoundResult[];
-  /** How much more of the heap was used after the last round than after each fault had been there once, in bytes; after collections. */
+  /** How many bytes the live heap grew between the first cycle through all faults and the last round. */
   readonly heapGrowth: number;
 }
 
-/** Has clients and watches on these handles go through one fault after another, and closes the handles. */
+/** Injects one fault after another while clients and watches use the handles. Closes the handles at the end. */
 export async function runRounds<System>(
   faults: readonly Fault<System>[],
   stage: Omit<Stage<System>, "observers">,
@@ -58,7 +58,7 @@ async function closeAll(handles: readonly StoreBackend[]): Promise<void> {
   for (const handle of handles) await handle.close();
 }
 
-/** In bytes, without garbage. */
+/** The size of the heap in bytes, after garbage collection. */
 function heapInUse(): number {
   setFlagsFromString("--expose-gc");
   const collect = runInNewContext("gc") as () => void;

@@ -1,25 +1,15 @@
-/** The end of a round: nobody writes any more, and every reader comes to what is there. */
+/** Ends a round: after the writers have stopped, waits for every watch to reach the store's final state. */
 
 import { setTimeout as sleep } from "node:timers/promises";
 import type { HistoryRecorder, ShownResource } from "@engenho/conformance";
-import type { ResourceFormat, StoreBackend } from "@engenho/sdk";
+import type { StoreBackend } from "@engenho/sdk";
 import type { WatchObserver } from "./watch-observer.ts";
+import { writtenKind } from "./written-kind.ts";
 
-/** What clients write: a ConfigMap, or what the backend has instead. */
-export function writtenKind({ capabilities }: StoreBackend): {
-  readonly kind: string;
-  readonly format: ResourceFormat;
-} {
-  const { kinds, formats } = capabilities;
-  const usual = { kind: "ConfigMap", format: "yaml" };
-  if (kinds === "any" || kinds.some(({ kind }) => kind === usual.kind)) return usual;
-  return { kind: kinds[0]?.kind ?? usual.kind, format: formats[0] ?? usual.format };
-}
-
-/** For readers to come to what is there. */
+/** How long the watches get to reach the final state. */
 const SETTLE_MS = 60_000;
 
-/** What is there once all readers know it: a write whose outcome is unknown may come late. */
+/** Returns the store's contents once all watches agree with them. It lists repeatedly, because an indeterminate write can land late. */
 export async function settled(
   backend: StoreBackend,
   recorder: HistoryRecorder,
@@ -43,9 +33,9 @@ export async function settled(
   return there;
 }
 
-/** Removes everything, what came late to earlier rounds too. */
+/** Deletes all resources, including late writes of earlier rounds. */
 export async function clear(backend: StoreBackend): Promise<void> {
   const { kind, format } = writtenKind(backend);
   const { items } = await backend.list(kind, undefined, format);
-  for (const { ref } of items) await backend.delete(ref).catch(() => {}); // The next round will.
+  for (const { ref } of items) await backend.delete(ref).catch(() => {}); // The next round tries again.
 }

@@ -1,4 +1,4 @@
-/** The reader of a watch, which is opened again since the last cursor where it ends. */
+/** Records the events of a watch, and resumes it from its last cursor whenever it ends. */
 
 import { setTimeout as sleep } from "node:timers/promises";
 import type {
@@ -8,19 +8,19 @@ import type {
   ShownResource,
 } from "@engenho/conformance";
 import { BackendError, type Cursor, type StoreBackend, type Watch } from "@engenho/sdk";
-import { writtenKind } from "./settle.ts";
+import { writtenKind } from "./written-kind.ts";
 
-/** Before it is opened again, in milliseconds. */
+/** The pause before a failed watch is resumed. */
 const PAUSE_MS = 50;
 
-/** What is watched, and who writes it down. */
+/** What to watch, and where to record it. */
 export interface ObserverPlan {
   readonly name: string;
   readonly backend: StoreBackend;
-  /** Which resources are written down: others are of earlier rounds. */
+  /** Selects the resources to record. The others belong to earlier rounds. */
   readonly concerns: (resource: string) => boolean;
   readonly recorder: HistoryRecorder;
-  /** What an earlier reader knew at a cursor, to go on from there. Default: it begins with a replay. */
+  /** A cursor to resume from, with the state that an earlier watch had there. Default: start with a replay. */
   readonly from?: { readonly since: Cursor; readonly knew: NonNullable<ObservedWatch["knew"]> };
 }
 
@@ -43,24 +43,24 @@ export class WatchObserver {
     this.#ended = this.#run();
   }
 
-  /** What its reader knows now. */
+  /** The current state according to the events so far. */
   get known(): ReadonlyMap<string, ShownResource> {
     return this.#known;
   }
 
-  /** Where another reader can go on with what this one knows; undefined within a replay. */
-  get place(): ObserverPlan["from"] {
+  /** The cursor and state from which another observer can resume. Undefined during a replay. */
+  get position(): ObserverPlan["from"] {
     const last = this.#events.at(-1);
     if (last === undefined || last.type === "reset" || this.#since === undefined) return undefined;
     return { since: this.#since, knew: { at: last.at, resources: [...this.#known.values()] } };
   }
 
-  /** What it was told. */
+  /** The recorded events, for the checker. */
   observed(final: readonly ShownResource[]): ObservedWatch {
     return { name: this.#plan.name, events: this.#events, knew: this.#knew, final };
   }
 
-  /** Writes down from now on what concerns a new round, of which nothing is there yet. */
+  /** Starts recording a new round, none of whose resources exist yet. */
   begin({ concerns, recorder }: Pick<ObserverPlan, "concerns" | "recorder">): void {
     this.#plan = { ...this.#plan, concerns, recorder };
     this.#events = [];

@@ -1,25 +1,25 @@
-/** Ports of the loopback address that nobody listens on. */
+/** Finds unused ports on the loopback address. */
 
 import { randomInt } from "node:crypto";
 import { once } from "node:events";
 import { createServer } from "node:net";
 
 /**
- * Where to look: below the ports that Linux gives to outgoing connections (from 32,768 on), so that no
- * such connection takes a server's port while the server is down.
+ * The range ends below Linux's ephemeral ports (32,768 and up), so that an outgoing connection cannot
+ * take a server's port while the server is down.
  */
 const RANGE = { from: 15_000, to: 32_000 };
 
-/** Up to so many of vitest's workers look in a part of their own each, so that no other test's server takes that port either. */
+/** The range is divided among this many vitest workers, so that another test's server cannot take the port either. */
 const PARTS = 8;
 
-/** What this process has given out: a port that is free may be that of one of its servers that is down. */
+/** The ports that this process has returned recently. A free port may belong to a server that is temporarily down. */
 const given = new Set<number>();
 const REMEMBERED = 400;
 
 /**
- * As many different ports as asked for, none of them one of the last 400. Each was free a moment ago, as was the one below it, which some servers take too;
- * a start may still find one taken.
+ * Returns `count` different ports, none of which is among the last 400 returned. Each was just free, and so was the port below it,
+ * which some servers also use. Another process can still take one before the server starts.
  */
 export async function freePorts(count: number): Promise<readonly number[]> {
   const size = (RANGE.to - RANGE.from) / PARTS;

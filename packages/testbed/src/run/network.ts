@@ -1,9 +1,9 @@
 /**
- * Hosts of their own, in network namespaces, whose cables can be pulled. Every host has two: one to the
- * clients (this process among them) and one to the other hosts. All of it belongs to processes of a
- * workspace, and is gone with them.
+ * Simulated hosts in network namespaces, for partition tests. Each host has two links: one to the
+ * clients, which include this process, and one to the other hosts. The namespaces belong to processes of a
+ * workspace, and disappear with them.
  *
- * Addresses are of 198.18.0.0/15, which RFC 2544 sets aside for tests of networks.
+ * The addresses are in 198.18.0.0/15, which RFC 2544 reserves for network tests.
  */
 
 import { randomInt } from "node:crypto";
@@ -13,31 +13,31 @@ import type { Workspace } from "./workspace.ts";
 
 /** One host. */
 interface Host {
-  /** At which this process and other clients reach it. */
+  /** The address at which this process and other clients reach it. */
   readonly clientAddress: string;
-  /** At which the other hosts reach it. */
+  /** The address at which the other hosts reach it. */
   readonly peerAddress: string;
-  /** What to put before a command so that it runs on this host; the process is the command's own. */
+  /** Put this before a command to run it on this host. The command replaces the wrapper, so it keeps the process ID. */
   readonly prefix: readonly string[];
 }
 
-/** Hosts, all connected. */
+/** A set of hosts, which are all connected at first. */
 export interface Network {
   readonly hosts: readonly Host[];
   /**
-   * Connects hosts of the same group, by their index, and separates groups. A host of no group is
-   * alone. Clients reach all of them all the same.
+   * Splits the hosts, given by index, into groups that cannot reach each other. A host that is in no group is
+   * isolated. Clients can still reach every host.
    */
   partition(groups: readonly (readonly number[])[]): Promise<void>;
-  /** Connects all. */
+  /** Reconnects all hosts. */
   heal(): Promise<void>;
-  /** Cuts or mends a host's cable to its clients. */
+  /** Disconnects or reconnects a host's link to its clients. */
   setClientCable(host: number, connected: boolean): Promise<void>;
-  /** Removes our interface at once; the kernel takes its time after the hosts' processes have ended. Idempotent. */
+  /** Removes this process's interface now. The kernel would only do so some time after the hosts have exited. Idempotent. */
   close(): Promise<void>;
 }
 
-/** Why there can be no namespaces here, in one line; undefined if there can. */
+/** Returns the reason why network namespaces cannot be used on this machine, or undefined if they can. */
 export async function networkProblem(): Promise<string | undefined> {
   const probe =
     "ip link add engenho0 type veth peer name engenho1 && ip link add engenho2 type bridge";
@@ -46,7 +46,7 @@ export async function networkProblem(): Promise<string | undefined> {
   return `network namespaces need root and iproute2: ${complaint.trim()}`;
 }
 
-/** Makes `count` hosts. Throws an Error with what the system complained of where it is not allowed. */
+/** Creates `count` hosts. Throws an Error with the system's message if that is not permitted. */
 export async function openNetwork(workspace: Workspace, count: number): Promise<Network> {
   const hub = await openNamespace(workspace, "hub");
   const peers = Array.from({ length: count }, (_, index) => `group${index}`);
@@ -59,7 +59,8 @@ export async function openNetwork(workspace: Workspace, count: number): Promise<
   const hosts: Host[] = [];
   for (let index = 0; index < count; index++) {
     const host = await openNamespace(workspace, `host${index}`);
-    const [clientAddress, peerAddress] = [`${subnet}.${index + 1}`, `198.19.0.${index + 1}`];
+    const clientAddress = `${subnet}.${index + 1}`;
+    const peerAddress = `198.19.0.${index + 1}`;
     const port = { from: host, to: hub };
     await plug({
       ...port,
@@ -95,7 +96,7 @@ export async function openNetwork(workspace: Workspace, count: number): Promise<
   };
 }
 
-/** A namespace lives as long as a process in it: this one's number stands for it. */
+/** A namespace exists only while it has a process. Starts such a process, and returns its ID, which identifies the namespace. */
 async function openNamespace(workspace: Workspace, name: string): Promise<number> {
   const holder = await workspace.start(name, "unshare", ["--net", "sleep", "infinity"]);
   await until(`the namespace ${name}`, async () => {
@@ -107,7 +108,7 @@ async function openNamespace(workspace: Workspace, name: string): Promise<number
   return holder.pid;
 }
 
-/** A cable: one end with an address in `from` (without it, where this process is), the other a port of a bridge. */
+/** A veth pair. One end has an address in the namespace `from` (default: this process's), and the other is a port of a bridge. */
 interface Cable {
   readonly from?: number;
   readonly cable: string;
@@ -125,7 +126,7 @@ async function plug({ from, cable, address, to, port, bridge }: Cable): Promise<
   await end(["link", "set", cable, "up"]);
 }
 
-/** A subnet that no interface of this machine has, and a name for our interface in it. */
+/** Returns a subnet that no interface of this machine uses, and a name for this process's interface in it. */
 async function freeSubnet(): Promise<{ readonly subnet: string; readonly cable: string }> {
   const taken = await mustRun("ip", ["-oneline", "address"]);
   return until("a free subnet", async () => {

@@ -1,17 +1,17 @@
-/** One process of a server, and what it has said. */
+/** A server process and its log. */
 
 import { spawn } from "node:child_process";
 import { closeSync, openSync, readdirSync, readFileSync } from "node:fs";
 
 /** A process that was started. */
 export interface ServerProcess {
-  /** Of the program itself, not of a shell or wrapper around it. */
+  /** The ID of the program itself, not of a shell or wrapper. */
   readonly pid: number;
-  /** Whether it has not ended. A stopped one (SIGSTOP) runs. */
+  /** True until it exits, even while it is paused with SIGSTOP. */
   readonly running: boolean;
-  /** Resolves when it has ended. */
+  /** Resolves when it has exited. */
   readonly ended: Promise<void>;
-  /** Sends a signal; nothing happens if it has ended. */
+  /** Sends a signal. Does nothing if it has exited. */
   signal(signal: NodeJS.Signals): void;
 }
 
@@ -46,7 +46,7 @@ export async function startProcess(
   });
   return {
     pid,
-    // Whoever waits for it keeps this process alive; nobody else does.
+    // The child keeps this process alive only while a caller waits for it to exit.
     get ended() {
       child.ref();
       return ended;
@@ -60,21 +60,21 @@ export async function startProcess(
   };
 }
 
-/** SIGSTOP reaches a process thread by thread: until the last has stopped, it may still answer. */
+/** SIGSTOP stops a process one thread at a time. Until the last thread has stopped, the server may still respond. */
 function waitUntilStopped(pid: number): void {
   const tasks = `/proc/${pid}/task`;
-  // One that waits for the disk (D) stops before it runs again.
+  // A thread that is waiting for the disk (state D) stops before it runs again.
   const runs = (task: string): boolean =>
     /\) [RS] /.test(readFileSync(`${tasks}/${task}/stat`, "utf8"));
   try {
     while (readdirSync(tasks).some(runs))
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
   } catch {
-    // It has ended, or this system has no /proc.
+    // The process has exited, or this system has no /proc.
   }
 }
 
-/** The last lines of a log, for an error's message. */
+/** The last lines of a log, for error messages. */
 export function endOfLog(logFile: string, lines = 5): string {
   return readFileSync(logFile, "utf8").trim().split("\n").slice(-lines).join("\n");
 }

@@ -1,4 +1,4 @@
-/** Ends all that runs for a workspace and removes what it left: by what the kernel shows, not by a list. */
+/** Kills a workspace's processes and removes its files. It finds them through /proc, so it needs no bookkeeping. */
 
 import { readdir, readFile, rm } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -13,24 +13,24 @@ export const mark = "ENGENHO_TESTBED_WORKSPACE";
 
 /** Idempotent. Resolves when no process, mount or file of the workspace is left. */
 export async function sweep(directory: string): Promise<void> {
-  // More than once: what is being ended may start another.
+  // Repeat, because a process can start another one just before it is killed.
   for (let left = await marked(directory); left.length > 0; left = await marked(directory)) {
     for (const pid of left) kill(pid);
     await sleep(5);
   }
-  // What a systemd has started there has an environment of its own.
+  // Processes that a systemd started do not inherit the variable, so they are found by control group.
   await removeControlGroup(directory);
   for (const place of await mountsBelow(directory)) await runProgram("umount", ["--lazy", place]);
   await rm(directory, { recursive: true, force: true });
 }
 
-/** The processes that carry the mark. One that has ended has no environment any more. */
+/** The processes that have the workspace's variable. A zombie has no environment, so it is not included. */
 async function marked(directory: string): Promise<readonly number[]> {
   const names = await readdir("/proc");
   const pids = names.map(Number).filter((pid) => pid > 0 && pid !== process.pid);
   const carry = await Promise.all(
     pids.map(async (pid) => {
-      // Another user's, or gone meanwhile: not ours.
+      // This fails for another user's process, and for one that has just exited.
       const environment = await readFile(`/proc/${pid}/environ`, "latin1").catch(() => "");
       return environment.split("\0").includes(`${mark}=${directory}`);
     }),
@@ -42,11 +42,11 @@ function kill(pid: number): void {
   try {
     process.kill(pid, "SIGKILL");
   } catch {
-    return; // It has ended by itself.
+    return; // It has already exited.
   }
 }
 
-/** Later mounts first: they may lie in earlier ones. */
+/** Returns the newest mounts first, because they can be inside older ones. */
 async function mountsBelow(directory: string): Promise<readonly string[]> {
   const lines = (await readFile("/proc/self/mounts", "utf8")).split("\n");
   const places = lines.map((line) => line.split(" ")[1] ?? "");

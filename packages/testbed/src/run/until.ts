@@ -1,21 +1,21 @@
-/** Waits for something to become so. */
+/** Polls until a condition holds. */
 
 import { setTimeout as sleep } from "node:timers/promises";
 
 /**
- * The first result of `look` that is not undefined, asked again every 25 ms.
+ * Calls `poll` every 25 ms, and returns its first result that is not undefined.
  *
- * @param what As a function: asked when the time is up, to say what is missing.
- * @throws Error After `timeoutMs`, saying what was waited for.
+ * @param what Describes what is awaited, for the error message. A function is called at the timeout.
+ * @throws Error After `timeoutMs`.
  */
 export async function until<Result>(
   what: string | (() => string),
-  look: () => Promise<Result | undefined>,
+  poll: () => Promise<Result | undefined>,
   timeoutMs = 30_000,
 ): Promise<Result> {
   const deadline = performance.now() + timeoutMs;
   for (;;) {
-    const result = await look();
+    const result = await poll();
     if (result !== undefined) return result;
     if (performance.now() > deadline) {
       const awaited = typeof what === "string" ? what : what();

@@ -1,4 +1,4 @@
-/** A temporary directory with servers in it, all of which are gone when the test's process is. */
+/** A temporary directory and the servers that run in it. They are cleaned up when the test process exits. */
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -10,7 +10,7 @@ import { fileURLToPath } from "node:url";
 import { endOfLog, type ProcessUser, type ServerProcess, startProcess } from "./server-process.ts";
 import { mark, sweep } from "./sweep.ts";
 
-const keeperFile = fileURLToPath(new URL("./keeper.ts", import.meta.url));
+const supervisorFile = fileURLToPath(new URL("./supervisor.ts", import.meta.url));
 
 /** How to start a program in a workspace. */
 interface StartOptions {
@@ -20,13 +20,13 @@ interface StartOptions {
   readonly user?: ProcessUser | undefined;
 }
 
-/** Where servers run. Closing it ends them and removes all that they have. */
+/** A place to run servers. Closing it kills them and removes their files. */
 export interface Workspace extends AsyncDisposable {
   /** The path of the directory. */
   readonly directory: string;
-  /** What the process of this name has said last. */
+  /** The last lines of output of the process with this name. */
   endOfLog(name: string): string;
-  /** Starts a program that ends with the workspace, and all that it starts in turn. */
+  /** Starts a program. It and its descendants are killed when the workspace is closed. */
   start(
     name: string,
     file: string,
@@ -40,26 +40,26 @@ export interface Workspace extends AsyncDisposable {
 /**
  * Opens an empty workspace in the system's directory for temporary files.
  *
- * A second process keeps watch: it sees this one go, by SIGKILL too, and sweeps. Only if both are
- * killed at once is something left behind.
+ * A supervisor process cleans up when this process exits, even after SIGKILL. Something is left behind
+ * only if both are killed at the same time.
  */
 export async function openWorkspace(): Promise<Workspace> {
   const directory = await mkdtemp(join(tmpdir(), "engenho-testbed-"));
-  const keeper = spawn(process.execPath, [keeperFile, directory], {
+  const supervisor = spawn(process.execPath, [supervisorFile, directory], {
     detached: true,
     stdio: ["pipe", "ignore", "ignore"],
   });
-  keeper.stdin.on("error", () => {}); // The keeper has been killed: close() sweeps all the same.
-  const kept = once(keeper, "exit");
-  await once(keeper, "spawn");
-  // A process whose own work is done may end: the keeper clears up after it.
-  keeper.unref();
-  (keeper.stdin as Socket).unref();
+  supervisor.stdin.on("error", () => {}); // If the supervisor was killed, close() still cleans up.
+  const supervisorExited = once(supervisor, "exit");
+  await once(supervisor, "spawn");
+  // The supervisor must not keep this process alive.
+  supervisor.unref();
+  (supervisor.stdin as Socket).unref();
   const close = async (): Promise<void> => {
     await sweep(directory);
-    keeper.ref();
-    keeper.stdin.end();
-    await kept;
+    supervisor.ref();
+    supervisor.stdin.end();
+    await supervisorExited;
   };
   let closed: Promise<void> | undefined;
   const logFile = (name: string): string => join(directory, `${name}.log`);

@@ -1,19 +1,19 @@
-/** Where servers are kept once they are made: outside the checkout, so that a fresh one has them too. */
+/** The cache of built and downloaded servers. It is outside the checkout, so that all checkouts share it. */
 
 import { mkdir, open } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join } from "node:path";
 import { mustRun } from "./run-program.ts";
 
-/** `ENGENHO_TESTBED_CACHE`, else `engenho-testbed` where the user's caches are. */
+/** `ENGENHO_TESTBED_CACHE`, or else `engenho-testbed` in the user's cache directory. */
 export function cacheDirectory(environment: NodeJS.ProcessEnv): string {
   const { ENGENHO_TESTBED_CACHE: own, XDG_CACHE_HOME: caches } = environment;
   return own ?? join(caches ?? join(homedir(), ".cache"), "engenho-testbed");
 }
 
 /**
- * Runs the action while no other process of this machine does so in the same directory. The kernel's
- * lock is on our open file, which `flock` inherits, and goes with this process however it ends.
+ * Runs the action while holding an exclusive lock on the directory. `flock` locks a file descriptor that it inherits
+ * from this process, so the kernel releases the lock when this process exits, even if it is killed.
  */
 export async function withDirectoryLock<Result>(
   directory: string,

@@ -1,4 +1,4 @@
-/** Takes a server out of Debian's package, without installing it: that would start a service. */
+/** Extracts a server from its Debian package. Installing the package would start a service. */
 
 import { existsSync } from "node:fs";
 import { mkdtemp, readdir, rename, rm } from "node:fs/promises";
@@ -7,7 +7,7 @@ import { cacheDirectory, withDirectoryLock } from "./cache-directory.ts";
 import { mustRun, runProgram } from "./run-program.ts";
 import type { ServerKind } from "./server-kind.ts";
 
-/** The version that apt would take: `3.4.23-4+b4`; undefined where there is no apt or no such package. */
+/** The version that apt would install, such as `3.4.23-4+b4`. Undefined if there is no apt or no such package. */
 export async function debianVersion({ debian }: ServerKind): Promise<string | undefined> {
   if (debian === undefined) return undefined;
   const { output } = await runProgram("apt-cache", ["policy", debian.package]);
@@ -15,7 +15,7 @@ export async function debianVersion({ debian }: ServerKind): Promise<string | un
   return version === "(none)" ? undefined : version;
 }
 
-/** The path of the program of this version. Throws an Error where the package cannot be had. */
+/** Returns the path of this version's executable. Throws an Error if the package cannot be downloaded. */
 export async function unpackDebian(
   kind: ServerKind,
   version: string,

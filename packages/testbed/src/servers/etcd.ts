@@ -11,8 +11,8 @@ function buildFrom(pins: string): GoBuild {
 }
 
 /**
- * Before 3.5.13 a watch could lose events under compaction (etcd's changelog of 3.5), and recent
- * kube-apiservers refuse older ones.
+ * Before 3.5.13 a watch could lose events during compaction (see etcd's 3.5 changelog), and recent
+ * versions of kube-apiserver refuse an older etcd.
  */
 export const etcd: ServerKind = {
   name: "etcd",
@@ -24,14 +24,14 @@ export const etcd: ServerKind = {
   debian: { package: "etcd-server", program: "usr/bin/etcd" },
 };
 
-/** The oldest etcd that backend-raft promises to work with: it lacks what later ones have mended. */
+/** The oldest etcd that backend-raft supports. It has bugs that later versions have fixed. */
 export const oldestEtcd: ServerKind = {
   ...etcd,
   variable: "ENGENHO_OLDEST_ETCD",
   go: buildFrom("oldest-etcd"),
 };
 
-/** The same of the next line. */
+/** The oldest supported release of etcd 3.6. */
 export const oldestEtcd36: ServerKind = {
   ...etcd,
   variable: "ENGENHO_OLDEST_ETCD_3_6",
@@ -39,7 +39,7 @@ export const oldestEtcd36: ServerKind = {
   go: buildFrom("oldest-etcd-3.6"),
 };
 
-/** The newest line of etcd: a cluster may be updated before this package is. */
+/** The newest minor version of etcd. Users may upgrade their cluster before they upgrade backend-raft. */
 export const newestEtcd: ServerKind = {
   ...etcd,
   variable: "ENGENHO_NEWEST_ETCD",

@@ -4,10 +4,10 @@ import type { ServerKind } from "./server-kind.ts";
 
 const directory = new URL("../../go/kubernetes/", import.meta.url);
 
-/** The sources of a module do not say which version they are. */
+/** The Go module's sources do not contain their version. */
 const linkerFlags = "-X k8s.io/component-base/version.gitVersion=v1.35.12";
 
-/** The control plane's one server: what it needs beside is an etcd. */
+/** The Kubernetes API server. It needs an etcd. */
 export const kubeApiserver: ServerKind = {
   name: "kube-apiserver",
   variable: "ENGENHO_KUBE_APISERVER",
@@ -23,7 +23,7 @@ export const kubeApiserver: ServerKind = {
   },
 };
 
-/** What people type: tests write with it beside a store. */
+/** Tests use it as another client of a store. */
 export const kubectl: ServerKind = {
   name: "kubectl",
   variable: "ENGENHO_KUBECTL",
@@ -35,11 +35,11 @@ export const kubectl: ServerKind = {
     directory,
     package: "k8s.io/kubernetes/cmd/kubectl",
     linkerFlags,
-    duration: "a minute behind kube-apiserver",
+    duration: "a minute after kube-apiserver",
   },
 };
 
-/** Kubernetes' own controllers, which tests run on a face. */
+/** Kubernetes' own controllers, which tests run against kube-face. */
 export const kubeControllerManager: ServerKind = {
   ...kubeApiserver,
   name: "kube-controller-manager",
@@ -48,7 +48,7 @@ export const kubeControllerManager: ServerKind = {
     directory,
     package: "k8s.io/kubernetes/cmd/kube-controller-manager",
     linkerFlags,
-    duration: "a minute or two behind kube-apiserver",
+    duration: "a minute or two after kube-apiserver",
   },
 };
 
@@ -60,5 +60,5 @@ export const helm: ServerKind = {
   versionArguments: ["version", "--short"],
   versionPattern: /^v([\d.]+)/m,
   isSlowToBuild: true,
-  go: { directory, package: "helm.sh/helm/v3/cmd/helm", duration: "a minute behind kubectl" },
+  go: { directory, package: "helm.sh/helm/v3/cmd/helm", duration: "a minute after kubectl" },
 };

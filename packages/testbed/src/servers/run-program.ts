@@ -1,18 +1,18 @@
-/** Runs a program to its end and keeps what it says. */
+/** Runs a program to completion and collects its output. */
 
 import { spawn, type SpawnOptions } from "node:child_process";
 
-/** How a program ended. */
+/** The result of running a program. */
 export interface ProgramResult {
-  /** Null if a signal ended it, undefined if it could not be started. */
+  /** The exit code. Null if a signal killed it, and undefined if it could not be started. */
   readonly code: number | null | undefined;
-  /** What it wrote to stdout. */
+  /** Its standard output. */
   readonly output: string;
-  /** What it wrote to stderr, or why it could not be started. */
+  /** Its standard error, or the reason why it could not be started. */
   readonly complaint: string;
 }
 
-/** Never rejects: whether a code other than 0 is a failure is for the caller to say. */
+/** Never rejects. The caller decides whether a non-zero exit code is a failure. */
 export function runProgram(
   file: string,
   args: readonly string[],
@@ -21,7 +21,7 @@ export function runProgram(
   const { timeoutMs = 30_000, ...rest } = options;
   return new Promise((resolve) => {
     const child = spawn(file, args, { stdio: ["ignore", "pipe", "pipe"], ...rest });
-    // Node's own `timeout` keeps the process for as long where the program cannot be started.
+    // Node's `timeout` option would keep this process alive for the whole timeout if the program cannot be started.
     const timer = setTimeout(() => child.kill("SIGKILL"), timeoutMs);
     const end = (result: ProgramResult): void => {
       clearTimeout(timer);
@@ -36,7 +36,7 @@ export function runProgram(
   });
 }
 
-/** What it writes to stdout; throws an Error with what it complained of if it fails. */
+/** Returns the program's standard output. If it fails, throws an Error with the last line of its standard error. */
 export async function mustRun(
   file: string,
   args: readonly string[],
@@ -47,7 +47,7 @@ export async function mustRun(
   throw new Error(`${file} ${args.join(" ")} failed: ${lastLine(complaint)}`);
 }
 
-/** The last line that says something: where programs tell what was wrong in the end. */
+/** The last non-empty line, which is where programs usually print the cause of a failure. */
 export function lastLine(text: string): string {
   return text.trim().split("\n").at(-1) ?? "";
 }

@@ -1,11 +1,11 @@
-/** Gives tests their server, and says aloud when there is none. */
+/** Finds the server for a test file, and prints a warning if there is none. */
 
 import { findServer, type FoundServer, ServerMissingError } from "./find-server.ts";
 import type { ServerKind } from "./server-kind.ts";
 
 /**
- * The server, with a line that says which was taken. Where there is none: undefined and a warning, so
- * that the tests are skipped; with `CI=true` an error, so that they fail.
+ * Returns the server and prints which one it is. If there is none, prints a warning and returns undefined, so that
+ * the tests are skipped. With `CI=true` it throws instead, so that they fail.
  *
  * @example
  * const server = await serverForTests(etcd);
@@ -24,12 +24,12 @@ export async function serverForTests(
     return found;
   } catch (error) {
     if (!(error instanceof ServerMissingError) || environment["CI"] === "true") throw error;
-    console.warn(`testbed: SKIPPED what needs ${kind.name}: ${error.message}`);
+    console.warn(`testbed: SKIPPED the tests that need ${kind.name}: ${error.message}`);
     return undefined;
   }
 }
 
-/** One line for people. */
+/** Describes the server in one line. */
 export function describeServer({ name, version, source, path }: FoundServer): string {
   return `${name} ${version} from ${source} (${path})`;
 }

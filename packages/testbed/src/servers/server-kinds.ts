@@ -6,7 +6,7 @@ import { nomad } from "./nomad.ts";
 import type { ServerKind } from "./server-kind.ts";
 import { valkey } from "./valkey.ts";
 
-/** All but one etcd are for `CI=true` only: each build takes as long as the first `npm test`, or longer. */
+/** Most are prepared only with `CI=true`, because each of their builds takes at least as long as `npm test`. */
 export const serverKinds: readonly ServerKind[] =
   process.env["CI"] === "true"
     ? [

@@ -1,8 +1,8 @@
-/** Kubernetes' reader of YAML as a program, for the SDK's reader and writer to be compared with. */
+/** Kubernetes' YAML parser as a program. The SDK's YAML reader and writer are compared with it. */
 
 import type { ServerKind } from "./server-kind.ts";
 
-/** Takes a JSON list of texts as its input, and writes a list of `{ json }` or `{ error }`. */
+/** Reads a JSON list of YAML documents from standard input, and prints a list of `{ json }` or `{ error }`. */
 export const kubernetesYaml: ServerKind = {
   name: "yaml-reader",
   variable: "ENGENHO_YAML_READER",
@@ -12,6 +12,6 @@ export const kubernetesYaml: ServerKind = {
   go: {
     directory: new URL("../../go/yaml-reader/", import.meta.url),
     package: ".",
-    duration: "some seconds",
+    duration: "a few seconds",
   },
 };

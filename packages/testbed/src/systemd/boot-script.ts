@@ -1,6 +1,6 @@
-/** What makes a small machine of new namespaces, as a script for `sh`, and becomes its PID 1. */
+/** The shell script that sets up a small machine in new namespaces, and then executes systemd as its PID 1. */
 
-/** Units that would reach for hardware or clocks, or only take time. */
+/** Units that would touch the host's hardware or clock, or only slow down the boot. */
 const masked = [
   "systemd-modules-load.service",
   "systemd-pstore.service",
@@ -18,12 +18,12 @@ const masked = [
 ].join(" ");
 
 /**
- * Arguments: a directory of this machine's own, `NAME=VALUE` for the environment of PID 1, and a tree to lay over `/`, or
- * nothing. In the directory, `units` is
- * there and becomes /etc/systemd/system, which a reboot finds again; everything else that is written is in memory.
+ * Arguments: the machine's directory on the host, a `NAME=VALUE` pair for the environment of PID 1, and an optional tree of
+ * extra files. The directory must contain `units`, which is mounted as /etc/systemd/system and survives a reboot. All other
+ * writes go to memory.
  *
- * The tree is an overlay on `/`. /dev is its own, because systemd makes sockets and directories in it, and /proc/sys is
- * read-only but for the network's part, because PID 1 raises limits that all namespaces share.
+ * The root is an overlay on the host's `/`. /dev is separate, because systemd creates sockets and directories in it. /proc/sys is
+ * read-only except for its network settings, because PID 1 raises limits that all namespaces share.
  */
 export const bootScript: string = `
 set -e
@@ -35,7 +35,7 @@ cd "$own/tree"
 mkdir upper work root
 mount -t overlay overlay -o lowerdir=/,upperdir=upper,workdir=work root
 cd root
-# As links: an overlay takes no two trees of which one lies in the other.
+# Link the extra files, because one lower directory of an overlay cannot be inside another.
 [ -z "$over" ] || cp --archive --symbolic-link --force "$over/." .
 
 mount -t tmpfs -o mode=755 dev dev
@@ -59,7 +59,7 @@ mount -t tmpfs -o mode=755 run run
 mkdir run/lock
 mount -t tmpfs tmp tmp
 mount -t tmpfs vartmp var/tmp
-# Containers have overlays of their own, which cannot be written to another one.
+# Containers use overlays, whose upper directory cannot be on another overlay.
 mkdir -p var/lib/containers
 mount -t tmpfs containers var/lib/containers
 
@@ -69,13 +69,13 @@ printf '[Unit]\\nRequires=basic.target dbus.socket dbus.service\\nAfter=basic.ta
 ln -sf /lib/systemd/system/dbus.service $units/dbus.service
 for unit in ${masked}; do ln -sf /dev/null $units/$unit; done
 : >etc/fstab
-# They look for hardware and init scripts, at each reload.
+# Hide the generators, which scan for hardware and init scripts at every reload.
 mount -t tmpfs generators usr/lib/systemd/system-generators
 
 mkdir -p run/old
 pivot_root . run/old
 umount -l /run/old
-# As on a machine that was booted: units with credentials find none otherwise.
+# Mounts are shared after a normal boot, and units cannot see their credentials otherwise.
 mount --make-rshared /
 exec env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin container=testbed "$mark" \\
   /lib/systemd/systemd --system --unit=testbed.target --show-status=no

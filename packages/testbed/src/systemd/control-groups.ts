@@ -1,27 +1,27 @@
-/** Control groups of a workspace: what runs in them, however it was started, is ended with them. */
+/** A workspace's control group. Removing it kills every process in it, however that process was started. */
 
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, rmdir, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { until } from "../run/until.ts";
 
-/** Where the second version of control groups is mounted; undefined where it is not. */
+/** The mount point of cgroup2, or undefined if it is not mounted. */
 export async function controlGroupRoot(): Promise<string | undefined> {
   const mounts = await readFile("/proc/mounts", "utf8");
   return /^\S+ (\S+) cgroup2 /m.exec(mounts)?.[1];
 }
 
-/** Makes the group of a workspace, which the sweep finds by its name. Gives its path. */
+/** Creates the workspace's control group, and returns its path. It is named after the workspace, so that `sweep` can find it. */
 export async function makeControlGroup(directory: string): Promise<string> {
   const root = await controlGroupRoot();
   if (root === undefined) throw new Error("cgroup2 is not mounted");
   const group = join(root, basename(directory));
-  // Others may look into it: managers of users have to.
+  // The systemd instances of users must be able to read it.
   await mkdir(group, { mode: 0o755 });
   return group;
 }
 
-/** Ends all that runs in the group of a workspace, and removes it. Idempotent. Throws an Error if that takes half a minute. */
+/** Kills all processes in the workspace's control group, and removes it. Idempotent. Throws an Error after 30 seconds. */
 export async function removeControlGroup(directory: string): Promise<void> {
   const root = await controlGroupRoot();
   if (root === undefined) return;
@@ -34,7 +34,7 @@ export async function removeControlGroup(directory: string): Promise<void> {
   });
 }
 
-/** What still holds a process stays: it is on its way out. */
+/** Skips groups that still contain an exiting process. The caller retries. */
 async function removeTree(group: string): Promise<void> {
   const entries = await readdir(group, { withFileTypes: true }).catch(() => []);
   for (const entry of entries) if (entry.isDirectory()) await removeTree(join(group, entry.name));

@@ -1,4 +1,4 @@
-/** Debian's podman and docker, unpacked and not installed: a tree that a machine has over its own. */
+/** Debian's podman and docker, extracted into a directory that is added to a test machine. Nothing is installed on the host. */
 
 import { existsSync } from "node:fs";
 import { cp, mkdir, mkdtemp, readdir, rename, rm, symlink, writeFile } from "node:fs/promises";
@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { cacheDirectory, withDirectoryLock } from "../servers/cache-directory.ts";
 import { mustRun, runProgram } from "../servers/run-program.ts";
 
-/** podman, docker and what they need beyond a minimal Debian, and busybox, of which an image is made. */
+/** podman, docker, their dependencies beyond a minimal Debian, and busybox for the test image. */
 const packages = [
   "podman",
   "docker.io",
@@ -30,8 +30,8 @@ const packages = [
 ];
 
 /**
- * runc, because crun raises a limit that only the machine's own root may raise. No limit of processes, because a machine
- * whose controllers are those of the first version of control groups has none to set.
+ * Uses runc, because crun raises a limit that only the host's root may raise. Sets no process limit, because that controller
+ * is unavailable if the host uses cgroup v1 controllers.
  */
 const configuration = `[containers]
 pids_limit=0
@@ -46,7 +46,7 @@ Delegate=yes
 KillMode=mixed
 `;
 
-/** Makes the image \`localhost/busybox:1\`, which sleeps, without a registry. Its argument is the runtime. */
+/** Builds the image `localhost/busybox:1`, whose default command sleeps, without a registry. Its argument is the runtime. */
 const imageScript = `#!/bin/sh
 set -e
 place=$(mktemp -d)
@@ -59,7 +59,7 @@ echo root:x:0:0::/:/bin/sh >etc/passwd
 tar -c . | "$1" import --change 'CMD ["/bin/sleep", "1000d"]' - localhost/busybox:1
 `;
 
-/** The path of the tree, which is made once and kept where servers are. Throws an Error where apt cannot have the packages. */
+/** Returns the path of the directory, which is created once and cached. Throws an Error if apt cannot download the packages. */
 export async function podmanTree(environment: NodeJS.ProcessEnv = process.env): Promise<string> {
   const place = join(cacheDirectory(environment), "podman-debian");
   const tree = join(place, "tree-2");
@@ -79,7 +79,7 @@ export async function podmanTree(environment: NodeJS.ProcessEnv = process.env): 
 async function unpack(place: string): Promise<void> {
   const download = ["download", ...packages];
   const options = { cwd: place, timeoutMs: 300_000 };
-  // The lists of a new machine are empty, and those of an old one name what is there no more.
+  // apt's package lists are empty on a new machine, and can be out of date on an old one.
   if ((await runProgram("apt-get", download, options)).code !== 0) {
     await mustRun("apt-get", ["update"], options);
     await mustRun("apt-get", download, options);
@@ -87,7 +87,7 @@ async function unpack(place: string): Promise<void> {
   const tree = join(place, "tree");
   for (const name of await readdir(place))
     if (name.endsWith(".deb")) await mustRun("dpkg-deb", ["--extract", join(place, name), tree]);
-  // In the machine these are links into /usr.
+  // In the test machine, these directories are links into /usr.
   for (const name of ["bin", "sbin", "lib"]) {
     if (!existsSync(join(tree, name))) continue;
     await cp(join(tree, name), join(tree, "usr", name), { recursive: true });
@@ -97,7 +97,7 @@ async function unpack(place: string): Promise<void> {
     await rm(join(tree, "usr/sbin", name), { force: true });
     await symlink("xtables-nft-multi", join(tree, "usr/sbin", name));
   }
-  // Debian's units want a group that its installation makes, load kernel modules and raise limits.
+  // Replace Debian's units: they need a group that the package's installer creates, load kernel modules and raise limits.
   for (const name of ["docker.socket", "containerd.service"])
     await rm(join(tree, "usr/lib/systemd/system", name));
   await writeFile(join(tree, "usr/lib/systemd/system/docker.service"), dockerUnit);

@@ -1,4 +1,4 @@
-/** A real systemd as PID 1 of namespaces of its own, with its bus. Nothing of it reaches this machine's own init. */
+/** Boots a real systemd and its bus as PID 1 of new namespaces. It is isolated from the host's init system. */
 
 import { existsSync } from "node:fs";
 import { mkdir, readFile } from "node:fs/promises";
@@ -12,32 +12,32 @@ import { bootScript } from "./boot-script.ts";
 import { podmanTree } from "./podman-tree.ts";
 import { controlGroupRoot, makeControlGroup, removeControlGroup } from "./control-groups.ts";
 
-/** A systemd that runs. Closing it leaves nothing behind. */
+/** A running systemd. Closing it leaves nothing behind. */
 export interface SystemdMachine extends AsyncDisposable {
-  /** Its whole tree as this process sees it: `${root}/run/dbus/system_bus_socket`. Another one after a reboot. */
+  /** Its root directory as this process sees it; the bus is at `${root}/run/dbus/system_bus_socket`. It changes at a reboot. */
   readonly root: string;
-  /** Its PID 1, in this process's numbers. */
+  /** The ID of its init process, as seen from this process. */
   readonly pid: number;
   /** Runs a program inside, as root: `machine.run("systemctl", "start", "web.service")`. */
   run(file: string, ...args: readonly string[]): Promise<ProgramResult>;
-  /** Ends all that runs in it at once, as a loss of power does, and boots it again with the same /etc/systemd/system. */
+  /** Kills all its processes at once, as a power loss would, and boots it again with the same /etc/systemd/system. */
   reboot(): Promise<void>;
   /** Idempotent. */
   close(): Promise<void>;
 }
 
-/** What machine to boot. */
+/** Which machine to boot. */
 export interface SystemdOptions {
   /**
    * Whether it has podman, with an image of busybox, `localhost/busybox:1`. Debian's packages are unpacked for it, and
    * nothing is installed. Default false.
    */
   readonly podman?: boolean;
-  /** The same with a running docker. Default false. */
+  /** Whether it has a running docker, with the same image. Default false. */
   readonly docker?: boolean;
 }
 
-/** Why no such machine can be booted here, in one line; undefined if one can. Makes what is missing of podman. */
+/** Returns the reason why such a machine cannot be booted here, or undefined if it can. Downloads podman if it is needed. */
 export async function systemdProblem(options: SystemdOptions = {}): Promise<string | undefined> {
   const programs = ["/lib/systemd/systemd", "/usr/bin/dbus-daemon", "/usr/bin/unshare"];
   const missing = programs.filter((path) => !existsSync(path));
@@ -48,19 +48,19 @@ export async function systemdProblem(options: SystemdOptions = {}): Promise<stri
   if (!options.podman && !options.docker) return undefined;
   return await podmanTree().then(
     () => undefined,
-    (error: unknown) => `podman cannot be had: ${String(error)}`,
+    (error: unknown) => `cannot download podman: ${String(error)}`,
   );
 }
 
 /**
- * Boots a systemd and resolves when it has started its units, in about a second. It ends when it is closed, and with this
- * process, however that ends. Any number of them may run at once.
+ * Boots a systemd and resolves when it has started its units, in about a second. It stops when it is closed, or when this
+ * process exits or is killed. Any number of them may run at once.
  *
  * @example
  * await using machine = await startSystemd();
  * await machine.run("systemctl", "status");
  *
- * @throws Error With the end of what it has said.
+ * @throws Error With the end of its log.
  */
 export async function startSystemd(options: SystemdOptions = {}): Promise<SystemdMachine> {
   const workspace = await openWorkspace();
@@ -99,13 +99,13 @@ async function boot(workspace: Workspace, options: SystemdOptions): Promise<Boot
   const over = runtimes.length > 0 ? await podmanTree() : "";
   const { directory } = workspace;
   const group = await makeControlGroup(directory);
-  // The group first: its namespace then has the group as its root.
+  // Join the control group first, so that it becomes the root of the new cgroup namespace.
   const enter = 'echo $$ >"$1/cgroup.procs"; shift; exec "$@"';
   const namespaces = ["--fork", "--kill-child", "--pid", "--mount", "--cgroup", "--uts", "--ipc"];
-  const process = await workspace.start("systemd", "sh", [
-    ...["-c", enter, "sh", group, "setsid", "unshare", ...namespaces, "--net"],
-    ...["sh", "-c", bootScript, "sh", directory, `${mark}=${directory}`, over],
-  ]);
+  const joinGroup = ["-c", enter, "sh", group];
+  const unshare = ["setsid", "unshare", ...namespaces, "--net"];
+  const init = ["sh", "-c", bootScript, "sh", directory, `${mark}=${directory}`, over];
+  const process = await workspace.start("systemd", "sh", [...joinGroup, ...unshare, ...init]);
   const pid = await until(
     () => `systemd to boot: ${workspace.endOfLog("systemd")}`,
     async () => {

@@ -1,4 +1,4 @@
-/** Holds what clients and watches of a round were told against each other. */
+/** Checks that a round's history is linearizable, and that its watches agree with it. */
 
 import {
   checkLinearizability,
@@ -8,7 +8,7 @@ import {
   type WatchViolation,
 } from "@engenho/conformance";
 
-/** What became of a round. */
+/** The result of a round. */
 export interface RoundResult {
   readonly fault: string;
   readonly operations: number;
@@ -16,11 +16,11 @@ export interface RoundResult {
   readonly refused: number;
   readonly events: number;
   readonly resets: number;
-  /** What is wrong, to read; none where nothing is. */
+  /** Lines that describe the violations. Empty if there are none. */
   readonly violations: readonly string[];
 }
 
-export function judgeRound(
+export function checkRound(
   fault: string,
   history: readonly Operation[],
   watches: readonly ObservedWatch[],
@@ -47,7 +47,7 @@ export function judgeRound(
   };
 }
 
-/** The one with the fewest lines, which says most; a loss that all watches share is found in each. */
+/** Returns only the shortest violation, which is the easiest to read. One lost event appears in every watch. */
 function shortestOf(violations: readonly WatchViolation[]): readonly string[] {
   const [shortest] = violations.toSorted((a, b) => a.lines.length - b.lines.length);
   const others = violations.length - 1;
