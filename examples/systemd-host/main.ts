@@ -15,12 +15,12 @@ if (!["up", "save", "restore", "down"].includes(command)) {
   process.exit(command === "" ? 0 : 2);
 }
 
-// A directory of its own: a restore replaces everything in a store.
+// Use a separate store, because a restore replaces everything in it.
 const directory = join(values.root, "var/lib/engenho/example");
 const store = await createSystemdBackend({ root: values.root, directory });
 try {
   if (command === "up") {
-    // The service first: systemd does not start a timer that has nothing to start.
+    // Apply the service first: systemd refuses to start a timer whose service does not exist.
     for (const name of ["web.service.yaml", "web.timer.yaml"])
       await store.apply("yaml", await readFile(join(import.meta.dirname, name)));
   } else if (command === "save") {
@@ -35,5 +35,5 @@ try {
   }
   console.log(`${store.resourceCount()} units`);
 } finally {
-  await store.close(); // what runs goes on
+  await store.close(); // the units keep running
 }

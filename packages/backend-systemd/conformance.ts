@@ -1,6 +1,6 @@
-/** The systemd backend under judgement, on a real systemd in namespaces. */
+/** The conformance subjects of the systemd backends. They run on a real systemd in namespaces. */
 
-// First: the SDK keeps the functions of node:fs that it finds when it is loaded.
+// Import this first: it patches node:fs, and the SDK captures those functions when it loads.
 import { follow, losePower } from "./test/volatile-disk.ts";
 import { createHash } from "node:crypto";
 import { cpSync, existsSync, mkdirSync, readdirSync, rmSync } from "node:fs";
@@ -20,33 +20,33 @@ import {
   type UnitStoreOptions,
 } from "./src/index.ts";
 
-/** The tree of a systemd that runs already, for processes that this one starts. */
+/** Passes the root directory of the running systemd to child processes. */
 const variable = "ENGENHO_SYSTEMD_ROOT";
 
-// Before any requirement runs: the machine is no leak of one, and ends with this process.
+// Boot before any requirement runs, so that the machine is not reported as its leak. It stops with this process.
 const root = (process.env[variable] ??= (await startSystemd()).root);
 
-/** In the machine's memory: no disk has to be waited for. A real one loses power in test/power-loss.test.ts. */
+/** Records are kept in the machine's tmpfs, for speed. test/power-loss.test.ts covers real disks. */
 const stores = join(root, "run/stores");
 mkdirSync(stores, { recursive: true });
 
-/** What makes a unit of each kind that systemd loads, and that does nothing by itself. */
+/** For each kind, the settings of a unit that systemd loads and that has no effect. */
 const contents: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
   Service: { Service: { Type: "oneshot", ExecStart: "/bin/true" } },
   Timer: { Timer: { OnActiveSec: "1d" } },
   Socket: { Socket: { ListenStream: "@engenho" } },
   Path: { Path: { PathExists: "/none" } },
-  // The only one that is started: a change of what runs takes a reload.
+  // Only this kind is started, because changing a running unit needs a slow reload.
   Target: { Install: { WantedBy: "multi-user.target" } },
 };
 
-/** What must be stored before a pod of the suite runs, and never is: thousands of containers are not what is judged. */
+/** The suite's Pods wait for an object that is never stored, so that the suite does not start thousands of containers. */
 const waiting = {
   containers: [{ name: "a", image: "a" }],
   volumes: [{ name: "a", configMap: { name: "never" } }],
 };
 
-/** Processes that are killed load this module, whose default export this is. */
+/** The subject for units. It is the default export, which the suite's child processes load. */
 const subject: Subject = {
   ...subjectOf("systemd", createSystemdBackend, ({ kind, name, namespace, value, extra }) => {
     const [type = "", ...group] = kind.split(".");
@@ -118,10 +118,10 @@ async function truncate(
   await truncateFile(path, Math.floor((await stat(path)).size / 2));
 }
 
-/** The directories that the suite gave to stores of this process, by what stands before the names of their units. */
+/** The suite's directory for each store of this process, by unit prefix. */
 const places = new Map<string, string>();
 
-/** Stores share the systemd, and tell their units apart by their names. */
+/** All stores share one systemd, so each gets its own unit prefix. */
 async function openWith(create: Create, context: StoreContext): Promise<StoreBackend> {
   forgetStores();
   const unitPrefix = prefixOf(context);
@@ -130,7 +130,7 @@ async function openWith(create: Create, context: StoreContext): Promise<StoreBac
   return await create({ root, directory: directoryOf(context), unitPrefix });
 }
 
-/** Removes what is left of stores that are over: systemd looks through all files when it loads one. */
+/** Removes the files of finished stores, because systemd scans all unit files whenever it loads one. */
 function forgetStores(): void {
   const over = new Set([...places].filter(([, place]) => !existsSync(place)).map(([id]) => id));
   if (over.size === 0) return;

@@ -27,7 +27,7 @@ test(
     skip(problem !== undefined, problem);
     await using old = await startSystemd(options);
     await using fresh = await startSystemd(options);
-    // There it is a link into root's cache, and the server is not root.
+    // /bin/busybox links into root's cache, which the web server's user cannot read.
     for (const host of [old, fresh]) await host.run("cp", "/bin/busybox", "/usr/local/bin");
     const file = join(fresh.root, "tmp/web.snapshot");
     expect(await start(old, "up")).toBe("2 units\n");

@@ -1,14 +1,16 @@
-/** Shares slow work between callers. */
+/** Combines concurrent calls of a slow operation into batches. */
 
-/** One batch runs at a time. Calls that come meanwhile share the next one, and get its result. */
+/** Runs one batch at a time. Calls that arrive while a batch is running share the next batch and its result. */
 export function batched<Item, Result>(
   run: (items: readonly Item[]) => Promise<Result>,
 ): (item: Item) => Promise<Result> {
   const waiting: Item[] = [];
-  let last: Promise<Result> | undefined;
-  const begin = (): Promise<Result> => run(waiting.splice(0));
+  let latestBatch: Promise<Result> | undefined;
+  const runWaiting = (): Promise<Result> => run(waiting.splice(0));
   return (item) => {
-    if (waiting.push(item) > 1 && last !== undefined) return last;
-    return (last = Promise.resolve(last).then(begin, begin));
+    waiting.push(item);
+    if (waiting.length === 1 || latestBatch === undefined)
+      latestBatch = Promise.resolve(latestBatch).then(runWaiting, runWaiting);
+    return latestBatch;
   };
 }

@@ -1,24 +1,39 @@
-/** Calls over D-Bus, with a new connection where one was lost. No other module knows the library. */
+/** Calls systemd over D-Bus, and reconnects when the connection is lost. No other module imports the D-Bus library. */
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError } from "@engenho/sdk";
 import dbus from "dbus-native";
 
-/** One call of a method. `signature` has the types of the body, as D-Bus writes them: `ss`. */
-type BusCall = Record<"path" | "interface" | "member" | "signature", string> & { body: unknown[] };
+/** One method call. */
+interface BusCall {
+  readonly path: string;
+  readonly interface: string;
+  readonly member: string;
+  /** The types of the body in D-Bus notation, such as `ss`. */
+  readonly signature: string;
+  readonly body: unknown[];
+}
 
-/** What a call meets while the bus or systemd itself starts anew, or too many calls are under way. It may be repeated then. */
-const passing = /^ECONNCLOSED$|\.(NoReply|ServiceUnknown|LimitsExceeded)$/;
+/** An error of the D-Bus library. It has either a local code or the error name that came over the bus. */
+interface LibraryError extends Error {
+  readonly code?: string;
+  readonly dbusName?: string;
+  readonly cause?: Error;
+}
 
-/** How long a call may take, connecting anew included. */
+/** These errors occur while the bus or systemd restarts, or when too many calls are in flight. The call can be retried. */
+const transientError = /^ECONNCLOSED$|\.(NoReply|ServiceUnknown|LimitsExceeded)$/;
+
+/** The time limit of a call, including reconnects. */
 const timeoutMs = 30_000;
+const retryPauseMs = 50;
 
-/** Speaks to systemd on one bus. */
+/** A connection to systemd on one bus. */
 export class Bus {
   readonly #socket: string;
   #client: dbus.MessageBus | undefined;
-  /** One that never has is not there, and is not waited for. */
-  #hasAnswered = false;
+  /** A bus that has never responded is assumed not to exist, so calls to it are not retried. */
+  #hasResponded = false;
   #isClosed = false;
 
   constructor(socket: string) {
@@ -26,34 +41,36 @@ export class Bus {
   }
 
   /**
-   * The first value of the answer. A call may be sent twice where the connection was lost meanwhile.
+   * Returns the first value of the reply. A call may be sent twice if the connection is lost.
    *
-   * @throws Error with the name that systemd gives (`….NoSuchUnit`); BackendError `permission_denied`, `timeout`, and
-   * `unavailable` where there is no bus.
+   * @throws Error With systemd's error name, such as `….NoSuchUnit`. BackendError `permission_denied`, `timeout`, or
+   * `unavailable` if there is no bus.
    */
-  async call<Answer>(call: BusCall): Promise<Answer> {
+  async call<Reply>(call: BusCall): Promise<Reply> {
     const deadline = performance.now() + timeoutMs;
     for (;;) {
       if (this.#isClosed) throw new BackendError("closed", "the store is closed");
-      const client = (this.#client ??= this.#connect());
+      this.#client ??= this.#connect();
+      const client = this.#client;
       const timeout = Math.max(1, deadline - performance.now());
       try {
         const message = { destination: "org.freedesktop.systemd1", ...call };
-        const answer = await client.invoke<Answer>(message, { timeout });
-        this.#hasAnswered = true;
-        return answer;
+        const reply = await client.invoke<Reply>(message, { timeout });
+        this.#hasResponded = true;
+        return reply;
       } catch (error) {
-        const { code = "", dbusName = code, message, cause } = error as Failure;
-        const mayPass = this.#hasAnswered && performance.now() + 50 < deadline;
-        if (!mayPass || !passing.test(code || dbusName))
-          throw this.#failure(code || dbusName, cause?.message ?? message);
+        const { code, dbusName = "", message, cause } = error as LibraryError;
+        const name = code || dbusName;
+        const mayRetry = this.#hasResponded && performance.now() + retryPauseMs < deadline;
+        if (!mayRetry || !transientError.test(name))
+          throw this.#errorFor(name, cause?.message ?? message);
         if (code === "ECONNCLOSED" && this.#client === client) this.#client = undefined;
-        await sleep(50);
+        await sleep(retryPauseMs);
       }
     }
   }
 
-  /** For good: what is still under way connects no more. */
+  /** Closes the connection permanently. Calls in flight do not reconnect. */
   close(): void {
     this.#isClosed = true;
     this.#client?.connection.end();
@@ -62,21 +79,20 @@ export class Bus {
 
   #connect(): dbus.MessageBus {
     const client = dbus.createClient({ socket: this.#socket });
-    // The calls that it had learn of it.
+    // The library also rejects the pending calls with this error.
     client.connection.on("error", () => undefined);
     return client;
   }
 
-  #failure(code: string, reason: string): Error {
-    if (/\.(AccessDenied|InteractiveAuthorizationRequired)$/.test(code))
-      return new BackendError("permission_denied", `systemd refuses: ${reason}`);
-    if (code === "ETIMEDOUT")
-      return new BackendError("timeout", `systemd has not answered: ${reason}`);
-    if (!passing.test(code)) return Object.assign(new Error(reason), { name: code });
-    const message = `systemd cannot be reached by ${this.#socket}: ${reason}`;
-    return new BackendError("unavailable", message);
+  #errorFor(name: string, reason: string): Error {
+    if (/\.(AccessDenied|InteractiveAuthorizationRequired)$/.test(name))
+      return new BackendError(
+        "permission_denied",
+        `systemd denied the request (${reason}): run as root, or use the user's own units`,
+      );
+    if (name === "ETIMEDOUT")
+      return new BackendError("timeout", `systemd did not respond: ${reason}`);
+    if (!transientError.test(name)) return Object.assign(new Error(reason), { name });
+    return new BackendError("unavailable", `cannot reach systemd at ${this.#socket}: ${reason}`);
   }
 }
-
-/** What the library throws: with a code of its own, or else the name that came over the bus. */
-type Failure = Error & { code?: string; dbusName?: string; cause?: Error };

@@ -1,4 +1,4 @@
-/** Opens a store whose Pods systemd runs through podman or docker, with no orchestrator. */
+/** Opens a store whose Pods are run by systemd through podman or docker, without an orchestrator. */
 
 import { hostname as hostnameOfMachine } from "node:os";
 import type { StoreBackend } from "@engenho/sdk";
@@ -6,21 +6,21 @@ import { openUnits, type UnitStoreOptions } from "./open-units.ts";
 import { PodRenderer } from "./pods/pod-renderer.ts";
 import { chooseRuntime } from "./pods/runtime.ts";
 
-/** What `createSupervisedBackend` takes. */
+/** The options of `createSupervisedBackend`. */
 export interface SupervisedBackendOptions extends UnitStoreOptions {
-  /** What this host is called: a Pod whose `nodeName` is another one is refused. Default: the name that the system has. */
+  /** The name of this host. A Pod with a different `nodeName` is refused. Default: the system's host name. */
   readonly hostname?: string;
-  /** What runs the containers. With docker, limits and liveness probes are refused. Default `podman`. */
+  /** The container runtime. With docker, resource limits and liveness probes are refused. Default `podman`. */
   readonly runtime?: "podman" | "docker";
-  /** Needed with docker, which has no pods: an image that only sleeps, such as Kubernetes' `pause`. It holds a pod's network. */
+  /** Required with docker: an image that only sleeps, such as Kubernetes' `pause`. Its container holds a Pod's network. */
   readonly pauseImage?: string;
 }
 
 /**
- * Opens the store, and has systemd run its Pods. It takes the kinds Pod, ConfigMap and Secret.
+ * Opens a store of Pods, ConfigMaps and Secrets, and makes systemd run the Pods.
  *
- * @throws BackendError with verb `open`: `unavailable` where there is no systemd, `permission_denied`, `locked` where the
- * store is open already. TypeError for options that can't be.
+ * @throws BackendError With the verb `open`: `unavailable` if there is no systemd, `permission_denied`, or `locked` if the
+ * store is already open. TypeError for an invalid option.
  *
  * @example
  * const store = await createSupervisedBackend();
@@ -37,9 +37,9 @@ export async function createSupervisedBackend(
       kind,
       scope: "namespaced",
       defaultNamespace: "default",
-      // Units are called after pod and container, and have 255 characters.
+      // A unit name contains the namespace, the Pod and the container, and is limited to 255 characters.
       names: "[a-z0-9]([-a-z0-9.]{0,98}[a-z0-9])?",
     })),
-    makeRenderer: async (look) => new PodRenderer({ look, prefix, hostname, runtime }),
+    makeRenderer: async (inspect) => new PodRenderer({ inspect, prefix, hostname, runtime }),
   });
 }

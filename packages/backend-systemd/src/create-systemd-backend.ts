@@ -1,4 +1,4 @@
-/** Opens a store whose resources are units of systemd. */
+/** Opens a store whose resources are systemd units. */
 
 import type { ResourceRef, StoreBackend } from "@engenho/sdk";
 import { checkNamespace, manifestOf } from "./manifest.ts";
@@ -6,17 +6,17 @@ import { openUnits, type UnitStoreOptions } from "./open-units.ts";
 import { renderUnit, unitGroup, unitName, unitNames, unitType, unitTypes } from "./render-unit.ts";
 import { readSettings } from "./settings.ts";
 
-/** What `createSystemdBackend` takes. */
+/** The options of `createSystemdBackend`. */
 export interface SystemdBackendOptions extends UnitStoreOptions {
-  /** Whether the units are those of this process's user, whose systemd runs them without root. Default false. */
+  /** Whether to use the current user's systemd instead of the system's. This does not need root. Default false. */
   readonly userUnits?: boolean;
 }
 
 /**
- * Opens the store, and has systemd run what is in it.
+ * Opens a store of units, and makes systemd run them.
  *
- * @throws BackendError with verb `open`: `unavailable` where there is no systemd, `permission_denied`, `locked` where the
- * store is open already. TypeError for options that can't be.
+ * @throws BackendError With the verb `open`: `unavailable` if there is no systemd, `permission_denied`, or `locked` if the
+ * store is already open. TypeError for an invalid option.
  *
  * @example
  * const store = await createSystemdBackend();
@@ -29,19 +29,21 @@ export async function createSystemdBackend(
     name: "systemd-dbus",
     folder: "systemd",
     kinds: unitTypes.map((type) => ({ kind: `${type}.${unitGroup}`, names: unitNames })),
-    async makeRenderer(look) {
+    async makeRenderer(inspect) {
       const settings = await readSettings();
       const nameOf = (ref: ResourceRef): string => unitName(ref, prefix);
       return {
         render: (entry) => {
           checkNamespace(entry.ref, new RegExp(`^${unitNames}$`));
-          const [name, type] = [nameOf(entry.ref), unitType(entry.ref)];
+          const name = nameOf(entry.ref);
+          const type = unitType(entry.ref);
           return { units: [renderUnit(name, type, manifestOf(entry), settings)] };
         },
         nameOf,
         mainOf: (unit) => unit,
-        orderOf: ({ kind }) => Number(/^(Timer|Socket|Path)\b/.test(kind)),
-        look: (ref) => look(nameOf(ref), unitType(ref)),
+        // systemd does not start a timer, socket or path before the service that it activates exists.
+        orderOf: ({ kind }) => (/^(Timer|Socket|Path)\b/.test(kind) ? 1 : 0),
+        inspect: (ref) => inspect(nameOf(ref), unitType(ref)),
       };
     },
   });

@@ -1,4 +1,4 @@
-/** Backends on systemd: units, and pods that it supervises. */
+/** Two backends on systemd: one for units, and one for Pods. */
 
 export * from "./create-supervised-backend.ts";
 export * from "./create-systemd-backend.ts";

@@ -1,39 +1,54 @@
-/** What systemd shows of a unit: whether it runs, why not, and what it has said last. */
+/** Reads a unit's live state: whether it is active, why not, and the end of its log. */
 
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import type { LiveState } from "@engenho/sdk";
-import type { Manager } from "./manager.ts";
+import type { Manager, Properties } from "./manager.ts";
 
-/** What tells how a unit does, without what only repeats its file. */
-const shown =
-  /^(ActiveState|SubState|LoadState|UnitFileState|Result|NRestarts|ExecMainStatus|DropInPaths|NeedDaemonReload)$/;
+/** The properties that describe a unit's state. The others mostly repeat its file. */
+const stateProperties: ReadonlySet<string> = new Set([
+  "ActiveState",
+  "DropInPaths",
+  "ExecMainStatus",
+  "LoadState",
+  "NeedDaemonReload",
+  "NRestarts",
+  "Result",
+  "SubState",
+  "UnitFileState",
+]);
 
-/** What a store's systemd shows of one of its units. */
-export type LookAtUnit = (name: string, type: string) => Promise<Omit<LiveState, "ref">>;
+/** Returns the live state of the unit with this name and type, such as `Service`. */
+export type InspectUnit = (name: string, type: string) => Promise<Omit<LiveState, "ref">>;
 
-/** @param journal What journalctl is told before the name of the unit. */
-export function liveUnits(manager: Manager, journal: readonly string[]): LookAtUnit {
+/** @param journalArguments The arguments of journalctl that come before the unit's name. */
+export function unitInspector(manager: Manager, journalArguments: readonly string[]): InspectUnit {
   return async (name, type) => {
     const properties = (await manager.properties(name, type)) ?? { ActiveState: "inactive" };
-    const { ActiveState: state, Result: result, ExecMainStatus: status } = properties;
-    const ready = state === "active";
-    const why = result === undefined || result === "success" ? "" : `: ${result}`;
-    const since = Number(properties.ActiveEnterTimestamp ?? 0) / 1_000;
+    const ready = properties.ActiveState === "active";
+    const activeSinceMs = Number(properties.ActiveEnterTimestamp ?? 0) / 1_000;
     const object = {
-      ...Object.fromEntries(Object.entries(properties).filter(([key]) => shown.test(key))),
-      ActiveSince: since === 0 ? null : new Date(since).toISOString(),
-      log: await endOfLog(name, journal),
+      ...Object.fromEntries(Object.entries(properties).filter(([key]) => stateProperties.has(key))),
+      ActiveSince: activeSinceMs === 0 ? null : new Date(activeSinceMs).toISOString(),
+      log: await endOfLog(name, journalArguments),
     };
-    const reason = `it is ${state}${why}${result === "exit-code" ? ` ${status}` : ""}`;
-    return { ready, reason: ready ? null : reason, object };
+    return { ready, reason: ready ? null : describeState(properties), object };
   };
 }
 
-/** Without a journal, or the right to read it, there are no lines. */
-async function endOfLog(name: string, journal: readonly string[]): Promise<readonly string[]> {
+function describeState({ ActiveState, Result, ExecMainStatus }: Properties): string {
+  const state = `it is ${ActiveState}`;
+  if (Result === undefined || Result === "success") return state;
+  return Result === "exit-code" ? `${state}: ${Result} ${ExecMainStatus}` : `${state}: ${Result}`;
+}
+
+/** Returns no lines if there is no journal, or no permission to read it. */
+async function endOfLog(
+  name: string,
+  journalArguments: readonly string[],
+): Promise<readonly string[]> {
   const options = ["--lines=10", "--output=cat", "--no-pager", "--quiet"];
-  const run = promisify(execFile)("journalctl", [...journal, name, ...options]);
-  const { stdout } = await run.catch(() => ({ stdout: "" }));
+  const journalctl = promisify(execFile)("journalctl", [...journalArguments, name, ...options]);
+  const { stdout } = await journalctl.catch(() => ({ stdout: "" }));
   return stdout.split("\n").filter((line) => line !== "");
 }

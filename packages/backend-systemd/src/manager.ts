@@ -1,4 +1,4 @@
-/** What is asked of systemd's manager. */
+/** The calls to systemd's manager that the backend uses. */
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { batched } from "./batched.ts";
@@ -7,16 +7,16 @@ import type { Bus } from "./bus.ts";
 const managerPath = "/org/freedesktop/systemd1";
 const systemd = "org.freedesktop.systemd1";
 
-/** Properties of a unit, as D-Bus gives them: these and many more. */
+/** The unit properties that the backend reads. D-Bus returns many more. */
 export interface Properties {
   readonly ActiveState: string;
   readonly Result?: string;
   readonly ExecMainStatus?: number;
-  /** In microseconds. */
+  /** In microseconds since the epoch. */
   readonly ActiveEnterTimestamp?: bigint;
 }
 
-/** A running systemd, of the machine or of a user. */
+/** A running systemd: the system's or a user's. */
 export class Manager {
   readonly #bus: Bus;
 
@@ -24,94 +24,123 @@ export class Manager {
     this.#bus = bus;
   }
 
-  /** Where it looks for unit files, the first before the others. */
+  /** Reloads all unit files, including every file written before this call. Concurrent calls share one reload. */
+  readonly reload: () => Promise<void> = batched<void, void>(() => this.#call("Reload"));
+
+  /** The directories in which systemd searches for unit files, in order of precedence. */
   unitPath(): Promise<readonly string[]> {
-    return this.#get(managerPath, `${systemd}.Manager`, "UnitPath");
+    return this.#getProperties(managerPath, `${systemd}.Manager`, "UnitPath");
   }
 
-  /** Has units loaded from their files, and says of each why it cannot be: nothing if it can. */
-  async loadErrors(names: readonly string[], isFirst = true): Promise<readonly string[]> {
-    const units = await this.#ask<readonly string[][]>("ListUnitsByNames", "as", [names]);
-    // See `start`.
-    if (isFirst && units.some(([, , state]) => state === "not-found"))
-      return await this.reload().then(() => this.loadErrors(names, false));
-    const errors = units.map(async ([, , state, , , , path = ""]) =>
-      state === "loaded" ? [] : this.#get<string[]>(path, `${systemd}.Unit`, "LoadError"),
+  /** Loads units from their files. Returns each unit's load error, or an empty string if it has none. */
+  async loadErrors(names: readonly string[]): Promise<readonly string[]> {
+    let units = await this.#listUnits(names);
+    // systemd can overlook a new file: see `start`.
+    if (units.some(({ loadState }) => loadState === "not-found")) {
+      await this.reload();
+      units = await this.#listUnits(names);
+    }
+    return await Promise.all(
+      units.map(async ({ loadState, path }) => {
+        if (loadState === "loaded") return "";
+        const error = await this.#getProperties<string[]>(path, `${systemd}.Unit`, "LoadError");
+        return error[1] ?? "";
+      }),
     );
-    return (await Promise.all(errors)).map(([, reason = ""]) => reason);
   }
 
-  /** The properties of a unit that is loaded: all that it has in common with others, and those of its type. */
+  /** Returns a unit's general properties and those of its type, or undefined if it is not loaded. */
   async properties(name: string, type: string): Promise<Properties | undefined> {
     const path = await this.find(name);
     if (path === undefined) return undefined;
-    const own = await this.#get<object>(path, `${systemd}.${type}`);
-    return { ...own, ...(await this.#get<Properties>(path, `${systemd}.Unit`)) };
+    const ofType = await this.#getProperties<object>(path, `${systemd}.${type}`);
+    const general = await this.#getProperties<Properties>(path, `${systemd}.Unit`);
+    return { ...ofType, ...general };
   }
 
-  /** Has it read all units anew. What was written before the call is seen. */
-  readonly reload: () => Promise<void> = batched<void, void>(() => this.#ask("Reload"));
-
-  /** One property that all units have, of one that is loaded. */
+  /** Returns one general property of a unit, or undefined if the unit is not loaded. */
   async property<Value>(name: string, property: string): Promise<Value | undefined> {
     const path = await this.find(name);
-    return path === undefined ? undefined : this.#get(path, `${systemd}.Unit`, property);
+    return path === undefined ? undefined : this.#getProperties(path, `${systemd}.Unit`, property);
   }
 
-  /** Resolves when it has taken the job, whose end is the state of the unit, or to the reason why it refuses to. */
+  /** Queues a job that starts the unit, and does not wait for it. Returns systemd's reason if it refuses the job. */
   async start(name: string, verb: "Start" | "Restart"): Promise<string | undefined> {
-    const ask = () => refusalOf(this.#ask(`${verb}Unit`, "ss", [name, "replace"]));
-    // systemd looks for new files when their directory has another time, which a coarse clock may not have given it.
-    return (await ask()) === undefined ? undefined : await this.reload().then(ask);
+    const attempt = () => refusalOf(this.#call(`${verb}Unit`, "ss", [name, "replace"]));
+    if ((await attempt()) === undefined) return undefined;
+    // systemd looks for new files only if their directory's mtime has changed, and a coarse clock can leave it unchanged.
+    await this.reload();
+    return await attempt();
   }
 
-  /** Resolves when the unit has stopped, whatever time that takes, or will not be stopped by hand. */
+  /** Waits until the unit has stopped or the signal is aborted. Returns at once if systemd refuses to stop it. */
   async stop(name: string, signal: AbortSignal): Promise<void> {
-    if ((await refusalOf(this.#ask("StopUnit", "ss", [name, "replace"]))) !== undefined) return;
-    for (let pause = 5; !signal.aborted; pause = Math.min(2 * pause, 250)) {
+    const refusal = await refusalOf(this.#call("StopUnit", "ss", [name, "replace"]));
+    if (refusal !== undefined) return;
+    for (let pauseMs = 5; !signal.aborted; pauseMs = Math.min(2 * pauseMs, 250)) {
       const state = (await this.property<string>(name, "ActiveState")) ?? "inactive";
       if (state === "inactive" || state === "failed") return;
-      await sleep(pause, undefined, { signal }).catch(() => undefined);
+      await sleep(pauseMs, undefined, { signal }).catch(() => undefined);
     }
   }
 
-  /** Forgets that it failed, which would keep it in lists. */
-  readonly resetFailed = (name: string): Promise<unknown> =>
-    refusalOf(this.#ask("ResetFailedUnit", "s", [name]));
+  /** Clears the unit's failed state, which would keep it in `systemctl list-units`. */
+  async resetFailed(name: string): Promise<void> {
+    await refusalOf(this.#call("ResetFailedUnit", "s", [name]));
+  }
 
-  /** Removes every link to it. */
-  readonly disable = (name: string): Promise<unknown> =>
-    this.#ask("DisableUnitFiles", "asb", [[name], false]);
+  /** Removes every link to the unit. */
+  async disable(name: string): Promise<void> {
+    await this.#call("DisableUnitFiles", "asb", [[name], false]);
+  }
 
-  /** Removes what administrators have added to it. */
-  readonly revert = (name: string): Promise<unknown> =>
-    this.#ask("RevertUnitFiles", "as", [[name]]);
+  /** Removes the unit's drop-in files. */
+  async revert(name: string): Promise<void> {
+    await this.#call("RevertUnitFiles", "as", [[name]]);
+  }
 
-  /** The path of a unit whose file it has read: it goes by that until it is told to reload. */
+  /** Returns the unit's D-Bus path, or undefined if it is not loaded. A loaded unit keeps its settings until a reload. */
   async find(name: string): Promise<string | undefined> {
-    return await this.#ask<string>("GetUnit", "s", [name]).catch((error: Error) => {
+    return await this.#call<string>("GetUnit", "s", [name]).catch((error: Error) => {
       if (error.name === `${systemd}.NoSuchUnit`) return undefined;
       throw error;
     });
   }
 
-  #ask<Answer>(member: string, signature = "", body: unknown[] = []): Promise<Answer> {
-    const call = { path: managerPath, interface: `${systemd}.Manager`, member };
-    return this.#bus.call({ ...call, signature, body });
+  async #listUnits(
+    names: readonly string[],
+  ): Promise<readonly { readonly loadState: string; readonly path: string }[]> {
+    const rows = await this.#call<readonly string[][]>("ListUnitsByNames", "as", [names]);
+    return rows.map((row) => ({ loadState: row[2] ?? "", path: row[6] ?? "" }));
   }
 
-  /** One property, or all of an interface. */
-  #get<Value>(path: string, ...body: [owner: string, name?: string]): Promise<Value> {
-    const member = body.length === 1 ? "GetAll" : "Get";
-    const call = { path, interface: "org.freedesktop.DBus.Properties", member, body };
-    return this.#bus.call({ ...call, signature: "s".repeat(body.length) });
+  #call<Reply>(member: string, signature = "", body: unknown[] = []): Promise<Reply> {
+    return this.#bus.call({
+      path: managerPath,
+      interface: `${systemd}.Manager`,
+      member,
+      signature,
+      body,
+    });
+  }
+
+  /** Returns one property of an interface, or all of them if no name is given. */
+  #getProperties<Value>(path: string, interfaceName: string, name?: string): Promise<Value> {
+    const body = name === undefined ? [interfaceName] : [interfaceName, name];
+    return this.#bus.call({
+      path,
+      interface: "org.freedesktop.DBus.Properties",
+      member: name === undefined ? "GetAll" : "Get",
+      signature: "s".repeat(body.length),
+      body,
+    });
   }
 }
 
-/** Why it was not done, if so. What systemd itself refuses about a unit is that unit's state, and no trouble of the store's. */
-async function refusalOf(asked: Promise<unknown>): Promise<string | undefined> {
+/** Returns systemd's reason if it refuses the call. Such a refusal describes the unit's state, and is not an error of the store. */
+async function refusalOf(call: Promise<unknown>): Promise<string | undefined> {
   try {
-    await asked;
+    await call;
     return undefined;
   } catch (error) {
     if (error instanceof Error && error.name.startsWith(systemd)) return error.message;

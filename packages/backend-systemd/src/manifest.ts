@@ -1,4 +1,4 @@
-/** Reads manifests, and says what is wrong with one. */
+/** Parses manifests and reports invalid fields. */
 
 import {
   BackendError,
@@ -11,16 +11,16 @@ import {
 
 const registry = createAdapterRegistry();
 
-/** A mapping of a manifest, in its order. */
+/** A mapping in a manifest, with its keys in their original order. */
 export type Mapping = ReadonlyMap<string, ManifestValue>;
 
 /** @throws BackendError `invalid_manifest` for a body that is neither YAML nor JSON. */
 export function manifestOf({ ref, envelope }: StoredEntry): Mapping {
   const { format, payload } = decodeEnvelope(envelope);
-  const written = format ?? detectFormat(payload, ref, registry);
-  const adapter = written === undefined ? undefined : registry.find(written);
+  const actualFormat = format ?? detectFormat(payload, ref, registry);
+  const adapter = actualFormat === undefined ? undefined : registry.find(actualFormat);
   if (adapter?.parse !== undefined) return asMapping(adapter.parse(payload), "the manifest");
-  const reason = "systemd runs what is written in YAML or JSON, and this is neither";
+  const reason = "the manifest must be in YAML or JSON";
   throw new BackendError("invalid_manifest", reason);
 }
 
@@ -30,12 +30,12 @@ export function asMapping(value: ManifestValue | undefined, field: string): Mapp
   return refuse(field, "must be a mapping");
 }
 
-/** @throws BackendError `invalid_manifest`, always. A problem never has anything from a value in it. */
+/** Throws a BackendError `invalid_manifest`. `problem` must not quote the field's value, which may be a secret. */
 export function refuse(field: string, problem: string): never {
   throw new BackendError("invalid_manifest", `${field} ${problem}`, { field });
 }
 
-/** @throws BackendError `invalid_reference`: a namespace becomes part of the names of files. */
+/** @throws BackendError `invalid_reference` if the namespace does not match. It becomes part of file names. */
 export function checkNamespace({ namespace }: StoredEntry["ref"], pattern: RegExp): void {
   if (namespace === undefined || pattern.test(namespace)) return;
   const reason = `a namespace must match ${pattern.source}`;

@@ -1,4 +1,4 @@
-/** The store itself: a file for each resource, with its revision and its envelope. Units are made from these. */
+/** The store's data: one record file for each resource, with its revision and envelope. Units are rendered from the records. */
 
 import { createHash, randomUUID } from "node:crypto";
 import { closeSync, constants, openSync } from "node:fs";
@@ -15,15 +15,15 @@ import {
 import { fileError, removeFile, replaceFile } from "@engenho/sdk/files";
 import { tryLock } from "fs-native-extensions";
 
-/** The first word of every file. */
+/** The format version, which is the first word of every file. */
 const version = "engenho-systemd/1";
 
-/** A record that cannot be read: its place tells whose it is. */
+/** A record that cannot be read. Its path gives its reference. */
 export type DamagedRecord = DamagedEntry & { readonly ref: ResourceRef };
 
-/** A directory of records that is open here and nowhere else. */
+/** A directory of records, locked for one handle. */
 export class Records {
-  /** Tells this store's units from those of others. It stays when the directory is moved. */
+  /** Marks the unit files that belong to this store. It does not change when the directory is moved. */
   readonly id: string;
   readonly #directory: string;
   readonly #lock: number;
@@ -34,75 +34,79 @@ export class Records {
     this.id = id;
   }
 
-  /** @throws BackendError `locked` if another handle has it, `unsupported` for a version that this one does not know. */
+  /** @throws BackendError `locked` if another handle has the directory open, or `unsupported` for an unknown format version. */
   static async open(directory: string, kinds: readonly string[]): Promise<Records> {
-    const places = kinds.map((kind) => join(directory, kind));
-    for (const place of places) await mkdir(place, { recursive: true, mode: 0o700 });
-    // A bare descriptor: garbage collection closes a FileHandle, and the lock with it.
+    const kindDirectories = kinds.map((kind) => join(directory, kind));
+    for (const path of kindDirectories) await mkdir(path, { recursive: true, mode: 0o700 });
+    // Use a plain descriptor: garbage collection would close a FileHandle, and release the lock.
     const flags = constants.O_RDWR | constants.O_CREAT | constants.O_NOFOLLOW;
     const lock = openSync(join(directory, "_lock"), flags, 0o600);
     try {
-      const reason = `the store ${directory} is open in another process or handle`;
+      const reason = `the store ${directory} is open in another process or handle: close that one first`;
       if (!tryLock(lock)) throw new BackendError("locked", reason);
-      // These directories, and what a killed process has renamed in them, may not be on the disk yet.
-      await Promise.all([...new Set(places.flatMap(withParents))].map(syncDirectory));
-      return new Records(directory, lock, await identify(directory));
+      // These directories, and renames that a killed process made in them, may not be durable yet.
+      await Promise.all([...new Set(kindDirectories.flatMap(withParents))].map(syncDirectory));
+      return new Records(directory, lock, await readOrCreateId(directory));
     } catch (error) {
       closeSync(lock);
       throw error;
     }
   }
 
-  /** Every record; removes what a process that was killed has left unfinished. */
+  /** Reads every record, and removes the temporary files that a killed process left. */
   async load(): Promise<{ entries: StoredEntry[]; damaged: DamagedRecord[] }> {
     const entries: StoredEntry[] = [];
     const damaged: DamagedRecord[] = [];
     for (const file of await readdir(this.#directory, { recursive: true })) {
-      const [kind = "", place] = file.split("/");
-      if (place?.startsWith(".engenho-") === true) await rm(join(this.#directory, file));
-      else if (place !== undefined) {
-        const [name = "", namespace] = place.split(":").toReversed();
-        const ref = { kind, name, ...(namespace === undefined ? {} : { namespace }) };
-        try {
-          entries.push((await this.read(ref)) as StoredEntry);
-        } catch (error) {
-          const { reason } = BackendError.from(error);
-          const known = { kind, name, namespace: namespace ?? null };
-          damaged.push({ where: join(this.#directory, file), reason, known, ref });
-        }
+      const [kind = "", fileName] = file.split("/");
+      if (fileName === undefined) continue;
+      if (fileName.startsWith(".engenho-")) {
+        await rm(join(this.#directory, file));
+        continue;
+      }
+      const [name = "", namespace] = fileName.split(":").toReversed();
+      const ref = { kind, name, ...(namespace === undefined ? {} : { namespace }) };
+      try {
+        entries.push((await this.read(ref)) as StoredEntry);
+      } catch (error) {
+        const { reason } = BackendError.from(error);
+        const known = { kind, name, namespace: namespace ?? null };
+        damaged.push({ where: join(this.#directory, file), reason, known, ref });
       }
     }
     return { entries, damaged };
   }
 
-  /** @throws BackendError `corrupt` for a record that is not as it was written. */
+  /** @throws BackendError `corrupt` if the record does not match its checksum. */
   async read(ref: ResourceRef): Promise<StoredEntry | undefined> {
-    const bytes = await readIfThere(this.#path(ref));
+    const bytes = await readIfExists(this.#path(ref));
     if (bytes === undefined) return undefined;
     const end = bytes.indexOf("\n");
-    const [found, revision, hash] = bytes.subarray(0, end).toString().split(" ");
+    const [fileVersion, revision, hash] = bytes.subarray(0, end).toString().split(" ");
     const envelope = bytes.subarray(end + 1);
-    if (found !== version || hash !== hashOf(envelope))
-      throw new BackendError("corrupt", "it is cut short or was changed");
+    if (fileVersion !== version || hash !== hashOf(envelope))
+      throw new BackendError("corrupt", "the record is truncated or was modified");
     return { ref, revision: revision as Revision, envelope };
   }
 
-  /** Resolves when the record is on the disk. */
+  /** Resolves when the record is durable. */
   async put({ ref, revision, envelope }: StoredEntry): Promise<void> {
     const head = `${version} ${revision} ${hashOf(envelope)}\n`;
-    await vouch(replaceFile(this.#path(ref), Buffer.concat([Buffer.from(head), envelope])));
+    await failStoreIfUncertain(
+      replaceFile(this.#path(ref), Buffer.concat([Buffer.from(head), envelope])),
+    );
   }
 
   async remove(ref: ResourceRef): Promise<void> {
-    await vouch(removeFile(this.#path(ref)));
+    await failStoreIfUncertain(removeFile(this.#path(ref)));
   }
 
-  /** Lets others open the store. */
+  /** Releases the lock. */
   close(): void {
     closeSync(this.#lock);
   }
 
-  /** Names and namespaces have no colon. */
+  /** The separator is a colon, which names and namespaces cannot contain. */
   #path({ kind, namespace, name }: ResourceRef): string {
     return join(this.#directory, kind, namespace === undefined ? name : `${namespace}:${name}`);
   }
@@ -118,33 +122,36 @@ async function syncDirectory(path: string): Promise<void> {
     directory = await open(path);
     await directory.sync();
   } catch (error) {
-    // Above the store: another user's directory, or a filesystem such as /proc.
+    // A parent of the store may belong to another user, or be on a filesystem without fsync, such as /proc.
     if (!/^(EACCES|EINVAL|EROFS)$/.test((error as NodeJS.ErrnoException).code ?? "")) throw error;
   } finally {
     await directory?.close();
   }
 }
 
-/** The id that the store was given when it was made. */
-async function identify(directory: string): Promise<string> {
+/** Returns the store's ID, and creates one for a new store. */
+async function readOrCreateId(directory: string): Promise<string> {
   const path = join(directory, "_store");
-  const bytes = await readIfThere(path);
-  const [found, id] = bytes?.toString().trim().split(" ") ?? [version, randomUUID()];
-  if (found !== version || id === undefined)
-    throw new BackendError("unsupported", `${path} is not of the version that is read here`);
+  const bytes = await readIfExists(path);
+  const [fileVersion, id] = bytes?.toString().trim().split(" ") ?? [version, randomUUID()];
+  if (fileVersion !== version || id === undefined)
+    throw new BackendError(
+      "unsupported",
+      `${path} has an unknown format: upgrade @engenho/backend-systemd`,
+    );
   if (bytes === undefined) await replaceFile(path, Buffer.from(`${version} ${id}\n`));
   return id;
 }
 
-/** @throws StoreFailedError where the disk has not kept a change: it says nothing of it when it is asked once more. */
-async function vouch(change: Promise<unknown>): Promise<void> {
+/** @throws StoreFailedError If the change may not be durable. After a failed fsync, a retry can succeed although the data is lost. */
+async function failStoreIfUncertain(change: Promise<unknown>): Promise<void> {
   await change.catch((error: BackendError) => {
     if (error.outcome !== "unknown") throw error;
     throw new StoreFailedError(error.reason, { cause: error });
   });
 }
 
-async function readIfThere(path: string): Promise<Buffer | undefined> {
+async function readIfExists(path: string): Promise<Buffer | undefined> {
   return await readFile(path).catch((error: NodeJS.ErrnoException) => {
     if (error.code === "ENOENT") return undefined;
     throw fileError(error, `read ${path}`);

@@ -1,15 +1,20 @@
-/** Which settings the installed systemd knows: it ignores every other one, with no more than a line in its log. */
+/** The settings that the installed systemd knows. It ignores any other setting, and only logs a warning. */
 
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 
-/** The names of the settings of each section. */
+/** The names of the known settings, by section. */
 export type Settings = ReadonlyMap<string, ReadonlySet<string>>;
 
-/** Asks the program itself, which only prints them and reaches nothing that runs. */
+/** Runs the systemd executable with a flag that only prints its settings. It does not contact the running manager. */
 export async function readSettings(): Promise<Settings> {
-  const ask = promisify(execFile)("/lib/systemd/systemd", ["--dump-configuration-items"]);
-  const sections = (await ask).stdout.split(/^\[/m).map((section) => section.split("\n"));
-  const names = (items: string[]) => new Set(items.map((item) => item.replace(/=.*/, "")));
-  return new Map(sections.map(([title = "", ...items]) => [title.replace("]", ""), names(items)]));
+  const flag = "--dump-configuration-items";
+  const { stdout } = await promisify(execFile)("/lib/systemd/systemd", [flag]);
+  const settings = new Map<string, ReadonlySet<string>>();
+  for (const section of stdout.split(/^\[/m)) {
+    const [title = "", ...lines] = section.split("\n");
+    const names = lines.map((line) => line.replace(/=.*/, ""));
+    settings.set(title.replace("]", ""), new Set(names));
+  }
+  return settings;
 }

@@ -1,33 +1,33 @@
-/** Where a systemd has its files and its bus. */
+/** The paths of systemd's files and bus socket. */
 
 import { homedir } from "node:os";
 import { join } from "node:path";
 
-/** One systemd: the machine's, or a user's. */
+/** The paths of one systemd: the system's or a user's. */
 export interface SystemdHost {
-  /** The directory of unit files that is the administrator's. */
+  /** The directory for the administrator's unit files. */
   readonly unitDirectory: string;
-  /** A directory of unit files that is gone with the next boot. */
+  /** A directory for unit files that is emptied at boot. */
   readonly scratchDirectory: string;
   /** Where stores keep their records. */
   readonly stateDirectory: string;
   readonly socket: string;
-  /** What tells journalctl whose journal to read. */
-  readonly journal: readonly string[];
+  /** The arguments of journalctl that select this systemd's journal. A unit name follows them. */
+  readonly journalArguments: readonly string[];
 }
 
-/** That of a machine, whose tree is below `root`. */
+/** The system manager of the machine whose root directory is `root`. */
 export function systemHost(root: string): SystemdHost {
   return {
     unitDirectory: join(root, "etc/systemd/system"),
     scratchDirectory: join(root, "run/systemd/system"),
     stateDirectory: join(root, "var/lib/engenho"),
     socket: join(root, "run/dbus/system_bus_socket"),
-    journal: [`--root=${root}`, "--unit"],
+    journalArguments: [`--root=${root}`, "--unit"],
   };
 }
 
-/** That of the user who runs this process. It is there while they are logged in, or always if they linger. */
+/** The current user's manager. It runs while the user is logged in, or always if lingering is enabled. */
 export function userHost(root: string): SystemdHost {
   const home = join(root, homedir());
   const runtime = join(root, process.env["XDG_RUNTIME_DIR"] ?? `/run/user/${process.getuid?.()}`);
@@ -36,6 +36,6 @@ export function userHost(root: string): SystemdHost {
     scratchDirectory: join(runtime, "systemd/user"),
     stateDirectory: join(home, ".local/state/engenho"),
     socket: join(runtime, "bus"),
-    journal: [`--root=${root}`, "--user-unit"],
+    journalArguments: [`--root=${root}`, "--user-unit"],
   };
 }

@@ -1,4 +1,4 @@
-/** A Driver whose resources are units: records are the store, and systemd runs what is rendered from them. */
+/** A driver whose resources are stored as records, and run by systemd as units. */
 
 import {
   BackendError,
@@ -12,28 +12,31 @@ import {
 import { fileError } from "@engenho/sdk/files";
 import type { Bus } from "./bus.ts";
 import type { Records } from "./records.ts";
-import type { Trials } from "./trials.ts";
 import type { Renderer } from "./unit.ts";
 import type { UnitRunner } from "./unit-runner.ts";
+import type { UnitValidator } from "./unit-validator.ts";
 
 export interface UnitDriverParts {
   readonly bus: Bus;
   readonly records: Records;
   readonly renderer: Renderer;
   readonly runner: UnitRunner;
-  readonly trials: Trials;
-  /** How long a delete, and the opening, waits for units to stop. */
+  readonly validator: UnitValidator;
+  /** How long a delete, or opening the store, waits for units to stop. */
   readonly stopTimeoutMs: number;
 }
 
-/** Writes the record first, which decides. What the runner has missed then is made up for when the store is opened. */
+/** How many resources are processed at once when the store opens. Each needs a few calls to systemd. */
+const batchSize = 32;
+
+/** Writing the record commits a change. If a crash keeps the units from following, the next open updates them. */
 export class UnitDriver implements Driver {
   readonly #parts: UnitDriverParts;
-  /** What is removed already, while its unit still stops. */
+  /** Deleted resources whose units are still stopping, by reference key. */
   readonly #stopping = new Map<string, StoredEntry>();
-  /** What is stored, by its key: the revision. */
-  readonly #stored = new Map<string, string>();
-  /** Units that do not run, each with the reason. */
+  /** The revision of each stored resource, by reference key. */
+  readonly #revisions = new Map<string, string>();
+  /** Why a stored resource is not running, by main unit name. */
   readonly #notRun = new Map<string, string>();
 
   readonly restoreOrder = (ref: ResourceRef): number => this.#parts.renderer.orderOf(ref);
@@ -45,14 +48,14 @@ export class UnitDriver implements Driver {
   async load(): Promise<LoadedStore> {
     const { records, renderer, runner } = this.#parts;
     const { entries, damaged } = await records.load();
-    for (const entry of entries) this.#note(entry.ref, entry);
-    // The unit of a damaged record goes on: the record may be repaired.
-    const kept = new Set([...entries, ...damaged].map(({ ref }) => renderer.nameOf(ref)));
-    const left = runner.list().filter((name) => !kept.has(name));
-    await this.#inTime(inTurns(left, (name) => runner.take(name)));
+    for (const entry of entries) this.#track(entry.ref, entry);
+    // The unit of a corrupt record keeps running, because the record may be repaired.
+    const wanted = new Set([...entries, ...damaged].map(({ ref }) => renderer.nameOf(ref)));
+    const orphans = runner.list().filter((name) => !wanted.has(name));
+    await this.#endsInTime(inBatches(orphans, (name) => runner.remove(name)));
     for (const order of [0, 1]) {
-      const next = entries.filter(({ ref }) => this.restoreOrder(ref) === order);
-      await inTurns(next, (entry) => this.#resume(entry));
+      const stage = entries.filter(({ ref }) => this.restoreOrder(ref) === order);
+      await inBatches(stage, (entry) => this.#resume(entry));
     }
     return { entries, damaged };
   }
@@ -66,58 +69,62 @@ export class UnitDriver implements Driver {
   }
 
   async check(entry: StoredEntry): Promise<void> {
-    const { units } = this.#parts.renderer.render(entry);
-    this.#parts.runner.admit(units);
-    await Promise.all(units.map((unit) => this.#parts.trials.try(unit)));
+    const { renderer, runner, validator } = this.#parts;
+    const { units } = renderer.render(entry);
+    runner.checkOwnership(units);
+    await Promise.all(units.map((unit) => validator.validate(unit)));
   }
 
   async put(entry: StoredEntry): Promise<void> {
     await this.#parts.records.put(entry);
-    const others = this.#note(entry.ref, entry);
-    await behindCommit(this.#run(entry));
-    for (const other of others) await this.#resume(other);
+    const dependents = this.#track(entry.ref, entry);
+    await afterCommit(this.#run(entry));
+    for (const dependent of dependents) await this.#resume(dependent);
   }
 
   async confirm(entry: StoredEntry): Promise<void> {
-    this.#parts.runner.admit(this.#parts.renderer.render(entry).units);
+    this.#parts.runner.checkOwnership(this.#parts.renderer.render(entry).units);
     await this.#run(entry);
   }
 
   async remove(ref: ResourceRef): Promise<void> {
-    const [key, name] = [referenceKey(ref), this.#parts.renderer.nameOf(ref)];
-    const entry = await this.#parts.records.read(ref).catch(() => undefined);
-    await this.#parts.records.remove(ref);
-    this.#note(ref, undefined);
+    const { records, renderer, runner, stopTimeoutMs } = this.#parts;
+    const key = referenceKey(ref);
+    const name = renderer.nameOf(ref);
+    const entry = await records.read(ref).catch(() => undefined);
+    await records.remove(ref);
+    this.#track(ref, undefined);
     this.#notRun.delete(name);
     if (entry !== undefined) this.#stopping.set(key, entry);
-    const taken = behindCommit(this.#parts.runner.take(name)).finally(() =>
-      this.#stopping.delete(key),
-    );
-    if (await this.#inTime(taken)) return;
-    const reason = `${name} has not stopped within ${this.#parts.stopTimeoutMs} ms, and goes when it has`;
+    const removal = afterCommit(runner.remove(name)).finally(() => this.#stopping.delete(key));
+    if (await this.#endsInTime(removal)) return;
+    const reason = `${name} did not stop within ${stopTimeoutMs} ms; it will be removed when it has stopped`;
     throw new BackendError("timeout", reason, { outcome: "pending" });
   }
 
   live(ref: ResourceRef): Promise<Omit<LiveState, "ref">> {
-    return this.#parts.renderer.look(ref);
+    return this.#parts.renderer.inspect(ref);
   }
 
   async close(): Promise<void> {
     this.#parts.runner.close();
     this.#parts.bus.close();
     this.#parts.records.close();
-    this.#parts.trials.close();
+    this.#parts.validator.close();
   }
 
-  /** Whether units are gone in time. Those that are not go later, or when the store is opened anew. */
-  #inTime(taken: Promise<void>): Promise<boolean> {
-    const late = Promise.withResolvers<boolean>();
-    const timer = setTimeout(late.resolve, this.#parts.stopTimeoutMs, false);
-    const isGone = taken.then(() => true);
-    return Promise.race([isGone, late.promise]).finally(() => clearTimeout(timer));
+  /** Whether the removal ends within `stopTimeoutMs`. If not, it continues in the background, or at the next open. */
+  async #endsInTime(removal: Promise<void>): Promise<boolean> {
+    const timeout = Promise.withResolvers<boolean>();
+    const timer = setTimeout(() => timeout.resolve(false), this.#parts.stopTimeoutMs);
+    try {
+      return await Promise.race([removal.then(() => true), timeout.promise]);
+    } finally {
+      clearTimeout(timer);
+    }
   }
 
-  /** A unit that an administrator has masked, or that an older systemd does not know, keeps no store from being opened. */
+  /** Runs a stored resource. If its unit is masked or cannot be rendered, records the reason instead of failing the store. */
   async #resume(entry: StoredEntry): Promise<void> {
     try {
       await this.confirm(entry);
@@ -131,8 +138,8 @@ export class UnitDriver implements Driver {
     const { ref, revision } = entry;
     const name = this.#parts.renderer.nameOf(ref);
     await this.#parts.runner.run(name, revision, () => {
-      // What another resource has rendered anew may have been replaced or removed meanwhile.
-      if (this.#stored.get(referenceKey(ref)) !== revision) return undefined;
+      // A Pod that is rendered again because its ConfigMap changed may have been replaced or deleted in the meantime.
+      if (this.#revisions.get(referenceKey(ref)) !== revision) return undefined;
       const rendered = this.#parts.renderer.render(entry);
       if (rendered.waitsFor === undefined) this.#notRun.delete(name);
       else this.#notRun.set(name, `it waits for ${rendered.waitsFor}`);
@@ -140,23 +147,26 @@ export class UnitDriver implements Driver {
     });
   }
 
-  #note(ref: ResourceRef, entry: StoredEntry | undefined): readonly StoredEntry[] {
-    if (entry === undefined) this.#stored.delete(referenceKey(ref));
-    else this.#stored.set(referenceKey(ref), entry.revision);
-    return this.#parts.renderer.note?.(ref, entry) ?? [];
+  /** Records that a resource was stored or removed, and returns the resources that depend on it. */
+  #track(ref: ResourceRef, entry: StoredEntry | undefined): readonly StoredEntry[] {
+    if (entry === undefined) this.#revisions.delete(referenceKey(ref));
+    else this.#revisions.set(referenceKey(ref), entry.revision);
+    return this.#parts.renderer.onChange?.(ref, entry) ?? [];
   }
 }
 
-/** The store has changed by then, and a caller that asks again finds it so. */
-async function behindCommit(work: Promise<void>): Promise<void> {
+/** Gives any error the outcome `unknown`, because the record has already changed. */
+async function afterCommit(work: Promise<void>): Promise<void> {
   await work.catch((error: unknown) => {
-    const { code, reason, field } = fileError(error, "have systemd run it");
+    const { code, reason, field } = fileError(error, "update the unit in systemd");
     throw new BackendError(code, reason, { field, outcome: "unknown", cause: error });
   });
 }
 
-/** Some at a time: each is a few calls to systemd. */
-async function inTurns<Item>(items: readonly Item[], act: (item: Item) => Promise<void>) {
-  for (let at = 0; at < items.length; at += 32)
-    await Promise.all(items.slice(at, at + 32).map(act));
+async function inBatches<Item>(
+  items: readonly Item[],
+  handle: (item: Item) => Promise<void>,
+): Promise<void> {
+  for (let start = 0; start < items.length; start += batchSize)
+    await Promise.all(items.slice(start, start + batchSize).map(handle));
 }

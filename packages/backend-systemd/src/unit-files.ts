@@ -1,60 +1,59 @@
-/** A store's unit files among those of others: its own carry a mark in their first line. */
+/** A store's unit files. They share a directory with other units, and are recognized by a comment in their first line. */
 
 import fs from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { basename, dirname, join, relative } from "node:path";
 import type { Unit } from "./unit.ts";
 
-/** One of ours as it is on the disk. */
+/** One of the store's unit files, as it is on disk. */
 export interface WrittenUnit {
-  /** Of the resource that it was written for. */
+  /** The revision of the resource that the file was written for. */
   readonly revision: string;
-  /** Without the mark. */
+  /** The content after the first line. */
   readonly text: string;
-  /** When, in milliseconds. */
-  readonly time: number;
+  readonly mtimeMs: number;
 }
 
-/** Reads and writes the units of one store. It reads without threads, which take longer than small files do. */
+/** Reads and writes the units of one store. Reads are synchronous: for small files that is faster than the thread pool. */
 export class UnitFiles {
   readonly #directory: string;
-  readonly #path: readonly string[];
+  readonly #searchPath: readonly string[];
   readonly #mark: string;
 
-  /** @param path Every directory where systemd looks for unit files. */
-  constructor(directory: string, path: readonly string[], id: string) {
+  /** @param searchPath Every directory in which systemd looks for unit files. */
+  constructor(directory: string, searchPath: readonly string[], storeId: string) {
     this.#directory = directory;
-    this.#path = [...new Set([directory, ...path])];
-    this.#mark = `# engenho ${id} `;
+    this.#searchPath = [...new Set([directory, ...searchPath])];
+    this.#mark = `# engenho ${storeId} `;
   }
 
-  /** Undefined if there is none of ours. */
+  /** Returns undefined if the store has no unit file with this name. */
   read(name: string): WrittenUnit | undefined {
     const path = join(this.#directory, name);
-    // A link, such as that of a masked unit, is none.
-    const found = look(path);
-    if (found?.isFile() !== true) return undefined;
+    // A link, such as that of a masked unit, is never the store's file.
+    const stats = lstat(path);
+    if (stats?.isFile() !== true) return undefined;
     const content = fs.readFileSync(path, "utf8");
     if (!content.startsWith(this.#mark)) return undefined;
-    const end = content.indexOf("\n");
-    const [revision = ""] = content.slice(this.#mark.length, end).split(" ");
-    return { revision, text: content.slice(end + 1), time: found.mtimeMs };
+    const endOfLine = content.indexOf("\n");
+    const [revision = ""] = content.slice(this.#mark.length, endOfLine).split(" ");
+    return { revision, text: content.slice(endOfLine + 1), mtimeMs: stats.mtimeMs };
   }
 
   /**
-   * Old or new at every instant. Directories are not fsynced, as `systemctl enable` does not either: what a
-   * loss of power takes is written again when the store is opened.
+   * Replaces the file atomically. Like `systemctl enable`, this does not fsync the directory: files that a power loss removes
+   * are written again when the store is opened.
    */
   async write({ name, text }: Unit, revision: string): Promise<void> {
     const temporary = join(this.#directory, `.engenho-${name}`);
     const advice = "(changes here are lost: use systemctl edit)";
     await writeFile(temporary, `${this.#mark}${revision} ${advice}\n${text}`, { flush: true });
-    // Whatever the umask is.
+    // The mode must not depend on the umask.
     fs.chmodSync(temporary, 0o644);
     fs.renameSync(temporary, join(this.#directory, name));
   }
 
-  /** Makes its links. Asking systemd to takes longer, and has it call for a reload. */
+  /** Creates the unit's links. Having systemd do it is slower, and would require a reload. */
   enable(unit: Unit): void {
     for (const path of this.missingLinks(unit)) {
       fs.mkdirSync(dirname(path), { recursive: true });
@@ -66,7 +65,7 @@ export class UnitFiles {
   missingLinks({ name, links }: Unit): readonly string[] {
     const paths = links.map((link) => join(this.#directory, link));
     return paths.filter(
-      (at) => !look(at)?.isSymbolicLink() || basename(fs.readlinkSync(at)) !== name,
+      (path) => !lstat(path)?.isSymbolicLink() || basename(fs.readlinkSync(path)) !== name,
     );
   }
 
@@ -74,23 +73,26 @@ export class UnitFiles {
     fs.rmSync(join(this.#directory, name), { force: true });
   }
 
-  /** The units of ours with such names. */
-  list(isAsked: (name: string) => boolean): readonly string[] {
-    const names = fs.readdirSync(this.#directory).filter(isAsked);
-    return names.filter((name) => name[0] !== "." && this.read(name) !== undefined);
+  /** The names of the store's units that match. */
+  list(matches: (name: string) => boolean): readonly string[] {
+    const names = fs.readdirSync(this.#directory).filter(matches);
+    return names.filter((name) => !name.startsWith(".") && this.read(name) !== undefined);
   }
 
-  /** The path of what is not ours and has this unit's name or alias, a masked unit included. */
+  /** The path of a file that is not the store's and has this unit's name or alias. That includes a masked unit. */
   findForeign(unit: Unit): string | undefined {
-    const places = this.read(unit.name) === undefined ? this.#path : [];
-    return [...places.map((each) => join(each, unit.name)), ...this.missingLinks(unit)].find(look);
+    const directories = this.read(unit.name) === undefined ? this.#searchPath : [];
+    const sameName = directories.map((directory) => join(directory, unit.name));
+    return [...sameName, ...this.missingLinks(unit)].find((path) => lstat(path) !== undefined);
   }
 
-  /** Whether an administrator has added to it. */
+  /** Whether the unit has a drop-in directory, as `systemctl edit` creates. */
   hasDropIns(name: string): boolean {
-    return this.#path.some((directory) => fs.existsSync(join(directory, `${name}.d`)));
+    return this.#searchPath.some((directory) => fs.existsSync(join(directory, `${name}.d`)));
   }
 }
 
-/** A link that leads nowhere is there too. */
-const look = (path: string) => fs.lstatSync(path, { throwIfNoEntry: false });
+/** Unlike `stat`, this also finds a dangling link. */
+function lstat(path: string): fs.Stats | undefined {
+  return fs.lstatSync(path, { throwIfNoEntry: false });
+}

@@ -1,4 +1,4 @@
-/** Has systemd run what is rendered of a resource, and nothing else under its name. */
+/** Makes systemd run the units that are rendered from a resource, and removes them again. */
 
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -7,140 +7,160 @@ import { ForeignObjectError } from "@engenho/sdk";
 import { writeData } from "./data-files.ts";
 import type { Manager } from "./manager.ts";
 import type { Rendered, Renderer, Unit } from "./unit.ts";
-import type { UnitFiles } from "./unit-files.ts";
+import type { UnitFiles, WrittenUnit } from "./unit-files.ts";
 
 export interface UnitRunnerParts {
   readonly files: UnitFiles;
-  /** The directory of what programs read. A user's units have none. */
+  /** The directory for the files that programs read. Undefined for user units. */
   readonly data: string | undefined;
   readonly manager: Manager;
-  /** Stands before the names of all units of the store. */
+  /** The prefix of all unit names of the store. */
   readonly prefix: string;
   readonly renderer: Pick<Renderer, "mainOf">;
-  /** Whether unit files of others are written over. */
+  /** Whether unit files that are not the store's are overwritten. */
   readonly adopt: boolean;
-  /** Whether systemd is told to reload, start and stop; otherwise only files change. */
+  /** Whether to reload, start and stop units. If false, only files change. */
   readonly autoReload: boolean;
 }
 
-/** Does one thing at a time for each resource. */
+/** Runs one operation at a time for each resource. */
 export class UnitRunner {
-  /** Units that systemd would not start when it was last asked to, each with the reason. */
+  /** The units that systemd refused to start on the last attempt, with its reasons. */
   readonly refused: Map<string, string> = new Map();
   readonly #parts: UnitRunnerParts;
   readonly #closing = new AbortController();
-  readonly #busy = new Map<string, Promise<void>>();
+  /** The last queued operation of each main unit. */
+  readonly #queues = new Map<string, Promise<void>>();
 
   constructor(parts: UnitRunnerParts) {
     this.#parts = parts;
   }
 
-  /** The first units of all resources that have left any here. */
+  /** The main unit names of all resources that have at least one unit file. */
   list(): readonly string[] {
     const { files, prefix, renderer } = this.#parts;
     const names = files.list((name) => name.startsWith(prefix));
     return [...new Set(names.map((name) => renderer.mainOf(name)))];
   }
 
-  /** @throws ForeignObjectError where a unit of others has the name of one of these. */
-  admit(units: readonly Unit[]): void {
+  /** @throws ForeignObjectError If a unit that is not the store's has one of these units' names. */
+  checkOwnership(units: readonly Unit[]): void {
     const { files, adopt } = this.#parts;
     const [foreign] = units.flatMap((unit) => files.findForeign(unit) ?? []);
-    if (foreign !== undefined && !adopt)
-      throw new ForeignObjectError(`${foreign} is not this store's; adopt: true writes over it`);
+    if (foreign === undefined || adopt) return;
+    throw new ForeignObjectError(
+      `${foreign} is not this store's; to overwrite it, set adopt: true (in an address: ?adopt=true)`,
+    );
   }
 
   /**
-   * Resolves when systemd has taken the job. What runs already as it is rendered goes on.
+   * Writes and starts a resource's units, and resolves when systemd has queued the job. Unchanged units keep running.
    *
-   * @param render Called when everything before has been done for this name.
+   * @param render Called after all earlier operations on this name have ended.
    */
   run(name: string, revision: string, render: () => Rendered | undefined): Promise<void> {
-    return this.#inTurn(name, () => this.#run(name, render(), revision));
+    return this.#enqueue(name, () => this.#run(name, render(), revision));
   }
 
-  /** Stops a unit with those that belong to it, and removes all that there is of them. Tries until it has, or is closed. */
-  take(name: string): Promise<void> {
+  /** Stops a main unit and the units that belong to it, and removes their files. Retries until it succeeds or is closed. */
+  remove(name: string): Promise<void> {
     const { signal } = this.#closing;
-    return this.#inTurn(name, async () => {
-      for (let pause = 50; ; pause = Math.min(2 * pause, 10_000))
+    return this.#enqueue(name, async () => {
+      for (let pauseMs = 50; ; pauseMs = Math.min(2 * pauseMs, 10_000)) {
         try {
-          return await this.#take(name);
+          return await this.#remove(name);
         } catch (error) {
           if (signal.aborted) throw error;
-          await sleep(pause, undefined, { signal }).catch(() => undefined);
+          await sleep(pauseMs, undefined, { signal }).catch(() => undefined);
         }
+      }
     });
   }
 
-  /** Waits for nothing any more. */
+  /** Stops waiting for units to stop. */
   close(): void {
     this.#closing.abort();
   }
 
-  #inTurn(name: string, act: () => Promise<void>): Promise<void> {
-    const done = (this.#busy.get(name) ?? Promise.resolve()).then(act);
-    const over = done
+  #enqueue(name: string, operation: () => Promise<void>): Promise<void> {
+    const result = (this.#queues.get(name) ?? Promise.resolve()).then(operation);
+    const settled = result
       .catch(() => undefined)
-      .then(() => void (this.#busy.get(name) === over && this.#busy.delete(name)));
-    this.#busy.set(name, over);
-    return done;
+      .then(() => {
+        if (this.#queues.get(name) === settled) this.#queues.delete(name);
+      });
+    this.#queues.set(name, settled);
+    return result;
   }
 
   /**
-   * A unit is enabled last: one that is not has been left halfway. One that was written for the same revision, by an older
-   * version of this package say, goes on as it is.
+   * Enabling is the last step, so a unit without its links is one whose apply was interrupted. A unit that was written for the
+   * same revision with different text, for example by an older release, is not restarted.
    */
   async #run(name: string, rendered: Rendered | undefined, revision: string): Promise<void> {
     if (rendered === undefined) return;
     const { files, data, manager, autoReload } = this.#parts;
-    const found = files.read(name);
-    const isOld = found !== undefined && found.revision !== revision;
+    const previous = files.read(name);
+    const isOutdated = previous !== undefined && previous.revision !== revision;
     const [main, ...others] = rendered.units;
-    if (main === undefined || rendered.waitsFor !== undefined)
-      return isOld ? await this.#take(name) : undefined;
-    const written = rendered.units.map((unit) => files.read(unit.name)?.text);
-    const isSame = rendered.units.every(({ text }, index) => written[index] === text);
-    const isNew = !isSame && (isOld || written.includes(undefined));
-    if (isOld && !isSame)
-      // Units that belong together are stopped together, while each still says how.
-      await (others.length > 0 ? this.#take(name) : manager.disable(name));
+    if (main === undefined || rendered.waitsFor !== undefined) {
+      if (isOutdated) await this.#remove(name);
+      return;
+    }
+
+    const textsOnDisk = rendered.units.map((unit) => files.read(unit.name)?.text);
+    const isUnchanged = rendered.units.every(({ text }, index) => textsOnDisk[index] === text);
+    const needsRestart = !isUnchanged && (isOutdated || textsOnDisk.includes(undefined));
+    if (isOutdated && !isUnchanged) {
+      // A group of units is stopped as a whole, while the old files still say how to stop them.
+      if (others.length > 0) await this.#remove(name);
+      else await manager.disable(name);
+    }
     if (data && rendered.data) await writeData(join(data, name), rendered.data);
-    if (!isSame) for (const unit of [...others, main]) await files.write(unit, revision);
-    const isAsked = isNew || this.refused.has(name);
-    if (autoReload) await this.#reload(name, isSame);
-    if ((isAsked ? main.links : files.missingLinks(main)).length === 0) return;
-    // What was started since its file was written does what that says.
-    const begun = isNew ? 0n : await manager.property<bigint>(name, "InactiveExitTimestamp");
-    const verb = Number(begun ?? 0n) / 1_000 > (found?.time ?? 0) ? "Start" : "Restart";
+    if (!isUnchanged) {
+      for (const unit of [...others, main]) await files.write(unit, revision);
+    }
+
+    const needsStart = needsRestart || this.refused.has(name);
+    if (autoReload) await this.#reloadIfStale(name, isUnchanged);
+    const linksToCreate = needsStart ? main.links : files.missingLinks(main);
+    if (linksToCreate.length === 0) return;
+    const runsCurrentFile = !needsRestart && (await this.#wasStartedAfter(name, previous));
+    const verb = runsCurrentFile ? "Start" : "Restart";
     const refusal = autoReload ? await manager.start(name, verb) : undefined;
-    // Another unit may have taken its alias meanwhile.
-    this.admit([main]);
+    // Another unit may have taken this unit's alias in the meantime.
+    this.checkOwnership([main]);
     files.enable(main);
     if (refusal === undefined) this.refused.delete(name);
-    else this.refused.set(name, `systemd does not start it: ${refusal}`);
+    else this.refused.set(name, `systemd refused to start it: ${refusal}`);
   }
 
-  /** What was written before a kill may not have been read either. One that is not loaded is read when it is started. */
-  async #reload(name: string, isSame: boolean): Promise<void> {
+  async #wasStartedAfter(name: string, file: WrittenUnit | undefined): Promise<boolean> {
+    const microseconds = await this.#parts.manager.property<bigint>(name, "InactiveExitTimestamp");
+    return Number(microseconds ?? 0n) / 1_000 > (file?.mtimeMs ?? 0);
+  }
+
+  /** Even an unchanged file needs a reload if a crash came between write and reload. A unit that is not loaded needs none. */
+  async #reloadIfStale(name: string, isUnchanged: boolean): Promise<void> {
     const isStale = await this.#parts.manager.property<boolean>(name, "NeedDaemonReload");
-    // Files that were written within a few milliseconds can have the same time.
-    if (isStale === true || (isStale === false && !isSame)) await this.#parts.manager.reload();
+    // systemd compares mtimes, and two writes within a few milliseconds can have the same one.
+    if (isStale === true || (isStale === false && !isUnchanged)) await this.#parts.manager.reload();
   }
 
-  async #take(main: string): Promise<void> {
+  async #remove(main: string): Promise<void> {
     const { files, data, manager, renderer, autoReload } = this.#parts;
     const names = files.list((name) => renderer.mainOf(name) === main);
     this.refused.delete(main);
     if (files.read(main)?.text.includes("[Install]") === true) await manager.disable(main);
-    // While the files are there, so that they are stopped as they say.
+    // Stop the units while their files exist, so that their stop commands run.
     const isLoaded = autoReload && names.length > 0 && (await manager.find(main)) !== undefined;
     if (isLoaded) await manager.stop(main, this.#closing.signal);
     if (this.#closing.signal.aborted) return;
     if (isLoaded) await Promise.all(names.map((name) => manager.resetFailed(name)));
-    // The first unit goes last: by it, what a kill has left of the rest is found again.
     if (data) await rm(join(data, main), { recursive: true, force: true });
-    for (const name of names.toSorted((a, b) => Number(a === main) - Number(b === main))) {
+    // The main unit goes last, so that the next open can find whatever a crash leaves.
+    const mainLast = names.toSorted((a, b) => Number(a === main) - Number(b === main));
+    for (const name of mainLast) {
       if (files.hasDropIns(name)) await manager.revert(name);
       files.remove(name);
     }

@@ -1,38 +1,38 @@
-/** Units as a store wants them to be, and what makes them of resources. */
+/** The units that a resource is rendered into, and the interface of a renderer. */
 
 import type { LiveState, ResourceRef, StoredEntry } from "@engenho/sdk";
 
-/** What one unit file is to say, and what is to be done with it. */
+/** One unit file. */
 export interface Unit {
-  /** The name that systemd knows it by: `shop:web.service`. */
+  /** The unit's name in systemd: `shop:web.service`. */
   readonly name: string;
   readonly text: string;
-  /** The links that enable it: `multi-user.target.wants/web.service`. With any, an apply starts it; otherwise other units do. */
+  /** The links that enable it: `multi-user.target.wants/web.service`. An apply starts a unit only if it has links. */
   readonly links: readonly string[];
 }
 
-/** What systemd is to run for one resource. */
+/** What systemd runs for one resource. */
 export interface Rendered {
-  /** The first stands for the resource, and starts and stops the others with it. Without any, nothing runs. */
+  /** The first is the main unit, which starts and stops the others. Empty if the resource runs nothing. */
   readonly units: readonly Unit[];
-  /** What its programs read, by path below `dataDirectory` and the name of the first unit. */
+  /** The files that its programs read, by path relative to `dataDirectory/MAIN-UNIT`. */
   readonly data?: ReadonlyMap<string, Uint8Array>;
-  /** What must be stored before it can run. */
+  /** Describes a missing resource that must be stored before this one can run. */
   readonly waitsFor?: string | undefined;
 }
 
-/** Makes units of resources. */
+/** Turns resources into units. */
 export interface Renderer {
-  /** @throws BackendError for an entry that is none of these resources: `invalid_manifest` or `invalid_reference`. */
+  /** @throws BackendError `invalid_manifest` or `invalid_reference` if the entry cannot be run. */
   render(entry: StoredEntry): Rendered;
-  /** The name of the first unit of a resource. Those that have none have such a name too. */
+  /** The name of a resource's main unit. Resources without units have such a name too. */
   nameOf(ref: ResourceRef): string;
-  /** The name of the first unit of the resource that a unit belongs to. */
+  /** The name of the main unit that this unit belongs to. */
   mainOf(unit: string): string;
-  /** 0 for what others need when they start, 1 for those. */
+  /** The start order: 0 for resources that others depend on, and 1 for those others. */
   orderOf(ref: ResourceRef): number;
-  /** What systemd shows of a resource. */
-  look(ref: ResourceRef): Promise<Omit<LiveState, "ref">>;
-  /** Is told of each resource that is stored or removed, and gives those that are to be rendered anew. */
-  note?(ref: ResourceRef, entry: StoredEntry | undefined): readonly StoredEntry[];
+  /** The resource's live state in systemd. */
+  inspect(ref: ResourceRef): Promise<Omit<LiveState, "ref">>;
+  /** Called for each resource that is stored or removed. Returns the other resources that must be rendered again. */
+  onChange?(ref: ResourceRef, entry: StoredEntry | undefined): readonly StoredEntry[];
 }

@@ -1,25 +1,28 @@
-/** Texts as words of a command line in a unit file, which reach the program as they are. */
+/** Quotes arguments for a command line in a unit file, so that the program receives them unchanged. */
 
 import { refuse } from "./manifest.ts";
 
+const needsNoQuotes = /^[\w./:=,@+-]+$/;
+
 /**
- * The words with a blank between them. The program is to stand before them as a constant: there, signs count even in quotes.
+ * Quotes the arguments and joins them with spaces. The program's name must be a constant that precedes them, because systemd
+ * interprets prefixes such as `-` and `@` in the first word even inside quotes.
  *
- * @throws BackendError `invalid_manifest` for NUL, which no argument can have.
+ * @throws BackendError `invalid_manifest` if an argument contains NUL or is not well-formed Unicode.
  */
 export function commandWords(words: readonly string[]): string {
-  const text = words.map((word) => (/^[\w./:=,@+-]+$/.test(word) ? word : quoted(word))).join(" ");
+  const text = words.map((word) => (needsNoQuotes.test(word) ? word : quoted(word))).join(" ");
   if (!text.includes("\0") && text.isWellFormed()) return text;
-  return refuse("spec", "has NUL or half a character in a command");
+  return refuse("spec", "has a command with a NUL character or an unpaired surrogate");
 }
 
 function quoted(word: string): string {
   const escaped = word
     .replaceAll(/[\\"]/g, String.raw`\$&`)
-    // Specifiers and variables.
+    // Doubling keeps systemd from expanding specifiers and variables.
     .replaceAll(/[%$]/g, "$&$&")
-    .replaceAll(/[\u0001-\u001f\u007f]/g, (sign) => {
-      return String.raw`\x${sign.charCodeAt(0).toString(16).padStart(2, "0")}`;
+    .replaceAll(/[\u0001-\u001f\u007f]/g, (character) => {
+      return String.raw`\x${character.charCodeAt(0).toString(16).padStart(2, "0")}`;
     });
   return `"${escaped}"`;
 }

@@ -1,18 +1,18 @@
-/** The suite, for units and for pods, over a real systemd. */
+/** The conformance suite for units and for Pods, on a real systemd. */
 
 import { conformance } from "@engenho/conformance/vitest";
 import { expect, test } from "vitest";
 
-// Before the backend: the SDK keeps the functions of node:fs that it finds when it is loaded.
+// Import this before the backend: it patches node:fs, and the SDK captures those functions when it loads.
 await import("./volatile-disk.ts");
 const { problem } = await import("./support.ts");
 
-test("there is a systemd to judge it on", ({ skip }) => {
+test("a systemd is available for the suite", ({ skip }) => {
   skip(problem !== undefined, problem);
   expect(problem).toBeUndefined();
 });
 
-// All stores share one systemd, which looks through all their files for each unit.
+// All stores share one systemd, which scans all their files whenever it loads a unit.
 if (problem === undefined) {
   const { default: units, supervisedSubject: pods } = await import("../conformance.ts");
   const full = process.env["SOAK"] === "true";

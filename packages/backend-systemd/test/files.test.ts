@@ -1,4 +1,4 @@
-/** Files that the store keeps, and a closed bus: what needs no systemd. */
+/** Tests that need no systemd: records, data files and a closed bus. */
 
 import { statSync } from "node:fs";
 import { open } from "node:fs/promises";
@@ -10,7 +10,7 @@ import { writeData } from "../src/data-files.ts";
 import { Records } from "../src/records.ts";
 import { makeDirectory, service } from "./support.ts";
 
-test("a record that the disk has not kept is a failure of the store, which a retry would hide", async () => {
+test("a failed fsync fails the store, because a retry would hide the loss", async () => {
   const records = await Records.open(makeDirectory(), [service("a").kind]);
   onTestFinished(() => records.close());
   const entry = { ref: service("a"), revision: "1" as Revision, envelope: new Uint8Array(3) };
@@ -19,7 +19,7 @@ test("a record that the disk has not kept is a failure of the store, which a ret
   const sync = vi.spyOn(Object.getPrototypeOf(handle) as typeof handle, "sync");
   onTestFinished(() => sync.mockRestore());
   await handle.close();
-  // That of the file, then that of its directory, when the file has its name already.
+  // The file's fsync succeeds. The directory's fsync, which follows the rename, fails.
   sync.mockResolvedValueOnce().mockRejectedValueOnce(new Error("input/output error"));
   await expect(records.put(entry)).rejects.toThrow(StoreFailedError);
   sync.mockRejectedValueOnce(new Error("input/output error"));
@@ -39,7 +39,7 @@ test("programs of any user can read their files whatever the umask is", async ()
   expect([mode(""), mode("pages"), mode("pages/index.html")]).toEqual([0o700, 0o755, 0o644]);
 });
 
-test("a bus that is closed connects no more", async () => {
+test("a closed bus does not reconnect", async () => {
   const bus = new Bus(join(makeDirectory(), "socket"));
   bus.close();
   const call = { path: "/", interface: "org.example", member: "Ask", signature: "", body: [] };

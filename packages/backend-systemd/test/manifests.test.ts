@@ -1,4 +1,4 @@
-/** What is refused before anything is stored, and how values are written into a unit. */
+/** Validation of unit manifests, and how their values are written to the unit file. */
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -23,13 +23,9 @@ describe.skipIf(problem !== undefined)("a manifest", () => {
   test.for([
     ["a section of another type", { Service: runs, Timer: {} }, "spec.Timer"],
     ["a setting that is misspelt", { Service: { ...runs, Restrat: "no" } }, "spec.Service.Restrat"],
-    [
-      "a key that ends its line",
-      { Service: { ...runs, "X-A\nUser": "a" } },
-      "spec.Service.X-A\nUser",
-    ],
+    ["a line break in a key", { Service: { ...runs, "X-A\nUser": "a" } }, "spec.Service.X-A\nUser"],
     ["a second line", { Service: { ...runs, User: "a\nExecStart=/b" } }, "spec.Service.User"],
-    ["a return", { Service: { ...runs, User: "a\rExecStart=/b" } }, "spec.Service.User"],
+    ["a carriage return", { Service: { ...runs, User: "a\rExecStart=/b" } }, "spec.Service.User"],
     ["a joined line", { Unit: { Description: "a\\" }, Service: runs }, "spec.Unit.Description"],
     ["an octal number", { Service: { ...runs, UMask: 18 } }, "spec.Service.UMask"],
     [
@@ -38,7 +34,7 @@ describe.skipIf(problem !== undefined)("a manifest", () => {
       "spec.Service.Environment",
     ],
     [
-      "a target without its end",
+      "a target without its suffix",
       { Service: runs, Install: { WantedBy: "basic.target multi-user" } },
       "spec.Install.WantedBy",
     ],
@@ -69,7 +65,7 @@ describe.skipIf(problem !== undefined)("a manifest", () => {
     expect(store.resourceCount()).toBe(0);
   });
 
-  test("is judged by its own text, alone or in a batch, and no file of that stays", async () => {
+  test("is validated independently of others in its batch, and leaves no temporary file", async () => {
     store = await openStore({ root: machine.root });
     const apply = (name: string): Promise<string> => {
       const Service = name.startsWith("good") ? runs : { Type: "oneshot" };
@@ -89,7 +85,7 @@ describe.skipIf(problem !== undefined)("a manifest", () => {
     expect(readdirSync(join(machine.root, "run/systemd/system"))).toEqual([]);
   });
 
-  test("never has a text become another setting", async () => {
+  test("cannot inject another setting through a value", async () => {
     store = await openStore({ root: machine.root });
     const pieces = [
       "\n",
@@ -112,7 +108,7 @@ describe.skipIf(problem !== undefined)("a manifest", () => {
     const text = fc.string({ unit: fc.constantFrom(...pieces), maxLength: 8 });
     const property = fc.asyncProperty(text, text, async (first, second) => {
       const spec = {
-        // Of two settings the last one counts: what texts might add comes behind.
+        // The last assignment of a setting wins, so the values that might inject one come last.
         Service: { ...runs, User: "nobody", Environment: second },
         Unit: { Description: first, "X-Text": [second, first] },
       };
@@ -128,7 +124,7 @@ describe.skipIf(problem !== undefined)("a manifest", () => {
     await fc.assert(property, { numRuns: 200 });
   });
 
-  test("in YAML means what it says: lists are lines, and no is no", async () => {
+  test("in YAML gets one line for each list item, and keeps the word no", async () => {
     store = await openStore({ root: machine.root });
     const manifest = `
 apiVersion: systemd.engenho.dev/v1
@@ -154,7 +150,7 @@ spec:
     ]);
   });
 
-  test("has a name and namespace that a unit can have", async () => {
+  test("needs a name and namespace that are valid in a unit name", async () => {
     store = await openStore({ root: machine.root });
     for (const [name, namespace, field] of [
       ["a b", undefined, "name"],
@@ -173,7 +169,7 @@ test.each([
   { unitPrefix: "a/b" },
   { stopTimeoutMs: 0 },
   { stopTimeoutMs: Infinity },
-])("options that can't be are a TypeError: %o", async (options) => {
+])("invalid options are a TypeError: %o", async (options) => {
   const all = { root: makeDirectory(), ...options } as { readonly root: string };
   await expect(createSystemdBackend(all)).rejects.toThrow(TypeError);
 });

@@ -66,7 +66,7 @@ const login = `{"apiVersion":"v1","kind":"Secret","metadata":{"name":"login","na
   "stringData":{"password":"hunter2hunter2"}}`;
 
 describe.skipIf(problem !== undefined)("a pod", () => {
-  test("waits for its ConfigMap and Secret, answers, comes back after kills, and is gone without a trace", async () => {
+  test("waits for its ConfigMap and Secret, responds, restarts after kills, and leaves nothing after a delete", async () => {
     const store = await openStore();
     await store.apply("yaml", encode(web));
     expect(store.diagnostics()["notRun"]).toEqual({
@@ -84,7 +84,7 @@ describe.skipIf(problem !== undefined)("a pod", () => {
     await expect
       .poll(async () => (await store.live?.(pod("web")))?.object["shop_web_worker"])
       .toMatchObject({ log: expect.arrayContaining(["the password has 14 letters"]) });
-    // The first process of a container, and what watches over it.
+    // Kill the container's first process, and then the monitor process that supervises it.
     const victims = {
       shop_web_server: "podman inspect -f '{{.State.Pid}}' shop_web_server",
       shop_web_worker: "cat $(podman inspect -f '{{.ConmonPidFile}}' shop_web_worker)",
@@ -98,7 +98,7 @@ describe.skipIf(problem !== undefined)("a pod", () => {
       await expect.poll(id).toMatch(/^[0-9a-f]{64}\n$/);
     }
     await expect.poll(() => store.live?.(pod("web"))).toMatchObject({ ready: true });
-    // Only root reads it: it stands in no unit, and in no argument.
+    // Only root can read the secret: it appears in no unit file and in no argument.
     expect(await inside("systemctl show 'shop_web*'; cat /proc/[0-9]*/cmdline")).not.toContain(
       "hunter2",
     );
@@ -110,7 +110,7 @@ describe.skipIf(problem !== undefined)("a pod", () => {
     ).toBe("");
   });
 
-  test("changes, comes back when its sandbox is killed, and reads a new ConfigMap at its next start", async () => {
+  test("can be changed, restarts when its sandbox is killed, and reads a new ConfigMap at its next start", async () => {
     const store = await openStore();
     const show = async (name: string): Promise<string> =>
       await inside(`podman logs ${name} 2>&1; journalctl -u ${name}.service -o cat -n 20`);
@@ -143,16 +143,16 @@ spec:
     expect(await inside("podman ps -aq")).toBe("");
   });
 
-  test("runs after a reboot that has lost everything but records and units", async () => {
+  test("runs after a reboot that keeps only records and unit files", async () => {
     const directory = makeDirectory();
     const first = await openStore(directory);
     for (const manifest of [pages, login]) await first.apply("json", encode(manifest));
     await first.apply("yaml", encode(web));
     await first.close();
-    // A unit that was written just before may go with the power.
+    // A power loss can remove a unit file that was just written.
     rmSync(join(machine.root, "etc/systemd/system/shop_web_worker.service"));
     await machine.reboot();
-    // This machine boots into a smaller target than others do.
+    // The test machine does not boot into multi-user.target by itself.
     await machine.run("systemctl", "start", "--no-block", "multi-user.target");
     const second = await openStore(directory);
     await expect.poll(() => second.live?.(pod("web"))).toMatchObject({ ready: true });
@@ -160,7 +160,7 @@ spec:
     await second.delete(pod("web"));
   });
 
-  test("starts a container again that fails its liveness probe", async () => {
+  test("restarts a container that fails its liveness probe", async () => {
     const store = await openStore();
     await store.apply(
       "yaml",
@@ -183,7 +183,7 @@ spec:
     await store.delete(pod("probed"));
   });
 
-  test("runs once with restartPolicy: Never, though its init container fails", async () => {
+  test("with restartPolicy: Never is not restarted when its init container fails", async () => {
     const store = await openStore();
     const image = "localhost/busybox:1";
     const spec = {
@@ -194,7 +194,7 @@ spec:
     const metadata = { name: "once", namespace: "shop" };
     const manifest = JSON.stringify({ apiVersion: "v1", kind: "Pod", metadata, spec });
     await store.apply("json", encode(manifest));
-    // One that is to be started again is never seen so.
+    // A unit that systemd is going to restart never has this state.
     await expect.poll(() => inside("systemctl is-active shop_once")).toBe("failed\n");
     await store.delete(pod("once"));
   });
@@ -264,7 +264,7 @@ spec:
     });
   });
 
-  test("has its arguments as they are", async () => {
+  test("receives its arguments unchanged", async () => {
     const signs = [..."\\\"'$%{}()#;@:!+-=[] \t\n\r\u0001\u007fnHux41ü🚀"];
     const words = fc.sample(fc.string({ unit: fc.constantFrom(...signs), maxLength: 12 }), 2_000);
     const lines = ["[Service]", "Type=oneshot", "StandardOutput=append:/run/words"];
@@ -280,8 +280,8 @@ spec:
 describe.skipIf(problem !== undefined)("with docker, a pod", () => {
   const docker = { runtime: "docker", pauseImage: "localhost/busybox:1" } as const;
 
-  test("answers, comes back after kills and a restart of docker, and is gone without a trace", async () => {
-    // Its own machine: docker and podman both rewrite the firewall.
+  test("responds, restarts after kills and a docker restart, and leaves nothing after a delete", async () => {
+    // Use a separate machine, because docker and podman both rewrite the firewall rules.
     await using own = await startSystemd({ docker: true });
     const run = async (command: string) => (await own.run("sh", "-c", command)).output;
     await using store = await createSupervisedBackend({
@@ -325,7 +325,7 @@ describe.skipIf(problem !== undefined)("with docker, a pod", () => {
     expect(await run("docker ps -aq; docker volume ls -q; ls /var/lib/engenho/pods")).toBe("");
   });
 
-  test("needs an image that sleeps, and there is no third runtime", async () => {
+  test("requires pauseImage, and an unknown runtime is refused", async () => {
     const open = (runtime: string) =>
       createSupervisedBackend({ root: machine.root, runtime: runtime as never });
     await expect(open("docker")).rejects.toThrow("docker needs pauseImage");

@@ -1,4 +1,4 @@
-/** The machine and the real filesystem of the records lose power under writers: what was acknowledged is there, and is rendered. */
+/** After a power loss on a real filesystem during writes, every acknowledged record exists and has its unit. */
 
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -15,9 +15,10 @@ test.skipIf(problem !== undefined).for(["ext4", "xfs"] as const)("%s", async (ty
   const disk = await mountDisk(type);
   await using machine = await startSystemd();
   const open = () => openStore({ root: machine.root, directory: join(disk.path, "new/store") });
-  /** By name: what was acknowledged last, then what may have happened since. */
+  /** By name: the last acknowledged value, followed by values whose writes may have landed since. */
   const allowed = new Map([..."abcdefgh"].map((name) => [name, [undefined as string | undefined]]));
-  let [store, count] = [await open(), 0];
+  let store = await open();
+  let count = 0;
 
   for (let round = 0; round < rounds; round++) {
     const last = count + 12 + 17 * round;
@@ -29,7 +30,7 @@ test.skipIf(problem !== undefined).for(["ext4", "xfs"] as const)("%s", async (ty
         values.push(value);
         const body = unit("Service", name, { Service: { ExecStart: `/bin/echo ${value}` } });
         await (value === undefined ? store.delete(service(name)) : store.apply("json", body));
-        // A later answer says nothing: an fsync may succeed while the kernel drops its log.
+        // An acknowledgement after the power cut does not count: fsync can succeed while the kernel discards its log.
         if (cut === undefined) values.shift();
       }
     });

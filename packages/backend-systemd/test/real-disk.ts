@@ -9,13 +9,13 @@ import { makeDirectory } from "./support.ts";
 
 export interface RealDisk {
   readonly path: string;
-  /** Has it refuse everything from now on; what was not synced is lost. */
+  /** Shuts the filesystem down. Data that was not synced is lost. */
   cutPower(): Promise<unknown>;
-  /** Mounts it again, which replays its journal. Nothing may be open there. */
+  /** Mounts it again, which replays its journal. No file on it may be open. */
   restorePower(): Promise<void>;
 }
 
-/** Mounts anew for each line of its input. */
+/** Remounts the filesystem for each line on its standard input. */
 const keeper = `
 truncate -s 320M image; mkfs.$1 -q image; mkdir mount
 device=$(losetup --find --show image)

@@ -1,4 +1,4 @@
-/** A store that ends at any step of an apply, a delete or a restore has each resource old or new, whole, once it is opened again. */
+/** After a crash at any step of an apply, delete or restore, reopening leaves each resource completely old or completely new. */
 
 import { globSync, lstatSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -21,10 +21,10 @@ afterAll(() => machine?.close());
 /** The version of each resource, by name. */
 type State = Readonly<Record<string, string>>;
 
-/** Runs a write that does nothing more from its nth step on, as if its process were killed. Resolves to whether it came so far. */
+/** Runs a write whose steps all fail from the given one on, as if its process were killed. Returns whether it reached that step. */
 async function endAt(last: number, write: () => Promise<unknown>): Promise<boolean> {
   let steps = 0;
-  const take = vi.spyOn(UnitRunner.prototype, "take");
+  const remove = vi.spyOn(UnitRunner.prototype, "remove");
   const count = (
     owner: object,
     name: string,
@@ -34,8 +34,8 @@ async function endAt(last: number, write: () => Promise<unknown>): Promise<boole
     const real = methods[name] as (...all: unknown[]) => unknown;
     vi.spyOn(methods, name).mockImplementation(function step(this: unknown, ...all) {
       if (isStep?.(all[0]) === false || ++steps < last) return real.apply(this, all);
-      // It would try again.
-      for (const runner of take.mock.contexts) (runner as UnitRunner).close();
+      // Close the runners, which would otherwise retry their removals.
+      for (const runner of remove.mock.contexts) (runner as UnitRunner).close();
       throw new Error("killed");
     });
   };
@@ -63,7 +63,7 @@ const units = {
   ],
 };
 
-/** Not started: their many files are what differs from units. */
+/** The Pods are not started. They differ from units in having several files each. */
 const pods = {
   open: (options: object) => createSupervisedBackend({ ...options, autoReload: false }),
   ref: (name: string) => ({ kind: "Pod", namespace: "n", name }),
@@ -126,31 +126,34 @@ describe.skipIf(problem !== undefined).each([
     ["apply", { a: "1000s" }, { a: "2000s" }],
     ["delete", { a: "1000s" }, {}],
     ["restore", { a: "1000s", b: "1000s" }, { b: "2000s", c: "2000s" }],
-  ])("are whole after an end at each step of %s from %j to %j", async ([verb, before, after]) => {
-    let step = 0;
-    for (let wasEnded = true; wasEnded;) {
-      const options = {
-        root: machine.root,
-        directory: makeDirectory(),
-        unitPrefix: `s${stores++}-`,
-      };
-      await using first = await subject.open(options);
-      await fill(first, before);
-      wasEnded = await endAt(++step, async () => {
-        await using ending = first;
-        await write(ending, verb, after);
-      });
+  ])(
+    "are consistent after a crash at each step of %s from %j to %j",
+    async ([verb, before, after]) => {
+      let step = 0;
+      for (let wasEnded = true; wasEnded;) {
+        const options = {
+          root: machine.root,
+          directory: makeDirectory(),
+          unitPrefix: `s${stores++}-`,
+        };
+        await using first = await subject.open(options);
+        await fill(first, before);
+        wasEnded = await endAt(++step, async () => {
+          await using ending = first;
+          await write(ending, verb, after);
+        });
 
-      await using second = await subject.open(options);
-      const { items } = await second.list(subject.ref("a").kind, undefined, "json");
-      const found = new Map(items.map(({ ref, body }) => [ref.name, versionIn(body)]));
-      for (const name of ["a", "b", "c"])
-        expect([after[name], (wasEnded ? before : after)[name]]).toContain(found.get(name));
-      const whole = [...found].flatMap((each) => subject.traces(...each)).toSorted();
-      await expect
-        .poll(() => traces(options.unitPrefix), { message: `step ${step}` })
-        .toEqual(whole);
-    }
-    expect(step).toBeGreaterThan(4);
-  });
+        await using second = await subject.open(options);
+        const { items } = await second.list(subject.ref("a").kind, undefined, "json");
+        const found = new Map(items.map(({ ref, body }) => [ref.name, versionIn(body)]));
+        for (const name of ["a", "b", "c"])
+          expect([after[name], (wasEnded ? before : after)[name]]).toContain(found.get(name));
+        const whole = [...found].flatMap((each) => subject.traces(...each)).toSorted();
+        await expect
+          .poll(() => traces(options.unitPrefix), { message: `step ${step}` })
+          .toEqual(whole);
+      }
+      expect(step).toBeGreaterThan(4);
+    },
+  );
 });

@@ -1,4 +1,4 @@
-/** What the tests here share: a systemd, stores on it, and manifests. */
+/** Test helpers: a systemd, stores on it, and manifests. */
 
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -8,10 +8,10 @@ import { systemdProblem } from "@engenho/testbed";
 import { onTestFinished } from "vitest";
 import { createSystemdBackend, type SystemdBackendOptions } from "../src/index.ts";
 
-/** Why no systemd can be booted here. With `CI=true` that is an error. */
+/** The reason why systemd cannot be booted here, if any. With `CI=true` it is an error. */
 export const problem: string | undefined = await lookForSystemd(false);
 
-/** The same of one that has podman. */
+/** The same for a systemd with podman. */
 export async function lookForSystemd(podman: boolean): Promise<string | undefined> {
   const found = await systemdProblem({ podman });
   if (found !== undefined && process.env["CI"] === "true") throw new Error(found);
@@ -26,7 +26,7 @@ export function makeDirectory(): string {
   return directory;
 }
 
-/** Opens a store, closed when the test ends. `root` is always given: without it, it would be this machine's systemd. */
+/** Opens a store, closed when the test ends. `root` is required, so that no test uses the host's systemd. */
 export async function openStore(
   options: SystemdBackendOptions & { readonly root: string },
 ): Promise<StoreBackend> {
@@ -50,7 +50,7 @@ export function service(name: string, namespace?: string) {
   return namespace === undefined ? { kind, name } : { kind, name, namespace };
 }
 
-/** A service that runs until it is stopped, from the boot on. */
+/** An enabled service that runs until it is stopped. */
 export function daemon(name: string, argument = "infinity"): Uint8Array {
   return unit("Service", name, {
     Service: { Type: "exec", ExecStart: `/bin/sleep ${argument}` },

@@ -1,4 +1,4 @@
-/** A systemd whose bus, manager and machine start anew, and a user's own. */
+/** Restarts of the bus, the manager and the machine; user units; and `autoReload: false`. */
 
 import { startSystemd, type SystemdMachine } from "@engenho/testbed";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -20,10 +20,10 @@ async function activeUnits(): Promise<number> {
 }
 
 describe.skipIf(problem !== undefined)("units", () => {
-  test("run, all of them, though the bus and systemd start anew while they are applied", async () => {
+  test("all run although the bus and systemd restart while they are applied", async () => {
     const store = await openStore({ root: machine.root });
     const applied = names(100).map(async (name, index) => {
-      // A few at a time, so that some meet each of the restarts.
+      // A few at a time, so that each restart interrupts some applies.
       if (index % 20 === 0) await store.apply("json", daemon(name));
       return await store.apply("json", daemon(name, "1000"));
     });
@@ -44,7 +44,7 @@ describe.skipIf(problem !== undefined)("units", () => {
     expect(await activeUnits()).toBe(3);
   });
 
-  test("are a user's with userUnits", async () => {
+  test("run in the user's systemd with userUnits", async () => {
     const { root } = machine;
     const started = await machine.run("systemctl", "start", `user@${process.getuid?.()}.service`);
     expect(started).toMatchObject({ code: 0 });

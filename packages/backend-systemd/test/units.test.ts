@@ -1,4 +1,4 @@
-/** What systemd does as resources come, change and go. */
+/** What systemd does when resources are created, changed and deleted. */
 
 import {
   existsSync,
@@ -34,7 +34,7 @@ const show = async (name: string, property: string): Promise<string> =>
   (await machine.run("systemctl", "show", "--value", `--property=${property}`, name)).output.trim();
 
 describe.skipIf(problem !== undefined)("a unit", () => {
-  test("with [Install] runs once it is applied, anew when it changes, and is gone after a delete", async () => {
+  test("with [Install] starts when applied, restarts when changed, and is removed when deleted", async () => {
     const store = await openStore({ root });
     await store.apply("json", daemon("web"));
     await expect.poll(() => show("web.service", "ActiveState")).toBe("active");
@@ -54,7 +54,7 @@ describe.skipIf(problem !== undefined)("a unit", () => {
     expect(left.filter((path) => path.includes("web"))).toEqual([]);
   });
 
-  test("without [Install] is there for others, and is not started", async () => {
+  test("without [Install] is loaded but not started", async () => {
     const store = await openStore({ root });
     const job = { Service: { Type: "oneshot", ExecStart: "/bin/touch /run/job-ran" } };
     await store.apply("json", unit("Service", "job", job, "shop"));
@@ -65,7 +65,7 @@ describe.skipIf(problem !== undefined)("a unit", () => {
     expect(existsSync(join(root, "run/job-ran"))).toBe(false);
   });
 
-  test("runs wherever a snapshot is restored: those that start others come after them", async () => {
+  test("runs after a restore, which writes services before the units that activate them", async () => {
     const store = await openStore({ root, unitPrefix: "from-" });
     const wanted = { Install: { WantedBy: "testbed.target" } };
     const paths = ["a", "b", "c"].map((name) => {
@@ -85,7 +85,7 @@ describe.skipIf(problem !== undefined)("a unit", () => {
       await expect.poll(() => show(`${name}.path`, "ActiveState")).toBe("active");
   });
 
-  test("that systemd refuses to start says why, and starts when it is applied again", async () => {
+  test("that systemd refuses to start is reported in diagnostics, and starts when it is applied again", async () => {
     const store = await openStore({ root });
     const needs = { Unit: { Requires: "needed.service" }, Service: { ExecStart: "/bin/sleep 1d" } };
     const wanted = { Install: { WantedBy: "testbed.target" } };
@@ -99,7 +99,7 @@ describe.skipIf(problem !== undefined)("a unit", () => {
     await expect.poll(() => show("needy.service", "ActiveState")).toBe("active");
   });
 
-  test("that was disabled by hand is enabled, and runs on", async () => {
+  test("that was disabled by hand is enabled again without a restart", async () => {
     const store = await openStore({ root });
     await store.apply("json", daemon("disabled"));
     await expect.poll(() => show("disabled.service", "ActiveState")).toBe("active");
@@ -111,7 +111,7 @@ describe.skipIf(problem !== undefined)("a unit", () => {
     expect(await show("disabled.service", "MainPID")).toBe(before);
   });
 
-  test("is removed though stopping it has failed once", async () => {
+  test("is removed even if the first attempt to stop it fails", async () => {
     const store = await openStore({ root });
     await store.apply("json", daemon("stubborn"));
     await expect.poll(() => show("stubborn.service", "ActiveState")).toBe("active");
@@ -121,13 +121,13 @@ describe.skipIf(problem !== undefined)("a unit", () => {
     expect(await show("stubborn.service", "LoadState")).toBe("not-found");
   });
 
-  test("is tried and started where a coarse clock leaves the times of directories as they were", async () => {
+  test("is validated and started even if a coarse clock leaves directory mtimes unchanged", async () => {
     const store = await openStore({ root });
     const stopClock = (): void => {
       for (const path of [units, join(root, "run/systemd/system")]) utimesSync(path, 1e9, 1e9);
     };
     stopClock();
-    // It scans its directories when the time of one has changed, and does so now.
+    // systemd rescans its directories when an mtime has changed. Make it do that now.
     await machine.run("systemctl", "show", "none.service");
     const { call } = Bus.prototype;
     onTestFinished(() => void vi.restoreAllMocks());
@@ -166,7 +166,7 @@ describe.skipIf(problem !== undefined)("a unit", () => {
     }
   });
 
-  test("whose alias another unit has is a conflict, and is not stored", async () => {
+  test("whose alias belongs to another unit is a conflict, and is not stored", async () => {
     const theirs = "/lib/systemd/system/emergency.service";
     symlinkSync(theirs, join(units, "alias.service"));
     const store = await openStore({ root });
@@ -176,7 +176,7 @@ describe.skipIf(problem !== undefined)("a unit", () => {
     expect(readlinkSync(join(units, "alias.service"))).toBe(theirs);
   });
 
-  test("shows whether it runs, why not, and what it has said", async () => {
+  test("reports whether it runs, why not, and its log", async () => {
     const store = await openStore({ root });
     await store.apply("json", daemon("runs"));
     await expect
@@ -203,7 +203,7 @@ describe.skipIf(problem !== undefined)("a unit", () => {
     await store.apply("json", daemon("edited"));
     await machine.run("systemctl", "set-property", "edited.service", "CPUWeight=50");
     writeFileSync(join(root, "run/edit"), "[Service]\nNice=5\n");
-    // `script` gives it the terminal that it insists on.
+    // `script` provides the terminal that `systemctl edit` requires.
     await machine.run("script", "-qc", "EDITOR='cp /run/edit' systemctl edit edited", "/dev/null");
     await store.apply("json", daemon("edited", "1000"));
     expect(await show("edited.service", "Nice")).toBe("5");
@@ -230,7 +230,7 @@ describe.skipIf(problem !== undefined)("a unit", () => {
     expect(readFileSync(join(units, "theirs.service"), "utf8")).toContain("sleep infinity");
   });
 
-  test("that takes long to stop is pending, then gone", async () => {
+  test("that is slow to stop gives a pending delete, and is removed later", async () => {
     const store = await openStore({ root, stopTimeoutMs: 50 });
     const stop = "/bin/sh -c 'until test -e /run/may-stop; do sleep 0.05; done'";
     const content = { Type: "exec", ExecStart: "/bin/sleep infinity", ExecStop: stop };
@@ -246,7 +246,7 @@ describe.skipIf(problem !== undefined)("a unit", () => {
 });
 
 describe.skipIf(problem !== undefined)("opening", () => {
-  test("writes units that are missing or changed, and removes those of no resource", async () => {
+  test("writes units that are missing or changed, and removes those without a resource", async () => {
     const directory = makeDirectory();
     const first = await openStore({ root, directory });
     for (const name of ["kept", "lost", "changed"]) await first.apply("json", daemon(name));
@@ -267,7 +267,7 @@ describe.skipIf(problem !== undefined)("opening", () => {
     expect(await show("kept.service", "MainPID")).toBe(pid);
   });
 
-  test("leaves a masked unit alone, and says so", async () => {
+  test("leaves a masked unit alone, and reports it", async () => {
     const directory = makeDirectory();
     const first = await openStore({ root, directory });
     for (const name of ["stays", "hidden"]) await first.apply("json", daemon(name));
@@ -282,14 +282,14 @@ describe.skipIf(problem !== undefined)("opening", () => {
     expect(second.resourceCount()).toBe(1);
   });
 
-  test("has a unit run as its file says though a kill came before systemd had read that", async () => {
+  test("restarts a unit whose new file systemd had not loaded before a crash", async () => {
     const directory = makeDirectory();
     const first = await openStore({ root, directory });
     await first.apply("json", daemon("halfway"));
     await expect.poll(() => show("halfway.service", "ActiveState")).toBe("active");
     const before = await show("halfway.service", "MainPID");
     await first.close();
-    // The file is there, and the link that is made last is not.
+    // The file exists, but the link, which is created last, does not.
     const killed = await openStore({ root, directory, autoReload: false });
     await killed.apply("json", daemon("halfway", "1000"));
     await killed.close();
@@ -299,7 +299,7 @@ describe.skipIf(problem !== undefined)("opening", () => {
     await expect.poll(() => show("halfway.service", "MainPID")).not.toBe(before);
   });
 
-  test("does not wait for units of deleted resources that take long to stop", async () => {
+  test("does not wait for units of deleted resources that are slow to stop", async () => {
     const directory = makeDirectory();
     const first = await openStore({ root, directory });
     const stop = "/bin/sh -c 'until test -e /run/may-end; do sleep 0.05; done'";
@@ -315,7 +315,7 @@ describe.skipIf(problem !== undefined)("opening", () => {
     await expect.poll(() => show("left.service", "LoadState")).toBe("not-found");
   });
 
-  test("is unavailable where there is no systemd", async () => {
+  test("is unavailable if there is no systemd", async () => {
     const nowhere = makeDirectory();
     await expect(openStore({ root: nowhere })).rejects.toMatchObject({
       code: "unavailable",

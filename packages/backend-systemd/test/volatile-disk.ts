@@ -1,24 +1,24 @@
-/** Follows what `node:fs/promises` does to stores, to tell each step and what a loss of power could leave. */
+/** Patches `node:fs/promises` to report each write step of a store, and to simulate what a power loss could leave. */
 
 import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { dirname, join, relative } from "node:path";
 import type { StoreContext } from "@engenho/conformance";
 
-/** By a store's directory. */
+/** The step listeners, by store directory. */
 const steps = new Map<string, StoreContext["step"]>();
-/** Names whose directory was not synced since they changed, each with the bytes that it had before. */
+/** Paths whose directory has not been synced since they changed, each with its previous content. */
 let unsynced: { readonly path: string; readonly before: Buffer | undefined }[] = [];
 /** Files that were not synced since they were written. */
 const dirty = new Set<string>();
 let losses = 0;
 
-/** Has `step` called before each change and sync below this directory. */
+/** Calls `step` before each change and sync below this directory. */
 export function follow(directory: string, step: StoreContext["step"]): void {
   steps.set(directory, step);
 }
 
-/** Takes from a copy of a store what was not synced. Every other call keeps the names, which may then be of torn files. */
+/** Removes unsynced changes from a copy of a store. Every second call keeps the directory entries, whose files may be torn. */
 export function losePower(directory: string, copy: string): void {
   const inCopy = (path: string): string => join(copy, relative(directory, path));
   for (const path of dirty) if (path.startsWith(directory)) fs.writeFileSync(inCopy(path), "");
@@ -35,7 +35,7 @@ function stepOf(path: fs.PathLike): StoreContext["step"] | undefined {
   return steps.get(path) ?? steps.get(dirname(path)) ?? steps.get(dirname(dirname(path)));
 }
 
-/** Synchronous, so that no copy is made in the middle of it. */
+/** Synchronous, so that no copy can be taken halfway through. */
 function change(path: string, act: () => void): void {
   stepOf(path)?.();
   const before = fs.existsSync(path) ? fs.readFileSync(path) : undefined;

@@ -1,14 +1,14 @@
-/** ConfigMaps and Secrets: what they hold, and who asks for it. */
+/** Reads ConfigMaps and Secrets, and looks them up for a Pod. */
 
 import type { StoredEntry } from "@engenho/sdk";
 import { manifestOf, refuse } from "../manifest.ts";
 import { Fields } from "./fields.ts";
 
-/** The content of one, by key. */
+/** The data of a ConfigMap or Secret, by key. */
 export type Configuration = ReadonlyMap<string, Uint8Array>;
 
-/** Keys are names of files. */
-const keys = /^(?!\.\.?$)[-._A-Za-z0-9]{1,253}$/;
+/** A key becomes a file name when it is mounted. */
+const validKey = /^(?!\.\.?$)[-._A-Za-z0-9]{1,253}$/;
 
 /** @throws BackendError `invalid_manifest` */
 export function readConfiguration(entry: StoredEntry): Configuration {
@@ -17,7 +17,8 @@ export function readConfiguration(entry: StoredEntry): Configuration {
   const content = new Map<string, Uint8Array>();
   const add = (field: string, isEncoded: boolean): void => {
     for (const [key, value] of fields.entries(field)) {
-      if (!keys.test(key)) refuse(`${field}.${key}`, "is no name that a file may have");
+      if (!validKey.test(key))
+        refuse(`${field}.${key}`, 'is not a valid key: use letters, digits, "-", "_" and "."');
       if (isEncoded && !/^[A-Za-z0-9+/\s]*={0,2}\s*$/.test(value))
         refuse(`${field}.${key}`, "must be base64");
       content.set(key, Buffer.from(value, isEncoded ? "base64" : "utf8"));
@@ -30,12 +31,12 @@ export function readConfiguration(entry: StoredEntry): Configuration {
   return content;
 }
 
-/** Finds a ConfigMap or Secret in the pod's namespace. */
+/** Finds a ConfigMap or Secret in the Pod's namespace. */
 type Find = (kind: string, name: string) => Configuration | undefined;
 
-/** What is looked up for one Pod. */
+/** Looks up ConfigMaps and Secrets for one Pod. */
 export class Lookups {
-  /** What it cannot run without, and is not there: for people. */
+  /** Descriptions of the required objects and keys that do not exist. */
   readonly missing: string[] = [];
   readonly #find: Find;
 
@@ -43,7 +44,7 @@ export class Lookups {
     this.#find = find;
   }
 
-  /** All of one. Empty if it is missing. */
+  /** Returns all data of a ConfigMap or Secret, or nothing if it is missing. */
   all(kind: string, name: string, isOptional: boolean): Configuration {
     const found = this.#find(kind, name);
     if (found === undefined && !isOptional) this.missing.push(`${kind} ${name}`);
@@ -53,7 +54,7 @@ export class Lookups {
   value(kind: string, name: string, key: string, isOptional: boolean): string | undefined {
     const value = this.all(kind, name, isOptional).get(key);
     if (value === undefined && !isOptional) this.missing.push(`${key} in ${kind} ${name}`);
-    // While the pod waits it counts as empty: how it is used is judged now.
+    // A missing required value counts as empty, so that the rest of the waiting Pod is still validated.
     return value === undefined && isOptional ? undefined : Buffer.from(value ?? []).toString();
   }
 }

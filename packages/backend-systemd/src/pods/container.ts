@@ -1,51 +1,66 @@
-/** A container as the arguments of `podman run` or `docker run`, and what its unit says beside them. */
+/** Translates a container into arguments for `podman run` or `docker run`, and settings for its unit. */
 
 import { refuse } from "../manifest.ts";
 import type { Lookups } from "./configuration.ts";
 import { type Environment, environmentFile, expandAll, readEnvironment } from "./environment.ts";
 import type { Fields } from "./fields.ts";
-import { image, type Runtime } from "./runtime.ts";
+import { imageName, type Runtime } from "./runtime.ts";
 
-/** Volumes of a pod, by name: what podman mounts. */
+/** A Pod's volumes, by name. */
 export type Volumes = ReadonlyMap<string, Volume>;
-export type Volume = Readonly<{ source: string; isReadOnly?: boolean; isEmpty?: boolean }>;
 
-type InPod = Readonly<{ volumes: Volumes; lookups: Lookups; runtime: Runtime }>;
+export interface Volume {
+  /** The path on the host. */
+  readonly source: string;
+  readonly isReadOnly?: boolean;
+  /** True for an `emptyDir`, which is created when the Pod starts. */
+  readonly isEmpty?: boolean;
+}
+
+/** What a container gets from its Pod. */
+interface ContainerContext {
+  readonly volumes: Volumes;
+  readonly lookups: Lookups;
+  readonly runtime: Runtime;
+}
 
 export interface Container {
   readonly name: string;
-  /** Options, image and arguments. */
+  /** The options of `run`, the image and the arguments, not yet quoted. */
   readonly words: readonly string[];
-  /** Settings of its unit: limits of its control group. */
+  /** Lines for its unit file that set resource limits. */
   readonly settings: readonly string[];
   readonly environmentFile: Uint8Array;
-  /** To be published by its pod, as `podman pod create` takes them. */
+  /** The `--publish` options that the Pod's sandbox needs for it. */
   readonly ports: readonly string[];
 }
 
-/** What names of containers and volumes are: a label of DNS. */
-export const label: RegExp = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
+/** The pattern of container and volume names. */
+export const dnsLabel: RegExp = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
 
-/** A path that podman's way of writing volumes can say. */
+/** An absolute path without a colon, which separates the parts of a `--volume` option. */
 export const volumePath: RegExp = /^\/[^:\0]*$/;
 
-/** @throws BackendError `invalid_manifest` for whatever podman would not do. */
-export function readContainer(fields: Fields, { volumes, lookups, runtime }: InPod): Container {
+/** @throws BackendError `invalid_manifest` if the runtime cannot run the container as written. */
+export function readContainer(
+  fields: Fields,
+  { volumes, lookups, runtime }: ContainerContext,
+): Container {
   const environment = readEnvironment(fields, lookups);
   const pull = fields.text("imagePullPolicy", /^(Always|IfNotPresent|Never)$/) ?? "IfNotPresent";
   const probe = probeOptions(fields.fields("livenessProbe"));
   const settings = limits(fields.fields("resources"));
-  // docker leaves an unhealthy container running, and outside the control group of its unit.
+  // docker does not stop an unhealthy container, and runs containers outside their unit's control group.
   if (runtime.name === "docker" && probe.length + settings.length > 0)
     refuse(fields.path(probe.length > 0 ? "livenessProbe" : "resources.limits"), "needs podman");
   return {
-    name: fields.required("name", label),
+    name: fields.required("name", dnsLabel),
     words: [
       `--pull=${pull === "IfNotPresent" ? "missing" : pull.toLowerCase()}`,
       ...fields.list("volumeMounts").map((mount) => volumeOption(mount, volumes)),
       ...securityOptions(fields.fields("securityContext")),
       ...probe,
-      ...commandWords(fields, environment),
+      ...imageAndCommand(fields, environment),
     ],
     settings,
     environmentFile: environmentFile(environment),
@@ -53,27 +68,28 @@ export function readContainer(fields: Fields, { volumes, lookups, runtime }: InP
   };
 }
 
-/** An option with its value, or alone where that is true; nothing where there is none. */
+/** Returns `--name=value`, `--name` for true, and nothing for false or undefined. */
 function option(name: string, value: string | number | boolean | undefined): readonly string[] {
   if (value === undefined || value === false) return [];
   return [value === true ? `--${name}` : `--${name}=${value}`];
 }
 
-function commandWords(fields: Fields, environment: Environment): readonly string[] {
-  const [command = [], args = []] = ["command", "args"].map((name) =>
-    expandAll(fields.texts(name) ?? [], environment, fields.path(name)),
-  );
+function imageAndCommand(fields: Fields, environment: Environment): readonly string[] {
+  const command = expandAll(fields.texts("command") ?? [], environment, fields.path("command"));
+  const args = expandAll(fields.texts("args") ?? [], environment, fields.path("args"));
   return [
     ...option("workdir", fields.text("workingDir", volumePath)),
     ...option("entrypoint", command[0]),
-    fields.required("image", image),
-    ...command.slice(1).concat(args),
+    fields.required("image", imageName),
+    ...command.slice(1),
+    ...args,
   ];
 }
 
 function volumeOption(mount: Fields, volumes: Volumes): string {
   const volume = volumes.get(mount.required("name"));
-  if (volume === undefined) return refuse(mount.path("name"), "is no volume of this pod");
+  if (volume === undefined)
+    return refuse(mount.path("name"), "does not name a volume in spec.volumes");
   const isReadOnly = mount.flag("readOnly") === true || volume.isReadOnly;
   const path = mount.required("mountPath", volumePath);
   return `--volume=${volume.source}:${path}${isReadOnly ? ":ro" : ""}`;
@@ -91,7 +107,7 @@ function securityOptions(context: Fields | undefined): readonly string[] {
   ];
 }
 
-/** podman kills a container that fails its probe, and systemd starts it again. */
+/** podman kills a container that fails its probe, and systemd restarts it. */
 function probeOptions(probe: Fields | undefined): readonly string[] {
   if (probe === undefined) return [];
   const command = probe.fields("exec")?.texts("command");
@@ -108,8 +124,9 @@ function probeOptions(probe: Fields | undefined): readonly string[] {
 
 function limits(resources: Fields | undefined): readonly string[] {
   const given = resources?.fields("limits");
-  const [memory, cpu] = [given?.quantity("memory"), given?.quantity("cpu")];
-  // One host has nothing to choose from by requests.
+  const memory = given?.quantity("memory");
+  const cpu = given?.quantity("cpu");
+  // Requests only affect scheduling, and there is only one host.
   resources?.ignore("requests");
   return [
     ...(memory === undefined ? [] : [`MemoryMax=${Math.ceil(memory)}`]),
@@ -117,11 +134,12 @@ function limits(resources: Fields | undefined): readonly string[] {
   ];
 }
 
-/** A port without one of the host is reached from inside the pod only. */
+/** A port without `hostPort` is reachable only from inside the Pod. */
 function readPort(port: Fields): readonly string[] {
-  const [inside, outside] = ["containerPort", "hostPort"].map((name) => port.count(name, 65_535));
+  const containerPort = port.count("containerPort", 65_535);
+  const hostPort = port.count("hostPort", 65_535);
   const protocol = port.text("protocol", /^(TCP|UDP)$/) ?? "TCP";
-  if (!inside) refuse(port.path("containerPort"), "is missing");
+  if (!containerPort) refuse(port.path("containerPort"), "is missing");
   port.ignore("name");
-  return outside ? [`--publish=${outside}:${inside}/${protocol.toLowerCase()}`] : [];
+  return hostPort ? [`--publish=${hostPort}:${containerPort}/${protocol.toLowerCase()}`] : [];
 }

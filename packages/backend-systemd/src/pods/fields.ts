@@ -1,30 +1,32 @@
-/** Reads a mapping field by field, and refuses those that were not read: what is not run must not be dropped. */
+/** Reads a mapping field by field. Fields that were never read are refused, so that none is silently ignored. */
 
 import { DecimalNumber, type ManifestValue } from "@engenho/sdk";
 import { asMapping, type Mapping, refuse } from "../manifest.ts";
 
-/** One mapping of a manifest. Every method is a BackendError `invalid_manifest` for a value of another type. */
+/** One mapping of a manifest. Every getter throws a BackendError `invalid_manifest` if the value has the wrong type. */
 export class Fields {
   readonly #path: string;
   readonly #mapping: Mapping;
   readonly #read = new Set<string>();
-  readonly #parts: Fields[] = [];
+  readonly #children: Fields[] = [];
 
-  /** @param path Stands before the names of fields in errors: `spec`. */
-  constructor(value: ManifestValue, path: string, whole?: Fields) {
+  /** @param path The mapping's path in error messages, such as `spec`. */
+  constructor(value: ManifestValue, path: string, parent?: Fields) {
     this.#path = path;
     this.#mapping = asMapping(value, path);
-    if (whole !== undefined) whole.#parts.push(this);
+    if (parent !== undefined) parent.#children.push(this);
   }
 
-  /** The path of one of its fields, for errors. */
+  /** The path of one of its fields, for error messages. */
   path(name: string): string {
     return this.#path === "" ? name : `${this.#path}.${name}`;
   }
 
-  /** @param pattern What it must look like; anchored by itself. */
+  /** @param pattern An anchored pattern that the string must match. */
   text(name: string, pattern: RegExp = /^[^\0]*$/): string | undefined {
-    const text = this.#take(name, (value) => (typeof value === "string" ? value : undefined));
+    const text = this.#get(name, "a string", (value) =>
+      typeof value === "string" ? value : undefined,
+    );
     if (text === undefined || pattern.test(text)) return text;
     return refuse(this.path(name), `must match ${pattern.source}`);
   }
@@ -33,18 +35,19 @@ export class Fields {
     return this.text(name, pattern) ?? refuse(this.path(name), "is missing");
   }
 
-  /** A whole number from 0 on. */
-  count(name: string, most: number = Infinity): number | undefined {
-    return this.#take(name, (value) => {
+  /** A non-negative integer. */
+  count(name: string, maximum: number = Infinity): number | undefined {
+    return this.#get(name, "a non-negative integer", (value) => {
       const isCount = value instanceof DecimalNumber && /^\d{1,10}$/.test(value.text);
-      if (isCount && Number(value.text) > most) refuse(this.path(name), `must be at most ${most}`);
+      if (isCount && Number(value.text) > maximum)
+        refuse(this.path(name), `must be at most ${maximum}`);
       return isCount ? Number(value.text) : undefined;
     });
   }
 
-  /** A number with a unit, as Kubernetes writes amounts: `0.5`, `500m`, `64Mi`. */
+  /** A Kubernetes quantity: `0.5`, `500m`, `64Mi`. */
   quantity(name: string): number | undefined {
-    return this.#take(name, (value) => {
+    return this.#get(name, "a quantity such as 0.5, 500m or 64Mi", (value) => {
       const text = value instanceof DecimalNumber ? value.text : value;
       const parts = /^(\d+\.?\d*)(m|[kKMGT]?)(i?)$/.exec(typeof text === "string" ? text : "");
       if (parts === null) return undefined;
@@ -55,23 +58,28 @@ export class Fields {
   }
 
   flag(name: string): boolean | undefined {
-    return this.#take(name, (value) => (typeof value === "boolean" ? value : undefined));
+    return this.#get(name, "true or false", (value) =>
+      typeof value === "boolean" ? value : undefined,
+    );
   }
 
   texts(name: string): readonly string[] | undefined {
-    return this.#take(name, (value) =>
+    return this.#get(name, "a list of strings", (value) =>
       Array.isArray(value) && value.every((each) => typeof each === "string") ? value : undefined,
     );
   }
 
   fields(name: string): Fields | undefined {
-    return this.#take(name, (value) => new Fields(value, this.path(name), this));
+    return this.#get(name, "a mapping", (value) => new Fields(value, this.path(name), this));
   }
 
   list(name: string): readonly Fields[] {
     const read = (value: ManifestValue, index: number): Fields =>
       new Fields(value, `${this.path(name)}[${index}]`, this);
-    return this.#take(name, (value) => (Array.isArray(value) ? value.map(read) : undefined)) ?? [];
+    return (
+      this.#get(name, "a list", (value) => (Array.isArray(value) ? value.map(read) : undefined)) ??
+      []
+    );
   }
 
   entries(name: string): ReadonlyMap<string, string> {
@@ -80,26 +88,31 @@ export class Fields {
     return new Map([...fields.#mapping.keys()].map((each) => [each, fields.text(each) ?? ""]));
   }
 
-  /** Fields that may be there and change nothing on a single host. */
+  /** Allows fields that have no effect on a single host. */
   ignore(...names: readonly string[]): void {
     for (const name of names) this.#read.add(name);
   }
 
-  /** To be called when everything was read that has a meaning here, in the mappings within this one too. */
+  /** Refuses every field that has not been read, here and in nested mappings. Call it last. */
   end(): void {
     for (const [name, value] of this.#mapping) {
-      // Tools write fields that say nothing: `status: {}`.
+      // Tools generate empty fields, such as `status: {}`.
       const isEmpty = value === null || (value instanceof Map && value.size === 0);
-      if (!this.#read.has(name) && !isEmpty) refuse(this.path(name), "is not supported here");
+      if (!this.#read.has(name) && !isEmpty)
+        refuse(this.path(name), "is not supported by the systemd backend: remove it");
     }
-    for (const part of this.#parts) part.end();
+    for (const child of this.#children) child.end();
   }
 
-  /** @param read Gives undefined for a value of another type. */
-  #take<Value>(name: string, read: (value: ManifestValue) => Value | undefined): Value | undefined {
+  /** @param read Returns undefined if the value has the wrong type. */
+  #get<Value>(
+    name: string,
+    expected: string,
+    read: (value: ManifestValue) => Value | undefined,
+  ): Value | undefined {
     this.#read.add(name);
     const value = this.#mapping.get(name) ?? null;
     if (value === null) return undefined;
-    return read(value) ?? refuse(this.path(name), "is of another type than this has");
+    return read(value) ?? refuse(this.path(name), `must be ${expected}`);
   }
 }

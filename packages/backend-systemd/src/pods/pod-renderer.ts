@@ -1,69 +1,79 @@
-/** Makes units of Pods, and has them read ConfigMaps and Secrets of the same store. */
+/** Renders Pods as units, with the ConfigMaps and Secrets of the same store. */
 
 import type { LiveState, ResourceRef, StoredEntry } from "@engenho/sdk";
 import { dataDirectory } from "../data-files.ts";
-import type { LookAtUnit } from "../live-unit.ts";
+import type { InspectUnit } from "../live-unit.ts";
 import { checkNamespace } from "../manifest.ts";
 import type { Rendered, Renderer } from "../unit.ts";
 import { type Configuration, Lookups, readConfiguration } from "./configuration.ts";
-import { label } from "./container.ts";
-import { type PodPlace, renderPod } from "./render-pod.ts";
+import { dnsLabel } from "./container.ts";
+import { renderPod } from "./render-pod.ts";
+import type { Runtime } from "./runtime.ts";
 
-/** `prefix` stands before the names of all units of the store. */
-type Host = Pick<PodPlace, "hostname" | "runtime"> & Readonly<{ look: LookAtUnit; prefix: string }>;
+interface PodRendererOptions {
+  readonly hostname: string;
+  readonly runtime: Runtime;
+  readonly inspect: InspectUnit;
+  /** The prefix of all unit names of the store. */
+  readonly prefix: string;
+}
 
-/** Knows what is stored, by the names that {@link nameOf} gives. */
+/** Keeps the stored resources in maps whose keys come from {@link nameOf}. */
 export class PodRenderer implements Renderer {
-  readonly #host: Host;
+  readonly #options: PodRendererOptions;
   readonly #configurations = new Map<string, Configuration>();
   readonly #pods = new Map<string, StoredEntry>();
-  /** The ConfigMaps and Secrets that a pod asked for when it was last rendered. */
-  readonly #asked = new WeakMap<StoredEntry, ReadonlySet<string>>();
+  /** The ConfigMaps and Secrets that each Pod referred to when it was last rendered. */
+  readonly #dependencies = new WeakMap<StoredEntry, ReadonlySet<string>>();
 
-  constructor(host: Host) {
-    this.#host = host;
+  constructor(options: PodRendererOptions) {
+    this.#options = options;
   }
 
   render(entry: StoredEntry): Rendered {
-    checkNamespace(entry.ref, label);
+    checkNamespace(entry.ref, dnsLabel);
     if (entry.ref.kind === "Pod") return this.#renderPod(entry);
+    // A ConfigMap or Secret has no units, and is only validated here.
     readConfiguration(entry);
     return { units: [] };
   }
 
-  readonly orderOf = ({ kind }: ResourceRef): number => (kind === "Pod" ? 1 : 0);
+  orderOf({ kind }: ResourceRef): number {
+    return kind === "Pod" ? 1 : 0;
+  }
 
-  /** Kubernetes' names have no underscore. */
+  /** The separator is an underscore, which Kubernetes names cannot contain. */
   nameOf({ kind, namespace, name }: ResourceRef): string {
-    const end = kind === "Pod" ? "service" : kind.toLowerCase();
-    return `${this.#host.prefix}${namespace}_${name}.${end}`;
+    const suffix = kind === "Pod" ? "service" : kind.toLowerCase();
+    return `${this.#options.prefix}${namespace}_${name}.${suffix}`;
   }
 
   mainOf(unit: string): string {
-    const [namespace, pod, container] = unit.slice(this.#host.prefix.length).split("_");
-    if (container === undefined || !unit.startsWith(this.#host.prefix)) return unit;
-    return `${this.#host.prefix}${namespace}_${pod}.service`;
+    const { prefix } = this.#options;
+    const [namespace, pod, container] = unit.slice(prefix.length).split("_");
+    if (container === undefined || !unit.startsWith(prefix)) return unit;
+    return `${prefix}${namespace}_${pod}.service`;
   }
 
-  note(ref: ResourceRef, entry: StoredEntry | undefined): readonly StoredEntry[] {
+  onChange(ref: ResourceRef, entry: StoredEntry | undefined): readonly StoredEntry[] {
     const name = this.nameOf(ref);
     this.#pods.delete(name);
     this.#configurations.delete(name);
-    // Pods that run go on without what is removed, as in Kubernetes.
+    // As in Kubernetes, deleting a ConfigMap or Secret does not affect running Pods.
     if (entry === undefined) return [];
     if (ref.kind === "Pod") this.#pods.set(name, entry);
     else this.#configurations.set(name, readConfiguration(entry));
-    return [...this.#pods.values()].filter((pod) => this.#asked.get(pod)?.has(name));
+    return [...this.#pods.values()].filter((pod) => this.#dependencies.get(pod)?.has(name));
   }
 
-  async look(ref: ResourceRef): Promise<Omit<LiveState, "ref">> {
+  async inspect(ref: ResourceRef): Promise<Omit<LiveState, "ref">> {
     const pod = this.#pods.get(this.nameOf(ref));
     if (pod === undefined) return { ready: null, reason: null, object: {} };
     const object: Record<string, unknown> = {};
     const { units, waitsFor } = this.render(pod);
     let reason: string | null = null;
     for (const { name } of units) {
-      const state = await this.#host.look(name, "Service");
+      const state = await this.#options.inspect(name, "Service");
       object[name.replace(/\.service$/, "")] = state.object;
       if (state.ready !== true)
         reason ??= waitsFor ? `it waits for ${waitsFor}` : `${name}: ${state.reason}`;
@@ -72,15 +82,20 @@ export class PodRenderer implements Renderer {
   }
 
   #renderPod(entry: StoredEntry): Rendered {
-    const asked = new Set<string>();
-    this.#asked.set(entry, asked);
+    const dependencies = new Set<string>();
+    this.#dependencies.set(entry, dependencies);
     const lookups = new Lookups((kind, name) => {
-      const place = this.nameOf({ ...entry.ref, kind, name });
-      asked.add(place);
-      return this.#configurations.get(place);
+      const key = this.nameOf({ ...entry.ref, kind, name });
+      dependencies.add(key);
+      return this.#configurations.get(key);
     });
     const unit = this.nameOf(entry.ref);
-    const place = { name: unit.replace(/\.service$/, ""), data: `${dataDirectory}/${unit}` };
-    return renderPod(entry, { ...place, ...this.#host }, lookups);
+    const context = {
+      name: unit.replace(/\.service$/, ""),
+      data: `${dataDirectory}/${unit}`,
+      hostname: this.#options.hostname,
+      runtime: this.#options.runtime,
+    };
+    return renderPod(entry, context, lookups);
   }
 }

@@ -1,21 +1,21 @@
-/** What the units of a pod say to podman, or to docker. */
+/** The podman and docker commands in a Pod's units. */
 
 import { commandWords } from "../words.ts";
 
-/** Gives lines of `[Service]`. Names need no quotes, and `words` are quoted already. */
+/** Produces lines for the `[Service]` section. Names never need quoting, and `words` are already quoted. */
 export interface Runtime {
-  /** The program. systemd looks for it in /usr/local/bin and /usr/bin. */
+  /** The executable. systemd looks for it in /usr/local/bin and /usr/bin. */
   readonly name: "podman" | "docker";
-  /** Options of `run` that put a container into a pod. */
+  /** The options of `run` that put a container into a Pod. */
   join(pod: string): string;
   sandbox(pod: string, words: string): string;
   container(name: string, words: string): string;
 }
 
-/** The name of an image, which cannot be taken for an option. */
-export const image: RegExp = /^[A-Za-z0-9]\S*$/;
+/** The pattern of an image name. It cannot start with a hyphen, so it is never parsed as an option. */
+export const imageName: RegExp = /^[A-Za-z0-9]\S*$/;
 
-/** With `--cgroups=split` a container is in the control group of its unit, so that limits and journal are its own. */
+/** With `--cgroups=split` a container runs in its unit's control group, so the unit's limits and journal apply to it. */
 const podman: Runtime = {
   name: "podman",
   join: (pod) => `--pod=${pod}`,
@@ -33,24 +33,25 @@ ExecStart=podman run --replace --cgroups=split --sdnotify=conmon --detach --log-
 ExecStopPost=-podman rm --ignore --force --time=0 ${name}`,
 };
 
-/** @throws TypeError */
+/** @throws TypeError For an unknown runtime, or for docker without a pause image. */
 export function chooseRuntime(runtime = "podman", pauseImage = ""): Runtime {
   if (runtime === "podman") return podman;
   if (runtime !== "docker") throw new TypeError('runtime must be "podman" or "docker"');
-  if (!image.test(pauseImage)) throw new TypeError("docker needs pauseImage, an image that sleeps");
+  if (!imageName.test(pauseImage))
+    throw new TypeError("docker needs pauseImage, an image that only sleeps");
   return {
     name: "docker",
     join: (pod) => `--network=container:${pod} --ipc=container:${pod}`,
-    sandbox: (pod, words) => `${around(`docker rm --force ${pod}`)}
+    sandbox: (pod, words) => `${cleanupLines(`docker rm --force ${pod}`)}
 ExecStartPre=docker run --detach --name=${pod} --ipc=shareable --stop-timeout=0 ${words} ${commandWords([pauseImage])}
 ExecStart=docker wait ${pod}`,
-    container: (name, words) => `${around(`docker rm --force ${name}`)}
+    container: (name, words) => `${cleanupLines(`docker rm --force ${name}`)}
 ExecStartPre=docker create ${words}
 ExecStart=docker start --attach ${name}`,
   };
 }
 
-/** Cleans up after a unit, and before it: a loss of power has skipped that. */
-export function around(command: string): string {
+/** Runs a cleanup command after the unit stops, and also before it starts, in case a power loss skipped the cleanup. */
+export function cleanupLines(command: string): string {
   return `ExecStartPre=-${command}\nExecStopPost=-${command}`;
 }
