@@ -30,6 +30,9 @@ const longest: Readonly<Record<string, readonly string[]>> = {
     "test/conformance.test.ts",
     "test/faults.test.ts",
     "test/interop.test.ts",
+    "test/plugin.test.ts",
+    "test/races.test.ts",
+    "test/tasks.test.ts",
   ],
   "packages/backend-raft": [
     "test/auth.test.ts",

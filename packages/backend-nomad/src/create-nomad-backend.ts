@@ -2,6 +2,7 @@
 
 import { BackendError, type Capabilities, createBackend, type StoreBackend } from "@engenho/sdk";
 import { ApiClient } from "./api/api-client.ts";
+import { poolSize, scratchPoolSize } from "./api/connection-pool.ts";
 import { JobLocks } from "./jobs/job-locks.ts";
 import { jobNames } from "./jobs/job-names.ts";
 import { nomadJson } from "./jobs/nomad-json.ts";
@@ -41,7 +42,7 @@ export async function openWithPrefix(
   checkOptions(options);
   const { namespace, timeoutMs = 10_000 } = options;
   const defaultNamespace = namespace ?? "default";
-  const client = new ApiClient(options, timeoutMs);
+  const client = new ApiClient(options, timeoutMs, prefix === "" ? poolSize : scratchPoolSize);
   const driver = new NomadDriver({
     client,
     locks: options.lock === false ? undefined : new JobLocks(client, timeoutMs),

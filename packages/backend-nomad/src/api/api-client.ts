@@ -13,7 +13,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError } from "@engenho/sdk";
 import type { NomadBackendOptions } from "../nomad-options.ts";
 import { apiError, type ApiResponse, parseResponse } from "./api-error.ts";
-import { leasePool, type PoolLease } from "./connection-pool.ts";
+import { leasePool, type PoolLease, poolSize } from "./connection-pool.ts";
 
 /** One request. */
 export interface ApiRequest {
@@ -48,7 +48,11 @@ export class ApiClient {
   readonly #timeoutMs: number;
   readonly #closing = new AbortController();
 
-  constructor({ address, token, region, tls }: NomadBackendOptions, timeoutMs: number) {
+  constructor(
+    { address, token, region, tls }: NomadBackendOptions,
+    timeoutMs: number,
+    connections: number = poolSize,
+  ) {
     this.#server = new URL(address);
     this.#region = region;
     this.#headers = token === undefined ? {} : { "x-nomad-token": token };
@@ -56,7 +60,7 @@ export class ApiClient {
     this.#tls = Object.fromEntries(pems) as TlsOptions;
     const settings = JSON.stringify([address, token, region, this.#tls]);
     this.identity = createHash("sha256").update(settings).digest("hex");
-    this.#pool = leasePool(this.#server);
+    this.#pool = leasePool(this.#server, connections);
     this.#timeoutMs = timeoutMs;
     setMaxListeners(0, this.#closing.signal);
   }

@@ -9,6 +9,8 @@ import { inSharedContext } from "./shared-context.ts";
  * that limit, including their event streams.
  */
 export const poolSize = 16;
+/** The size for scratch stores. The conformance suite runs up to eight processes by default. */
+export const scratchPoolSize = 8;
 /** Idle connections count against that limit too, so they are closed after this time. */
 const idleTimeoutMs = 5_000;
 
@@ -22,14 +24,18 @@ export interface PoolLease {
 const pools = new Map<string, { readonly agent: Agent; readonly leases: Set<PoolLease> }>();
 
 /** Returns the server's pool. Node keeps connections with different TLS options apart within a pool. */
-export function leasePool({ origin, protocol }: URL): PoolLease {
-  const pool = pools.get(origin) ?? { agent: createAgent(protocol), leases: new Set<PoolLease>() };
-  pools.set(origin, pool);
+export function leasePool({ origin, protocol }: URL, size: number): PoolLease {
+  const key = `${origin} ${size}`;
+  const pool = pools.get(key) ?? {
+    agent: createAgent(protocol, size),
+    leases: new Set<PoolLease>(),
+  };
+  pools.set(key, pool);
   const lease: PoolLease = {
     agent: pool.agent,
     release() {
       if (!pool.leases.delete(lease) || pool.leases.size > 0) return;
-      pools.delete(origin);
+      pools.delete(key);
       pool.agent.destroy();
     },
   };
@@ -37,8 +43,8 @@ export function leasePool({ origin, protocol }: URL): PoolLease {
   return lease;
 }
 
-function createAgent(protocol: string): Agent {
-  const options = { keepAlive: true, maxSockets: poolSize, timeout: idleTimeoutMs };
+function createAgent(protocol: string, size: number): Agent {
+  const options = { keepAlive: true, maxSockets: size, timeout: idleTimeoutMs };
   const agent = protocol === "https:" ? new TlsAgent(options) : new Agent(options);
   const connect = agent.createConnection.bind(agent);
   agent.createConnection = (...args) => inSharedContext(() => connect(...args));

@@ -3,6 +3,7 @@
 import { createHash } from "node:crypto";
 import { BackendError, type ResourceRef, type StoreBackend } from "@engenho/sdk";
 import { ApiClient } from "../api/api-client.ts";
+import { scratchPoolSize } from "../api/connection-pool.ts";
 import { openWithPrefix } from "../create-nomad-backend.ts";
 import { readJob, readSource, readVersions, type Source } from "../jobs/job-history.ts";
 import { listJobs } from "../jobs/job-list.ts";
@@ -135,7 +136,7 @@ async function withClient(
   { options }: ScratchStore,
   use: (client: ApiClient) => Promise<void>,
 ): Promise<void> {
-  const client = new ApiClient(options, options.timeoutMs ?? defaultTimeoutMs);
+  const client = new ApiClient(options, options.timeoutMs ?? defaultTimeoutMs, scratchPoolSize);
   try {
     await use(client);
   } finally {
