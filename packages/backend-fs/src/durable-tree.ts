@@ -24,6 +24,7 @@ import { TreeError } from "./commit/tree-problem.ts";
 import type { OpenFile } from "./file-operations.ts";
 import { errnoOf } from "./errno.ts";
 import { fsError, problemError } from "./fs-error.ts";
+import { directoryMode } from "./modes.ts";
 import { temporaryDirectory } from "./own-directories.ts";
 import type { FileContent } from "./read-regular-file.ts";
 import { unpackFiles } from "./reading/file-pack.ts";
@@ -245,7 +246,7 @@ export class DurableTree {
   async clearDirectory(directory: string): Promise<void> {
     try {
       await this.removeDirectory(directory);
-      await this.#place.operations.makeDirectory(this.absolute(directory), 0o777);
+      await this.#place.operations.makeDirectory(this.absolute(directory), directoryMode);
     } catch (error) {
       throw fsError(error, `empty ${this.absolute(directory)}`);
     }

@@ -4,6 +4,7 @@ import * as fs from "node:fs";
 import { lstat, mkdir, rename, rm, rmdir, unlink } from "node:fs/promises";
 import { promisify } from "node:util";
 import { errnoOf } from "./errno.ts";
+import { fileMode } from "./modes.ts";
 
 /** An open file or directory. */
 export interface OpenFile {
@@ -87,7 +88,7 @@ export const fileOperations: FileOperations = {
     }
   },
   async create(path) {
-    return { path, descriptor: await open(path, createFlags, 0o666) };
+    return { path, descriptor: await open(path, createFlags, fileMode) };
   },
   async openDirectory(path) {
     return { path, descriptor: await open(path, directoryFlags) };

@@ -13,6 +13,7 @@ import { errnoOf } from "./errno.ts";
 import { fsError, unlessMissing } from "./fs-error.ts";
 import type { Disk } from "./disk.ts";
 import { claimMeta, metaFile, readMeta, type StoreMeta, writeMeta } from "./meta-file.ts";
+import { directoryMode, rootMode } from "./modes.ts";
 import { notify } from "./notify.ts";
 import type { OpenProgress } from "./open-report.ts";
 import { temporaryDirectory } from "./own-directories.ts";
@@ -109,7 +110,7 @@ function takesSyncs({ evidence: { storePath } }: PlatformFindings): boolean {
 
 /** The real path of the root, which is made durably if it is not there. */
 async function makeRoot(root: string, disk: Disk, syncs: boolean): Promise<string> {
-  const location = (await realPath(root)) ?? (await makeDirectory(root, 0o700, disk, syncs));
+  const location = (await realPath(root)) ?? (await makeDirectory(root, rootMode, disk, syncs));
   if (!(await lstat(location)).isDirectory()) {
     throw new BackendError("conflict", `the root ${root} is not a directory`);
   }
@@ -123,7 +124,8 @@ async function makeDirectory(
   syncs: boolean,
 ): Promise<string> {
   const parent = dirname(path);
-  if ((await realPath(parent)) === undefined) await makeDirectory(parent, 0o777, disk, syncs);
+  if ((await realPath(parent)) === undefined)
+    await makeDirectory(parent, directoryMode, disk, syncs);
   try {
     await disk.operations.makeDirectory(path, mode);
   } catch (error) {

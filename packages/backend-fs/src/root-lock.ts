@@ -8,6 +8,7 @@ import { tryLock } from "fs-native-extensions";
 import { identityOf } from "./file-operations.ts";
 import { errnoOf } from "./errno.ts";
 import { fsError } from "./fs-error.ts";
+import { fileMode } from "./modes.ts";
 
 /** The file whose lock stands for the root. It is never unlinked: a second one could be locked beside it. */
 export const lockFile = "_lock";
@@ -79,7 +80,7 @@ async function openOrMake(path: string, root: string): Promise<number> {
     if (errnoOf(error) !== "ENOENT") throw error;
   }
   try {
-    const made = await openFile(path, openFlags | constants.O_CREAT | constants.O_EXCL, 0o666);
+    const made = await openFile(path, openFlags | constants.O_CREAT | constants.O_EXCL, fileMode);
     await giveToOwner(made, root);
     return made;
   } catch (error) {

@@ -277,7 +277,8 @@ test("doctor finds that a restore that was decided would be refused", async () =
   mkdirSync(join(root, "_restore"));
   const intent = { version: 1, put: [], remove: ["Pod/default/a.envelope"] };
   writeFileSync(join(root, "_restore/intent.json"), JSON.stringify(intent));
-  const other = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : {};
+  // Another user in the owner's group: users outside it cannot read the files.
+  const other = process.getuid?.() === 0 ? { uid: 65_534, gid: process.getgid?.() } : {};
   for (const path of ["", "_restore", "_restore/intent.json", "_lock", "_meta.json"])
     chmodSync(join(root, path), 0o777);
   chmodSync(join(root, "Pod/default"), 0o555);
@@ -338,7 +339,8 @@ test("doctor looks at a store that it may only read", async () => {
   chmodSync(join(root, "_lock"), 0o444);
   chmodSync(root, 0o555);
   onTestFinished(() => chmodSync(root, 0o755));
-  const other = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : {};
+  // Another user in the owner's group: users outside it cannot read the files.
+  const other = process.getuid?.() === 0 ? { uid: 65_534, gid: process.getgid?.() } : {};
   const asked = ["doctor", root, ...anywhere, "--json"];
   const { status, output } = spawned(asked, {}, { ...other, cwd: "/" });
   expect(status).toBe(1);

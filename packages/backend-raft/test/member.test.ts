@@ -2,7 +2,15 @@
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+} from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
@@ -322,11 +330,22 @@ describe.skipIf(server === undefined)("a node", () => {
     expect(failure.message).toContain("add it anew");
   });
 
-  test("shows nobody else what it keeps", async () => {
+  test("creates its log directory with mode 0700", async () => {
     const node = await planNode();
     await openMember(node);
-    for (const path of [node.logDir, join(node.logDir, "etcd"), join(node.logDir, "etcd.log")])
-      expect(statSync(path).mode & 0o077, path).toBe(0);
+    expect(statSync(node.logDir).mode & 0o777).toBe(0o700);
+  });
+
+  test("keeps its files private inside an existing world-readable log directory", async () => {
+    const umask = process.umask(0);
+    onTestFinished(() => void process.umask(umask));
+    const node = await planNode();
+    mkdirSync(node.logDir, { mode: 0o755 });
+    await openMember(node);
+    const paths = readdirSync(node.logDir, { recursive: true, encoding: "utf8" });
+    expect(paths).toEqual(expect.arrayContaining(["_lock", "member.json", "etcd.log", "etcd"]));
+    for (const path of paths) expect(statSync(join(node.logDir, path)).mode & 0o077, path).toBe(0);
+    expect(statSync(node.logDir).mode & 0o777).toBe(0o755);
   });
 
   test("whose keeper is killed runs no second etcd beside the first", async () => {

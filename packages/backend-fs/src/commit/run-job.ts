@@ -3,6 +3,7 @@
 import { posix } from "node:path";
 import { errnoOf, provesNotDone } from "../errno.ts";
 import type { OpenFile } from "../file-operations.ts";
+import { directoryMode } from "../modes.ts";
 import {
   absolute,
   hasDirectory,
@@ -270,7 +271,7 @@ class JobRun {
   async #makeDirectory(directory: string): Promise<void> {
     const path = this.#absolute(directory);
     try {
-      await this.#place.operations.makeDirectory(path, 0o777);
+      await this.#place.operations.makeDirectory(path, directoryMode);
     } catch (error) {
       const failure = treeError(error, `make the directory ${path}`);
       // A restore may have made it meanwhile.

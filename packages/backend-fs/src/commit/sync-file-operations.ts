@@ -12,6 +12,7 @@ import {
   secondsOf,
   writeFlags,
 } from "../file-operations.ts";
+import { fileMode } from "../modes.ts";
 
 /** An error that nobody reads costs more than the call. */
 const absentIsNoError = { throwIfNoEntry: false } as const;
@@ -27,7 +28,7 @@ export const syncFileOperations: FileOperations = {
     return found && identityOf(found);
   },
   async create(path) {
-    return { path, descriptor: fs.openSync(path, createFlags, 0o666) };
+    return { path, descriptor: fs.openSync(path, createFlags, fileMode) };
   },
   async openDirectory(path) {
     return { path, descriptor: fs.openSync(path, directoryFlags) };

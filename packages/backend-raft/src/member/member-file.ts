@@ -41,6 +41,6 @@ export async function readMember(directory: string): Promise<MemberRecord | unde
 export async function writeMember(directory: string, record: MemberRecord): Promise<void> {
   const path = join(directory, "member.json");
   const text = JSON.stringify({ format: FORMAT, ...record }, null, 2);
-  await writeFile(`${path}.new`, `${text}\n`, { flush: true });
+  await writeFile(`${path}.new`, `${text}\n`, { flush: true, mode: 0o600 });
   await rename(`${path}.new`, path);
 }
