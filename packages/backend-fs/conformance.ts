@@ -1,4 +1,4 @@
-/** The filesystem backend under judgement. */
+/** The conformance subject for the directory backend. */
 
 import { existsSync, lstatSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { chmod, readFile, stat, truncate, writeFile } from "node:fs/promises";
@@ -17,27 +17,27 @@ import { readRegularFile } from "./src/read-regular-file.ts";
 import { directOperations } from "./test/direct-operations.ts";
 import { RecordedDisk } from "./test/recorded-disk.ts";
 
-/** What lies below the stores that were made here: real directories, and which of them was synced. */
+/** The recorded disk of each store opened here, by directory. It tracks which changes were fsynced. */
 const disks = new Map<string, RecordedDisk>();
 
-/** What sudden ends have left: too many stores to start threads for each. */
+/** Directories that hold crash images. There are too many to start worker threads for each. */
 const copies = new Set<string>();
 
-/** The directories whose stores are to meet a failed fsync. */
+/** Directories whose stores get an injected fsync failure. */
 const failing = new Set<string>();
 
-/** The thousands of stores of a run are on one filesystem, which is probed once. */
+/** Cached probe results: the thousands of stores in a run share one filesystem. */
 let evidence: ReturnType<typeof gatherEvidence> | undefined;
 
-/** What a subject opens its stores with. */
+/** The backend options that differ between subjects. */
 type Options = Pick<FsBackendOptions, "journal">;
 
-/** Processes that are killed load this module, whose default export this is. */
+/** Kill tests import this module in a child process and use its default export. */
 const subject: Subject = { ...fsSubject("filesystem", {}), module: import.meta.url };
 
 export default subject;
 
-/** The same store, acknowledging by a journal. */
+/** The same backend with the journal enabled. */
 export const journalSubject: Subject = fsSubject("filesystem, journal", { journal: true });
 
 function fsSubject(name: string, options: Options): Subject {
@@ -52,16 +52,16 @@ function fsSubject(name: string, options: Options): Subject {
       failing.delete(context.directory);
       if (copies.has(context.directory))
         return await openObserved(context, options, directOperations);
-      // A record that has missed a change stays wrong, also once the files agree with it again.
+      // Once a recording has missed a change, discard it, even if the files match it again later.
       if (disks.get(context.directory)?.isWhole() === false) disks.delete(context.directory);
       const disk = disks.get(context.directory);
-      // In a process that is killed nobody looks on: there the store is opened as users open it.
+      // A child process in a kill test has no recording, so it opens the store through the public API.
       return disk !== undefined
         ? await openObserved(context, options, disk.operations)
         : await createFsBackend({ root: rootOf(context), ...options });
     },
     async crash(context, survivor) {
-      // A recorded disk is written by this thread alone.
+      // Only this thread writes to a recorded disk, so a plain copy of it is consistent.
       const copy = disks.has(context.directory) ? copyTree : copyAtOneInstant;
       if (existsSync(rootOf(context))) copy(rootOf(context), rootOf(survivor));
       copies.add(survivor.directory);
@@ -106,7 +106,9 @@ function fileOf(context: StoreContext, ref: ResourceRef): string {
   return join(rootOf(context), storePath(ref));
 }
 
-/** As createFsBackend does, but on this thread, where what is done can be seen and made to fail. */
+/**
+ * Like `createFsBackend`, but without worker threads, so that operations can be recorded and made to fail.
+ */
 function openObserved(
   context: StoreContext,
   options: Options,
@@ -114,38 +116,38 @@ function openObserved(
 ): Promise<StoreBackend> {
   const { directory } = context;
   const stepping = withSteps(below, context);
-  const failIfAsked = (): void => {
+  const injectFailure = (): void => {
     if (failing.has(directory)) throw Object.assign(new Error("injected"), { code: "EIO" });
   };
   const operations: FileOperations = {
     ...stepping,
     sync: async (file) => {
-      failIfAsked();
+      injectFailure();
       await stepping.sync(file);
     },
     syncData: async (file) => {
-      failIfAsked();
+      injectFailure();
       await stepping.syncData(file);
     },
   };
   const disk: Disk = {
     operations,
-    makeRunner: (place) => inProcessRunner(place, operations, readAsAnybody),
+    makeRunner: (place) => inProcessRunner(place, operations, readAsUnprivileged),
     gatherEvidence: (root) => (evidence ??= gatherEvidence(root)),
   };
   return openFsBackend({ root: rootOf(context), ...options }, disk);
 }
 
-/** What leaves a directory as it is. */
-const harmless: ReadonlySet<string> = new Set<keyof FileOperations>([
-  "look",
+/** Operations that do not modify the directory. */
+const readOnlyOperations: ReadonlySet<string> = new Set<keyof FileOperations>([
+  "entryKind",
   "openDirectory",
   "openFile",
   "openToWrite",
   "close",
 ]);
 
-/** Operations of which each change is a step. */
+/** Wraps the operations so that each modification is reported to the suite as a crash point. */
 function withSteps(operations: FileOperations, { step }: StoreContext): FileOperations {
   const stepping = Object.entries(operations).map(([name, operation]) => {
     const act = operation as (...args: unknown[]) => unknown;
@@ -153,13 +155,16 @@ function withSteps(operations: FileOperations, { step }: StoreContext): FileOper
       step(name.startsWith("sync") ? "sync" : "change");
       return act(...args);
     };
-    return [name, harmless.has(name) ? act : withStep] as const;
+    return [name, readOnlyOperations.has(name) ? act : withStep] as const;
   });
   return Object.fromEntries(stepping) as unknown as FileOperations;
 }
 
-/** Root may read everything; other users get EACCES. By calls that block: five turns of the thread pool a file were a fifth of a run. */
-const readAsAnybody: typeof readRegularFile = async (path, limit) => {
+/**
+ * Honours file modes even when the tests run as root, which could otherwise read everything. It uses blocking
+ * calls because thread pool round trips took a fifth of a run.
+ */
+const readAsUnprivileged: typeof readRegularFile = async (path, limit) => {
   const stats = lstatSync(path, { bigint: true });
   if ((stats.mode & 0o400n) === 0n) throw Object.assign(new Error("injected"), { code: "EACCES" });
   if (!stats.isFile() || stats.size > limit) return await readRegularFile(path, limit);

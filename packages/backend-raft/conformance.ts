@@ -1,4 +1,4 @@
-/** The Raft backend under judgement, on a real cluster of three. */
+/** The conformance subject for the etcd backend, on a real three-member cluster. */
 
 import { createHash } from "node:crypto";
 import { defineSubject, samplesFrom, type StoreContext, type Subject } from "@engenho/conformance";
@@ -11,13 +11,14 @@ import { layoutOf } from "./src/layout.ts";
 import { currentGeneration } from "./src/load-generation.ts";
 import { removeKeys } from "./src/remove-keys.ts";
 
-/** A cluster that is there already, for processes that this one starts. */
+/** Passes the cluster's endpoints to child processes, so that they do not start their own. */
 const variable = "ENGENHO_RAFT_ENDPOINTS";
 
-/** A busy machine may take its time: it is not what is judged here. */
+/** A generous timeout: the suite tests correctness, and the machine may be busy. */
 const timeoutMs = 30_000;
 
-// Before any requirement runs: the cluster is nobody's leak, and ends with this process.
+// Start the cluster before any requirement runs, so that it is not reported as a leak. It exits with this
+// process.
 const endpoints = (process.env[variable] ??= await startCluster()).split(",");
 
 const subject: Subject = defineSubject({
@@ -45,32 +46,35 @@ function open(context: StoreContext): Promise<StoreBackend> {
   return createRaftBackend({ endpoints, prefix: prefixOf(context), timeoutMs });
 }
 
-/** A directory stands for a store. */
+/** Derives a store's key prefix from the suite's directory. */
 function prefixOf({ directory }: StoreContext): string {
   return createHash("sha256").update(directory).digest("hex").slice(0, 16);
 }
 
-/** A sudden end leaves what the cluster has: everything below a prefix as it is at one revision. */
+/**
+ * A client crash loses nothing that the cluster has, so the crash image is a copy of the prefix at one
+ * revision.
+ */
 function copyInstant(from: string, to: string): Promise<void> {
   return withClient(async (client) => {
-    const { kvs } = await client.ask(rangeCall, layoutOf(from).all);
+    const { kvs } = await client.retryingCall(rangeCall, layoutOf(from).all);
     for (const { key, value } of kvs) {
       const copied = Buffer.from(Buffer.from(key).toString("utf8").replace(from, to));
-      await client.ask(txnCall, { success: [{ put: { key: copied, value: [value] } }] });
+      await client.retryingCall(txnCall, { success: [{ put: { key: copied, value: [value] } }] });
     }
   });
 }
 
-/** Leaves half of what the resource's key holds. */
+/** Corrupts a resource by cutting its value in half. */
 function truncate(context: StoreContext, ref: ResourceRef): Promise<void> {
   return withClient(async (client) => {
     const layout = layoutOf(prefixOf(context));
     const { generation } = await currentGeneration(client, layout);
     const key = layout.resource(generation.id, ref);
-    const { kvs } = await client.ask(rangeCall, { key });
+    const { kvs } = await client.retryingCall(rangeCall, { key });
     const { value = new Uint8Array() } = kvs[0] ?? {};
     const half = value.subarray(0, value.length / 2);
-    await client.ask(txnCall, { success: [{ put: { key, value: [half] } }] });
+    await client.retryingCall(txnCall, { success: [{ put: { key, value: [half] } }] });
   });
 }
 

@@ -1,4 +1,4 @@
-/** What touches the disk: the operating system, or what tests put in its place. */
+/** The store's access to the disk, which tests can replace. */
 
 import type { JobRunner } from "./commit/job.ts";
 import { threadRunner } from "./commit/job-runners.ts";
@@ -6,15 +6,15 @@ import type { WorkerPlace } from "./commit/file-worker.ts";
 import type { PlatformEvidence } from "./evidence/platform-evidence.ts";
 import { type FileOperations, fileOperations } from "./file-operations.ts";
 
-/** Everything that changes the tree goes through one of the two; the lock file alone is root-lock.ts's own. */
+/** Every modification goes through `operations` or a runner, except for the lock file (see root-lock.ts). */
 export interface Disk {
-  /** For what happens once: at open, around a restore. */
+  /** Used for infrequent work, such as opening and restoring. */
   readonly operations: FileOperations;
-  /** For writes, and for reading what is there. */
+  /** Creates the runners that commit writes and read files. */
   readonly makeRunner: (place: WorkerPlace) => JobRunner;
-  /** Default: probes in the root itself. */
+  /** Replaces the filesystem probes. By default the root itself is probed. */
   readonly gatherEvidence?: (root: string) => Promise<PlatformEvidence>;
 }
 
-/** The operating system's own, with threads for writes. */
+/** The real disk, with worker threads for writes. */
 export const disk: Disk = { operations: fileOperations, makeRunner: threadRunner };

@@ -1,4 +1,4 @@
-/** Changes to the files below a root, each durable once it resolves and nothing outside ever touched. */
+/** Durable modifications of the files below a root. Nothing outside the root is ever touched. */
 
 import { posix } from "node:path";
 import { BackendError, type StoreFailedError } from "@engenho/sdk";
@@ -8,79 +8,83 @@ import {
   commitBatch,
   type CommitResult,
 } from "./commit/commit-batch.ts";
-import { type Append, appendAlone, appendBehind } from "./commit/append-records.ts";
+import { type Append, appendExclusive, appendPipelined } from "./commit/append-records.ts";
 import { type CommitStatistics, GroupCommit } from "./commit/group-commit.ts";
 import {
   absolute,
   hasDirectory,
   hasFile,
-  type Landmark,
-  lostRoot,
+  type Sentinel,
+  checkRootReplaced,
   type Place,
 } from "./commit/inside-root.ts";
 import type { Job, JobResult, JobRunner, NewFile } from "./commit/job.ts";
-import { Soundness } from "./commit/soundness.ts";
+import { FailureLatch } from "./commit/failure-latch.ts";
 import { TreeError } from "./commit/tree-problem.ts";
 import type { OpenFile } from "./file-operations.ts";
 import { errnoOf } from "./errno.ts";
 import { fsError, problemError } from "./fs-error.ts";
 import { directoryMode } from "./modes.ts";
-import { temporaryDirectory } from "./own-directories.ts";
+import { temporaryDirectory } from "./internal-directories.ts";
 import type { FileContent } from "./read-regular-file.ts";
 import { unpackFiles } from "./reading/file-pack.ts";
 import { readError } from "./reading/read-error.ts";
 import type { TreeReader } from "./reading/tree-reader.ts";
 import type { Disk } from "./disk.ts";
 
-/** Each has a thread. On two cores, six batches wrote 5 % more without a filesystem's journal, and less with one. */
-const batchesTogether = 4;
+/**
+ * The number of batches in flight, each on its own thread. On two cores, six were 5 % faster on a filesystem
+ * without a journal and slower on one with a journal.
+ */
+const maxBatchesInFlight = 4;
 
-/** How many files one job creates or removes, where there are many. */
-const filesOfAJob = 64;
+/** The number of files that one job creates or removes in a bulk operation. */
+const filesPerJob = 64;
 
 /**
- * The tree below a root. Paths are relative to it, with `/`. Every parent is looked at before it is
- * used, so that no symbolic link leads out of the root.
+ * The tree below a root. Paths are relative to it and use `/`. Every parent directory is checked before use,
+ * so that no symbolic link leads outside the root.
  *
- * Errors: `BackendError` with the true outcome; `StoreFailedError` after a failed fsync, and from then on.
+ * Methods throw a `BackendError` with an accurate outcome. After a failed fsync they all throw
+ * `StoreFailedError`.
  */
 export class DurableTree {
   readonly root: string;
   readonly #place: Place;
   readonly #runner: JobRunner;
-  /** For the journal alone: an append must not wait until the files behind it are fsynced. */
+  /** A separate runner for the journal, so that appends do not queue behind the fsyncs of resource files. */
   readonly #appender: JobRunner;
   readonly #syncs: boolean;
   readonly #commits: GroupCommit;
   /** Directories whose entry in their parent was fsynced since the root was opened. */
   readonly #durableDirectories = new Set<string>();
-  readonly #isAlone: boolean;
-  readonly #soundness = new Soundness();
+  readonly #isSoleWriter: boolean;
+  readonly #failureLatch = new FailureLatch();
   #temporaryFiles = 0;
 
   /**
-   * @param root Absolute, and no symbolic link.
-   * @param syncs Whether changes must survive a loss of power.
-   * @param landmark Once this is another file, every write fails for good.
-   * @param isAlone Whether nobody else makes directories here.
+   * @param root An absolute path that is not a symbolic link.
+   * @param syncs Whether changes must survive a power loss.
+   * @param sentinel If this file is replaced, every later write fails.
+   * @param isSoleWriter Whether this store is the only writer below the root.
    */
   constructor(
     root: string,
     { operations, makeRunner }: Disk,
     syncs: boolean,
-    landmark?: Landmark,
-    isAlone = true,
+    sentinel?: Sentinel,
+    isSoleWriter = true,
   ) {
-    this.#isAlone = isAlone;
+    this.#isSoleWriter = isSoleWriter;
     this.root = root;
     this.#syncs = syncs;
-    this.#place = { root, operations, landmark };
-    this.#runner = makeRunner({ root, syncs, landmark });
-    this.#appender = makeRunner({ root, syncs, landmark, inOrder: true });
-    this.#commits = new GroupCommit((changes) => this.#commitBatch(changes), batchesTogether);
+    this.#place = { root, operations, sentinel };
+    this.#runner = makeRunner({ root, syncs, sentinel });
+    this.#appender = makeRunner({ root, syncs, sentinel, inOrder: true });
+    this.#commits = new GroupCommit((changes) => this.#commitBatch(changes), maxBatchesInFlight);
   }
 
-  /** Whether changes survive a loss of power. */
+  /** Whether changes survive a power loss. */
   get syncs(): boolean {
     return this.#syncs;
   }
@@ -89,55 +93,61 @@ export class DurableTree {
     return this.#commits.statistics;
   }
 
-  /** Where a path lies for the system, and for messages. */
+  /** The absolute path of a path below the root. */
   absolute(path: string): string {
     return absolute(this.#place, path);
   }
 
-  /** What reads the tree, in threads. */
+  /** Lists and reads files on the worker threads. */
   get reader(): TreeReader {
     return this.#runner;
   }
 
-  /** The content of a file, and what goes wrong, as `readRegularFile`. */
+  /** Reads a file. Results and errors are those of `readRegularFile`. */
   async readFile(path: string, limit: number): Promise<FileContent> {
     const names = [posix.basename(path)];
     const [file] = unpackFiles(await this.#runner.read(posix.dirname(path), names, limit));
-    if (file === undefined) throw new BackendError("internal", `nothing was read of ${path}`);
+    if (file === undefined)
+      throw new BackendError("internal", `the reader returned no result for ${path}`);
     if (file.problem !== undefined) throw readError(file.problem);
     return file;
   }
 
-  /** Makes a change, together with those that others ask for meanwhile. No two of one file at once. */
+  /**
+   * Commits a change in a batch with concurrent ones. Two changes to one file must not be in flight together.
+   */
   commit(change: Change): Promise<void> {
     return this.#commits.add(change);
   }
 
   /**
-   * Adds records of changes to a file, once the changes can be made: their directories are there, and nothing stands in
-   * their way. What was asked for before may be on its way. Undefined if none was added: {@link appendAlone} tells why.
+   * Appends change records after creating their directories and checking their target paths. Earlier appends
+   * may still be in flight. Returns undefined if nothing was appended; use {@link appendExclusive} then.
    */
-  async appendBehind<R>(append: Append<R>): Promise<CommitResult | undefined> {
-    this.assertSound();
-    const sent = appendBehind(this.#appender, append, this.#durable());
-    const result = await this.#soundness.whole(sent);
+  async appendPipelined<R>(append: Append<R>): Promise<CommitResult | undefined> {
+    this.assertNotFailed();
+    const sent = appendPipelined(this.#appender, append, this.#durable());
+    const result = await this.#failureLatch.guard(sent);
     return result && this.#appended(result);
   }
 
-  /** The same for those changes that can be made, once nothing is on its way. Gives an error for each of the others. */
-  async appendAlone<R>(append: Append<R>): Promise<CommitResult> {
-    this.assertSound();
-    const sent = appendAlone(this.#appender, append, this.#durable());
-    return this.#appended(await this.#soundness.whole(sent));
+  /**
+   * Appends the records of the changes that are not blocked, and returns an error for each of the others. No
+   * other append may be in flight.
+   */
+  async appendExclusive<R>(append: Append<R>): Promise<CommitResult> {
+    this.assertNotFailed();
+    const sent = appendExclusive(this.#appender, append, this.#durable());
+    return this.#appended(await this.#failureLatch.guard(sent));
   }
 
-  /** Writes new files and fsyncs them; their entries in the directory are the caller's to fsync. */
+  /** Creates and fsyncs files. The caller must fsync their directories. */
   async createFiles(files: readonly NewFile[]): Promise<void> {
-    this.assertSound();
+    this.assertNotFailed();
     let next = 0;
     const work = async (): Promise<void> => {
       while (next < files.length) {
-        const items = files.slice(next, (next += filesOfAJob));
+        const items = files.slice(next, (next += filesPerJob));
         try {
           await this.#run({ phase: "create", items });
         } catch (error) {
@@ -150,25 +160,25 @@ export class DurableTree {
     for (const end of ends) if (end.status === "rejected") throw end.reason;
   }
 
-  /** Moves a file, over what is there; both directories are fsynced. */
+  /** Renames a file, replacing any existing one, and fsyncs both directories. */
   async moveFile(from: string, to: string): Promise<void> {
-    this.assertSound();
-    await this.#map(() => hasDirectory(this.#place, posix.dirname(from)));
+    this.assertNotFailed();
+    await this.#withBackendErrors(() => hasDirectory(this.#place, posix.dirname(from)));
     await this.makeParents([to]);
     const item = { moves: [{ from, to, isTemporary: false }], removes: [] };
     await this.#run({ phase: "publish", items: [item] });
   }
 
-  /** Removes files; ones that are not there are no error. */
+  /** Removes files durably. A missing file is not an error. */
   async removeFiles(paths: readonly string[]): Promise<void> {
-    this.assertSound();
-    for (let at = 0; at < paths.length; at += filesOfAJob) {
-      const removes = paths.slice(at, at + filesOfAJob);
+    this.assertNotFailed();
+    for (let at = 0; at < paths.length; at += filesPerJob) {
+      const removes = paths.slice(at, at + filesPerJob);
       await this.#run({ phase: "publish", items: [{ moves: [], removes }] });
     }
   }
 
-  /** A rename whose directories the caller fsyncs; false if the source is not there. */
+  /** Renames a file, or returns false if the source is missing. The caller must fsync the directories. */
   async renameIfThere(from: string, to: string): Promise<boolean> {
     try {
       await this.#place.operations.rename(this.absolute(from), this.absolute(to));
@@ -179,15 +189,15 @@ export class DurableTree {
     }
   }
 
-  /** Which file is there, as `device:inode`; undefined for none. */
+  /** Returns `device:inode` for a path, or undefined if it does not exist. */
   identify(path: string): Promise<string | undefined> {
     const name = this.absolute(path);
     return this.#place.operations.identify(name).catch((error: unknown) => {
-      throw fsError(error, `look at ${name}`);
+      throw fsError(error, `stat ${name}`);
     });
   }
 
-  /** Sets the time of modification of a file, in microseconds. */
+  /** Sets a file's mtime, in microseconds. */
   async setModified(
     path: string,
     microseconds: number,
@@ -195,23 +205,23 @@ export class DurableTree {
   ): Promise<void> {
     await this.#withFile(path, async (file) => {
       await this.#place.operations.setModified(file, microseconds).catch((error: unknown) => {
-        throw fsError(error, `set the time of ${file.path}`);
+        throw fsError(error, `set the modification time of ${file.path}`);
       });
       if (syncs) await this.#sync(file);
     });
   }
 
-  /** fsyncs a file; its names are the caller's to fsync. */
+  /** Fsyncs a file. The caller must fsync its directories. */
   async syncFile(path: string): Promise<void> {
     await this.hasDirectory(posix.dirname(path));
     await this.#withFile(path, (file) => this.#sync(file));
   }
 
-  /** fsyncs directories. */
+  /** Fsyncs directories, if the tree is configured to sync. */
   async syncDirectories(directories: Iterable<string>): Promise<void> {
     const { operations } = this.#place;
     for (const directory of this.#syncs ? directories : []) {
-      this.assertSound();
+      this.assertNotFailed();
       const path = this.absolute(directory);
       const opened = await operations.openDirectory(path).catch((error: unknown) => {
         throw fsError(error, `open the directory ${path}`);
@@ -224,25 +234,25 @@ export class DurableTree {
     }
   }
 
-  /** Makes the directories that paths lie in, each durable in its parent; `conflict` if no file may stand there. */
+  /** Creates the parent directories of `paths` durably. Throws `conflict` if something blocks a path. */
   async makeParents(paths: readonly string[]): Promise<void> {
-    this.assertSound();
+    this.assertNotFailed();
     const durable = [...this.#durable()];
     const result = await this.#run({ phase: "prepare", items: [paths], durable });
     for (const directory of result.durable) this.#durableDirectories.add(directory);
   }
 
-  /** Whether a directory is there; `conflict` if it or one that it lies in is anything else. */
+  /** Whether a directory exists. Throws `conflict` if it or an ancestor is not a directory. */
   hasDirectory(directory: string): Promise<boolean> {
-    return this.#map(() => hasDirectory(this.#place, directory));
+    return this.#withBackendErrors(() => hasDirectory(this.#place, directory));
   }
 
-  /** Whether a file is there, its directory given; `conflict` if it is anything but a regular file. */
+  /** Whether a file exists in an already checked directory. Throws `conflict` if it is not a regular file. */
   hasFile(path: string): Promise<boolean> {
-    return this.#map(() => hasFile(this.#place, path));
+    return this.#withBackendErrors(() => hasFile(this.#place, path));
   }
 
-  /** Makes a directory empty, new if need be. */
+  /** Replaces a directory with an empty one, or creates it. */
   async clearDirectory(directory: string): Promise<void> {
     try {
       await this.removeDirectory(directory);
@@ -252,7 +262,7 @@ export class DurableTree {
     }
   }
 
-  /** Removes a directory and all that is in it. */
+  /** Removes a directory recursively. */
   async removeDirectory(directory: string): Promise<void> {
     if (!(await this.hasDirectory(directory))) return;
     try {
@@ -262,23 +272,23 @@ export class DurableTree {
     }
   }
 
-  /** Has a thread at hand; without one there is no store. */
+  /** Starts the first worker thread, so that opening fails early if none can start. */
   async begin(): Promise<void> {
     try {
       await this.#runner.run([]);
     } catch (error) {
       if (BackendError.is(error)) throw error;
-      const reason = `cannot begin a thread that writes: ${(error as Error).message}`;
+      const reason = `cannot start a worker thread: ${(error as Error).message}`;
       throw new BackendError("unavailable", reason, { outcome: "none", cause: error });
     }
   }
 
-  /** Ends the threads and leaves the tree as it is. Never throws. */
+  /** Stops the worker threads without touching the tree. Never throws. */
   async abandon(): Promise<void> {
     await Promise.allSettled([this.#runner.close(), this.#appender.close()]);
   }
 
-  /** Ends what works on the tree, and removes the directory of temporary files unless something is in it. Never throws. */
+  /** Stops the worker threads and removes the temporary directory if it is empty. Never throws. */
   async leave(): Promise<void> {
     await this.abandon();
     await this.#place.operations
@@ -286,22 +296,24 @@ export class DurableTree {
       .catch(() => undefined);
   }
 
-  /** Throws once an fsync has failed: what asks has not begun. */
-  assertSound(): void {
-    this.#soundness.assert();
+  /** Throws, with outcome `none`, if the store has failed. */
+  assertNotFailed(): void {
+    this.#failureLatch.assert();
   }
 
-  /** Makes a failure final: every later change throws it. Gives that of what was under way. */
+  /**
+   * Fails the store permanently: every later change throws. Returns the error for the operation in flight.
+   */
   fail(message: string, cause: unknown): StoreFailedError {
-    return this.#soundness.fail(message, cause);
+    return this.#failureLatch.fail(message, cause);
   }
 
   async #withFile(path: string, use: (file: OpenFile) => Promise<void>): Promise<void> {
-    this.assertSound();
+    this.assertNotFailed();
     const { operations } = this.#place;
     const name = this.absolute(path);
-    const lost = await this.#map(() => lostRoot(this.#place));
-    if (lost !== undefined) throw this.#soundness.failFor(lost);
+    const lost = await this.#withBackendErrors(() => checkRootReplaced(this.#place));
+    if (lost !== undefined) throw this.#failureLatch.failFor(lost);
     const file = await operations.openFile(name).catch((error: unknown) => {
       throw fsError(error, `open ${name}`);
     });
@@ -318,20 +330,23 @@ export class DurableTree {
     try {
       await this.#place.operations.sync(file);
     } catch (error) {
-      throw this.#soundness.failSync(file.path, error);
+      throw this.#failureLatch.failSync(file.path, error);
     }
   }
 
   async #commitBatch(changes: readonly Change[]): Promise<CommitResult> {
-    this.assertSound();
+    this.assertNotFailed();
     const temporary = (): string => `${temporaryDirectory}/${this.#temporaryFiles++}`;
     const batch = commitBatch(this.#runner, changes, this.#durable(), temporary);
-    return this.#committed(await this.#soundness.whole(batch));
+    return this.#committed(await this.#failureLatch.guard(batch));
   }
 
-  /** What others may have removed and made anew is durable no more: then each write finds out by itself. */
+  /**
+   * The directories known to be durable. Other writers may recreate them, so with other writers nothing is
+   * cached.
+   */
   #durable(): Set<string> {
-    return this.#isAlone ? this.#durableDirectories : new Set();
+    return this.#isSoleWriter ? this.#durableDirectories : new Set();
   }
 
   #appended(result: BatchResult): CommitResult {
@@ -340,29 +355,29 @@ export class DurableTree {
   }
 
   #committed({ problems, failure, syncs }: BatchResult): CommitResult {
-    if (failure !== undefined) this.#soundness.failFor(failure);
-    // Another's fsync may have taken the error that was this batch's too.
-    const { failure: final } = this.#soundness;
+    if (failure !== undefined) this.#failureLatch.failFor(failure);
+    // The kernel reports a writeback error to only one fsync, so another batch's failure fails this one too.
+    const { failure: final } = this.#failureLatch;
     const errors = problems.map((problem) => final ?? (problem && problemError(problem)));
     return { errors, syncs };
   }
 
-  /** Does one job; throws for the first problem. */
+  /** Runs one job and throws its first problem. */
   async #run(job: Job): Promise<JobResult> {
-    const [result] = await this.#soundness.whole(this.#runner.run([job]));
+    const [result] = await this.#failureLatch.guard(this.#runner.run([job]));
     if (result === undefined) throw new BackendError("internal", "a job has no result");
     this.#commits.statistics.syncs += result.syncs;
-    if (result.failure !== undefined) throw this.#soundness.failFor(result.failure);
+    if (result.failure !== undefined) throw this.#failureLatch.failFor(result.failure);
     const problem = result.problems.find((each) => each !== undefined);
     if (problem !== undefined) throw problemError(problem);
-    const { failure } = this.#soundness;
-    if (failure !== undefined) throw failure; // another's fsync may have taken this one's error
+    const { failure } = this.#failureLatch;
+    if (failure !== undefined) throw failure; // a concurrent fsync may have consumed this job's error
     return result;
   }
 
-  async #map<T>(look: () => Promise<T>): Promise<T> {
+  async #withBackendErrors<T>(check: () => Promise<T>): Promise<T> {
     try {
-      return await look();
+      return await check();
     } catch (error) {
       throw error instanceof TreeError ? problemError(error.problem) : error;
     }

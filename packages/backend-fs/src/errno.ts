@@ -1,9 +1,9 @@
 /**
- * The operating system's names of errors (`ENOSPC`), those included that Node has no name for. The SDK knows them too: threads
- * begin sooner without it.
+ * Errno names such as `ENOSPC`, including those that Node does not know. The SDK has the same table, but
+ * worker threads start faster without importing it.
  */
 
-/** Node calls these `Unknown system error` with Linux's number. */
+/** Node reports these as `Unknown system error` with the Linux error number. */
 const unnamed: Readonly<Record<string, string>> = {
   "Unknown system error -74": "EBADMSG",
   "Unknown system error -116": "ESTALE",
@@ -11,17 +11,17 @@ const unnamed: Readonly<Record<string, string>> = {
   "Unknown system error -122": "EDQUOT",
 };
 
-/** The errno name of an error; undefined if it is not the operating system's. */
+/** The errno name of an error, or undefined if it has no code. */
 export function errnoOf(error: unknown): string | undefined {
-  // Not `instanceof Error`: in Jest and in vitest's vmThreads, the errors of node:fs are of another realm.
+  // Avoid `instanceof Error`: in Jest and in vitest's vmThreads, errors from node:fs belong to another realm.
   if (typeof error !== "object" || error === null || !("code" in error)) return undefined;
   const { code } = error;
   return typeof code === "string" ? (unnamed[code] ?? code) : undefined;
 }
 
 /**
- * What rename(2) and unlink(2) find out before they change anything. After any other error (a disk's, a server's that
- * answers no more) nobody knows whether it was done.
+ * Errors that rename(2) and unlink(2) raise before they modify anything. After any other error, such as an
+ * I/O error or a network timeout, the outcome is unknown.
  */
 const refusals: ReadonlySet<string> = new Set([
   "EACCES",
@@ -45,7 +45,7 @@ const refusals: ReadonlySet<string> = new Set([
   "EXDEV",
 ]);
 
-/** Whether the errno of a rename or an unlink proves that it was not done. */
+/** Whether this errno proves that a rename or unlink had no effect. */
 export function provesNotDone(errno: string | undefined): boolean {
   return errno !== undefined && refusals.has(errno);
 }

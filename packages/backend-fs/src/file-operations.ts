@@ -1,4 +1,4 @@
-/** Every operation that changes the tree (the lock file is root-lock.ts's own), one by one: the seam where tests record, fail and stop. */
+/** The primitive file operations. Tests replace them to record, fail or pause each step. */
 
 import * as fs from "node:fs";
 import { lstat, mkdir, rename, rm, rmdir, unlink } from "node:fs/promises";
@@ -12,41 +12,44 @@ export interface OpenFile {
   readonly descriptor: number;
 }
 
-/** What a name stands for. */
+/** The type of a directory entry, worded for use in messages. */
 export type FoundKind = "a file" | "a directory" | "a symbolic link" | "something else";
 
-/** The operations that writes are made of. None follows a symbolic link at the path's end. */
+/** The operations that writes are built from. None follows a symbolic link in the last path component. */
 export interface FileOperations {
-  /** What is there; undefined for nothing. */
-  look(path: string): Promise<FoundKind | undefined>;
-  /** Which file it is, `device:inode`; undefined for nothing. */
+  /** The type of the entry at a path, or undefined if there is none. */
+  entryKind(path: string): Promise<FoundKind | undefined>;
+  /** Returns `device:inode`, or undefined if the path does not exist. */
   identify(path: string): Promise<string | undefined>;
-  /** Makes a file that was not there (EEXIST if it was) and opens it for writing. */
+  /** Creates a file and opens it for writing. Fails with EEXIST if it exists. */
   create(path: string): Promise<OpenFile>;
   openDirectory(path: string): Promise<OpenFile>;
-  /** Opens a file that is there, not to be written to. */
+  /** Opens an existing file read-only. */
   openFile(path: string): Promise<OpenFile>;
-  /** Opens a file that is there. */
+  /** Opens an existing file for writing. */
   openToWrite(path: string): Promise<OpenFile>;
   write(file: OpenFile, bytes: Uint8Array): Promise<void>;
-  /** Writes all of it at a position. */
+  /** Writes all bytes at an offset. */
   writeAt(file: OpenFile, bytes: Uint8Array, position: number): Promise<void>;
   truncate(file: OpenFile, length: number): Promise<void>;
-  /** Its bytes. */
+  /** The size of the file in bytes. */
   lengthOf(file: OpenFile): Promise<number>;
-  /** Sets the time of modification, in whole microseconds since 1970; EOVERFLOW if another one is kept. */
+  /**
+   * Sets the mtime, in whole microseconds since 1970. Fails with EOVERFLOW if the filesystem stores a
+   * different value.
+   */
   setModified(file: OpenFile, microseconds: number): Promise<void>;
-  /** fsync(2), of a directory too. */
+  /** fsync(2) on a file or directory. */
   sync(file: OpenFile): Promise<void>;
-  /** fdatasync(2): the bytes of a file and its length, but not its times. */
+  /** fdatasync(2): flushes a file's data and size, but not its timestamps. */
   syncData(file: OpenFile): Promise<void>;
   close(file: OpenFile): Promise<void>;
   rename(from: string, to: string): Promise<void>;
   unlink(path: string): Promise<void>;
-  /** `mode` as for mkdir(2), less the umask. */
+  /** mkdir(2). The umask applies to `mode`. */
   makeDirectory(path: string, mode: number): Promise<void>;
   removeDirectory(path: string): Promise<void>;
-  /** Removes a directory and all that is in it; one that is not there is no error. */
+  /** Removes a directory recursively. A missing directory is not an error. */
   removeTree(path: string): Promise<void>;
 }
 
@@ -56,7 +59,7 @@ const { O_CREAT, O_DIRECTORY, O_EXCL, O_NOFOLLOW, O_NONBLOCK, O_RDONLY, O_WRONLY
 export const createFlags: number = O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW;
 /** The flags of {@link FileOperations.openToWrite}. */
 export const writeFlags: number = O_WRONLY | O_NOFOLLOW | O_NONBLOCK;
-/** The flags of {@link FileOperations.openFile}: a fifo in its place does not hang. */
+/** The flags of {@link FileOperations.openFile}. `O_NONBLOCK` prevents hanging on a FIFO. */
 export const fileFlags: number = O_RDONLY | O_NOFOLLOW | O_NONBLOCK;
 /** The flags of {@link FileOperations.openDirectory}. */
 export const directoryFlags: number = O_RDONLY | O_DIRECTORY | O_NOFOLLOW;
@@ -71,9 +74,9 @@ const truncate = promisify(fs.ftruncate);
 const write = promisify(fs.write);
 const writeFile = promisify(fs.writeFile);
 
-/** The operating system's own. */
+/** Asynchronous implementations, which use Node's thread pool. */
 export const fileOperations: FileOperations = {
-  async look(path) {
+  async entryKind(path) {
     try {
       return kindOf(await lstat(path));
     } catch (error) {
@@ -119,7 +122,7 @@ export const fileOperations: FileOperations = {
   async setModified(file, microseconds) {
     const seconds = secondsOf(microseconds);
     await setTimes(file.descriptor, seconds, seconds);
-    assertTaken(await stat(file.descriptor, { bigint: true }), microseconds);
+    assertModified(await stat(file.descriptor, { bigint: true }), microseconds);
   },
   sync: (file) => sync(file.descriptor),
   syncData: (file) => syncData(file.descriptor),
@@ -135,39 +138,47 @@ export const fileOperations: FileOperations = {
   },
 };
 
-/** What stat(2) says, in a word. */
+/** The entry type in a stat result. */
 export function kindOf(found: fs.Stats): FoundKind {
   if (found.isFile()) return "a file";
   if (found.isDirectory()) return "a directory";
   return found.isSymbolicLink() ? "a symbolic link" : "something else";
 }
 
-/** What tells a file from any other that is there at the same time. */
+/** The `device:inode` pair, which is unique among existing files. */
 export function identityOf({ dev, ino }: fs.BigIntStats): string {
   return `${dev}:${ino}`;
 }
 
-/** Undefined for an error that says that there is nothing; any other is thrown. */
+/** Returns undefined for ENOENT and rethrows any other error. */
 function nothingIfMissing(error: unknown): undefined {
   if (errnoOf(error) === "ENOENT") return undefined;
   throw error;
 }
 
-/** In the year 2096, in microseconds: a double of seconds has no microseconds left from 2106 on. */
+/**
+ * The latest supported mtime in microseconds (year 2096). From 2106 on, seconds in a double lose microsecond
+ * precision.
+ */
 export const latestTime = 4_000_000_000_000_000;
 
-/** For utimes(2), which cuts off what a double has below a microsecond: the middle of it survives that. */
+/** Converts microseconds to seconds for utimes(2). Adding half a microsecond protects against truncation. */
 export function secondsOf(microseconds: number): number {
   return (microseconds + 0.5) / 1e6;
 }
 
-/** The time of modification, in whole microseconds since 1970. */
+/** The mtime in whole microseconds since 1970. */
 export function modifiedOf({ mtimeNs }: fs.BigIntStats): number {
   return Number(mtimeNs / 1000n);
 }
 
-/** A filesystem cuts off what it cannot keep, and says nothing. */
-export function assertTaken(found: fs.BigIntStats, microseconds: number): void {
+/**
+ * Checks that an mtime was stored exactly. Filesystems silently round or clamp values that they cannot
+ * represent.
+ */
+export function assertModified(found: fs.BigIntStats, microseconds: number): void {
   if (modifiedOf(found) === microseconds) return;
-  throw Object.assign(new Error("the time was set and is another"), { code: "EOVERFLOW" });
+  throw Object.assign(new Error("the filesystem stored a different modification time"), {
+    code: "EOVERFLOW",
+  });
 }

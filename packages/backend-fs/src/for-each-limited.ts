@@ -1,6 +1,6 @@
 /** Runs an asynchronous step for every item, a bounded number at once. */
 
-/** Rejects with the first failure, once the steps under way have ended. */
+/** Rejects with the first failure, after the steps in flight have finished. */
 export async function forEachLimited<T>(
   items: Iterable<T>,
   limit: number,

@@ -1,11 +1,14 @@
-/** Looks for files of others in the directories that are the store's own. */
+/** Detects foreign files in the store's internal directories. */
 
 import { readdir } from "node:fs/promises";
 import { BackendError } from "@engenho/sdk";
 import type { DurableTree } from "./durable-tree.ts";
-import { journalDirectory, restoreDirectory, temporaryDirectory } from "./own-directories.ts";
+import { journalDirectory, restoreDirectory, temporaryDirectory } from "./internal-directories.ts";
 
-/** What this package puts into its own directories: they are emptied, so nothing else may be lost there. */
+/**
+ * The names that the store uses in each internal directory. It clears these directories, which would delete
+ * anything else.
+ */
 const ownContents: readonly (readonly [directory: string, names: RegExp])[] = [
   [temporaryDirectory, /^\d+$/],
   [journalDirectory, /^[1-9]\d*$/],
@@ -13,9 +16,10 @@ const ownContents: readonly (readonly [directory: string, names: RegExp])[] = [
 ];
 
 /**
- * Refuses a root where somebody else uses the names of our own directories.
+ * Refuses a root whose internal directories contain foreign files.
  *
- * @param isStore Whether it has a `_meta.json`: without one, all that is there is somebody else's.
+ * @param isStore Whether the root has a `_meta.json`. Without one, every file in those directories is
+ * foreign.
  * @throws BackendError `conflict`.
  */
 export async function refuseForeignContents(tree: DurableTree, isStore: boolean): Promise<void> {
@@ -27,7 +31,7 @@ export async function refuseForeignContents(tree: DurableTree, isStore: boolean)
     const path = tree.absolute(`${directory}/${foreign.name}`);
     throw new BackendError(
       "conflict",
-      `${path} is not the store's and stands where it would be lost`,
+      `${path} does not belong to the store but uses a path that the store clears; move it away`,
     );
   }
 }

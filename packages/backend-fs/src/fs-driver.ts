@@ -1,4 +1,4 @@
-/** A directory as a store: one file per resource, written durably, found again by what its envelope says. */
+/** The directory driver: one file per resource, written durably and identified by its envelope. */
 
 import { join, posix } from "node:path";
 import {
@@ -14,15 +14,15 @@ import {
   type StoredEntry,
 } from "@engenho/sdk";
 import type { Change } from "./commit/commit-batch.ts";
-import { Confirmations } from "./commit/confirmations.ts";
-import type { CommitStatistics } from "./commit/group-commit.ts";
+import { FsyncQueue } from "./commit/fsync-queue.ts";
+import type { FsDiagnostics } from "./diagnostics.ts";
 import type { DurableTree } from "./durable-tree.ts";
 import type { PlatformFindings } from "./evidence/examine-platform.ts";
-import { foundEntries, liesIn } from "./found-entries.ts";
+import { foundEntries, mayBeBelow } from "./found-entries.ts";
 import { forEachLimited } from "./for-each-limited.ts";
 import { errnoOf } from "./errno.ts";
 import { fsError, unlessMissing } from "./fs-error.ts";
-import { Journal, type JournalStatistics } from "./journal/journal.ts";
+import { Journal } from "./journal/journal.ts";
 import { storePath } from "./layout.ts";
 import {
   type FoundProblem,
@@ -32,7 +32,7 @@ import {
   type SkippedFiles,
 } from "./load-tree.ts";
 import type { StoreMeta } from "./meta-file.ts";
-import type { OpenProgress } from "./open-report.ts";
+import type { OpenProgress } from "./open-progress.ts";
 import type { FileContent } from "./read-regular-file.ts";
 import { replaceTree } from "./restore-intent.ts";
 import { RevisionClock, revisionOf, timeOf } from "./revision-clock.ts";
@@ -41,35 +41,21 @@ import { StoreIndex } from "./store-index.ts";
 
 const directoriesAtOnce = 16;
 
-/** What it has at hand: a root that is locked and carries its `_meta.json`. */
+/** What the driver needs. The root must be locked and have a `_meta.json`. */
 export interface FsDriverParts {
   readonly tree: DurableTree;
   readonly lock: RootLock;
   readonly meta: StoreMeta;
   readonly platform: PlatformFindings;
-  /** Whether writes are acknowledged by a journal. Default: no. */
+  /** Whether writes are acknowledged by the journal. Default: false. */
   readonly hasJournal?: boolean;
-  /** Told how far `load` is. */
+  /** Receives progress reports during `load`. */
   readonly onProgress?: (progress: OpenProgress) => void;
 }
 
-/** What `diagnostics()` has beside what every backend says. */
-export interface FsDiagnostics extends Readonly<Record<string, unknown>> {
-  /** The directory, its links followed. */
-  readonly root: string;
-  /** As `_meta.json` has it. */
-  readonly faceName: string;
-  /** What was left alone: foreign files, symbolic links. */
-  readonly skipped: SkippedFiles;
-  /** What was committed since the root was opened; with a journal, to that. */
-  readonly commits: CommitStatistics;
-  /** How far the files are behind the journal; null without one. */
-  readonly journal: JournalStatistics | null;
-  /** What the directory does and what the store made of it. */
-  readonly platform: PlatformFindings;
-}
-
-/** Never writes for two handles: the lock is held from before the first read until close. */
+/**
+ * The driver holds the root's lock from before the first read until close, so only one handle ever writes.
+ */
 export class FsDriver implements Driver {
   readonly #tree: DurableTree;
   readonly #lock: RootLock;
@@ -78,13 +64,13 @@ export class FsDriver implements Driver {
   readonly #onProgress: FsDriverParts["onProgress"];
   readonly #clock: RevisionClock;
   readonly #journal: Journal | undefined;
-  /** Which files hold what; whoever else learns of changes keeps it up to date. */
+  /** Maps files to resources. With external writes, the scanner updates it too. */
   readonly index: StoreIndex = new StoreIndex();
-  readonly #confirmations: Confirmations;
-  readonly #underway = new Set<Promise<void>>();
-  /** Each waits for the batch before it, and then shares one with all that wait. */
+  readonly #fsyncQueue: FsyncQueue;
+  readonly #inFlight = new Set<Promise<void>>();
+  /** A high limit, because concurrent writes are committed together in batches. */
   readonly maxConcurrentWrites = 1_024;
-  /** Whether the directories were fsynced that were there at the first load. */
+  /** Whether the directories found by the first load have been fsynced. */
   #isListed = false;
   #unreadable: readonly FoundProblem[] = [];
   #skipped: SkippedFiles = { count: 0, items: [] };
@@ -97,7 +83,7 @@ export class FsDriver implements Driver {
     this.#platform = platform;
     this.#onProgress = onProgress;
     this.#journal = hasJournal ? new Journal(tree) : undefined;
-    this.#confirmations = new Confirmations(tree);
+    this.#fsyncQueue = new FsyncQueue(tree);
     this.#clock = new RevisionClock(tree);
     this.#clock.reserved(meta.modified ?? 0);
   }
@@ -111,7 +97,7 @@ export class FsDriver implements Driver {
     return this.#clock.positions;
   }
 
-  /** What core loads, and the files that it was made of. */
+  /** Loads the store, and also returns the files that it was loaded from. */
   async loadFound(): Promise<{ readonly store: LoadedStore; readonly found: FoundTree }> {
     await this.#journal?.drain();
     const { root, reader } = this.#tree;
@@ -168,13 +154,13 @@ export class FsDriver implements Driver {
     return this.#tracked(this.#replaceAll(entries));
   }
 
-  /** Keeps the lock for as long as a write that nobody waits for any more can still touch the tree. */
+  /** If a write is still in flight, keeps the lock until it ends, even though no caller waits for it. */
   async close(): Promise<void> {
-    if (this.#underway.size === 0) await this.#leave();
-    else void Promise.allSettled(this.#underway).then(() => this.#leave());
+    if (this.#inFlight.size === 0) await this.#release();
+    else void Promise.allSettled(this.#inFlight).then(() => this.#release());
   }
 
-  async #leave(): Promise<void> {
+  async #release(): Promise<void> {
     await this.#journal?.close();
     await this.#clock.close();
     await this.#tree.leave();
@@ -193,27 +179,27 @@ export class FsDriver implements Driver {
   }
 
   #tracked(write: Promise<void>): Promise<void> {
-    const end = (): void => void this.#underway.delete(write);
-    this.#underway.add(write);
+    const end = (): void => void this.#inFlight.delete(write);
+    this.#inFlight.add(write);
     write.then(end, end);
     return write;
   }
 
   async #put(entry: StoredEntry): Promise<void> {
     this.#refuseUnreadable([entry.ref]);
-    const moment = timeOf(entry.revision);
-    if (!this.#clock.isSecure(moment)) await this.#clock.secure(moment);
-    await this.#write(entry, moment);
+    const timestamp = timeOf(entry.revision);
+    if (!this.#clock.isReserved(timestamp)) await this.#clock.ensureReserved(timestamp);
+    await this.#write(entry, timestamp);
   }
 
-  /** @param modified The moment of its revision. */
+  /** @param modified The mtime encoded in the entry's revision. */
   async #write({ ref, envelope }: StoredEntry, modified: number): Promise<void> {
     const target = storePath(ref);
-    const others = this.index.isTidy ? [] : await this.#makeWay(ref, target);
+    const others = this.index.isCanonical ? [] : await this.#freeCanonicalPath(ref, target);
     try {
       await this.#commit({ put: { path: target, bytes: envelope, modified }, removes: others });
     } catch (error) {
-      // It may be there: then it is ours, to be read again and to be removed by a restore.
+      // The file may have been written. Index it, so that it is read again and a restore removes it.
       if (!BackendError.is(error) || error.outcome !== "none") this.index.setFound(target, ref);
       throw error;
     }
@@ -221,7 +207,7 @@ export class FsDriver implements Driver {
     for (const path of others) this.index.delete(path);
   }
 
-  /** What takes more than one file is no record of the journal: it is done as without one, after all that is there. */
+  /** A change to several files cannot be one journal record, so drain the journal and commit it directly. */
   #commit(change: Change): Promise<void> {
     const files = change.removes.length + (change.put === undefined ? 0 : 1);
     if (this.#journal === undefined) return this.#tree.commit(change);
@@ -229,24 +215,26 @@ export class FsDriver implements Driver {
     return this.#journal.drain().then(() => this.#tree.commit(change));
   }
 
-  /** Has a place free for its resource. Gives the other files that hold it, to be removed once it is there. */
-  async #makeWay(ref: ResourceRef, target: string): Promise<readonly string[]> {
+  /**
+   * Frees a resource's canonical path for writing. Returns its other copies, to be removed after the write.
+   */
+  async #freeCanonicalPath(ref: ResourceRef, target: string): Promise<readonly string[]> {
     if (this.index.holdsAnother(target, ref)) {
       const path = this.#tree.absolute(target);
       throw new BackendError(
         "conflict",
-        `${path} holds another resource; apply that one first, which moves it`,
+        `${path} holds a different resource; apply that resource first, which moves it to its own path`,
       );
     }
-    await this.#bringHome(ref, target);
+    await this.#moveToCanonicalPath(ref, target);
     return this.index.pathsOf(ref).filter((path) => path !== target);
   }
 
   /**
-   * Moves a file that alone holds a reference, elsewhere than this release would put it, to its place:
-   * with a new file written beside it, the two would contradict each other after a crash.
+   * Moves a resource's only file to its canonical path. Writing a new file first could leave two conflicting
+   * copies after a crash.
    */
-  async #bringHome(ref: ResourceRef, target: string): Promise<void> {
+  async #moveToCanonicalPath(ref: ResourceRef, target: string): Promise<void> {
     const [stray, ...more] = this.index.pathsOf(ref);
     if (stray === undefined || stray === target || more.length > 0) return;
     await this.#journal?.drain();
@@ -258,9 +246,9 @@ export class FsDriver implements Driver {
 
   async #remove(ref: ResourceRef): Promise<void> {
     this.#refuseUnreadable([ref]);
-    // No file keeps the position of a delete: the reservation does.
-    const moment = this.#clock.next();
-    if (!this.#clock.isSecure(moment)) await this.#clock.secure(moment);
+    // A delete leaves no file to carry its position, so the clock's reservation must cover it.
+    const timestamp = this.#clock.next();
+    if (!this.#clock.isReserved(timestamp)) await this.#clock.ensureReserved(timestamp);
     const target = storePath(ref);
     const paths = new Set(this.index.pathsOf(ref));
     if (!this.index.holdsAnother(target, ref)) paths.add(target);
@@ -269,8 +257,9 @@ export class FsDriver implements Driver {
   }
 
   /**
-   * What an earlier opening has renamed or removed may not be durable: it must not come undone once it was served. Of what
-   * others do later each write finds out by itself.
+   * Fsyncs all directories on the first load. A previous process may have renamed or removed files without
+   * syncing, and state that this store has served must not revert after a power loss. Later external changes
+   * are handled by each write.
    */
   async #syncListed(directories: Iterable<string>): Promise<void> {
     if (this.#isListed) return;
@@ -289,14 +278,15 @@ export class FsDriver implements Driver {
     const { ref } = entry;
     for (const path of this.index.pathsOf(ref)) {
       if (!this.index.isFound(path)) continue;
-      // Noted before: what somebody else puts there meanwhile is found anew.
+      // Mark it before the fsync, so that an external change in the meantime marks it unconfirmed again.
       this.index.confirm(path);
       try {
-        await this.#confirmations.add(path);
+        await this.#fsyncQueue.add(path);
       } catch (error) {
         if (this.index.holds(path, ref)) this.index.setFound(path, ref);
         if (!BackendError.is(error) || errnoOf(error.cause) !== "ENOENT") throw error;
-        // Others have removed it. Its time was not minted here, and is not ours to reserve.
+        // Another process removed the file, so rewrite it. Its mtime did not come from our clock: do not
+        // reserve it.
         return this.#write(entry, timeOf(entry.revision));
       }
     }
@@ -312,7 +302,7 @@ export class FsDriver implements Driver {
       bytes: envelope,
       modified: timeOf(revision),
     }));
-    await this.#clock.secure(this.#clock.next());
+    await this.#clock.ensureReserved(this.#clock.next());
     await replaceTree(this.#tree, files, this.index.paths());
     this.index.clear();
     for (const { path } of files) this.index.set(path);
@@ -329,12 +319,12 @@ export class FsDriver implements Driver {
   }
 
   #refuseUnreadable(refs: readonly ResourceRef[]): void {
-    const blocking = this.#unreadable.find(({ path }) => refs.some((ref) => liesIn(ref, path)));
+    const blocking = this.#unreadable.find(({ path }) => refs.some((ref) => mayBeBelow(ref, path)));
     if (blocking !== undefined) throw this.#unreadableError(blocking);
   }
 
   #unreadableError({ path, reason }: FoundProblem): BackendError {
-    const advice = "make it readable and open the store anew";
+    const advice = "make it readable and reopen the store";
     return new BackendError(
       "permission_denied",
       `${join(this.#tree.root, path)}: ${reason}; ${advice}`,
@@ -342,7 +332,7 @@ export class FsDriver implements Driver {
   }
 }
 
-/** Whether a directory that was listed is there no more, or is not ours to open any more. */
+/** Whether an error means that a listed directory was removed, replaced or made inaccessible. */
 function hasGone(error: unknown): boolean {
   return ["ENOENT", "ENOTDIR", "ELOOP", "EACCES", "EPERM"].includes(errnoOf(error) ?? "");
 }

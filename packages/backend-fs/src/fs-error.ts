@@ -1,4 +1,4 @@
-/** What the operating system's errors mean to a caller. */
+/** Converts system errors to `BackendError`. */
 
 import { BackendError } from "@engenho/sdk";
 import { fileError as fsError } from "@engenho/sdk/files";
@@ -7,12 +7,12 @@ import { errnoOf } from "./errno.ts";
 
 export { fsError };
 
-/** Whether an error says something of this process or moment, and nothing of the file. */
-export function isExhaustion(error: unknown): boolean {
+/** Whether the process ran out of file descriptors or memory, which says nothing about the file itself. */
+export function isResourceExhaustion(error: unknown): boolean {
   return ["EMFILE", "ENFILE", "ENOMEM"].includes(errnoOf(error) ?? "");
 }
 
-/** The result of an operation, or undefined if what it names is not there. */
+/** Awaits an operation, and returns undefined if it fails with ENOENT. */
 export async function unlessMissing<T>(operation: Promise<T>): Promise<T | undefined> {
   try {
     return await operation;
@@ -22,7 +22,7 @@ export async function unlessMissing<T>(operation: Promise<T>): Promise<T | undef
   }
 }
 
-/** A problem as the error that it was. */
+/** Converts a problem from a job to a `BackendError`. */
 export function problemError({
   action,
   errno,
@@ -35,7 +35,7 @@ export function problemError({
   if (conflict !== undefined) return new BackendError("conflict", conflict, { outcome });
   const cause = Object.assign(new Error(message), errno === undefined ? {} : { code: errno });
   if (errno === "ENOENT") {
-    const reason = `cannot ${action}: another process has removed a directory meanwhile; try again (ENOENT)`;
+    const reason = `cannot ${action}: another process removed a parent directory; try again (ENOENT)`;
     return new BackendError("conflict", reason, { outcome, retryable: true, cause });
   }
   return fsError(cause, action, { outcome });

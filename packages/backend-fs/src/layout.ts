@@ -1,22 +1,21 @@
-/** Where a resource lies in the tree: reference ⇄ `{kind}/{namespace|_cluster}/{name}.envelope`, pure. */
+/** Pure functions that map a reference to `{kind}/{namespace|_cluster}/{name}.envelope` and back. */
 
 import { createHash } from "node:crypto";
 import { posix } from "node:path";
 import type { DamagedEntry, ResourceRef } from "@engenho/sdk";
 
-/** The ending of every file that holds a resource. */
+/** The extension of every resource file. */
 export const envelopeExtension = ".envelope";
 
-/** Stands where the namespace would, for resources without one. */
+/** The directory name used in place of a namespace for cluster-scoped resources. */
 const clusterDirectory = "_cluster";
 
-/** The bytes that Linux and its common filesystems allow in one path segment. */
+/** The maximum length of a path segment in bytes on common Linux filesystems. */
 const segmentLimit = 255;
 
 /**
- * Where this release writes a resource, relative to the root, with `/` between the segments. No two
- * references share a path, and every segment is ASCII, so that filesystems that normalise Unicode
- * keep them apart too.
+ * The canonical path of a resource, relative to the root. No two references share a path. Every segment is
+ * ASCII, so paths stay distinct on filesystems that normalise Unicode.
  *
  * @example
  * storePath({ kind: "Pod", name: "nginx", namespace: "default" }); // "Pod/default/nginx.envelope"
@@ -35,7 +34,9 @@ function storeDirectory({ kind, namespace }: ResourceRef): string {
   return latest.directory;
 }
 
-/** The directory that was asked for last: whole stores are gone through one after another. */
+/**
+ * Caches the last directory, because bulk operations visit many resources of one kind and namespace in a row.
+ */
 let latest: { kind: string; namespace: string | undefined; directory: string } = {
   kind: "",
   namespace: undefined,
@@ -43,21 +44,22 @@ let latest: { kind: string; namespace: string | undefined; directory: string } =
 };
 
 /**
- * The directories and files that a reference may lie in by any layout that was ever written: this
- * release's, and the one that puts names on disk as they are (a `/` in a name makes directories,
- * an empty namespace vanishes).
+ * Every path at which a resource may be stored: the canonical one, and the Rust implementation's, which does
+ * not encode names. There, a `/` in a name creates directories and an empty namespace disappears.
  */
 export function possiblePaths(ref: ResourceRef): readonly string[] {
   const verbatim = `${ref.kind}/${ref.namespace ?? clusterDirectory}/${ref.name}${envelopeExtension}`;
   return [storePath(ref), posix.normalize(verbatim)];
 }
 
-/** Whether a file that cannot be read may hold this reference: it lies where that would, and its path does not say another. */
+/** Whether an unreadable file may hold this reference, judging by its path. */
 export function mayHold(path: string, ref: ResourceRef): boolean {
   return possiblePaths(ref).includes(path) && !contradicts(knownReference(path), ref);
 }
 
-/** Whether it can hold no other: this release would put no other there, or the path says all of it. */
+/**
+ * Whether a path can belong only to this reference: it is the canonical path, or it determines every field.
+ */
 export function isPlaceOf(path: string, ref: ResourceRef): boolean {
   if (path === storePath(ref)) return true;
   const known = knownReference(path);
@@ -70,9 +72,9 @@ function contradicts(known: DamagedEntry["known"], ref: ResourceRef): boolean {
 }
 
 /**
- * What a path alone says of the reference that it holds; what it leaves open is left out. Below a
- * namespace, deeper directories are slashes in a name: those in a namespace are no less possible, and
- * nobody has them.
+ * The fields of a reference that a path determines; ambiguous fields are omitted. Extra directory levels are
+ * read as slashes in the name. They could also be slashes in the namespace, but that does not occur in
+ * practice.
  */
 export function knownReference(path: string): DamagedEntry["known"] {
   const [kind, namespace, ...rest] = path.slice(0, -envelopeExtension.length).split("/");
@@ -89,7 +91,7 @@ export function knownReference(path: string): DamagedEntry["known"] {
   return known;
 }
 
-/** What the path of a directory says of all that lies below it. */
+/** The reference fields shared by every resource below a directory. */
 export function knownBelow(directory: string): DamagedEntry["known"] {
   const { name: _, ...known } = knownReference(`${directory}/any${envelopeExtension}`);
   return known;
@@ -98,11 +100,11 @@ export function knownBelow(directory: string): DamagedEntry["known"] {
 const plainText = /^[A-Za-z0-9][A-Za-z0-9._:@-]*$/;
 
 /**
- * One field of a reference as a path segment: as it is where that is plain, otherwise with every
- * other UTF-8 byte (`%` too, `_` `.` `-` `:` `@` in front, `.` at the end) as `%XX`. A segment over
- * `limit` bytes becomes `%-` and its SHA-256 in hex, which no encoding looks like.
+ * Encodes one field of a reference as a path segment. Letters, digits and `._:@-` are kept, except for
+ * leading punctuation and a trailing dot; every other UTF-8 byte becomes `%XX`. A result longer than `limit`
+ * is replaced by `%-` and the SHA-256 of the text in hex, which cannot collide with an encoded name.
  *
- * @param text Well-formed Unicode, not empty.
+ * @param text Non-empty, well-formed Unicode.
  */
 export function encodeSegment(text: string, limit: number = segmentLimit): string {
   const encoded = plainText.test(text) && !text.endsWith(".") ? text : percentEncode(text);
@@ -128,7 +130,9 @@ function percentEncode(text: string): string {
   return encoded;
 }
 
-/** The text that a segment holds; undefined if it is a hash or nothing that `encodeSegment` makes. */
+/**
+ * Decodes a segment. Returns undefined for a hash, or for anything that `encodeSegment` would not produce.
+ */
 export function decodeSegment(segment: string): string | undefined {
   let text: string;
   try {
@@ -139,7 +143,7 @@ export function decodeSegment(segment: string): string | undefined {
   return text !== "" && encodeSegment(text) === segment ? text : undefined;
 }
 
-/** The text that a segment holds by every layout, if they agree. */
+/** Decodes a segment, or returns undefined if the canonical and the Rust layout would read it differently. */
 function unambiguousText(segment: string): string | undefined {
   if (segment.startsWith("%-")) return undefined;
   const text = decodeSegment(segment);

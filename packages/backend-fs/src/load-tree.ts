@@ -1,4 +1,4 @@
-/** Reads everything that a root holds: what can be read as a resource, what cannot, and what is not ours. */
+/** Reads a whole root and classifies its entries as resources, corrupt files or foreign files. */
 
 import { join, posix } from "node:path";
 import {
@@ -8,89 +8,89 @@ import {
   type StoredEntry,
 } from "@engenho/sdk";
 import { errnoOf } from "./errno.ts";
-import { fsError, isExhaustion } from "./fs-error.ts";
+import { fsError, isResourceExhaustion } from "./fs-error.ts";
 import { forEachLimited } from "./for-each-limited.ts";
 import { envelopeExtension, storePath } from "./layout.ts";
 import { lockFile } from "./root-lock.ts";
 import { metaFile } from "./meta-file.ts";
-import type { OpenProgress } from "./open-report.ts";
-import { journalDirectory, restoreDirectory, temporaryDirectory } from "./own-directories.ts";
+import type { OpenProgress } from "./open-progress.ts";
+import { journalDirectory, restoreDirectory, temporaryDirectory } from "./internal-directories.ts";
 import { type UnpackedFile, unpackFiles } from "./reading/file-pack.ts";
 import type { Listing } from "./reading/listing.ts";
 import { readError } from "./reading/read-error.ts";
 import type { TreeReader } from "./reading/tree-reader.ts";
 import { revisionOf } from "./revision-clock.ts";
 
-/** A file that holds a resource; its envelope, not its path, says which. */
+/** A file that holds a resource. The reference comes from its envelope, not from its path. */
 export interface FoundFile extends StoredEntry {
   readonly path: string;
-  /** Whether this release would put it elsewhere. */
+  /** Whether the file is not at the resource's canonical path. */
   readonly isStray: boolean;
-  /** Its time of modification, in microseconds. */
+  /** Its mtime in microseconds. */
   readonly modified: number;
 }
 
-/** A path and what is the matter with it, in one line. */
+/** A path and a description of its problem. */
 export interface FoundProblem {
   /** Relative to the root, with `/`. */
   readonly path: string;
-  /** What is the matter, in one line. */
+  /** The problem, in one line. */
   readonly reason: string;
 }
 
-/** What was left alone. */
+/** Entries in the root that the store ignores. */
 export interface SkippedFiles {
-  /** How many there are. */
+  /** The total number of ignored entries. */
   readonly count: number;
-  /** The first hundred by path. */
+  /** The first hundred, sorted by path. */
   readonly items: readonly FoundProblem[];
 }
 
-/** What lies below a root. Paths are relative to it, with `/`. */
+/** The classified content of a root. Paths are relative to it and use `/`. */
 export interface FoundTree {
   readonly files: readonly FoundFile[];
-  /** Files where a resource would lie that hold none. */
+  /** Files that are named like resources but cannot be read as one. */
   readonly damaged: readonly FoundProblem[];
-  /** Directories that may hold resources and cannot be listed. */
+  /** Directories that may hold resources but cannot be listed. */
   readonly unreadable: readonly FoundProblem[];
   readonly skipped: SkippedFiles;
 }
 
-/** Who is told of what is read, while it is. */
+/** Callbacks invoked during a load. */
 interface LoadObservers {
-  /** Called with all directories that were listed, the root included, before any file is read. */
+  /** Called with all listed directories, including the root, before any file is read. */
   readonly onListed?: (directories: Iterable<string>) => Promise<void>;
-  /** Called when all files are found, after each 1,000 that are read, and at the end. */
+  /** Called once all files are listed, after every 1,000 files read, and at the end. */
   readonly onProgress?: ((progress: OpenProgress) => void) | undefined;
-  /** Called for each resource: what is done here keeps nobody waiting. */
+  /** Called for each resource as it is read, which spreads the caller's work over many event loop turns. */
   readonly onFile?: (file: FoundFile) => void;
 }
 
-const ownNames: ReadonlySet<string> = new Set([
+const internalNames: ReadonlySet<string> = new Set([
   journalDirectory,
   lockFile,
   metaFile,
   restoreDirectory,
   temporaryDirectory,
 ]);
-/** mkfs makes it, for root only. */
+/** Created by mkfs and readable only by root. */
 const lostAndFound = "lost+found";
 const listedSkips = 100;
-/** A payload spelled as an array of integers takes up to two bytes for each of its own. */
+/** A payload encoded as a CBOR array of integers takes up to two bytes for each byte. */
 export const maxFileBytes: number = 2 * defaultCapabilities.maxBodyBytes + 64 * 1024;
 const progressStep = 1_000;
-/** How many files are asked for at once: a message has its price, and so has a long turn of the event loop. */
-const filesOfARequest = 256;
-/** Whoever reads from a disk that knows nothing by heart waits for it: four at once are served together. */
+/** The number of files in one read request. It balances message overhead against event loop stalls. */
+const filesPerRequest = 256;
+/** With a cold page cache, reads wait for the disk, which serves four concurrent requests well. */
 const requestsAtOnce = 4;
-/** How many files are worth one more thread. */
-const filesOfAThread = 50_000;
+/** The number of files that justifies one more reader thread. */
+const filesPerThread = 50_000;
 
 /**
- * Reads a tree. Symbolic links are not followed, names at the top that begin with `.` are not ours, and
- * nothing is changed. Kinds that begin with `_` are encoded today, and were not by others.
+ * Reads a tree without modifying it or following symbolic links. Top-level names that start with `.` are
+ * skipped. Those that start with `_` are read, because the Rust implementation does not encode such kinds.
  *
- * @param maxBytes The size from which a file is not read but damaged.
+ * @param maxBytes Larger files are reported as corrupt without being read.
  */
 export async function loadTree(
   root: string,
@@ -111,12 +111,12 @@ export async function loadTree(
       files.push(found);
       onFile(found);
     } catch (error) {
-      if (isExhaustion(error)) throw fsError(error, `read ${join(root, path)}`);
+      if (isResourceExhaustion(error)) throw fsError(error, `read ${join(root, path)}`);
       const errno = errnoOf(error);
       if (errno === "ENOENT")
         skipped.push({ path, reason: "its name is not UTF-8, or it vanished" });
       else if (errno === "ELOOP") skipped.push({ path, reason: "a symbolic link" });
-      else if (mustProveItself(path)) skipped.push({ path, reason: "not a resource" });
+      else if (isForeignIfUnreadable(path)) skipped.push({ path, reason: "not a resource" });
       else damaged.push({ path, reason: reasonOf(error) });
     }
     if (++read % progressStep === 0 && read < count) onProgress({ found: count, read });
@@ -124,7 +124,7 @@ export async function loadTree(
   onProgress({ found: count, read });
   await forEachLimited(
     requestsFor(walk.envelopes),
-    Math.min(requestsAtOnce, Math.ceil(count / filesOfAThread)),
+    Math.min(requestsAtOnce, Math.ceil(count / filesPerThread)),
     async ({ directory, names }) => {
       for (let at = 0; at < names.length;) {
         const pack = await reader.read(directory, names.slice(at), maxBytes);
@@ -140,12 +140,12 @@ export async function loadTree(
 
 function* requestsFor(groups: readonly FileGroup[]): Iterable<FileGroup> {
   for (const { directory, names } of groups) {
-    for (let at = 0; at < names.length; at += filesOfARequest)
-      yield { directory, names: names.slice(at, at + filesOfARequest) };
+    for (let at = 0; at < names.length; at += filesPerRequest)
+      yield { directory, names: names.slice(at, at + filesPerRequest) };
   }
 }
 
-/** @throws What was the matter with the file. */
+/** @throws If the file could not be read or is not a valid envelope. */
 function foundFile(path: string, { bytes, modified, checksum, problem }: UnpackedFile): FoundFile {
   if (problem !== undefined) throw readError(problem);
   const ref = checkReference(decodeEnvelope(bytes).ref);
@@ -154,31 +154,31 @@ function foundFile(path: string, { bytes, modified, checksum, problem }: Unpacke
 }
 
 /**
- * Whether a file is ours only if it can be read as a resource: right below the root no layout ever put one, and macOS puts a
- * `._name` beside each file that it copies to other systems' disks.
+ * Whether an unreadable file counts as foreign instead of corrupt. No layout stores resources directly in the
+ * root, and macOS adds `._name` files when it copies to other filesystems.
  */
-export function mustProveItself(path: string): boolean {
+export function isForeignIfUnreadable(path: string): boolean {
   return !path.includes("/") || posix.basename(path).startsWith("._");
 }
 
-/** Whether a path may be a resource's, by its name. */
+/** Whether a path is named like a resource file. */
 export function mayBeResource(path: string): boolean {
   const [top = ""] = path.split("/");
-  const isOurs = !ownNames.has(top) && !top.startsWith(".") && top !== lostAndFound;
+  const isOurs = !internalNames.has(top) && !top.startsWith(".") && top !== lostAndFound;
   return isOurs && path.endsWith(envelopeExtension);
 }
 
-/** Files of one directory. */
+/** The resource files in one directory. */
 interface FileGroup {
   /** "." is the root. */
   readonly directory: string;
   readonly names: readonly string[];
 }
 
-/** What lies below a root, by name. */
+/** The listing of a whole tree. */
 interface Walk {
   readonly envelopes: FileGroup[];
-  /** All that were found, the root aside. */
+  /** All directories except the root. */
   readonly directories: string[];
   readonly unreadable: FoundProblem[];
   readonly skipped: FoundProblem[];
@@ -190,7 +190,7 @@ function* listedOf({ directories, unreadable }: Walk): Iterable<string> {
   for (const directory of directories) if (!unlisted.has(directory)) yield directory;
 }
 
-/** Lists a tree as {@link loadTree} does, and reads nothing. */
+/** Lists a tree as {@link loadTree} does, without reading any file. */
 export async function walkTree(root: string, reader: TreeReader): Promise<Walk> {
   const walk: Walk = { envelopes: [], directories: [], unreadable: [], skipped: [] };
   let level: string[] = ["."];
@@ -199,7 +199,7 @@ export async function walkTree(root: string, reader: TreeReader): Promise<Walk> 
     await forEachLimited(level, requestsAtOnce, async (directory) => {
       const listing = await listDirectory(root, reader, directory, walk);
       if (listing === undefined) return;
-      for (const below of sortOut(directory, listing, walk)) next.push(below);
+      for (const below of classifyEntries(directory, listing, walk)) next.push(below);
     });
     for (const directory of next) walk.directories.push(directory);
     level = next;
@@ -218,7 +218,7 @@ async function listDirectory(
     return directory === "." ? withoutOwn(listing) : listing;
   } catch (error) {
     const failure = fsError(error, `list ${join(root, directory)}`);
-    if (directory === "." || isExhaustion(error)) throw failure;
+    if (directory === "." || isResourceExhaustion(error)) throw failure;
     if (errnoOf(error) === "ENOENT") {
       walk.skipped.push({ path: directory, reason: "its name is not UTF-8, or it vanished" });
     } else {
@@ -228,10 +228,10 @@ async function listDirectory(
   }
 }
 
-/** What lies at the top, without what this package has put there. */
+/** Removes the store's internal names from the listing of the root. */
 function withoutOwn({ directories, files, links, others }: Listing): Listing {
   const foreign = (names: readonly string[]): string[] =>
-    names.filter((name) => !ownNames.has(name));
+    names.filter((name) => !internalNames.has(name));
   return {
     directories: foreign(directories),
     files: foreign(files),
@@ -240,8 +240,8 @@ function withoutOwn({ directories, files, links, others }: Listing): Listing {
   };
 }
 
-/** Notes what a directory has, and gives the directories in it. */
-function sortOut(directory: string, listing: Listing, walk: Walk): readonly string[] {
+/** Classifies a directory's entries into `walk`, and returns its subdirectories. */
+function classifyEntries(directory: string, listing: Listing, walk: Walk): readonly string[] {
   const skip = (name: string, reason: string): void =>
     void walk.skipped.push({ path: pathIn(directory, name), reason });
   const isAdmitted = (name: string): boolean => {
@@ -260,15 +260,15 @@ function sortOut(directory: string, listing: Listing, walk: Walk): readonly stri
   return listing.directories.filter(isAdmitted).map((name) => pathIn(directory, name));
 }
 
-/** Where a name of a directory lies in the tree. */
+/** Joins a directory and a name into a path relative to the root. */
 export function pathIn(directory: string, name: string): string {
   return directory === "." ? name : `${directory}/${name}`;
 }
 
-/** Why a name at the top is not looked at, whatever it stands for. */
+/** Why a top-level name is always skipped, or undefined if it is not. */
 function reasonToSkip(name: string): string | undefined {
   if (name.startsWith(".")) return "a hidden name";
-  return name === lostAndFound ? "the filesystem's own" : undefined;
+  return name === lostAndFound ? "reserved by the filesystem" : undefined;
 }
 
 function reasonOf(error: unknown): string {

@@ -1,4 +1,4 @@
-/** `{root}/_meta.json`: what kind of store this is, `{format_version, face_name}`. */
+/** Reads and writes `{root}/_meta.json`, which holds `format_version` and `face_name`. */
 
 import { join } from "node:path";
 import { BackendError } from "@engenho/sdk";
@@ -8,25 +8,25 @@ import { errnoOf } from "./errno.ts";
 import { fsError } from "./fs-error.ts";
 import { readRegularFile } from "./read-regular-file.ts";
 
-/** Its name in the root. */
+/** The name of the metadata file in the root. */
 export const metaFile = "_meta.json";
 
-/** The layout that this release reads and writes. */
+/** The layout version that this release reads and writes. */
 const formatVersion = 1;
 const maxBytes = 64 * 1024;
 
-/** What the file says that matters here; keys beside these are left as they are. */
+/** The metadata that the store uses. Other keys in the file are preserved. */
 export interface StoreMeta {
   readonly faceName: string;
-  /** The time of modification of the file, in microseconds; undefined of one that was not there yet. */
+  /** The file's mtime in microseconds. Undefined for a new store. */
   readonly modified?: number;
 }
 
 /**
- * Reads the file; undefined if there is none.
+ * Reads the metadata file, or returns undefined if there is none.
  *
- * @throws BackendError `corrupt` if it is damaged, `unsupported` for another format version,
- * `conflict` if it is not a regular file.
+ * @throws BackendError `corrupt` if it is invalid, `unsupported` for another format version, or `conflict` if
+ * it is not a regular file.
  */
 export async function readMeta(root: string): Promise<StoreMeta | undefined> {
   const path = join(root, metaFile);
@@ -43,17 +43,22 @@ export async function readMeta(root: string): Promise<StoreMeta | undefined> {
 }
 
 /**
- * Finds out whether its time can be set, which later only writes would, by setting what it is.
+ * Checks at open that the file's mtime can be set, which every write needs, by setting it to its current
+ * value.
  *
- * @throws BackendError `permission_denied` where the file belongs to somebody else.
+ * @throws BackendError `permission_denied` if the file belongs to another user.
  */
-export async function claimMeta(tree: DurableTree, { modified = 0 }: StoreMeta): Promise<void> {
+export async function checkMetaOwnership(
+  tree: DurableTree,
+  { modified = 0 }: StoreMeta,
+): Promise<void> {
   const time = modified <= latestTime ? modified : Date.now() * 1000;
   try {
     await tree.setModified(metaFile, time, { syncs: false });
   } catch (error) {
     if (!BackendError.is(error, "permission_denied")) throw error;
-    const advice = "the store must set its time; chown it to the user that opens the store";
+    const advice =
+      "the store must set its modification time, so chown it to the user that opens the store";
     const path = tree.absolute(metaFile);
     throw new BackendError("permission_denied", `${path} belongs to another user: ${advice}`, {
       outcome: "none",
@@ -62,11 +67,12 @@ export async function claimMeta(tree: DurableTree, { modified = 0 }: StoreMeta):
   }
 }
 
-/** Writes the file of a new store, durably. */
+/** Durably writes the metadata file of a new store. */
 export async function writeMeta(tree: DurableTree, { faceName }: StoreMeta): Promise<void> {
   const content = { format_version: formatVersion, face_name: faceName };
   const bytes = new TextEncoder().encode(`${JSON.stringify(content, null, 2)}\n`);
-  const temporary = `${metaFile}.tmp`; // not in _tmp: before there is a _meta.json, that may be anybody's
+  // Not in _tmp, which may be a foreign directory until the store exists.
+  const temporary = `${metaFile}.tmp`;
   if (await tree.hasFile(temporary)) await tree.removeFiles([temporary]);
   await tree.createFiles([{ path: temporary, bytes, purpose: metaFile }]);
   await tree.moveFile(temporary, metaFile);
@@ -84,7 +90,7 @@ function parseMeta(bytes: Uint8Array, path: string): StoreMeta {
   if (!Number.isSafeInteger(version)) throw damaged(path, "it has no integer format_version");
   if (version !== formatVersion) {
     const versions = `format version ${String(version)}; this release reads ${formatVersion}`;
-    throw new BackendError("unsupported", `${path} says ${versions}`);
+    throw new BackendError("unsupported", `${path} has ${versions}`);
   }
   const faceName = "face_name" in meta ? meta.face_name : undefined;
   if (typeof faceName !== "string") throw damaged(path, "it has no face_name");
@@ -92,5 +98,5 @@ function parseMeta(bytes: Uint8Array, path: string): StoreMeta {
 }
 
 function damaged(path: string, reason: string, cause?: unknown): BackendError {
-  return new BackendError("corrupt", `${path} is damaged: ${reason}`, { cause });
+  return new BackendError("corrupt", `${path} is corrupt: ${reason}`, { cause });
 }

@@ -1,10 +1,10 @@
-/** Calls somebody else's function, which can do no harm. */
+/** Calls user callbacks without letting them affect the store. */
 
 /**
- * Calls an observer with a value of its own, now. What it throws, and what a promise of its rejects with,
- * becomes a warning of the process.
+ * Calls an observer synchronously with a copy of the value. If it throws or its promise rejects, emits a
+ * process warning.
  *
- * @param what The observer, for the warning: `onOpen of the store /srv/store`.
+ * @param what Names the observer in the warning, such as `onOpen of the store /srv/store`.
  */
 export function notify<T>(what: string, observer: (value: T) => unknown, value: T): void {
   const warn = (error: unknown): void => {

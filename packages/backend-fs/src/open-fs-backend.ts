@@ -1,4 +1,4 @@
-/** Opens a root as a StoreBackend over a given disk: the factory behind the factory. */
+/** The implementation of `createFsBackend`, with a replaceable disk for tests. */
 
 import {
   BackendError,
@@ -9,7 +9,7 @@ import {
 } from "@engenho/sdk";
 import { errnoOf } from "./errno.ts";
 import { fsError } from "./fs-error.ts";
-import type { FsBackendOptions } from "./index.ts";
+import type { FsBackendOptions } from "./options.ts";
 import { openRoot } from "./open-root.ts";
 import type { Disk } from "./disk.ts";
 import type { PromisedDurability } from "./evidence/admission.ts";
@@ -21,68 +21,71 @@ const durabilities: readonly PromisedDurability[] = ["power-loss", "process"];
 const details: BackendErrorDetails = { backend: name, verb: "open" };
 
 /**
- * No filesystem compares before it replaces: a precondition would be imitated with a race against other
- * writers. And what they have just written may not have been looked at yet.
+ * The capabilities with external writers. Filesystems have no compare-and-swap, so a precondition would race
+ * with those writers. Reads may also miss an external write that has not been scanned yet.
  */
-const externalClaims = {
+const externalCapabilities = {
   externalWrites: true,
   preconditions: [],
   reads: "read-your-writes",
 } as const;
 
 const defaultRescanMs = 30_000;
-/** What a timer can wait; from more it would make 1 ms. */
+/** The longest timer delay. Node treats a larger value as 1 ms. */
 const longestRescanMs = 2 ** 31 - 1;
 
-/** How often everything is looked at; undefined where nobody else writes. */
+/** The interval between full scans, or undefined without external writers. */
 function rescanMsOf(externalWrites: FsBackendOptions["externalWrites"]): number | undefined {
   if (externalWrites === undefined || externalWrites === false) return undefined;
   return externalWrites === true ? defaultRescanMs : (externalWrites.rescanMs ?? defaultRescanMs);
 }
 
-/** Whether an operation failed because Node switches it off under its permission model, whatever that allows. */
-function isSwitchedOff(error: unknown): boolean {
+/** Whether Node's permission model has disabled an API entirely, regardless of the granted paths. */
+function isDisabledByPermissionModel(error: unknown): boolean {
   if (typeof error !== "object" || error === null) return false;
   const { message, cause } = error as Partial<Error>;
   const isDenied = errnoOf(error) === "ERR_ACCESS_DENIED";
-  return (isDenied && message?.includes("API is disabled") === true) || isSwitchedOff(cause);
+  return (
+    (isDenied && message?.includes("API is disabled") === true) ||
+    isDisabledByPermissionModel(cause)
+  );
 }
 
 /** See `createFsBackend`. */
 export async function openFsBackend(options: FsBackendOptions, disk: Disk): Promise<StoreBackend> {
   checkOptions(options);
-  const { root, faceName, adapters, durability = "power-loss", ...rest } = options;
-  const { journal, platformProfile, onOpen, onProgress, externalWrites } = rest;
-  const begun = performance.now();
+  const { root, faceName, adapters, durability = "power-loss" } = options;
+  const { journal, platformProfile, onOpen, onProgress, externalWrites } = options;
+  const startedAt = performance.now();
   try {
     const rescanMs = rescanMsOf(externalWrites);
-    const isAlone = rescanMs === undefined;
-    const demands = {
-      isAlone,
+    const isSoleWriter = rescanMs === undefined;
+    const rootOptions = {
+      isSoleWriter,
       faceName,
       durability,
       journal,
       profile: platformProfile,
       onProgress,
     };
-    const { driver, tree } = await openRoot(root, demands, disk);
+    const { driver, tree } = await openRoot(root, rootOptions, disk);
     const backend = await createBackend(
       rescanMs === undefined ? driver : new ExternalDriver(driver, tree, rescanMs),
       {
         name,
         defaultNamespace: options.defaultNamespace,
-        // Other writers give their files any time.
-        positions: isAlone ? driver.positions : undefined,
+        // External writers can set any mtime, so mtimes cannot serve as positions.
+        positions: isSoleWriter ? driver.positions : undefined,
         capabilities: {
           durability,
           restore: "atomic",
           sharing: "exclusive",
-          ...(isAlone ? {} : externalClaims),
+          ...(isSoleWriter ? {} : externalCapabilities),
         },
         ...(adapters === undefined ? {} : { adapters }),
       },
     );
-    const milliseconds = performance.now() - begun;
+    const milliseconds = performance.now() - startedAt;
     if (onOpen !== undefined) {
       const { resources, damaged } = backend.diagnostics().counts;
       const report = { ...driver.diagnostics(), resources, damaged, milliseconds };
@@ -91,15 +94,19 @@ export async function openFsBackend(options: FsBackendOptions, disk: Disk): Prom
     return backend;
   } catch (error) {
     if (error instanceof TypeError) throw error;
-    if (isSwitchedOff(error)) {
+    if (isDisabledByPermissionModel(error)) {
       const reason =
-        "Node's permission model switches off fsync and futimes, which this backend needs: run without --permission";
-      const facts = { outcome: "none", retryable: false, cause: error } as const;
-      throw new BackendError("unsupported", reason, { ...details, ...facts });
+        "Node's permission model disables fsync and futimes, which this backend needs; run without --permission";
+      throw new BackendError("unsupported", reason, {
+        ...details,
+        outcome: "none",
+        retryable: false,
+        cause: error,
+      });
     }
     if (!(error instanceof StoreFailedError)) {
-      const isSystems = errnoOf(error) !== undefined;
-      throw BackendError.from(isSystems ? fsError(error, `open ${root}`) : error, details);
+      const isSystemError = errnoOf(error) !== undefined;
+      throw BackendError.from(isSystemError ? fsError(error, `open ${root}`) : error, details);
     }
     throw new BackendError("unavailable", error.message, {
       ...details,
@@ -127,13 +134,13 @@ export function checkOptions(options: FsBackendOptions): void {
   }
   if (options.journal === true && durability === "process") {
     throw new TypeError(
-      'a journal is for durability "power-loss": without fsync there is nothing to save',
+      'journal requires durability "power-loss"; remove the journal option or change the durability',
     );
   }
   checkExternalWrites(options.externalWrites);
   if (options.journal === true && rescanMsOf(options.externalWrites) !== undefined) {
     throw new TypeError(
-      "with a journal the files come later: nobody else can write them meanwhile",
+      "journal and externalWrites cannot be combined, because the journal writes files late; remove one",
     );
   }
   for (const observer of ["onOpen", "onProgress"] as const) {
@@ -165,6 +172,6 @@ function checkText(what: string, value: unknown): void {
   if (typeof value !== "string")
     throw new TypeError(`${what} must be a string, not ${typeof value}`);
   if (value === "" || !value.isWellFormed()) {
-    throw new TypeError(`${what} must be well-formed text, not empty`);
+    throw new TypeError(`${what} must be a non-empty, well-formed Unicode string`);
   }
 }

@@ -1,4 +1,4 @@
-/** Opens a root to look at it: nothing is locked, written or probed, so that it may be open elsewhere. */
+/** Opens a root read-only. Nothing is locked, written or probed, so the store may be open elsewhere. */
 
 import { access, readdir, realpath } from "node:fs/promises";
 import { join, resolve } from "node:path";
@@ -15,34 +15,38 @@ import { foundEntries } from "./found-entries.ts";
 import { fsError, unlessMissing } from "./fs-error.ts";
 import { type FoundTree, loadTree, maxFileBytes, type SkippedFiles } from "./load-tree.ts";
 import { readMeta, type StoreMeta } from "./meta-file.ts";
-import { journalDirectory } from "./own-directories.ts";
+import { journalDirectory } from "./internal-directories.ts";
 import { notify } from "./notify.ts";
 import { checkOptions } from "./open-fs-backend.ts";
-import type { OpenProgress } from "./open-report.ts";
+import type { OpenProgress } from "./open-progress.ts";
 import { intentFile } from "./restore-intent.ts";
 
-/** Where the store lies, and who is told of what. */
+/** The options of `openFsReadOnly`. */
 export interface FsReadOnlyOptions {
-  /** The directory. */
+  /** The store's directory. */
   readonly root: string;
-  /** The namespace of Kubernetes' namespaced kinds where a manifest or reference names none. Default: they have none. */
+  /**
+   * The namespace for namespaced Kubernetes kinds when a manifest or reference has none. Default: no
+   * namespace.
+   */
   readonly defaultNamespace?: string;
-  /** Formats beside the SDK's own. */
+  /** Format adapters in addition to the SDK's own. */
   readonly adapters?: readonly FormatAdapter[];
-  /** Called while the files are read, as that of `createFsBackend`. */
+  /** Reports progress while files are read, as in `createFsBackend`. */
   readonly onProgress?: (progress: OpenProgress) => unknown;
 }
 
 const name = "filesystem-read-only";
 
 /**
- * Reads a store as it is now: `get`, `list` and `snapshot` work, every other verb is `unsupported`. Needs
- * permission to read, and nothing else. While a process has the store open and writes, every resource
- * is whole, but they need not be of one instant; what is written later is not seen.
- * `diagnostics().restoreUnderWay` says whether a restore was decided and not finished, and `journalUnderWay` whether
- * there is a journal with writes whose files may not be there yet: the next `createFsBackend` finishes both.
+ * Loads a store for `get`, `list` and `snapshot`; every other verb is `unsupported`. It needs only read
+ * permission, and does not see later writes. If another process writes during the load, each resource is
+ * complete, but they may not all be from the same instant.
  *
- * @throws BackendError `not_found` where there is no store, `corrupt`, `unsupported`, `permission_denied`.
+ * `diagnostics().restoreUnderWay` reports a committed but unfinished restore, and `journalUnderWay` reports
+ * journaled writes that may not be in their files yet. The next `createFsBackend` finishes both.
+ *
+ * @throws BackendError `not_found` if there is no store, `corrupt`, `unsupported` or `permission_denied`.
  *
  * @example
  * await using store = await openFsReadOnly({ root: "/var/lib/engenho" });
@@ -111,9 +115,9 @@ class ReadOnlyDriver implements Driver {
     }
   }
 
-  /** Core has refused every write by the claims. */
+  /** Never called: the SDK rejects writes because the capabilities omit them. */
   async put(): Promise<never> {
-    throw new BackendError("unsupported", "the store was opened for reading only");
+    throw new BackendError("unsupported", "the store was opened read-only");
   }
 
   remove(): Promise<never> {

@@ -1,4 +1,4 @@
-/** Makes a directory ready to be a store: there, locked, ours by its `_meta.json`, no restore half done. */
+/** Prepares a root for use: creates and locks it, checks `_meta.json`, and recovers from a crash. */
 
 import { lstat, realpath } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
@@ -12,47 +12,49 @@ import { FsDriver } from "./fs-driver.ts";
 import { errnoOf } from "./errno.ts";
 import { fsError, unlessMissing } from "./fs-error.ts";
 import type { Disk } from "./disk.ts";
-import { claimMeta, metaFile, readMeta, type StoreMeta, writeMeta } from "./meta-file.ts";
+import { checkMetaOwnership, metaFile, readMeta, type StoreMeta, writeMeta } from "./meta-file.ts";
 import { directoryMode, rootMode } from "./modes.ts";
 import { notify } from "./notify.ts";
-import type { OpenProgress } from "./open-report.ts";
-import { temporaryDirectory } from "./own-directories.ts";
+import type { OpenProgress } from "./open-progress.ts";
+import { temporaryDirectory } from "./internal-directories.ts";
 import { recoverRestore } from "./restore-intent.ts";
 import { replayJournal } from "./journal/replay-journal.ts";
 import { lockRoot } from "./root-lock.ts";
 
 const defaultFaceName = "engenho";
 
-/** What a root must be. */
-export interface RootDemands {
-  /** What an acknowledged write is to survive. */
+/** The options for opening a root. */
+export interface RootOptions {
+  /** What an acknowledged write must survive. */
   readonly durability: PromisedDurability;
-  /** The path of a profile that it is held to. */
+  /** The path of a profile that the filesystem must match. */
   readonly profile?: string | undefined;
-  /** What `_meta.json` must say, or will say in a new root. Default: whatever is there, else `engenho`. */
+  /**
+   * The face name to require in `_meta.json`, or to write to a new one. Default for a new root: `engenho`.
+   */
   readonly faceName?: string | undefined;
   /** Whether writes are acknowledged by a journal. */
   readonly journal?: boolean | undefined;
-  /** Whether nobody else writes below the root. Default: true. */
-  readonly isAlone?: boolean | undefined;
-  /** Told how far the reading of the files is. */
+  /** Whether this store is the only writer below the root. Default: true. */
+  readonly isSoleWriter?: boolean | undefined;
+  /** Receives progress reports while files are read. */
   readonly onProgress?: ((progress: OpenProgress) => unknown) | undefined;
 }
 
-/** A root that is open: its driver, and the tree that it works on. */
+/** An open root: its driver and its tree. */
 export interface OpenedRoot {
   readonly driver: FsDriver;
   readonly tree: DurableTree;
 }
 
-/** Opens a root, made if it is not there, and gives the driver that holds its lock. */
+/** Opens or creates a root. The returned driver holds its lock. */
 export async function openRoot(
   root: string,
-  demands: RootDemands,
+  rootOptions: RootOptions,
   disk: Disk,
 ): Promise<OpenedRoot> {
-  const { faceName, durability, profile } = demands;
-  // First: a profile that cannot be read must not leave a new root behind.
+  const { faceName, durability, profile } = rootOptions;
+  // Read the profile first, so that an invalid one does not leave a new root behind.
   const pinned =
     profile === undefined ? undefined : { path: profile, content: await readProfile(profile) };
   const syncs = durability === "power-loss";
@@ -61,39 +63,40 @@ export async function openRoot(
   let tree = new DurableTree(location, disk, syncs);
   try {
     const present = await acceptMeta(location, faceName);
-    if (present !== undefined) await lock.holdToo(metaFile);
+    if (present !== undefined) await lock.lockAlso(metaFile);
     await refuseForeignContents(tree, present !== undefined);
     const platform = await examinePlatform(location, durability, pinned, disk.gatherEvidence);
     const meta = present ?? { faceName: faceName ?? defaultFaceName };
     if (present === undefined) {
-      // Whatever is asked of writes: torn by a loss of power, it would keep the whole root from opening.
-      const making = syncs || !takesSyncs(platform) ? tree : new DurableTree(location, disk, true);
+      // Fsync `_meta.json` even with durability "process": a torn one would keep the whole root from opening.
+      const making =
+        syncs || !supportsFsync(platform) ? tree : new DurableTree(location, disk, true);
       try {
         await writeMeta(making, meta);
       } finally {
         if (making !== tree) await making.abandon();
       }
-      await lock.holdToo(metaFile);
+      await lock.lockAlso(metaFile);
       await tree.abandon();
     }
-    const landmark = { path: metaFile, identity: await tree.identify(metaFile) };
-    tree = new DurableTree(location, disk, syncs, landmark, demands.isAlone);
-    if (present !== undefined) await claimMeta(tree, present);
+    const sentinel = { path: metaFile, identity: await tree.identify(metaFile) };
+    tree = new DurableTree(location, disk, syncs, sentinel, rootOptions.isSoleWriter);
+    if (present !== undefined) await checkMetaOwnership(tree, present);
     const onProgress = (progress: OpenProgress): void => {
-      const observer = demands.onProgress;
+      const observer = rootOptions.onProgress;
       if (observer !== undefined) notify(`onProgress of the store ${location}`, observer, progress);
     };
     await tree.begin();
     await tree.removeDirectory(temporaryDirectory);
     const recovering =
-      syncs || !takesSyncs(platform) ? tree : new DurableTree(location, disk, true, landmark);
+      syncs || !supportsFsync(platform) ? tree : new DurableTree(location, disk, true, sentinel);
     try {
       await recoverRestore(recovering);
       await replayJournal(recovering, onProgress);
     } finally {
       if (recovering !== tree) await recovering.abandon();
     }
-    const hasJournal = demands.journal === true;
+    const hasJournal = rootOptions.journal === true;
     const parts = { tree, lock, meta, platform, onProgress, hasJournal };
     return { driver: new FsDriver(parts), tree };
   } catch (error) {
@@ -103,12 +106,15 @@ export async function openRoot(
   }
 }
 
-/** What was acknowledged to survive a loss of power survives it here too, whatever is asked of later writes. */
-function takesSyncs({ evidence: { storePath } }: PlatformFindings): boolean {
+/**
+ * Whether the filesystem supports fsync. If it does, recovery fsyncs even with durability "process", because
+ * the recovered writes were acknowledged as safe from power loss.
+ */
+function supportsFsync({ evidence: { storePath } }: PlatformFindings): boolean {
   return storePath.fileSync === "accepted" && storePath.directorySync === "accepted";
 }
 
-/** The real path of the root, which is made durably if it is not there. */
+/** Returns the real path of the root, creating it durably if it is missing. */
 async function makeRoot(root: string, disk: Disk, syncs: boolean): Promise<string> {
   const location = (await realPath(root)) ?? (await makeDirectory(root, rootMode, disk, syncs));
   if (!(await lstat(location)).isDirectory()) {
@@ -131,14 +137,13 @@ async function makeDirectory(
   } catch (error) {
     const errno = errnoOf(error);
     if (errno === "ENOENT") {
-      const reason = `cannot make the directory ${path}: nothing can be made in ${parent}; choose another root`;
+      const reason = `cannot create the directory ${path}: ${parent} does not allow new entries; choose another root`;
       throw new BackendError("unsupported", reason, { outcome: "none", cause: error });
     }
-    if (errno !== "EEXIST") throw fsError(error, `make the directory ${path}`);
+    if (errno !== "EEXIST") throw fsError(error, `create the directory ${path}`);
   }
   const made = await realPath(path);
-  if (made === undefined)
-    throw new BackendError("conflict", `${path} is a symbolic link to nothing`);
+  if (made === undefined) throw new BackendError("conflict", `${path} is a dangling symbolic link`);
   await new DurableTree(await realpath(parent), disk, syncs).syncDirectories(["."]);
   return made;
 }
@@ -157,9 +162,8 @@ async function acceptMeta(
 ): Promise<StoreMeta | undefined> {
   const meta = await readMeta(root);
   if (meta === undefined || faceName === undefined || meta.faceName === faceName) return meta;
-  const names = `face "${meta.faceName}", not to "${faceName}"`;
   throw new BackendError(
     "conflict",
-    `${join(root, metaFile)} says that this store belongs to ${names}`,
+    `${join(root, metaFile)} says that this store belongs to face "${meta.faceName}", not to "${faceName}"; correct faceName or choose another root`,
   );
 }

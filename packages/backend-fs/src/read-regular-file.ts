@@ -1,27 +1,27 @@
-/** Reads a file that must be a regular one, of bounded size, without following a symbolic link. */
+/** Reads a regular file of bounded size without following a symbolic link. */
 
 import { constants } from "node:fs";
 import { open } from "node:fs/promises";
 import { BackendError } from "@engenho/sdk";
 import { modifiedOf } from "./file-operations.ts";
 
-/** What is in a file, and since when. */
+/** The content and mtime of a file. */
 export interface FileContent {
   readonly bytes: Uint8Array;
-  /** Its time of modification, in whole microseconds since 1970. */
+  /** The mtime in whole microseconds since 1970. */
   readonly modified: number;
 }
 
 /**
- * The content of a file.
+ * Reads a file.
  *
- * @param limit The most bytes that it may have.
- * @throws BackendError `conflict` if it is not a regular file, `too_large` past the limit; the
- * operating system's error otherwise (ELOOP for a symbolic link).
+ * @param limit The maximum size in bytes.
+ * @throws BackendError `conflict` if it is not a regular file, or `too_large` above the limit. Otherwise the
+ * system error, such as ELOOP for a symbolic link.
  */
 export async function readRegularFile(path: string, limit: number): Promise<FileContent> {
   const { O_NOFOLLOW, O_NONBLOCK, O_RDONLY } = constants;
-  const handle = await open(path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK); // O_NONBLOCK: a fifo would hang
+  const handle = await open(path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK); // O_NONBLOCK: do not hang on a FIFO
   try {
     const stats = await handle.stat({ bigint: true });
     if (!stats.isFile()) throw new BackendError("conflict", `${path} is not a regular file`);

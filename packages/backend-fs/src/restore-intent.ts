@@ -1,4 +1,4 @@
-/** Replaces the whole tree: stage it aside, commit by renaming one intent file, roll forward, however often. */
+/** Atomic restore: stage the new files, commit by renaming an intent file, then roll forward idempotently. */
 
 import { access, constants } from "node:fs/promises";
 import { join, posix } from "node:path";
@@ -8,29 +8,30 @@ import type { DurableTree } from "./durable-tree.ts";
 import { errnoOf } from "./errno.ts";
 import { fsError } from "./fs-error.ts";
 import { forEachLimited } from "./for-each-limited.ts";
-import { isTreePath, restoreDirectory } from "./own-directories.ts";
+import { isTreePath, restoreDirectory } from "./internal-directories.ts";
 import { readRegularFile } from "./read-regular-file.ts";
 
-/** There from when a restore is decided until it is carried out. */
+/** This file exists from the commit of a restore until its completion. */
 export const intentFile: string = `${restoreDirectory}/intent.json`;
-const undecidedIntentFile = `${intentFile}.tmp`;
+const uncommittedIntentFile = `${intentFile}.tmp`;
 const intentVersion = 1;
 const maxIntentBytes = 1024 ** 3;
 const filesAtOnce = 16;
 
-/** What a restore does once it is decided. Paths are relative to the root, with `/`. */
+/** The steps of a committed restore. Paths are relative to the root and use `/`. */
 export interface RestoreIntent {
   readonly version: typeof intentVersion;
-  /** Where each staged file goes, by its number. */
+  /** The destination of each staged file, indexed by its number. */
   readonly put: readonly string[];
   readonly remove: readonly string[];
 }
 
 /**
- * Makes `files` and nothing else of `managed` the tree's content, old-or-new at every instant.
+ * Atomically replaces the store's files with `files`. After a crash, the next open sees the old or the new
+ * state.
  *
- * @param managed The paths of everything that is ours now; files beside them stay.
- * @throws BackendError if nothing was changed, StoreFailedError once the restore was decided.
+ * @param managed The paths of all files that belong to the store now. Other files are not touched.
+ * @throws BackendError if nothing was changed, or StoreFailedError if the restore was already committed.
  */
 export async function replaceTree(
   tree: DurableTree,
@@ -41,9 +42,9 @@ export async function replaceTree(
   const kept = new Set(put);
   const remove = [...managed].filter((path) => !kept.has(path));
   const intent: RestoreIntent = { version: intentVersion, put, remove };
-  await checkPlaces(tree, intent);
+  await checkTargets(tree, intent);
   try {
-    // Before it is decided: on a full disk the restore must fail, and not the store.
+    // Create directories before the commit, so that a full disk fails the restore and not the store.
     await tree.makeParents(put);
     await stage(tree, files, intent);
     await commit(tree);
@@ -59,13 +60,14 @@ export async function replaceTree(
   }
 }
 
-/** Finishes the restore that was decided before the root was last closed, or clears away one that was not. */
+/** Finishes a committed restore left by a previous process, or discards an uncommitted one. */
 export async function recoverRestore(tree: DurableTree): Promise<void> {
   if (!(await tree.hasDirectory(restoreDirectory))) return;
   const intent = await readIntent(tree);
   if (intent === undefined) return tree.removeDirectory(restoreDirectory);
   try {
-    // Whoever decided may have ended before that was durable: were it lost now, what follows would be half a restore.
+    // The previous process may have crashed before the intent was durable. Losing it now would leave half a
+    // restore.
     await tree.syncDirectories([restoreDirectory, "."]);
     await rollForward(tree, intent);
   } catch (error) {
@@ -73,42 +75,42 @@ export async function recoverRestore(tree: DurableTree): Promise<void> {
   }
 }
 
-/** Why a restore that was decided would be refused to this user; undefined if nothing is in its way. */
+/** The error that would stop this user from finishing a committed restore, or undefined. */
 export async function refusedRestore(
   tree: DurableTree,
   intent: RestoreIntent,
 ): Promise<BackendError | undefined> {
   try {
-    await checkPlaces(tree, intent);
+    await checkTargets(tree, intent);
     return undefined;
   } catch (error) {
     return withAdvice(tree, fsError(error, `finish the restore in ${tree.root}`));
   }
 }
 
-/** What the system refuses can be mended, and then the restore goes on; damage says by itself what to do. */
+/** Explains that the restore resumes once the error is fixed. `corrupt` errors carry their own advice. */
 function withAdvice<T>(tree: DurableTree, error: T): T | BackendError {
   if (!BackendError.is(error) || error.code === "corrupt") return error;
   const { code, reason, outcome, cause } = error;
-  const restore = `a restore was decided (${tree.absolute(intentFile)}) and waits for this`;
-  const advice = "mend it, and the next open finishes the restore";
+  const restore = `this blocks a committed restore (${tree.absolute(intentFile)})`;
+  const advice = "fix it and reopen the store to finish the restore";
   return new BackendError(code, `${reason}; ${restore}: ${advice}`, { outcome, cause });
 }
 
-/** Finds what is in the way, or not allowed, while it can still be refused. */
-async function checkPlaces(tree: DurableTree, intent: RestoreIntent): Promise<void> {
+/** Checks for blocked paths and missing permissions while the restore can still be refused. */
+async function checkTargets(tree: DurableTree, intent: RestoreIntent): Promise<void> {
   const directories = new Map<string, boolean>();
   const device = await deviceOf(tree, ".");
   for (const path of [...intent.put, ...intent.remove]) {
     const directory = posix.dirname(path);
-    let there = directories.get(directory);
-    if (there === undefined) {
-      there = await tree.hasDirectory(directory);
-      directories.set(directory, there);
-      if (there) await checkWritable(tree.absolute(directory));
+    let exists = directories.get(directory);
+    if (exists === undefined) {
+      exists = await tree.hasDirectory(directory);
+      directories.set(directory, exists);
+      if (exists) await checkWritable(tree.absolute(directory));
       if ((await deviceOf(tree, directory)) !== device) throw elsewhere(tree, directory);
     }
-    if (there) await tree.hasFile(path);
+    if (exists) await tree.hasFile(path);
   }
 }
 
@@ -120,7 +122,7 @@ async function checkWritable(directory: string): Promise<void> {
   }
 }
 
-/** Which filesystem a directory is on, or will be once it is made. */
+/** The device of a directory, or of its nearest existing ancestor. */
 async function deviceOf(tree: DurableTree, directory: string): Promise<string | undefined> {
   const identity = await tree.identify(directory);
   if (identity === undefined && directory !== ".") return deviceOf(tree, posix.dirname(directory));
@@ -128,12 +130,12 @@ async function deviceOf(tree: DurableTree, directory: string): Promise<string | 
 }
 
 function elsewhere(tree: DurableTree, directory: string): BackendError {
-  const what = `the directory ${tree.absolute(directory)} is on another filesystem than the root`;
+  const what = `the directory ${tree.absolute(directory)} is on a different filesystem from the root`;
   const reason = `${what}: a restore cannot move files there; unmount what is mounted in the root`;
   return new BackendError("unsupported", reason, { outcome: "none" });
 }
 
-/** Everything of the restore on the disk, the intent under a temporary name. */
+/** Durably writes the staged files, and the intent under a temporary name. */
 async function stage(
   tree: DurableTree,
   files: readonly NewFile[],
@@ -147,17 +149,17 @@ async function stage(
   }));
   await tree.createFiles(staged);
   const decision = new TextEncoder().encode(JSON.stringify(intent));
-  await tree.createFiles([{ path: undecidedIntentFile, bytes: decision }]);
-  // Whenever the intent is there, the names of the staged files must be, and the directory of both.
+  await tree.createFiles([{ path: uncommittedIntentFile, bytes: decision }]);
+  // The staged files and their directory must be durable before the intent can appear.
   await tree.syncDirectories([restoreDirectory, "."]);
 }
 
-/** The switch from the old tree to the new. */
+/** The commit point of a restore. */
 async function commit(tree: DurableTree): Promise<void> {
-  await tree.moveFile(undecidedIntentFile, intentFile);
+  await tree.moveFile(uncommittedIntentFile, intentFile);
 }
 
-/** Every step may have been done before: a staged file that is gone has arrived. */
+/** Carries out the intent. It is idempotent: a missing staged file has already been moved into place. */
 async function rollForward(tree: DurableTree, intent: RestoreIntent): Promise<void> {
   await tree.makeParents(intent.put);
   const touched = new Set<string>();
@@ -169,12 +171,12 @@ async function rollForward(tree: DurableTree, intent: RestoreIntent): Promise<vo
   });
   await tree.syncDirectories(touched);
   await tree.removeFiles(intent.remove);
-  // The intent must be gone for good before any later write, which it would undo.
+  // Remove the intent durably before any later write, which a repeated roll-forward would undo.
   await tree.removeFiles([intentFile]);
   await discardStaged(tree);
 }
 
-/** What is left without an intent means nothing, and is cleared away at the latest by the next open. */
+/** Staged files without an intent are garbage. If removing them fails, the next open tries again. */
 async function discardStaged(tree: DurableTree): Promise<void> {
   await tree.removeDirectory(restoreDirectory).catch(() => undefined);
 }
@@ -183,7 +185,11 @@ function stagedFile(number: number): string {
   return `${restoreDirectory}/${number}`;
 }
 
-/** What was decided and not finished; undefined for nothing. @throws BackendError `corrupt`. */
+/**
+ * Reads the intent of a committed restore, or returns undefined if there is none.
+ *
+ * @throws BackendError `corrupt`.
+ */
 export async function readIntent(tree: DurableTree): Promise<RestoreIntent | undefined> {
   const path = join(tree.root, intentFile);
   let bytes: Uint8Array;
@@ -212,14 +218,14 @@ function isIntent(value: unknown): value is RestoreIntent {
 
 function damagedIntent(path: string, cause?: unknown): BackendError {
   const advice =
-    "a restore was decided and cannot be finished; put the file right or restore from a snapshot into a new root";
-  return new BackendError("corrupt", `${path} is missing or damaged: ${advice}`, { cause });
+    "a committed restore cannot be finished; repair the file or restore a snapshot into a new directory";
+  return new BackendError("corrupt", `${path} is missing or corrupt: ${advice}`, { cause });
 }
 
 function failedAfterCommit(tree: DurableTree, error: unknown): StoreFailedError {
   const reason = error instanceof Error ? error.message : String(error);
   return tree.fail(
-    `the restore was decided and is finished when the store is opened anew: ${reason}`,
+    `the restore was committed but not finished; reopen the store to finish it: ${reason}`,
     error,
   );
 }

@@ -1,4 +1,4 @@
-/** Revisions as times of modification: unique moments that lie with the files themselves, and nowhere else. */
+/** Revisions are unique file mtimes, so they are stored with the files and need no separate index. */
 
 import { crc32 } from "node:zlib";
 import type { Position, PositionSource, Revision } from "@engenho/sdk";
@@ -7,38 +7,42 @@ import { latestTime } from "./file-operations.ts";
 import { metaFile } from "./meta-file.ts";
 
 /**
- * How far ahead moments are reserved, in microseconds: the time of modification of `_meta.json` is never
- * before one that was used, so that a clock set back, or a crash, makes none of them come again.
+ * How far ahead timestamps are reserved, in microseconds. The mtime of `_meta.json` is never earlier than a
+ * used timestamp, so none is reused after a crash or after the clock is set back.
  */
 const reserve = 10_000_000;
 
-/** The end of a reservation is kept for positions: each write under way may take one beyond its own time. */
+/**
+ * The last part of a reservation is kept for watch positions: each write in flight may use one beyond its
+ * mtime.
+ */
 const positionRoom = 10_000;
 
 /**
- * How far ahead of now a file may be and still be taken for one of ours, in microseconds: clocks are set back by
- * hours. What is further ahead was set by somebody who does not mean it, and must not carry all that comes there.
+ * How far in the future a file's mtime may be and still advance the clock, in microseconds. One day covers a
+ * clock that was set back by hours. A later mtime is bogus and must not push all new revisions that far
+ * ahead.
  */
 const ahead = 86_400_000_000;
 
 /**
- * The revision of a file.
+ * Computes a file's revision.
  *
- * @param modified Its time of modification, in microseconds since 1970.
- * @param content What is in it, or the CRC-32 of that: tools that give every file the same time (nix, ostree,
- * `tar --mtime`) change this only.
+ * @param modified Its mtime in microseconds since 1970.
+ * @param content Its content, or the CRC-32 of it. This distinguishes versions when a tool gives every file
+ * the same mtime, as nix, ostree and `tar --mtime` do.
  */
 export function revisionOf(modified: number, content: Uint8Array | number): Revision {
   const checksum = typeof content === "number" ? content : crc32(content);
   return `${modified.toString(36)}.${checksum.toString(36)}` as Revision;
 }
 
-/** The time of modification that a revision stands for. */
+/** Extracts the mtime from a revision. */
 export function timeOf(revision: Revision): number {
   return Number.parseInt(revision, 36);
 }
 
-/** Mints the moments of one open store, each later than all before it in this or any earlier opening. */
+/** Issues strictly increasing timestamps for a store, also across restarts. */
 export class RevisionClock {
   readonly #tree: DurableTree;
   #last = 0;
@@ -46,11 +50,13 @@ export class RevisionClock {
   #position = 0;
   #reserving: Promise<void> | undefined;
 
-  /** A resource's position is its file's time. Writes end in another order than they began, so an event's may be higher. */
+  /**
+   * A resource's position is its mtime. Writes can finish out of order, so an event's position may be higher.
+   */
   readonly positions: PositionSource = {
     of: (revision) => {
       const time = timeOf(revision);
-      // A file that another program has dated far ahead, or before 1970, comes first.
+      // A file that another program dated far in the future, or before 1970, sorts first.
       return BigInt(time < 1 || time > this.#last ? 1 : time);
     },
     next: () => {
@@ -65,12 +71,12 @@ export class RevisionClock {
     this.#tree = tree;
   }
 
-  /** Notes what an earlier opening has reserved. */
+  /** Advances the clock past a previous process's reservation. */
   reserved(until: number): void {
     if (until <= latestTime) this.#last = Math.max(this.#last, until);
   }
 
-  /** Notes the time of a file. */
+  /** Advances the clock past a file's mtime, unless that is implausibly far in the future. */
   passed(modified: number): void {
     if (modified <= Date.now() * 1000 + ahead) this.reserved(modified);
   }
@@ -81,36 +87,37 @@ export class RevisionClock {
     return BigInt(this.#position);
   }
 
-  /** A moment that was never used, in microseconds since 1970. */
+  /** Returns an unused timestamp in microseconds since 1970. */
   next(): number {
     this.#last = Math.max(this.#last + 1, Date.now() * 1000);
     return this.#last;
   }
 
-  /** Whether no later opening can come before this moment any more, nor soon before those that follow it. */
-  isSecure(moment: number): boolean {
-    return moment <= this.#reserved - reserve / 2;
+  /** Whether the durable reservation covers this timestamp with at least half of the reserve to spare. */
+  isReserved(timestamp: number): boolean {
+    return timestamp <= this.#reserved - reserve / 2;
   }
 
-  /** Resolves when no later opening can come before this moment any more. */
-  async secure(moment: number): Promise<void> {
-    while (moment > this.#reserved - positionRoom) await this.#reserve(moment);
-    // Ahead of need: with a busy thread pool it can take seconds. If it fails, whoever needs it tries again, and is told.
-    if (!this.isSecure(moment)) this.#reserve(moment).catch(() => undefined);
+  /** Resolves when the durable reservation covers this timestamp, so that no later process can reuse it. */
+  async ensureReserved(timestamp: number): Promise<void> {
+    while (timestamp > this.#reserved - positionRoom) await this.#reserve(timestamp);
+    // Renew early, because a busy thread pool can delay it for seconds. On failure, the write that needs it
+    // retries.
+    if (!this.isReserved(timestamp)) this.#reserve(timestamp).catch(() => undefined);
   }
 
-  /** Gives back what was reserved and not used. Never throws: it may stay reserved. */
+  /** Releases the unused part of the reservation. Never throws, because keeping it is harmless. */
   async close(): Promise<void> {
     await this.#reserving?.catch(() => undefined);
     if (this.#reserved === 0) return;
     await this.#tree.setModified(metaFile, this.#last + 1, { syncs: false }).catch(() => undefined);
   }
 
-  /** Reserves more, unless that is under way: what it is for may not be enough then. */
-  #reserve(moment: number): Promise<void> {
-    return (this.#reserving ??= this.#reserveUntil(Math.max(moment, this.#last) + reserve).finally(
-      () => (this.#reserving = undefined),
-    ));
+  /** Extends the reservation, or joins an extension in flight, which may not reach `timestamp`. */
+  #reserve(timestamp: number): Promise<void> {
+    const until = Math.max(timestamp, this.#last) + reserve;
+    this.#reserving ??= this.#reserveUntil(until).finally(() => (this.#reserving = undefined));
+    return this.#reserving;
   }
 
   async #reserveUntil(until: number): Promise<void> {

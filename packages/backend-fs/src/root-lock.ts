@@ -1,4 +1,4 @@
-/** One process per root: a kernel lock on `{root}/_lock`, gone with the process however it ends. */
+/** One process per root: a kernel lock on `{root}/_lock`, which is released however the process ends. */
 
 import { close, constants, fchown, fstat, ftruncate, lstat, open, read, write } from "node:fs";
 import { join } from "node:path";
@@ -10,23 +10,25 @@ import { errnoOf } from "./errno.ts";
 import { fsError } from "./fs-error.ts";
 import { fileMode } from "./modes.ts";
 
-/** The file whose lock stands for the root. It is never unlinked: a second one could be locked beside it. */
+/**
+ * The lock file. It is never removed, because a second process could then lock a new file of the same name.
+ */
 export const lockFile = "_lock";
 
-/** A root that is ours. */
+/** A lock held on a root. */
 export interface RootLock {
   /**
-   * Locks another file of the store as well, once: whoever moves `_lock` away, and opens a store over a new
-   * one, meets this. A file that this user cannot write to cannot be locked, and is let go.
+   * Also locks another file of the store, which keeps a second handle out even if `_lock` is moved away. A
+   * file that this user cannot write cannot be locked, and is skipped.
    *
-   * @throws BackendError `locked` if another handle has it, or ours has lost its `_lock` meanwhile.
+   * @throws BackendError `locked` if another handle holds the file, or if our `_lock` was replaced.
    */
-  holdToo(name: string): Promise<void>;
-  /** Lets others open the root. Idempotent. */
+  lockAlso(name: string): Promise<void>;
+  /** Releases the lock. Idempotent. */
   release(): Promise<void>;
 }
 
-/** A lock file that a handle of this process has. */
+/** A lock file held by this process. */
 interface HeldFile {
   readonly identity: string;
 }
@@ -35,14 +37,14 @@ const heldHere = new Set<HeldFile>();
 
 const openFlags = constants.O_RDWR | constants.O_NOFOLLOW | constants.O_NONBLOCK;
 
-// A bare descriptor, not a FileHandle: garbage collection closes those, and the lock with it.
+// Use raw descriptors: garbage collection would close a FileHandle and release its lock.
 const openFile = promisify(open);
 const closeFile = promisify(close);
 
 /**
- * Locks a root for this handle alone; other handles of this process are excluded as well.
+ * Locks a root exclusively, also against other handles in this process.
  *
- * @throws BackendError `locked` if another one holds it, `conflict` if `_lock` is not a regular file.
+ * @throws BackendError `locked` if it is already locked, or `conflict` if `_lock` is not a regular file.
  */
 export async function lockRoot(root: string): Promise<RootLock> {
   const path = join(root, lockFile);
@@ -62,7 +64,7 @@ export async function lockRoot(root: string): Promise<RootLock> {
   const descriptors = [descriptor];
   let released: Promise<void> | undefined;
   return {
-    async holdToo(name) {
+    async lockAlso(name) {
       const other = await openToHold(join(root, name));
       if (other === undefined) return;
       descriptors.push(other);
@@ -90,8 +92,8 @@ async function openOrMake(path: string, root: string): Promise<number> {
 }
 
 /**
- * A lock file that root leaves in a directory of somebody else would keep that one from opening the store. Where it
- * cannot be given away, the lock holds all the same.
+ * When running as root, gives the lock file to the directory's owner, who could not open the store otherwise.
+ * A failure is ignored, because the lock still works.
  */
 async function giveToOwner(descriptor: number, root: string): Promise<void> {
   if (process.geteuid?.() !== 0) return;
@@ -104,7 +106,7 @@ async function giveToOwner(descriptor: number, root: string): Promise<void> {
 }
 
 async function closeAll(descriptors: readonly number[]): Promise<void> {
-  // The lock file last: whoever gets it must find the others free.
+  // Close the lock file last, so that its next holder finds the other files unlocked.
   for (const descriptor of descriptors.toReversed()) await closeFile(descriptor);
 }
 
@@ -118,11 +120,13 @@ async function openToHold(path: string): Promise<number | undefined> {
 }
 
 function openElsewhere(root: string): BackendError {
-  const what = `its ${lockFile} was moved away while it was`;
-  return new BackendError("locked", `the store ${root} is open already, and ${what}`);
+  return new BackendError(
+    "locked",
+    `the store ${root} is already open, and its ${lockFile} file was moved away; close the other handle first`,
+  );
 }
 
-/** Gives what {@link heldHere} has from then on. */
+/** Takes the lock and returns the entry that it added to {@link heldHere}. */
 async function takeLock(descriptor: number, path: string, root: string): Promise<HeldFile> {
   const opened = await promisify(fstat)(descriptor, { bigint: true });
   if (!opened.isFile())
@@ -150,12 +154,12 @@ function tryLockFile(descriptor: number, path: string): boolean {
   }
 }
 
-/** The lock is worth nothing once its file is not the one that others will find. */
+/** Checks that the locked file is still the one at `path`. Otherwise the lock excludes no other process. */
 async function assertStillNamed(descriptor: number, path: string): Promise<void> {
   const opened = await promisify(fstat)(descriptor, { bigint: true });
   const named = await promisify(lstat)(path, { bigint: true }).catch((error: unknown) => {
     if (errnoOf(error) === "ENOENT") return undefined;
-    throw fsError(error, `look at the lock file ${path}`);
+    throw fsError(error, `stat the lock file ${path}`);
   });
   if (named?.dev !== opened.dev || named.ino !== opened.ino) {
     throw new BackendError(
@@ -167,26 +171,29 @@ async function assertStillNamed(descriptor: number, path: string): Promise<void>
 
 const holderPattern = /^([0-9]{1,10})\n$/;
 
-/** Who holds the lock, as far as the file tells. */
+/** The process id recorded in the lock file, if any. */
 async function readHolder(descriptor: number): Promise<string | undefined> {
   return holderPattern.exec(await readStart(descriptor).catch(() => ""))?.[1];
 }
 
-/** Numbers of processes repeat in containers and are those of threads as well: they alone do not say that it is us. */
+/**
+ * Describes the holder. A matching pid alone does not mean this process: containers reuse pids and threads
+ * share them.
+ */
 function describeHolder(identity: string, holder: string | undefined): string {
   if ([...heldHere].some((held) => held.identity === identity))
     return `this process (${process.pid}), by another handle`;
   if (holder === undefined) return "another process";
   if (holder !== String(process.pid)) return `process ${holder}`;
-  return `another thread or container, where the process is number ${holder} too`;
+  return `another thread or container that also has pid ${holder}`;
 }
 
-/** Leaves our process number for {@link readHolder}. The lock holds without it, so failures are let go. */
+/** Records our pid for {@link readHolder}. Failures are ignored, because the lock works without it. */
 async function writeHolder(descriptor: number): Promise<void> {
   try {
     const found = await readStart(descriptor);
-    if (found !== "" && !holderPattern.test(found)) return; // somebody's file: not ours to overwrite
-    // ext4 flushes a file that was truncated when it is closed.
+    if (found !== "" && !holderPattern.test(found)) return; // foreign content: do not overwrite it
+    // Truncate only when needed: ext4 flushes a truncated file on close.
     if (found !== "") await promisify(ftruncate)(descriptor, 0);
     await promisify(write)(
       descriptor,

@@ -1,31 +1,31 @@
-/** Which files of the tree hold which reference, kept in memory beside it. */
+/** An in-memory index of which file holds which resource. */
 
 import { referenceKey, type ResourceRef } from "@engenho/sdk";
 import { isPlaceOf, possiblePaths, storePath } from "./layout.ts";
 
-/** A file that holds no readable resource. */
+/** Marks a file that holds no readable resource. */
 const damaged = Symbol("damaged");
 
-/** Files at other paths than {@link storePath} are possible where another implementation laid out the tree. */
+/** Files can be at paths other than {@link storePath} if another implementation wrote the tree. */
 export class StoreIndex {
-  /** The files that hold the reference whose place they are, which need not be kept: those that were written, or confirmed. */
-  #atHome = new Set<string>();
-  /** Those that were found: whoever wrote them may not have made them durable. */
-  #foundAtHome = new Set<string>();
-  /** The keys of what all other files hold. */
+  /** Files at their canonical path that this store wrote or fsynced. The path implies the reference. */
+  #canonical = new Set<string>();
+  /** Files at their canonical path that were only found on disk, and may not be durable. */
+  #canonicalUnsynced = new Set<string>();
+  /** All other files, with the reference key that each holds. */
   #elsewhere = new Map<string, string | typeof damaged>();
-  /** By reference key, the paths that hold it beside its store path. */
+  /** The non-canonical paths that hold a resource, by reference key. */
   #strays = new Map<string, Set<string>>();
 
-  /** Whether every file holds the reference whose place it is. */
-  get isTidy(): boolean {
+  /** Whether every file is readable and at its canonical path. */
+  get isCanonical(): boolean {
     return this.#elsewhere.size === 0;
   }
 
-  /** The paths of all files that are ours. */
+  /** The paths of all indexed files. */
   *paths(): Iterable<string> {
-    yield* this.#atHome;
-    yield* this.#foundAtHome;
+    yield* this.#canonical;
+    yield* this.#canonicalUnsynced;
     yield* this.#elsewhere.keys();
   }
 
@@ -34,30 +34,30 @@ export class StoreIndex {
     this.takeOver(new StoreIndex());
   }
 
-  /** Has what another one has, which is not to be used any more. */
+  /** Takes over the content of another index, which must not be used afterwards. */
   takeOver(other: StoreIndex): void {
-    this.#atHome = other.#atHome;
-    this.#foundAtHome = other.#foundAtHome;
+    this.#canonical = other.#canonical;
+    this.#canonicalUnsynced = other.#canonicalUnsynced;
     this.#elsewhere = other.#elsewhere;
     this.#strays = other.#strays;
   }
 
-  /** Notes that this store has written a reference to its place, durably. */
+  /** Records that this store durably wrote a resource to its canonical path. */
   set(path: string): void {
-    if (!this.isTidy) this.delete(path);
-    this.#foundAtHome.delete(path);
-    this.#atHome.add(path);
+    if (!this.isCanonical) this.delete(path);
+    this.#canonicalUnsynced.delete(path);
+    this.#canonical.add(path);
   }
 
-  /** Notes that a file was found to hold this reference. */
+  /** Records a file that was found on disk. */
   setFound(path: string, ref: ResourceRef): void {
-    if (!this.isTidy) this.delete(path);
-    this.#atHome.delete(path);
+    if (!this.isCanonical) this.delete(path);
+    this.#canonical.delete(path);
     if (path === storePath(ref)) {
-      this.#foundAtHome.add(path);
+      this.#canonicalUnsynced.add(path);
       return;
     }
-    this.#foundAtHome.delete(path);
+    this.#canonicalUnsynced.delete(path);
     const key = referenceKey(ref);
     this.#elsewhere.set(path, key);
     const strays = this.#strays.get(key);
@@ -65,26 +65,28 @@ export class StoreIndex {
     else strays.add(path);
   }
 
-  /** Whether a file was found, and not confirmed. Those that are not at home always are: they move when they are written. */
+  /**
+   * Whether a file may not be durable. This is always true of stray files, which move when they are written.
+   */
   isFound(path: string): boolean {
-    return this.#foundAtHome.has(path) || this.#elsewhere.has(path);
+    return this.#canonicalUnsynced.has(path) || this.#elsewhere.has(path);
   }
 
-  /** Notes that what was found is durable now. */
+  /** Records that a found file is now durable. */
   confirm(path: string): void {
-    if (this.#foundAtHome.delete(path)) this.#atHome.add(path);
+    if (this.#canonicalUnsynced.delete(path)) this.#canonical.add(path);
   }
 
-  /** Notes that a file is damaged. */
+  /** Records a corrupt file. */
   setDamaged(path: string): void {
     this.delete(path);
     this.#elsewhere.set(path, damaged);
   }
 
-  /** Notes that a file is gone. */
+  /** Records that a file is gone. */
   delete(path: string): void {
-    this.#atHome.delete(path);
-    this.#foundAtHome.delete(path);
+    this.#canonical.delete(path);
+    this.#canonicalUnsynced.delete(path);
     const holder = this.#elsewhere.get(path);
     this.#elsewhere.delete(path);
     if (typeof holder !== "string") return;
@@ -95,22 +97,22 @@ export class StoreIndex {
 
   /** Whether a file holds this reference. */
   holds(path: string, ref: ResourceRef): boolean {
-    if (this.#isAtHome(path)) return path === storePath(ref);
+    if (this.#isAtCanonicalPath(path)) return path === storePath(ref);
     return this.#elsewhere.get(path) === referenceKey(ref);
   }
 
-  /** Whether a file holds another reference than this one. */
+  /** Whether a file holds a different resource. */
   holdsAnother(path: string, ref: ResourceRef): boolean {
-    if (this.#isAtHome(path)) return path !== storePath(ref);
+    if (this.#isAtCanonicalPath(path)) return path !== storePath(ref);
     const holder = this.#elsewhere.get(path);
     return typeof holder === "string" && holder !== referenceKey(ref);
   }
 
-  /** The files that hold this reference, and damaged ones that can have held no other. */
+  /** The files that hold this resource, and corrupt files whose path can belong only to it. */
   pathsOf(ref: ResourceRef): readonly string[] {
-    if (this.isTidy) {
+    if (this.isCanonical) {
       const path = storePath(ref);
-      return this.#isAtHome(path) ? [path] : [];
+      return this.#isAtCanonicalPath(path) ? [path] : [];
     }
     const paths = new Set(this.#strays.get(referenceKey(ref)));
     for (const path of possiblePaths(ref)) {
@@ -120,7 +122,7 @@ export class StoreIndex {
     return [...paths];
   }
 
-  #isAtHome(path: string): boolean {
-    return this.#atHome.has(path) || this.#foundAtHome.has(path);
+  #isAtCanonicalPath(path: string): boolean {
+    return this.#canonical.has(path) || this.#canonicalUnsynced.has(path);
   }
 }

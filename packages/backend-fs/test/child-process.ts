@@ -1,4 +1,4 @@
-/** Starts `child.ts` and follows what it says. */
+/** Starts `child.ts` and reads its output. */
 
 import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
@@ -8,18 +8,18 @@ import { onTestFinished } from "vitest";
 /** A child that opens a root. */
 export interface Child {
   readonly pid: number;
-  /** Gives it a line. */
+  /** Writes a line to its standard input. */
   say(line: string): void;
-  /** Its next line; undefined once it has ended. */
+  /** Its next line of output, or undefined once it has exited. */
   nextLine(): Promise<string | undefined>;
-  /** Ends it, by `SIGKILL` or the end of its input, and resolves when it is gone. */
+  /** Stops it with `SIGKILL` or by closing its input, and resolves when it has exited. */
   end(how: "kill -9" | "input"): Promise<void>;
 }
 
 /**
- * Starts a child; it is killed when the test ends, at the latest.
+ * Starts a child, which is killed at the end of the test if it is still running.
  *
- * @param user The number of the user that it runs as; without it, this process's own.
+ * @param user The uid to run as. Default: this process's.
  */
 export function startChild(
   task: "hold" | "write" | "inspect" | "race" | "script" | "script-journal",

@@ -1,4 +1,7 @@
-/** A process of its own that opens a root: `node child.ts <hold|write|inspect|race|script|script-journal> <root>`; says what it finds. */
+/**
+ * A child process that opens a root and prints results: `node child.ts
+ * <hold|write|inspect|race|script|script-journal> <root>`.
+ */
 
 import { once } from "node:events";
 import { openSync, readFileSync, writeSync } from "node:fs";
@@ -51,14 +54,14 @@ const tasks: Readonly<Record<string, (backend: StoreBackend) => Promise<void>>> 
   },
 };
 
-/** Waits for a line of input, writes as the script says, and notes in a file what it was told of each step. */
+/** Waits for a line of input, runs the scripted writes, and logs the result of each step to a file. */
 async function script(root: string, journal: boolean): Promise<void> {
   const snapshot = readFileSync(snapshotFile(root));
   const backend = await createFsBackend({ root, journal });
   const log = openSync(logFile(root), "w");
   let length = 0;
   const note = (line: object): void => {
-    // At a position, which is pwrite(2): the test makes write(2) fail.
+    // Write at an offset, which uses pwrite(2), because the test makes write(2) fail.
     length += writeSync(log, `${JSON.stringify(line)}\n`, length);
   };
   console.log("open");
@@ -84,7 +87,7 @@ async function script(root: string, journal: boolean): Promise<void> {
   process.exit();
 }
 
-/** For each line of input, tries to open the root, says how that ended, and closes it at the next line. */
+/** For each line of input, tries to open the root and prints the result. The next line closes it. */
 async function race(root: string): Promise<void> {
   let backend: StoreBackend | undefined;
   console.log("ready");
@@ -99,7 +102,7 @@ async function race(root: string): Promise<void> {
   }
 }
 
-/** How a verb ended: what it resolved with, if that is text, or its error's code. */
+/** The result of an operation: its value if that is a string, or its error code. */
 async function codeOf(result: Promise<unknown>): Promise<string> {
   try {
     const value = await result;

@@ -1,4 +1,4 @@
-/** What close does with writes that nobody waits for any more. */
+/** Closing a store while abandoned writes are still in flight. */
 
 import { BackendError, encodeEnvelope, type Revision } from "@engenho/sdk";
 import { expect, test } from "vitest";
@@ -8,7 +8,7 @@ import { openRoot } from "../src/open-root.ts";
 import { disk } from "../src/disk.ts";
 import { failureOf, makeDirectory, open, diskOver, podManifest, podRef } from "./support.ts";
 
-/** Opens a root as soon as its lock is free; the test's time limit is the bound. */
+/** Opens a root as soon as its lock is free. The test's timeout limits the wait. */
 async function openWhenFree(root: string): Promise<FsDriver> {
   for (;;) {
     try {
@@ -19,7 +19,7 @@ async function openWhenFree(root: string): Promise<FsDriver> {
   }
 }
 
-test("a write that hangs keeps the root locked after close, until it has ended", async () => {
+test("a hung write keeps the root locked after close until it finishes", async () => {
   const root = makeDirectory();
   const gate = Promise.withResolvers<void>();
   const reached = Promise.withResolvers<void>();

@@ -1,4 +1,4 @@
-/** The command `engenho-fs` as it is typed: what it prints, how it ends, and that it leaves nothing behind. */
+/** The `engenho-fs` command: its output, its exit status and the files that it leaves. */
 
 import { spawnSync, type SpawnSyncOptions } from "node:child_process";
 import {
@@ -18,7 +18,7 @@ import { stripVTControlCharacters } from "node:util";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { main } from "../src/cli/main.ts";
 import type * as probes from "../src/cli/probe-root.ts";
-import { writeWhole } from "../src/cli/write-whole.ts";
+import { writeAtomically } from "../src/cli/write-atomically.ts";
 import { platformSections } from "../src/cli/platform-sections.ts";
 import type { PlatformFindings } from "../src/evidence/examine-platform.ts";
 import { fillUp, mountFilesystem } from "./mounted-filesystem.ts";
@@ -32,7 +32,7 @@ interface Run {
   readonly complaint: string;
 }
 
-/** In a process of its own. */
+/** Runs the command in a child process. */
 function spawned(
   args: readonly string[],
   environment: NodeJS.ProcessEnv = {},
@@ -48,18 +48,18 @@ function spawned(
   return { status, output: stdout, complaint: stderr };
 }
 
-/** In this process, which spares most tests the start of several. */
+/** Runs the command in this process, which is faster than spawning it. */
 async function run(args: readonly string[]): Promise<Run> {
   let [output, complaint] = ["", ""];
   const status = await main(args, {
     print: (line) => void (output += `${line}\n`),
-    complain: (line) => void (complaint += `${line}\n`),
+    printError: (line) => void (complaint += `${line}\n`),
     paint: (_, text) => text,
   });
   return { status, output, complaint };
 }
 
-/** A closed store with a resource, a damaged one and a foreign file. */
+/** A closed store with one resource, one corrupt file and one foreign file. */
 async function usedRoot(): Promise<string> {
   const root = makeDirectory();
   const backend = await open(root, { faceName: "kubernetes" });
@@ -70,7 +70,7 @@ async function usedRoot(): Promise<string> {
   return root;
 }
 
-/** What happens while a directory is probed, by a command that runs in this process. */
+/** Intercepts the probing of a directory by an in-process command. */
 const probing = vi.hoisted(() => ({ meanwhile: (): void => {} }));
 
 vi.mock("../src/cli/probe-root.ts", async (importOriginal) => {
@@ -82,12 +82,12 @@ vi.mock("../src/cli/probe-root.ts", async (importOriginal) => {
   return { ...original, probeRoot };
 });
 
-/** What can be promised wherever tests run: temporary directories may lie in memory. */
+/** The durability that works wherever tests run: temporary directories may be on tmpfs. */
 const anywhere = ["--durability", "process"];
 
 const profileIn = (directory: string): string => join(directory, "profile.json");
 
-test("bless writes a profile that the store opens by and verify finds true", async () => {
+test("bless writes a profile that both the store and verify accept", async () => {
   const root = makeDirectory();
   const profile = profileIn(makeDirectory());
   const asked = [root, "--profile", profile];
@@ -97,32 +97,34 @@ test("bless writes a profile that the store opens by and verify finds true", asy
   expect(backend.diagnostics()).toMatchObject({ platform: { profile } });
   expect(readdirSync(root).sort()).toEqual(["_lock", "_meta.json"]);
   await backend.close();
-  // The profile says which durability.
+  // The durability comes from the profile.
   expect(spawned(["doctor", ...asked]).status).toBe(0);
 });
 
-test("bless leaves a profile that is there alone, unless it is forced", async () => {
+test("bless does not replace an existing profile without --force", async () => {
   const root = makeDirectory();
   const profile = profileIn(makeDirectory());
   writeFileSync(profile, "mine");
   const refused = await run(["bless", root, "--profile", profile, ...anywhere]);
   expect(refused.status).toBe(2);
-  expect(refused.complaint).toBe(`engenho-fs: ${profile} is there already; --force replaces it\n`);
+  expect(refused.complaint).toBe(
+    `engenho-fs: ${profile} already exists; use --force to replace it\n`,
+  );
   expect(readFileSync(profile, "utf8")).toBe("mine");
 });
 
-test("a file that must not be there gets its name or is refused, on filesystems without links, too", async ({
+test("an exclusive write creates the file or fails, also on filesystems without hard links", async ({
   skip,
 }) => {
   const directory = await mountFilesystem("exfat", skip);
   const path = profileIn(directory);
-  await writeWhole(path, "first", false);
-  expect((await failureOf(writeWhole(path, "second", false))).code).toBe("conflict");
+  await writeAtomically(path, "first", false);
+  expect((await failureOf(writeAtomically(path, "second", false))).code).toBe("conflict");
   expect(readFileSync(path, "utf8")).toBe("first");
   expect(readdirSync(directory)).toEqual(["profile.json"]);
 });
 
-test("force replaces no file that appears meanwhile", async () => {
+test("--force does not replace a file that appears during the probe", async () => {
   const [root, profile] = [makeDirectory(), profileIn(makeDirectory())];
   probing.meanwhile = () => writeFileSync(profile, "mine");
   onTestFinished(() => void (probing.meanwhile = () => {}));
@@ -135,11 +137,11 @@ test("force replaces no file that appears meanwhile", async () => {
     ...anywhere,
   ]);
   expect(status).toBe(2);
-  expect(complaint).toContain(`${profile} is there already`);
+  expect(complaint).toContain(`${profile} already exists`);
   expect(readFileSync(profile, "utf8")).toBe("mine");
 });
 
-test("force replaces a profile, through a link too, and nothing else", async () => {
+test("--force replaces a profile, also through a link, but no other file", async () => {
   const [root, directory] = [makeDirectory(), makeDirectory()];
   const bless = (name: string): Promise<Run> =>
     run(["bless", root, "--profile", join(directory, name), "--force", ...anywhere]);
@@ -154,14 +156,14 @@ test("force replaces a profile, through a link too, and nothing else", async () 
   for (const name of ["mine", "directory"]) {
     const { status, complaint } = await bless(name);
     expect(status).toBe(2);
-    expect(complaint).toContain(`${join(directory, name)} is no profile that could be replaced`);
+    expect(complaint).toContain(`${join(directory, name)} is not a valid profile`);
   }
   expect(readFileSync(join(directory, "mine"), "utf8")).toBe("mine");
   expect(readdirSync(directory).sort()).toEqual(["directory", "link.json", "mine", "profile.json"]);
 });
 
 test.each(["profile.json", "_meta.json", "new/../_lock"])(
-  "bless writes no %s into the directory itself",
+  "bless refuses to write %s inside the root",
   async (name) => {
     const root = makeDirectory();
     await (await open(root)).close();
@@ -175,7 +177,7 @@ test.each(["profile.json", "_meta.json", "new/../_lock"])(
   },
 );
 
-test("a full disk can be compared in part only, which is 2", async ({ skip }) => {
+test("on a full disk the comparison is partial and the exit status is 2", async ({ skip }) => {
   const root = await mountFilesystem("tmpfs", skip);
   await (await open(root, { durability: "process" })).close();
   const directory = makeDirectory();
@@ -184,22 +186,22 @@ test("a full disk can be compared in part only, which is 2", async ({ skip }) =>
   fillUp(root);
   const verified = await run(["verify", ...asked]);
   expect(verified.status).toBe(2);
-  expect(verified.output).toMatch(/store_path\.file_sync +! not tried\n/);
+  expect(verified.output).toMatch(/store_path\.file_sync +! not probed\n/);
   const looked = await run(["doctor", ...asked, "--json"]);
   expect(looked.status).toBe(2);
   expect(JSON.parse(looked.output)).toMatchObject({
     healthy: false,
     problems: [],
-    unknown: expect.arrayContaining(["store_path.file_sync could not be tried: the disk is full"]),
+    unknown: expect.arrayContaining(["store_path.file_sync could not be probed: the disk is full"]),
   });
   const other = join(directory, "other.json");
   const blessed = await run(["bless", root, "--profile", other, ...anywhere]);
   expect(blessed.status).toBe(2);
-  expect(blessed.complaint).toContain("no profile can be made of a full disk");
+  expect(blessed.complaint).toContain("cannot create a profile on a full disk");
   expect(readdirSync(directory)).toEqual(["profile.json"]);
 });
 
-test("verify says which facts differ, and 1", async () => {
+test("verify lists the properties that differ and exits with 1", async () => {
   const root = makeDirectory();
   const profile = profileIn(makeDirectory());
   await run(["bless", root, "--profile", profile, ...anywhere]);
@@ -217,7 +219,7 @@ test("verify says which facts differ, and 1", async () => {
   expect(invalid.complaint).toContain("fingerprint_crc32");
 });
 
-test("a filesystem in memory keeps nothing through a loss of power", async ({ skip }) => {
+test("tmpfs does not support durability power-loss", async ({ skip }) => {
   const disk = makeDirectory();
   const profile = profileIn(makeDirectory());
   await run(["bless", disk, "--profile", profile, ...anywhere]);
@@ -227,17 +229,17 @@ test("a filesystem in memory keeps nothing through a loss of power", async ({ sk
   expect(JSON.parse(refused.output)).toMatchObject({
     durability: "power-loss",
     admission: null,
-    obstacles: ["lies in memory, of which a loss of power leaves nothing"],
+    obstacles: ["is in memory and cannot survive a power loss"],
     evidence: { storePath: { filesystem: "tmpfs" } },
   });
   expect((await run(["probe", root, "--durability", "process"])).status).toBe(0);
   expect((await run(["bless", root, "--profile", profileIn(makeDirectory())])).status).toBe(1);
   const differs = await run(["verify", root, "--profile", profile]);
   expect(differs.status).toBe(1);
-  expect(differs.output).toMatch(/store_path\.filesystem +✗ "tmpfs", not "/);
+  expect(differs.output).toMatch(/store_path\.filesystem +✗ "tmpfs", expected "/);
 });
 
-test("doctor looks at the store too, and 1 says that something is damaged", async () => {
+test("doctor checks the store too, and exits with 1 if a file is corrupt", async () => {
   const root = await usedRoot();
   const { status, output } = await run(["doctor", root, ...anywhere]);
   expect(status).toBe(1);
@@ -257,22 +259,22 @@ test("doctor looks at the store too, and 1 says that something is damaged", asyn
 });
 
 test.each([
-  ["_tmp/notes", "is not the store's"],
-  ["_restore/intent.json", "a restore was decided and cannot be finished"],
-  ["_journal/1", "has a damaged record"],
-])("doctor finds that the store would not open for %s", async (path, why) => {
+  ["_tmp/notes", "does not belong to the store"],
+  ["_restore/intent.json", "a committed restore cannot be finished"],
+  ["_journal/1", "has a corrupt record"],
+])("doctor reports that %s would keep the store from opening", async (path, why) => {
   const root = makeDirectory();
   await (await open(root)).close();
   mkdirSync(join(root, dirname(path)));
   writeFileSync(join(root, path), "torn");
   writeFileSync(join(root, dirname(path), "2"), "");
   const { status, output } = await run(["doctor", root, ...anywhere]);
-  expect(output).toMatch(new RegExp(`does not open +✗ ${join(root, path)} .*${why}`));
+  expect(output).toMatch(new RegExp(`cannot be opened +✗ ${join(root, path)} .*${why}`));
   expect(status).toBe(1);
   expect((await failureOf(open(root))).message).toContain(why);
 });
 
-test("doctor finds that a restore that was decided would be refused", async () => {
+test("doctor reports a committed restore that could not be finished", async () => {
   const root = await usedRoot();
   mkdirSync(join(root, "_restore"));
   const intent = { version: 1, put: [], remove: ["Pod/default/a.envelope"] };
@@ -289,28 +291,28 @@ test("doctor finds that a restore that was decided would be refused", async () =
   const why = `cannot write in the directory ${join(root, "Pod/default")}: permission denied`;
   const { problems } = JSON.parse(refused.output) as { readonly problems: readonly string[] };
   expect(problems).toContainEqual(expect.stringContaining(why));
-  // To one who may not write at all, nothing of the kind is said.
+  // A user without any write access does not get this report.
   chmodSync(root, 0o555);
   onTestFinished(() => chmodSync(root, 0o755));
   expect(spawned(asked, {}, { ...other, cwd: "/" }).output).not.toContain(why);
 });
 
-test("names of files cannot write on the terminal", async () => {
+test("control characters in file names are escaped", async () => {
   const root = await usedRoot();
   writeFileSync(join(root, "x\n\u001b[32m✓ healthy\u202e"), "");
   const { output } = await run(["doctor", root, ...anywhere]);
   expect(output).toContain("! x\\u000a\\u001b[32m✓ healthy\\u202e: not a resource\n");
   const { complaint } = await run(["probe", "/nowhere\u001b[2J", ...anywhere]);
-  expect(complaint).toBe("engenho-fs: there is no directory /nowhere\\u001b[2J\n");
+  expect(complaint).toBe("engenho-fs: the directory /nowhere\\u001b[2J does not exist\n");
 });
 
-test("doctor works while the store is open; probe says who has it, and 2", async () => {
+test("doctor works while the store is open; probe names the holder and exits with 2", async () => {
   const root = makeDirectory();
   const backend = await open(root);
   await backend.apply("yaml", podManifest("a"));
   const looked = spawned(["doctor", root]);
   expect(looked.status).toBe(0);
-  expect(looked.output).toMatch(/not tried +! the store /);
+  expect(looked.output).toMatch(/not probed +! the store /);
   expect(looked.output).toContain(`${root} is open in process ${process.pid}`);
   expect(looked.output).toMatch(/resources +1\n/);
   const probed = spawned(["probe", root, "--json"]);
@@ -334,7 +336,7 @@ test("doctor reads the profile while the store is open, and says that it was not
   expect(invalid.output).toContain(`✗ the profile ${profile} is invalid: it is not JSON`);
 });
 
-test("doctor looks at a store that it may only read", async () => {
+test("doctor checks a store with read permission only", async () => {
   const root = await usedRoot();
   chmodSync(join(root, "_lock"), 0o444);
   chmodSync(root, 0o555);
@@ -351,34 +353,34 @@ test("doctor looks at a store that it may only read", async () => {
   });
 });
 
-test("an answer that cannot be written is 2, in one line", () => {
+test("a failure to write the output is reported in one line with exit status 2", () => {
   const full = openSync("/dev/full", "w");
   const { status, complaint } = spawned(["--help"], {}, { stdio: ["ignore", full, "pipe"] });
   closeSync(full);
   expect(status).toBe(2);
-  expect(complaint).toMatch(/^engenho-fs: cannot write the answer: ENOSPC.*\n$/);
+  expect(complaint).toMatch(/^engenho-fs: cannot write output: ENOSPC.*\n$/);
 });
 
-test("what nobody has foreseen is 2, in one line", async () => {
+test("an unexpected error is reported in one line with exit status 2", async () => {
   const complaints: string[] = [];
   const print = (): never => {
     throw new Error("out of paper");
   };
-  const complain = (line: string): void => void complaints.push(line);
-  const status = await main(["--help"], { print, complain, paint: (_, text) => text });
+  const printError = (line: string): void => void complaints.push(line);
+  const status = await main(["--help"], { print, printError, paint: (_, text) => text });
   expect({ status, complaints }).toEqual({ status: 2, complaints: ["engenho-fs: out of paper"] });
 });
 
-test("a filesystem that folds Unicode holds stores: that is no fault", async () => {
+test("a filesystem that normalises Unicode is only a warning", async () => {
   const { evidence } = (await open(makeDirectory())).diagnostics()["platform"] as PlatformFindings;
   const storePath = { ...evidence.storePath, unicode: "folded", letterCase: "folded" } as const;
   const facts = platformSections({ ...evidence, storePath }).flatMap((section) => section.facts);
   const markOf = (label: string): unknown => facts.find((fact) => fact.label === label)?.mark;
-  expect(markOf("forms of Unicode")).toBe("note");
-  expect(markOf("upper and lower case")).toBe("bad");
+  expect(markOf("Unicode forms")).toBe("note");
+  expect(markOf("letter case")).toBe("bad");
 });
 
-test("doctor of a directory that is no store says so, and 1: the disk may not be mounted", async () => {
+test("doctor exits with 1 for a directory without a store, since the disk may not be mounted", async () => {
   const root = makeDirectory();
   const { status, output } = await run(["doctor", root, ...anywhere]);
   expect(status).toBe(1);
@@ -395,7 +397,7 @@ test("doctor of a directory that is no store says so, and 1: the disk may not be
   expect(readdirSync(root)).toEqual(["_lock"]);
 });
 
-test("colours are for terminals, and change nothing but colour", () => {
+test("colours are used only on terminals and do not change the text", () => {
   const root = makeDirectory();
   const asked = ["probe", root, ...anywhere];
   const plain = spawned(asked).output;
@@ -406,7 +408,7 @@ test("colours are for terminals, and change nothing but colour", () => {
   expect(spawned(asked, { NO_COLOR: "1" }).output).toBe(plain);
 });
 
-test("facts stand in columns", async () => {
+test("the output is aligned in columns", async () => {
   const { output } = await run(["probe", makeDirectory(), ...anywhere]);
   const lines = output
     .split("\n")
@@ -419,19 +421,22 @@ test("facts stand in columns", async () => {
 
 test.each([
   [[], "no command given"],
-  [["cure", "/tmp"], 'there is no command "cure"'],
+  [["cure", "/tmp"], 'unknown command "cure"'],
   [["probe"], "no directory given"],
   [["probe", "a", "b"], "more than one directory"],
-  [["verify", "/tmp"], "verify needs --profile FILE"],
+  [["verify", "/tmp"], "verify requires --profile FILE"],
   [["probe", "/tmp", "--durability", "forever"], 'not "forever"'],
   [["probe", "/tmp", "--loud"], "--loud"],
   [["probe", "/tmp", "--profile", "p"], "probe has no option --profile"],
   [["verify", "/tmp", "--profile", "p", ...anywhere], "verify has no option --durability"],
   [["verify", "/tmp", "--profile", "p", "--force"], "verify has no option --force"],
   [["doctor", "/tmp", "--force"], "doctor has no option --force"],
-  [["doctor", "/tmp", "--profile", ""], "doctor needs --profile FILE"],
-  [["doctor", "/tmp", "--profile", "p", ...anywhere], "leave out --durability"],
-])("the command line %j is refused with 2", async (args, reason) => {
+  [["doctor", "/tmp", "--profile", ""], "doctor requires --profile FILE"],
+  [
+    ["doctor", "/tmp", "--profile", "p", ...anywhere],
+    "--durability cannot be combined with --profile",
+  ],
+])("the command line %j is refused with exit status 2", async (args, reason) => {
   const { status, output, complaint } = await run(args);
   expect({ status, output }).toEqual({ status: 2, output: "" });
   expect(complaint).toContain(reason);
@@ -439,13 +444,13 @@ test.each([
   expect(complaint.trimEnd().split("\n")).toHaveLength(1);
 });
 
-test("what cannot be looked at is 2, in one line, and nothing is made", () => {
+test("a path that cannot be checked exits with 2 and creates nothing", () => {
   const directory = makeDirectory();
   const missing = join(directory, "missing");
   expect(spawned(["probe", missing])).toEqual({
     status: 2,
     output: "",
-    complaint: `engenho-fs: there is no directory ${missing}\n`,
+    complaint: `engenho-fs: the directory ${missing} does not exist\n`,
   });
   writeFileSync(join(directory, "file"), "");
   expect(spawned(["doctor", join(directory, "file")]).status).toBe(2);
@@ -455,10 +460,10 @@ test("what cannot be looked at is 2, in one line, and nothing is made", () => {
   expect(readdirSync(directory).sort()).toEqual(["file", "store"]);
 });
 
-test("--help names every command and what exit statuses mean", async () => {
+test("--help lists every command and the exit statuses", async () => {
   const { status, output } = await run(["--help"]);
   expect(status).toBe(0);
-  for (const word of ["doctor", "probe", "verify", "bless", "Exit status: 0"]) {
+  for (const word of ["doctor", "probe", "verify", "bless", "Exit status:", "0  success"]) {
     expect(output).toContain(word);
   }
 });

@@ -1,4 +1,4 @@
-/** What becomes of the other changes of a batch when one of them cannot be made. */
+/** The effect of one failed change on the rest of its batch. */
 
 import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { basename, dirname } from "node:path";
@@ -18,7 +18,7 @@ const changes: readonly Change[] = [
   { put: { path: "a/third", bytes: Buffer.from("3") }, removes: [] },
 ];
 
-/** Files under construction are called 0, 1 and so on, in the order of the changes. */
+/** Temporary files are named 0, 1 and so on, in the order of the changes. */
 async function commit(
   failing: (operations: FileOperations) => Partial<FileOperations>,
   runnerOver: (runner: JobRunner) => JobRunner = (runner) => runner,
@@ -44,8 +44,8 @@ function failure(code: string): Promise<never> {
 test.each<[phase: string, (operations: FileOperations) => Partial<FileOperations>]>([
   [
     "looked at",
-    ({ look }) => ({
-      look: (path) => (path.endsWith("b/second") ? failure("EACCES") : look(path)),
+    ({ entryKind }) => ({
+      entryKind: (path) => (path.endsWith("b/second") ? failure("EACCES") : entryKind(path)),
     }),
   ],
   [
@@ -60,7 +60,7 @@ test.each<[phase: string, (operations: FileOperations) => Partial<FileOperations
       rename: (from, to) => (to.endsWith("b/second") ? failure("EACCES") : rename(from, to)),
     }),
   ],
-])("one that cannot be %s fails alone and leaves nothing", async (_, failing) => {
+])("a change that cannot be %s fails alone and leaves no file", async (_, failing) => {
   const { problems, failure: fatal, made, left } = await commit(failing);
   expect(fatal).toBeUndefined();
   expect(problems.map((problem) => problem?.errno)).toEqual([
@@ -74,7 +74,7 @@ test.each<[phase: string, (operations: FileOperations) => Partial<FileOperations
   expect(left).toEqual([]);
 });
 
-test("none is put in its place once an fsync has failed", async () => {
+test("no file is renamed into place after a failed fsync", async () => {
   const { failure: fatal, made } = await commit(({ sync }) => ({
     sync: (file) => (file.path.endsWith("_tmp/1") ? failure("EIO") : sync(file)),
   }));
@@ -85,7 +85,9 @@ test("none is put in its place once an fsync has failed", async () => {
 describe.each(["before it is opened", "after it was opened"])(
   "a directory that another process removes %s",
   (when) => {
-    /** Removes `b` where it is needed, a number of times, and says what is made and fsynced. */
+    /**
+     * Removes the directory `b` a number of times just when it is needed, and records creations and fsyncs.
+     */
     function removing(times: number, order: string[] = []) {
       return (operations: FileOperations): Partial<FileOperations> => {
         let left = times;
@@ -113,7 +115,7 @@ describe.each(["before it is opened", "after it was opened"])(
       };
     }
 
-    test("is made anew, and the root fsynced before the file is put there", async () => {
+    test("is recreated, and the root is fsynced before the file is renamed into it", async () => {
       const order: string[] = [];
       const { problems, failure: fatal, made, left, root } = await commit(removing(2, order));
       expect(fatal).toBeUndefined();
@@ -125,7 +127,7 @@ describe.each(["before it is opened", "after it was opened"])(
       expect(behind.at(-1)).toBe("sync b");
     });
 
-    test("again and again is a problem of what belongs there alone, and nothing is done of it", async () => {
+    test("repeatedly fails only the changes inside it, with no effect", async () => {
       const { problems, failure: fatal, made, left } = await commit(removing(Infinity));
       expect(fatal).toBeUndefined();
       const known = problems.filter((problem) => problem !== undefined);
@@ -138,8 +140,8 @@ describe.each(["before it is opened", "after it was opened"])(
   },
 );
 
-test("when no thread can take a second attempt, what the first one has written stands", async () => {
-  const refusal = new BackendError("unavailable", "cannot begin a thread", { outcome: "none" });
+test("writes from the first attempt stand when no thread can run the second", async () => {
+  const refusal = new BackendError("unavailable", "cannot start a thread", { outcome: "none" });
   const removing = ({ rename }: FileOperations): Partial<FileOperations> => ({
     rename: (from, to) => (to.endsWith("b/second") ? failure("ENOENT") : rename(from, to)),
   });

@@ -1,4 +1,7 @@
-/** The suite, over a directory: on a recorded disk, with a journal there, with threads, and with other writers. */
+/**
+ * Runs the conformance suite on a directory: on a recorded disk, with a journal, with threads, and with
+ * external writers.
+ */
 
 import { join } from "node:path";
 import { defineSubject, type Profile, requirements, type StoreContext } from "@engenho/conformance";
@@ -10,16 +13,21 @@ import { createFsBackend } from "../src/index.ts";
 const seed = Number(process.env["SEED"]);
 const isSoak = process.env["SOAK"] === "true";
 
-/** Opening, closing, order, buffers and positions. The rest of core does not depend on the way that a write takes to the disk. */
+/**
+ * Opening, closing, ordering, buffers and positions. Other core requirements do not depend on the write path.
+ */
 const ofCore = /^CORE-(0[05]|04[78]|079|1(?!01))/;
 
-/** What a restore leaves: alone, beside writes and after an end. */
+/** Restores: alone, concurrent with writes, and after a crash. */
 const ofRestores = /^SNAP-0(0[45]|1[3-589]|24)/;
 
-/** Sudden ends and damage, but for ends at each step of sequences and of openings, which take the first subject's steps. */
+/** Crashes and corruption, except the exhaustive crash points, which only the first subject exposes. */
 const ofDurability = /^DUR-0(?!08|09|10)/;
 
-/** The first subject is judged by everything; of the others, what differs from it is. The soak asks them all of these profiles. */
+/**
+ * The first subject runs every requirement, and the others run those that their configuration affects. With
+ * SOAK=true they run whole profiles.
+ */
 const of = (asked: readonly RegExp[], ...profiles: readonly Profile[]): object => ({
   seed,
   thoroughSeconds: 1,
@@ -29,16 +37,16 @@ const of = (asked: readonly RegExp[], ...profiles: readonly Profile[]): object =
   ),
 });
 
-// `npm start` takes a quick look at every requirement, in tests/packaging/readme.test.ts. This adds large stores and other seeds.
+// `npm start` already runs every requirement in quick mode. This adds large stores and other seeds.
 if (isSoak) conformance(subject, { seed, timeoutMs: 120_000, full: true });
-// Writes take another way to the disk. journal-replay.test.ts ends its openings at every step.
+// The journal changes the write path. journal-replay.test.ts crashes its recovery at every step.
 conformance(
   journalSubject,
   of([ofCore, ofDurability, ofRestores], "core", "durability", "snapshot"),
 );
 
 const { crash, outside, samples } = subject;
-// Where threads read, root reads everything: nothing can be kept from them.
+// Worker threads running as root can read any file, so unreadable files cannot be simulated.
 const { truncate, outdate } = subject.damage ?? {};
 const damage = truncate && { truncate, ...(outdate && { outdate }) };
 
@@ -52,7 +60,7 @@ conformance(
     ...(outside && { outside }),
     ...(samples && { samples }),
   }),
-  // Threads write and read, and nothing is synced.
+  // Worker threads do the I/O, without fsync.
   of(
     [/^CORE-(00[1-5]|10[0-3])/, /^CONC-0(0[1-3]|1[12])/, /^DUR-0(04|06|07|12)/],
     "core",
@@ -71,7 +79,7 @@ conformance(
     ...(outside && { outside }),
     ...(samples && { samples }),
   }),
-  // Others tell readers of changes.
+  // Changes reach readers through the change stream.
   of([/^WATCH-00[1-3]/, /^EXT-/], "watch", "external"),
 );
 

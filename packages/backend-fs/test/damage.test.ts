@@ -1,4 +1,4 @@
-/** Files that cannot be read as resources: named, kept apart, repaired by a write. */
+/** Corrupt files are reported, isolated, and repaired by a write. */
 
 import { execFileSync } from "node:child_process";
 import {
@@ -16,7 +16,7 @@ import { failureOf, makeDirectory, open, podManifest, podRef } from "./support.t
 
 const damagedPath = "Pod/default/broken.envelope";
 
-/** A store with one resource that is well and one that is truncated. */
+/** A store with one valid resource and one truncated resource. */
 async function damagedStore(): Promise<{ readonly root: string; readonly backend: StoreBackend }> {
   const root = makeDirectory();
   const backend = await open(root);
@@ -27,7 +27,7 @@ async function damagedStore(): Promise<{ readonly root: string; readonly backend
 }
 
 describe("a truncated envelope", () => {
-  test("is named by every read that would include it, and by no other", async () => {
+  test("is reported by every read that would include it, and by no other", async () => {
     const { root, backend } = await damagedStore();
     const reads = [
       backend.get(podRef("broken"), "yaml"),
@@ -67,7 +67,7 @@ describe("a truncated envelope", () => {
     expect(readdirSync(join(root, "Pod/default"))).toEqual([]);
   });
 
-  test("at a hashed path is damage of the references that would lie there only", async () => {
+  test("at a hashed path affects only the references that map to that path", async () => {
     const root = makeDirectory();
     const long = "n".repeat(250);
     const backend = await open(root);
@@ -85,7 +85,7 @@ describe("a truncated envelope", () => {
   test.each([
     ["apply", (backend: StoreBackend) => backend.apply("yaml", podManifest("a/b", "new")), 1],
     ["delete", (backend: StoreBackend) => backend.delete(podRef("a/b")), 0],
-  ])("in another implementation's place is repaired by %s", async (_verb, repair, count) => {
+  ])("at the Rust implementation's path is repaired by %s", async (_verb, repair, count) => {
     const root = makeDirectory();
     mkdirSync(join(root, "Pod/default/a"), { recursive: true });
     writeFileSync(join(root, "Pod/default/a/b.envelope"), "cut off");
@@ -99,7 +99,7 @@ describe("a truncated envelope", () => {
   });
 });
 
-describe("other damage", () => {
+describe("other corruption", () => {
   test.each([
     ["nothing", new Uint8Array()],
     ["no CBOR", new TextEncoder().encode("not CBOR")],
@@ -142,7 +142,7 @@ describe("other damage", () => {
     });
   });
 
-  test("what macOS puts beside a file is left alone", async () => {
+  test("macOS ._ files are skipped", async () => {
     const root = makeDirectory();
     const backend = await open(root);
     await backend.apply("yaml", podManifest("web"));
@@ -157,7 +157,7 @@ describe("other damage", () => {
     });
   });
 
-  test("two files with one reference are corrupt, both named; apply keeps one", async () => {
+  test("two files with one reference are both reported as corrupt, and apply keeps one", async () => {
     const root = makeDirectory();
     const backend = await open(root);
     await backend.apply("yaml", podManifest("twice"));
@@ -185,7 +185,7 @@ describe("other damage", () => {
     expect(readdirSync(join(root, "Pod/default/copy"))).toEqual([]);
   });
 
-  test("a damaged file is repaired by its own resource only, whatever other names lead to its path", async () => {
+  test("a corrupt file is repaired only by its own resource, even if other names map to its path", async () => {
     const root = makeDirectory();
     mkdirSync(join(root, "Pod/default"), { recursive: true });
     writeFileSync(join(root, damagedPath), "");
@@ -201,7 +201,7 @@ describe("other damage", () => {
     expect((await failureOf(backend.get(podRef("broken"), "yaml"))).code).toBe("corrupt");
   });
 
-  test("a damaged file that two names lead to is the one's with the slash in its name", async () => {
+  test("a corrupt file at an ambiguous path belongs to the resource with a slash in its name", async () => {
     const root = makeDirectory();
     const path = "Pod/default/a/b.envelope"; // `a/b` in default, or `b` in `default/a`
     mkdirSync(join(root, "Pod/default/a"), { recursive: true });

@@ -5,7 +5,7 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { syncFileOperations as blocking } from "../src/commit/sync-file-operations.ts";
 import type { FileOperations } from "../src/file-operations.ts";
 
-/** An operation that is under way until the next turn of the event loop, and then happens in one step. */
+/** Delays an operation until the next turn of the event loop, then runs it in one step. */
 function inNextTurn<Args extends unknown[], Result>(
   operation: (...args: Args) => Promise<Result>,
 ): (...args: Args) => Promise<Result> {
@@ -15,16 +15,19 @@ function inNextTurn<Args extends unknown[], Result>(
   };
 }
 
-/** ext4 flushes a file that is renamed over another. No other operation of this thread can come between the two calls. */
+/**
+ * Unlinks the target first, because ext4 flushes a file that is renamed over another. Nothing on this thread
+ * can run between the two calls.
+ */
 const renameWithoutFlush: FileOperations["rename"] = (from, to) => {
   if ([to, from].every((path) => lstatSync(path, { throwIfNoEntry: false })?.isFile()))
     unlinkSync(to);
   return blocking.rename(from, to);
 };
 
-/** The operating system's, except that an fsync only takes its turn: what a loss of power leaves is up to RecordedDisk. */
+/** Real file operations, except that fsync only yields. RecordedDisk decides what survives a power loss. */
 export const directOperations: FileOperations = {
-  look: inNextTurn(blocking.look),
+  entryKind: inNextTurn(blocking.entryKind),
   identify: inNextTurn(blocking.identify),
   create: inNextTurn(blocking.create),
   openDirectory: inNextTurn(blocking.openDirectory),

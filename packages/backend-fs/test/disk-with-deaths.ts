@@ -1,4 +1,4 @@
-/** A root whose processes die at a chosen step, one after another, before the power goes. */
+/** A root on which successive processes crash at chosen steps, followed by a power loss. */
 
 import { join } from "node:path";
 import type { StoreBackend } from "@engenho/sdk";
@@ -9,7 +9,7 @@ import { type Fault, ObservedOperations } from "./observed-operations.ts";
 import { RecordedDisk } from "./recorded-disk.ts";
 import { diskOver, makeDirectory } from "./support.ts";
 
-/** One root. */
+/** One root on a recorded disk. */
 export class DiskWithDeaths {
   readonly root: string;
   readonly #disk: RecordedDisk;
@@ -20,7 +20,10 @@ export class DiskWithDeaths {
     this.#disk = new RecordedDisk(place);
   }
 
-  /** Opens the root and lets `use` have it, in a process that dies at the fault, if there is one. Says whether it died. */
+  /**
+   * Opens the root and runs `use`, simulating a crash at the fault if one is given. Returns whether it
+   * crashed.
+   */
   async during(
     use: (backend: StoreBackend, arm: (fault: Fault) => void) => Promise<unknown>,
     fault?: Fault,
@@ -40,7 +43,7 @@ export class DiskWithDeaths {
     return observed.isDead;
   }
 
-  /** Opens the root; the handle is closed when the test ends, at the latest. */
+  /** Opens the root. The handle is closed at the end of the test. */
   async open(
     options: Omit<FsBackendOptions, "root"> = {},
     observed: ObservedOperations = new ObservedOperations(this.#disk.operations),
@@ -51,7 +54,7 @@ export class DiskWithDeaths {
     return backend;
   }
 
-  /** Writes a file as somebody else does, who fsyncs nothing. */
+  /** Writes a file as an external program would, without fsync. */
   async write(path: string, bytes: Uint8Array): Promise<void> {
     const { create, write, close, rename } = this.#disk.operations;
     const temporary = await create(join(this.root, "other"));
@@ -60,7 +63,7 @@ export class DiskWithDeaths {
     await rename(temporary.path, join(this.root, path));
   }
 
-  /** A root that has what a loss of power could leave now; the losses depend on the seed. */
+  /** Returns a copy of the root as a power loss could leave it now. The seed decides what is lost. */
   losePower(seed: number): string {
     const survivors = makeDirectory();
     this.#disk.losePower(survivors, seed);

@@ -1,4 +1,4 @@
-/** What reaches the disk in which order, before a write is acknowledged. */
+/** The order of disk operations before a write is acknowledged. */
 
 import { mkdirSync, rmSync } from "node:fs";
 import { join, relative } from "node:path";
@@ -24,7 +24,7 @@ async function observedStore() {
   return { root, backend, observed, readable };
 }
 
-test("diagnostics count every fsync, whatever it was for", async () => {
+test("diagnostics count every fsync", async () => {
   const { root, backend, observed } = await observedStore();
   await backend.close();
   observed.arm();
@@ -51,7 +51,7 @@ describe("the order of a write", () => {
     ]);
   });
 
-  test("applies at once: every file on its way before the first fsync, every fsync before the first rename", async () => {
+  test("concurrent applies: all writes before the first fsync, all fsyncs before the first rename", async () => {
     const { backend, observed, readable } = await observedStore();
     await backend.apply("yaml", podManifest("first"));
     observed.arm();
@@ -97,7 +97,7 @@ describe("the order of a write", () => {
     ]);
   });
 
-  test("where others write, a directory that one of them has made anew is fsynced in its parent", async () => {
+  test("with external writers, a recreated directory is fsynced in its parent", async () => {
     const root = makeDirectory();
     const observed = new ObservedOperations();
     const disk = diskOver(observed.operations);
@@ -135,7 +135,7 @@ describe("the order of a write", () => {
     expect(readable()).toEqual(["unlink Pod/default/nginx.envelope", "sync Pod/default"]);
   });
 
-  test("restore: everything staged and fsynced, then one rename, and the intent gone last", async () => {
+  test("restore: stage and fsync everything, rename once, and remove the intent last", async () => {
     const { backend, observed, readable } = await observedStore();
     await backend.apply("yaml", podManifest("kept"));
     const snapshot = await backend.snapshot();

@@ -1,4 +1,4 @@
-/** What an earlier opening left that was not durable: what is said of it survives a loss of power. */
+/** State that a previous process left unsynced must survive a power loss once this store has served it. */
 
 import { existsSync, rmSync } from "node:fs";
 import { join, relative } from "node:path";
@@ -19,7 +19,7 @@ import {
 } from "./support.ts";
 
 const slow = { timeout: 240_000 };
-/** How many losses of power are acted out at each place. */
+/** The number of power losses simulated at each point. */
 const losses = 2;
 
 async function textsOf(backend: StoreBackend): Promise<string> {
@@ -31,7 +31,7 @@ function textsOfAll(...pods: readonly (readonly [name: string, note: string])[])
   return pods.map(([name, note]) => new TextDecoder().decode(podManifest(name, note))).join("");
 }
 
-/** What the roots hold that a loss of power can leave now. */
+/** The contents of the roots that a power loss could leave now. */
 async function survivorsOf(disk: DiskWithDeaths): Promise<ReadonlySet<string>> {
   const found = new Set<string>();
   for (let seed = 0; seed < 16; seed++) {
@@ -43,7 +43,7 @@ async function survivorsOf(disk: DiskWithDeaths): Promise<ReadonlySet<string>> {
 }
 
 describe("an apply that changes nothing makes durable", () => {
-  test("what was renamed and not yet fsynced in its directory", slow, async () => {
+  test("a file that was renamed but whose directory was not fsynced", slow, async () => {
     const disk = new DiskWithDeaths();
     await disk.during((backend) => backend.apply("yaml", podManifest("a", "1")));
     await disk.during(async (backend, arm) => {
@@ -56,7 +56,7 @@ describe("an apply that changes nothing makes durable", () => {
     expect(await survivorsOf(disk)).toEqual(new Set([textsOfAll(["a", "2"])]));
   });
 
-  test("what was written in a root that was open with less durability", slow, async () => {
+  test("a file that was written with durability process", slow, async () => {
     const disk = new DiskWithDeaths();
     await disk.during(async () => {});
     const before = await disk.open({ durability: "process" });
@@ -71,7 +71,7 @@ describe("an apply that changes nothing makes durable", () => {
     expect(await survivorsOf(disk)).toEqual(new Set([all]));
   });
 
-  test("what somebody else has written meanwhile, where others write", slow, async () => {
+  test("a file that an external writer has written", slow, async () => {
     const disk = new DiskWithDeaths();
     const backend = await disk.open({ externalWrites: true });
     await backend.apply("yaml", podManifest("there", "1"));
@@ -87,7 +87,7 @@ describe("an apply that changes nothing makes durable", () => {
 });
 
 test(
-  "what an earlier opening has removed does not come back once it was missed",
+  "a file that a previous process removed does not reappear once it was seen missing",
   slow,
   async () => {
     const disk = new DiskWithDeaths();
@@ -102,7 +102,7 @@ test(
   },
 );
 
-test("what an earlier opening has renamed stays once it was read", slow, async () => {
+test("a rename by a previous process persists once it was read", slow, async () => {
   const disk = new DiskWithDeaths();
   await disk.during((backend) => backend.apply("yaml", podManifest("a", "1")));
   await disk.during(async (backend, arm) => {
@@ -114,22 +114,18 @@ test("what an earlier opening has renamed stays once it was read", slow, async (
   expect(await survivorsOf(disk)).toEqual(new Set([textsOfAll(["a", "2"])]));
 });
 
-test(
-  "a root that was made with less durability can be opened after a loss of power",
-  slow,
-  async () => {
-    const disk = new DiskWithDeaths();
-    await disk.open({ durability: "process" });
-    for (let seed = 0; seed < 16; seed++) {
-      const survivor = await open(disk.losePower(seed));
-      expect(survivor.resourceCount()).toBe(0);
-      await survivor.close();
-    }
-  },
-);
+test("a root created with durability process opens after a power loss", slow, async () => {
+  const disk = new DiskWithDeaths();
+  await disk.open({ durability: "process" });
+  for (let seed = 0; seed < 16; seed++) {
+    const survivor = await open(disk.losePower(seed));
+    expect(survivor.resourceCount()).toBe(0);
+    await survivor.close();
+  }
+});
 
-describe("the open of a root", () => {
-  test("fsyncs every directory that it lists, and none with less durability", async () => {
+describe("opening a root", () => {
+  test("fsyncs every listed directory, and none with durability process", async () => {
     const root = makeDirectory();
     const before = await open(root);
     await before.apply("yaml", podManifest("a"));
@@ -148,7 +144,7 @@ describe("the open of a root", () => {
     expect(synced()).toEqual([]);
   });
 
-  test("fails if that fails, and passes over a directory that is gone by then", async () => {
+  test("fails if an fsync fails, and skips a directory that has disappeared", async () => {
     const root = makeDirectory();
     const before = await open(root);
     await before.apply("yaml", podManifest("a"));
@@ -175,7 +171,7 @@ describe("an apply that changes nothing", () => {
     return { root, backend: await openOver(root, observed.operations), observed };
   }
 
-  test("fsyncs what was found, and the directories above it, once", async () => {
+  test("fsyncs the existing file and its ancestors once", async () => {
     const { root, backend, observed } = await reopened();
     const synced = (): readonly string[] =>
       observed.steps
@@ -196,7 +192,7 @@ describe("an apply that changes nothing", () => {
     ["directory", false, "Pod"],
     ["file", true, "Pod/default/a.envelope"],
     ["directory", true, "Pod"],
-  ])("writes a %s again that others have removed (journal: %s)", async (_, journal, path) => {
+  ])("rewrites a %s that another process removed (journal: %s)", async (_, journal, path) => {
     const root = makeDirectory();
     const before = await open(root);
     const { revision } = await before.apply("yaml", podManifest("a"));
@@ -211,7 +207,7 @@ describe("an apply that changes nothing", () => {
     expect((await (await open(root)).get(podRef("a"), "yaml")).revision).toBe(revision);
   });
 
-  test("fails if a file that is gone cannot be written, and tries it again", async () => {
+  test("fails if a missing file cannot be rewritten, and retries on the next apply", async () => {
     const { root, backend, observed } = await reopened();
     rmSync(join(root, "Pod/default/a.envelope"));
     for (let times = 0; times < 2; times++) {
@@ -223,7 +219,7 @@ describe("an apply that changes nothing", () => {
     expect(existsSync(join(root, "Pod/default/a.envelope"))).toBe(true);
   });
 
-  test("ends the store if the fsync fails", async () => {
+  test("fails the store if the fsync fails", async () => {
     const { backend, observed } = await reopened();
     observed.arm({ at: "sync", errno: "EIO" });
     const failure = await failureOf(backend.apply("yaml", podManifest("a")));
@@ -232,31 +228,27 @@ describe("an apply that changes nothing", () => {
   });
 });
 
-test(
-  "a restore that was decided is not undone by half, wherever the power goes while it is finished",
-  slow,
-  async () => {
-    const source = await open(makeDirectory());
-    for (const name of ["a", "c"]) await source.apply("yaml", podManifest(name, "new"));
-    const snapshot = await source.snapshot();
-    for (let step = 0, hasDied = true; hasDied; step++) {
-      const disk = new DiskWithDeaths();
-      await disk.during(async (backend) => {
-        for (const name of ["a", "b"]) await backend.apply("yaml", podManifest(name, "old"));
-      });
-      await disk.during(async (backend, arm) => {
-        arm({ at: "rename", die: true, isDone: true });
-        await backend.restore(snapshot);
-      });
-      hasDied = await disk.during(async () => {}, { at: step, die: true });
-      for (let seed = 0; seed < losses; seed++) {
-        const survivor = await open(disk.losePower(seed));
-        expect([
-          textsOfAll(["a", "old"], ["b", "old"]),
-          textsOfAll(["a", "new"], ["c", "new"]),
-        ]).toContain(await textsOf(survivor));
-        await survivor.close();
-      }
+test("a committed restore is never half undone by a power loss during recovery", slow, async () => {
+  const source = await open(makeDirectory());
+  for (const name of ["a", "c"]) await source.apply("yaml", podManifest(name, "new"));
+  const snapshot = await source.snapshot();
+  for (let step = 0, hasDied = true; hasDied; step++) {
+    const disk = new DiskWithDeaths();
+    await disk.during(async (backend) => {
+      for (const name of ["a", "b"]) await backend.apply("yaml", podManifest(name, "old"));
+    });
+    await disk.during(async (backend, arm) => {
+      arm({ at: "rename", die: true, isDone: true });
+      await backend.restore(snapshot);
+    });
+    hasDied = await disk.during(async () => {}, { at: step, die: true });
+    for (let seed = 0; seed < losses; seed++) {
+      const survivor = await open(disk.losePower(seed));
+      expect([
+        textsOfAll(["a", "old"], ["b", "old"]),
+        textsOfAll(["a", "new"], ["c", "new"]),
+      ]).toContain(await textsOf(survivor));
+      await survivor.close();
     }
-  },
-);
+  }
+});

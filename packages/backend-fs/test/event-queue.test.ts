@@ -1,11 +1,11 @@
-/** The events of a feed leave nothing behind in the process that reads them. */
+/** The event queue does not leak memory or listeners. */
 
 import { getEventListeners } from "node:events";
 import { promiseHooks } from "node:v8";
 import { expect, onTestFinished, test } from "vitest";
 import { EventQueue } from "../src/external/event-queue.ts";
 
-test("an event that was waited for leaves nothing with what outlives it", async () => {
+test("an awaited event is not retained by the signal", async () => {
   const queue = new EventQueue();
   const stop = new AbortController();
   const reactions = new Map<Promise<unknown>, number>();
@@ -16,7 +16,7 @@ test("an event that was waited for leaves nothing with what outlives it", async 
   const events = queue.after(0n, stop.signal);
   for (let told = 0; told < 100; told++) {
     const next = events.next();
-    queue.tell([]);
+    queue.emit([]);
     expect((await next).value).toMatchObject({ type: "changes" });
   }
   endCount();
@@ -25,17 +25,17 @@ test("an event that was waited for leaves nothing with what outlives it", async 
   expect(getEventListeners(stop.signal, "abort")).toHaveLength(1);
 });
 
-test("a reader that leaves takes its listener with it", async () => {
+test("a reader that stops removes its abort listener", async () => {
   const queue = new EventQueue();
   const { signal } = new AbortController();
   const events = queue.after(0n, signal);
-  queue.tell([]);
+  queue.emit([]);
   await events.next();
   await events.return(undefined);
   expect(getEventListeners(signal, "abort")).toEqual([]);
 });
 
-test("the signal ends a wait", async () => {
+test("aborting the signal ends a wait", async () => {
   const stop = new AbortController();
   const next = new EventQueue().after(0n, stop.signal).next();
   stop.abort();

@@ -1,4 +1,4 @@
-/** A process that runs out of descriptors while it opens a store: no resource is damaged by that. */
+/** Running out of file descriptors during an open must not mark any resource as corrupt. */
 
 import { expect, test } from "vitest";
 import { inProcessRunner } from "../src/commit/job-runners.ts";
@@ -7,7 +7,7 @@ import { fileOperations } from "../src/file-operations.ts";
 import { openFsBackend } from "../src/open-fs-backend.ts";
 import { failureOf, makeDirectory, open, podManifest } from "./support.ts";
 
-test("fails the open, which can be tried again", async () => {
+test("running out of descriptors fails the open, which can be retried", async () => {
   const root = makeDirectory();
   const backend = await open(root);
   await backend.apply("yaml", podManifest("nginx"));

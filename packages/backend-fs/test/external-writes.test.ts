@@ -1,4 +1,4 @@
-/** Others add, change and remove files while the store is open: reads and watches follow them. */
+/** Reads and watches follow files that other programs add, change and remove. */
 
 import { cpSync, mkdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -24,7 +24,7 @@ afterEach(() => {
   kernel.isDeaf = false;
 });
 
-/** Longer than any test: what is seen is seen because the kernel told. */
+/** Longer than any test, so that changes can be seen only through inotify. */
 const never = 3_600_000;
 
 function openExternal(root: string, rescanMs: number = never): Promise<StoreBackend> {
@@ -35,7 +35,7 @@ function pathOf(root: string, name: string): string {
   return join(root, `Pod/default/${name}.envelope`);
 }
 
-/** Writes a resource as another program would: whole, by a rename. */
+/** Writes a resource atomically, as another program would. */
 function putFile(root: string, name: string, note: string, at: string = name): void {
   const path = pathOf(root, at);
   mkdirSync(dirname(path), { recursive: true });
@@ -45,12 +45,12 @@ function putFile(root: string, name: string, note: string, at: string = name): v
   renameSync(temporary, path);
 }
 
-/** Waits until an assertion holds; the test's time limit is the bound. */
+/** Waits until an assertion holds. The test's timeout limits the wait. */
 function eventually(assertion: () => Promise<void> | void): Promise<void> {
   return vi.waitFor(assertion, { timeout: 15_000, interval: 10 });
 }
 
-/** The events of a watch behind its initial state, as `type name`. */
+/** The events of a watch after its initial state, as `type name`. */
 async function follow(backend: StoreBackend): Promise<string[]> {
   const watch = await backend.watch("Pod", undefined, "yaml");
   onTestFinished(() => watch.close());
@@ -72,9 +72,9 @@ async function namesIn(backend: StoreBackend): Promise<readonly string[]> {
 
 describe.each([
   ["as the kernel tells", false, never],
-  ["by looking at everything, where the kernel tells nothing", true, 50],
+  ["by full scans, without inotify events", true, 50],
 ])("%s", (_, isDeaf, rescanMs) => {
-  test("what others add, change and remove becomes events", async () => {
+  test("external additions, changes and removals become events", async () => {
     kernel.isDeaf = isDeaf;
     const root = makeDirectory();
     const backend = await openExternal(root, rescanMs);
@@ -93,7 +93,7 @@ describe.each([
     expect((await failureOf(backend.get(podRef("a"), "yaml"))).code).toBe("not_found");
   });
 
-  test("directories that are moved in and out count with all that is in them", async () => {
+  test("directories moved in or out add or remove all their resources", async () => {
     kernel.isDeaf = isDeaf;
     const root = makeDirectory();
     const aside = makeDirectory();
@@ -108,7 +108,7 @@ describe.each([
   });
 });
 
-test("a directory with the name of another that is gone is heard of as that was", async () => {
+test("a directory that replaces one of the same name is watched too", async () => {
   const root = makeDirectory();
   const aside = makeDirectory();
   putFile(root, "a", "1");
@@ -120,7 +120,7 @@ test("a directory with the name of another that is gone is heard of as that was"
   await eventually(async () => expect(await namesIn(backend)).toEqual(["b", "c"]));
 });
 
-test("what happens while the store is opened is not missed, nor what it writes itself told twice", async () => {
+test("changes during the open are not missed, and the store's own writes are not emitted twice", async () => {
   const root = makeDirectory();
   const backend = await openExternal(root);
   const told = await follow(backend);
@@ -137,7 +137,7 @@ test("what happens while the store is opened is not missed, nor what it writes i
 });
 
 describe("a file that cannot be read", () => {
-  test("is damage that names it, hides no other, and is mended by whoever writes it", async () => {
+  test("is reported as corrupt, hides no other file, and recovers when it is rewritten", async () => {
     const root = makeDirectory();
     const backend = await openExternal(root);
     for (const name of ["a", "b"]) await backend.apply("yaml", podManifest(name));
@@ -157,7 +157,7 @@ describe("a file that cannot be read", () => {
     expect(backend.diagnostics().damaged).toEqual([]);
   });
 
-  test("goes when it is removed", async () => {
+  test("is no longer reported once it is removed", async () => {
     const root = makeDirectory();
     const backend = await openExternal(root);
     putFile(root, "a", "1");
@@ -178,7 +178,7 @@ describe("a file that cannot be read", () => {
   });
 });
 
-test("a copy of a resource under another name is two files for one, until one is gone", async () => {
+test("a copy of a resource under another name is a duplicate until one file is removed", async () => {
   const root = makeDirectory();
   const backend = await openExternal(root);
   await backend.apply("yaml", podManifest("a"));
@@ -191,7 +191,7 @@ test("a copy of a resource under another name is two files for one, until one is
   await eventually(async () => expect(await namesIn(backend)).toEqual(["a"]));
 });
 
-test("a file that another resource takes over is one gone and one new", async () => {
+test("a file overwritten with another resource is a deletion and an addition", async () => {
   const root = makeDirectory();
   const backend = await openExternal(root);
   await backend.apply("yaml", podManifest("a"));
@@ -199,7 +199,7 @@ test("a file that another resource takes over is one gone and one new", async ()
   await eventually(async () => expect(await namesIn(backend)).toEqual(["b"]));
 });
 
-test("a symbolic link that takes a directory's place is not followed", async () => {
+test("a symbolic link that replaces a directory is not followed", async () => {
   const root = makeDirectory();
   const outside = makeDirectory();
   const backend = await openExternal(root);
@@ -211,7 +211,7 @@ test("a symbolic link that takes a directory's place is not followed", async () 
   expect(backend.resourceCount()).toBe(0);
 });
 
-test("claims what it can keep: no precondition is imitated", async () => {
+test("declares no preconditions, and refuses them", async () => {
   const backend = await openExternal(makeDirectory());
   expect(backend.capabilities).toMatchObject({
     externalWrites: true,
@@ -223,7 +223,7 @@ test("claims what it can keep: no precondition is imitated", async () => {
   expect((await failureOf(create)).code).toBe("unsupported");
 });
 
-test("a restore replaces what others have written", async () => {
+test("a restore replaces externally written files", async () => {
   const root = makeDirectory();
   const backend = await openExternal(root);
   await backend.apply("yaml", podManifest("kept"));
@@ -240,7 +240,7 @@ const slow = { timeout: 120_000 };
 const rounds = process.env["SOAK"] === "true" ? 30 : 4;
 
 test(
-  "whoever writes what at once, the store comes to what the files hold, and so does a watch",
+  "after concurrent internal and external writes, the store and its watch match the files",
   slow,
   async () => {
     for (let round = 0; round < rounds; round++) {

@@ -1,4 +1,4 @@
-/** A store in a test whose timers were fake before the store was imported, and whose clock stands still. */
+/** The store works with fake timers that were installed before it was imported, and a frozen clock. */
 
 import { cpSync } from "node:fs";
 import { expect, test, vi } from "vitest";
@@ -9,7 +9,7 @@ vi.hoisted(() => void vi.useFakeTimers());
 const names = (count: number): readonly string[] =>
   Array.from({ length: count }, (_, i) => `p${i}`);
 
-test("writes that come together are done, time after time", async () => {
+test("repeated concurrent writes complete", async () => {
   const store = await openWithThreads(makeDirectory());
   for (const count of [8, 16, 24])
     await Promise.all(names(count).map((name) => store.apply("yaml", podManifest(name))));
@@ -21,7 +21,7 @@ test("a long journal is replayed", async () => {
   const [root, copy] = [makeDirectory(), makeDirectory()];
   const store = await open(root, { journal: true });
   await Promise.all(names(600).map((name) => store.apply("yaml", podManifest(name))));
-  // As a crash leaves it.
+  // Leave the journal as a crash would.
   cpSync(root, copy, { recursive: true });
   expect((await open(copy, { durability: "process" })).resourceCount()).toBe(600);
 });

@@ -1,4 +1,6 @@
-/** Every step of every write fails once, and dies once: nothing acknowledged is lost, nothing is half done. */
+/**
+ * Injects an error and a crash at every step of every write. No acknowledged write is lost or half applied.
+ */
 
 import { cpSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { constants } from "node:os";
@@ -19,9 +21,9 @@ import {
 } from "./support.ts";
 
 interface Scenario {
-  /** Lays out what is there before the store is opened. */
+  /** Creates the files that exist before the store is opened. */
   readonly prepare?: (root: string) => void;
-  /** Acknowledged before the fault. */
+  /** Writes that are acknowledged before the fault. */
   readonly before: (backend: StoreBackend) => Promise<unknown>;
   readonly write: (backend: StoreBackend, snapshot: Uint8Array) => Promise<unknown>;
 }
@@ -63,7 +65,7 @@ const scenarios: Readonly<Record<string, Scenario>> = {
   restore: { before: both, write: (backend, snapshot) => backend.restore(snapshot) },
 };
 
-/** What the restore scenario restores: one resource replaced, one new, one gone. */
+/** The snapshot of the restore scenario: one resource replaced, one added and one removed. */
 async function snapshotToRestore(): Promise<Uint8Array> {
   const source = await open(join(makeDirectory(), "source"));
   await source.apply("yaml", podManifest("there", "2"));
@@ -73,7 +75,7 @@ async function snapshotToRestore(): Promise<Uint8Array> {
   return snapshot;
 }
 
-/** Runs a scenario up to its write, over a store of its own. */
+/** Runs a scenario on a new store, up to the write under test. */
 async function start({ prepare, before }: Scenario) {
   const root = makeDirectory();
   prepare?.(root);
@@ -83,17 +85,17 @@ async function start({ prepare, before }: Scenario) {
   return { root, observed, backend, before: await stateOf(backend) };
 }
 
-/** A store after a write that met a fault. */
+/** A store after a write with an injected fault. */
 interface Attempt {
   readonly root: string;
   readonly backend: StoreBackend;
   /** The states before the write and after it. */
   readonly states: readonly [old: string, new: string];
-  /** What the write rejected with; undefined if it was acknowledged. */
+  /** The write's error, or undefined if it was acknowledged. */
   readonly failure: unknown;
 }
 
-/** Makes one attempt for every step of the scenario's write, a fault at that step of each. */
+/** Runs the scenario's write once for each of its steps, with a fault at that step. */
 async function* attempts(
   scenario: Scenario,
   faultAt: (at: number) => Fault,
@@ -113,21 +115,21 @@ async function* attempts(
       () => undefined,
       (error: unknown) => error,
     );
-    // Not the clean run's: what a restore does side by side comes in any order.
+    // Do not use the clean run's steps: a restore's concurrent operations run in any order.
     const step = observed.steps[at];
     if (step === undefined) throw new Error(`step ${at} of ${count} was never reached`);
     yield { root, backend, states: [before, after], failure, step, again };
   }
 }
 
-/** What was acknowledged must be there; what was not is there or not, and nothing in between. */
+/** An acknowledged write must be present. An unacknowledged one is either fully present or absent. */
 function expectOldOrNew(found: string, { failure, states }: Attempt, about: string): void {
   expect(failure === undefined ? states.slice(1) : states, about).toContain(found);
 }
 
 const codes = { ENOSPC: "no_space", EACCES: "permission_denied", EIO: "unavailable" } as const;
 
-/** Holds a failure to its word: a failed store serves nothing, and outcome `none` is true. */
+/** Checks that a failed store serves nothing, and that outcome `none` is accurate. */
 async function expectTruth(
   attempt: Attempt,
   code: string,
@@ -145,13 +147,13 @@ async function expectTruth(
   expect(hasFailed || !isSync, about).toBe(true);
 }
 
-/** What a write that failed must not leave: temporary files, anything of a restore. */
+/** Checks that a failed write leaves no temporary files and no restore state. */
 function leftovers(root: string): string[] {
   const paths = readdirSync(root, { recursive: true, encoding: "utf8" });
   return paths.filter((path) => /^(_tmp\/|_restore)/.test(path));
 }
 
-/** What a store that is open would come back with, seen in a copy. */
+/** The state that an open store would recover, read from a copy. */
 async function stateOnDisk(root: string): Promise<string> {
   const copy = join(makeDirectory(), "copy");
   cpSync(root, copy, { recursive: true });
@@ -161,14 +163,17 @@ async function stateOnDisk(root: string): Promise<string> {
   return state;
 }
 
-/** Every scenario meets EIO, after which a store must look what was done. The others are plain refusals, which take one way. */
+/**
+ * Every scenario gets EIO, after which the store must check what happened. The other errors share one code
+ * path.
+ */
 function errorsOf(scenario: string): readonly (readonly [errno: string, code: string])[] {
   const meetsAll = process.env["SOAK"] === "true" || scenario === "apply over a resource";
   return Object.entries(codes).filter(([errno]) => meetsAll || errno === "EIO");
 }
 
 describe.each(Object.entries(scenarios))("%s", (name, scenario) => {
-  test("dying at any step leaves the old state or the new one", slow, async () => {
+  test("a crash at any step leaves the old state or the new one", slow, async () => {
     for await (const attempt of attempts(scenario, (at) => ({ at, die: true }))) {
       const about = JSON.stringify(attempt.step);
       await attempt.backend.close();
@@ -180,26 +185,30 @@ describe.each(Object.entries(scenarios))("%s", (name, scenario) => {
     }
   });
 
-  test.each(errorsOf(name))("%s at any step is told truly", slow, async (errno, code) => {
-    for await (const attempt of attempts(scenario, (at) => ({ at, errno }))) {
-      const { backend, failure, root, step, again, states } = attempt;
-      const about = JSON.stringify(step);
-      if (failure !== undefined)
-        await expectTruth(attempt, code, step.operation.startsWith("sync"), about);
-      const canGoOn = BackendError.is(failure) && failure.outcome === "none";
-      expect(canGoOn ? leftovers(root) : [], about).toEqual([]);
-      expect(canGoOn ? await stateOnDisk(root) : states[0], about).toBe(states[0]);
-      const later = canGoOn ? await again().then(() => stateOf(backend)) : states[1];
-      expect(later, about).toBe(states[1]);
-      await backend.close();
-      const reopened = await open(root);
-      expectOldOrNew(await stateOf(reopened), attempt, about);
-      await reopened.close();
-    }
-  });
+  test.each(errorsOf(name))(
+    "%s at any step is reported with an accurate outcome",
+    slow,
+    async (errno, code) => {
+      for await (const attempt of attempts(scenario, (at) => ({ at, errno }))) {
+        const { backend, failure, root, step, again, states } = attempt;
+        const about = JSON.stringify(step);
+        if (failure !== undefined)
+          await expectTruth(attempt, code, step.operation.startsWith("sync"), about);
+        const canGoOn = BackendError.is(failure) && failure.outcome === "none";
+        expect(canGoOn ? leftovers(root) : [], about).toEqual([]);
+        expect(canGoOn ? await stateOnDisk(root) : states[0], about).toBe(states[0]);
+        const later = canGoOn ? await again().then(() => stateOf(backend)) : states[1];
+        expect(later, about).toBe(states[1]);
+        await backend.close();
+        const reopened = await open(root);
+        expectOldOrNew(await stateOf(reopened), attempt, about);
+        await reopened.close();
+      }
+    },
+  );
 });
 
-test("after a failed fsync every verb is unavailable until the store is opened anew", async () => {
+test("after a failed fsync every verb is unavailable until the store is reopened", async () => {
   const root = makeDirectory();
   const observed = new ObservedOperations();
   const backend = await openOver(root, observed.operations);
@@ -236,7 +245,7 @@ test.each([
   ["unlink", "EIO", deleteThere],
   ["unlink", "ENOTCONN", deleteThere],
 ] as const)(
-  "after a %s that may have been done (%s) the store looks what became of it",
+  "after a %s with an unknown outcome (%s) the store checks whether it happened",
   async (operation, errno, write) => {
     const root = makeDirectory();
     const observed = new ObservedOperations();
@@ -259,7 +268,7 @@ test.each([
   },
 );
 
-test("a write whose fsync follows another's failed one is not acknowledged", async () => {
+test("a write is not acknowledged if another write's fsync failed before its own", async () => {
   const root = makeDirectory();
   const failed = Promise.withResolvers<void>();
   let calls = 0;
@@ -279,11 +288,11 @@ test("a write whose fsync follows another's failed one is not acknowledged", asy
   failed.resolve();
   const failures = await Promise.all(writes);
   for (const failure of failures) expect(failure.code).toBe("unavailable");
-  // The second one had its turn when the first one had ended.
+  // The second fsync ran after the first one had ended.
   expect(failures.map(({ outcome }) => outcome)).toEqual(["unknown", "none"]);
 });
 
-test("of many writes at once that meet a failed fsync, those that are told of no change have made none", async () => {
+test("when an fsync fails under concurrent writes, those with outcome none changed nothing", async () => {
   const root = makeDirectory();
   const observed = new ObservedOperations();
   const backend = await openOver(root, observed.operations);
@@ -301,7 +310,7 @@ test("of many writes at once that meet a failed fsync, those that are told of no
   expect(untouched.filter((name) => there.has(`${name}.envelope`))).toEqual([]);
 });
 
-test("a restore that finds no room for its directories fails, and the store goes on", async () => {
+test("a restore without space for its directories fails, and the store keeps working", async () => {
   const source = await open(join(makeDirectory(), "source"));
   await source.apply("yaml", podManifest("restored"));
   const snapshot = await source.snapshot();
@@ -328,7 +337,7 @@ test("a file whose write had an unknown outcome is removed by a restore that lac
 });
 
 test.each(["create", "write", "openDirectory"] as const)(
-  "a restore that fails in %s before it is decided has changed nothing",
+  "a restore that fails in %s before its commit changes nothing",
   async (operation) => {
     const observed = new ObservedOperations();
     const backend = await openOver(makeDirectory(), observed.operations);

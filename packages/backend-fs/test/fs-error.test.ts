@@ -1,4 +1,4 @@
-/** What becomes of the operating system's errors: something that a person can act on, said once. */
+/** System errors become actionable messages that name the errno once. */
 
 import { rmSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -10,7 +10,7 @@ import { openFsBackend } from "../src/open-fs-backend.ts";
 import { ObservedOperations } from "./observed-operations.ts";
 import { diskOver, failureOf, makeDirectory, open, openOver, podManifest } from "./support.ts";
 
-test("a directory that others remove again and again is a conflict that a retry may end", async () => {
+test("a directory that is repeatedly removed causes a retryable conflict", async () => {
   const root = makeDirectory();
   let isRemoving = true;
   const disk = diskOver({
@@ -24,20 +24,20 @@ test("a directory that others remove again and again is a conflict that a retry 
   onTestFinished(() => backend.close());
   const failure = await failureOf(backend.apply("yaml", podManifest("web")));
   expect(failure).toMatchObject({ code: "conflict", retryable: true, outcome: "none" });
-  expect(failure.reason).toMatch(/removed a directory meanwhile; try again \(ENOENT\)$/);
+  expect(failure.reason).toMatch(/removed a parent directory; try again \(ENOENT\)$/);
   expect(failure.reason.match(/ENOENT/g)).toHaveLength(1);
   isRemoving = false;
   await backend.apply("yaml", podManifest("web"));
   expect(backend.resourceCount()).toBe(1);
 });
 
-test("what keeps a file from being made is told with where it is made", async () => {
+test("an error while creating a file names the temporary path", async () => {
   const root = makeDirectory();
   const observed = new ObservedOperations();
   const backend = await openOver(root, observed.operations);
   const file = join(root, "Pod/default/web.envelope");
   for (const [operation, way] of [
-    ["create", ` by way of ${join(root, "_tmp/0")}`],
+    ["create", ` via ${join(root, "_tmp/0")}`],
     ["rename", ""],
   ] as const) {
     observed.arm({ at: operation, errno: "EACCES" });
@@ -46,13 +46,16 @@ test("what keeps a file from being made is told with where it is made", async ()
   }
 });
 
-test.runIf(process.platform === "linux")("a root where nothing can be made is no bug", async () => {
-  const failure = await failureOf(open("/proc/engenho/store"));
-  expect(failure).toMatchObject({ code: "unsupported", retryable: false, outcome: "none" });
-  expect(failure.reason).toBe(
-    "cannot make the directory /proc/engenho: nothing can be made in /proc; choose another root",
-  );
-});
+test.runIf(process.platform === "linux")(
+  "a root in which nothing can be created is not an internal error",
+  async () => {
+    const failure = await failureOf(open("/proc/engenho/store"));
+    expect(failure).toMatchObject({ code: "unsupported", retryable: false, outcome: "none" });
+    expect(failure.reason).toBe(
+      "cannot create the directory /proc/engenho: /proc does not allow new entries; choose another root",
+    );
+  },
+);
 
 test.each([
   ["EDQUOT", 122, "no_space"],
@@ -63,14 +66,14 @@ test.each([
   ["EHOSTDOWN", 112, "unavailable"],
   ["ENOTCONN", 107, "unavailable"],
   ["ETIMEDOUT", 110, "unavailable"],
-])("%s is told by its name, whatever Node calls it", (errno, number, code) => {
+])("%s is reported by name, whatever Node calls it", (errno, number, code) => {
   const error = Object.assign(new Error("told"), { code: getSystemErrorName(-number) });
   const failure = fsError(error, "open /srv/a");
   expect(failure.code).toBe(code);
   expect(failure.reason).toMatch(new RegExp(`^cannot open /srv/a: .* \\(${errno}\\)$`));
 });
 
-test("an error that is not known says its errno once", () => {
+test("an unknown error names its errno once", () => {
   const words = "EBUSY: resource busy or locked, open '/srv/a'";
   const error = Object.assign(new Error(words), { code: "EBUSY" });
   expect(fsError(error, "open /srv/a").reason).toBe(`cannot open /srv/a: ${words}`);

@@ -1,4 +1,4 @@
-/** A root, or a file of the store's own, that somebody moves, removes or replaces while the store is open. */
+/** The root or one of the store's own files is moved, removed or replaced while the store is open. */
 
 import { execFileSync } from "node:child_process";
 import { cpSync, linkSync, mkdirSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
@@ -56,7 +56,7 @@ const replacements: Readonly<Record<string, (path: string, victim: string) => vo
 };
 
 test.each(Object.keys(replacements))(
-  "a _meta.json with %s in its place is not written to",
+  "a _meta.json replaced by %s is not written to",
   async (what) => {
     const directory = makeDirectory();
     const root = join(directory, "root");
@@ -74,11 +74,11 @@ test.each(Object.keys(replacements))(
   },
 );
 
-test("a root whose _meta.json belongs to somebody else does not open, and says what to do", async () => {
+test("a root whose _meta.json belongs to another user is refused with advice", async () => {
   const root = makeDirectory();
   await (await open(root)).close();
   const observed = new ObservedOperations();
-  observed.arm({ at: "setModified", errno: "EPERM" }); // of a file of another user's
+  observed.arm({ at: "setModified", errno: "EPERM" }); // as for a file that another user owns
   const failure = await failureOf(openOver(root, observed.operations));
   expect(failure).toMatchObject({ code: "permission_denied", outcome: "none" });
   expect(failure.message).toContain(`${join(root, "_meta.json")} belongs to another user`);

@@ -1,11 +1,11 @@
-/** Which changes go to the disk together, and how many batches at once. */
+/** How changes are grouped into batches, and how many batches are in flight. */
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Change, CommitResult } from "../src/commit/commit-batch.ts";
 import { GroupCommit } from "../src/commit/group-commit.ts";
 
-/** A disk that ends a batch when it is told to. */
+/** A fake disk that completes a batch on request. */
 class HeldDisk {
   readonly underWay: { readonly changes: readonly Change[]; readonly end: () => void }[] = [];
   readonly sizes: number[] = [];
@@ -24,7 +24,7 @@ class HeldDisk {
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 const change = (name: string): Change => ({ removes: [name] });
 
-test("a few that come while one is on its way go together when it ends", async () => {
+test("a few changes that arrive during a batch form the next batch", async () => {
   const disk = new HeldDisk();
   const commits = new GroupCommit(disk.commit, 4);
   const done = ["a", "b", "c", "d"].map((name) => commits.add(change(name)));
@@ -37,7 +37,7 @@ test("a few that come while one is on its way go together when it ends", async (
   await Promise.all(done);
 });
 
-test("many who come back at once are shared among as many batches as may be on their way", async () => {
+test("many returning writers are divided among the maximum number of batches", async () => {
   const disk = new HeldDisk();
   const commits = new GroupCommit(disk.commit, 4);
   let left = 2_000;
@@ -57,7 +57,7 @@ test("many who come back at once are shared among as many batches as may be on t
   expect(Math.min(...steady)).toBeGreaterThanOrEqual(8);
 });
 
-test("every change is in one batch, in the order in which they came, however batches end", async () => {
+test("every change is in exactly one batch, in arrival order, whichever batch ends first", async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.array(fc.nat(40), { minLength: 1, maxLength: 30 }),

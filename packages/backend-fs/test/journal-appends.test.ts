@@ -1,4 +1,4 @@
-/** Appends to the journal, one of which is made while another is on its way to the disk. */
+/** Pipelined journal appends. */
 
 import { existsSync, readFileSync, truncateSync } from "node:fs";
 import { join } from "node:path";
@@ -26,13 +26,13 @@ function injected(code: string): Error {
   return Object.assign(new Error("injected"), { code });
 }
 
-/** Files are written when they are asked for, and not by themselves. */
+/** Disables the flush timer, so that files are written only on request. */
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ["setTimeout"] });
   onTestFinished(() => void vi.useRealTimers());
 });
 
-test("follow one another in the order of the calls, and what is done alone waits for all before it", async () => {
+test("start in call order, and an exclusive operation waits for all earlier ones", async () => {
   const order = new AppendOrder();
   const seen: string[] = [];
   const gates = new Map(["a", "b", "c"].map((name) => [name, Promise.withResolvers<void>()]));
@@ -54,22 +54,22 @@ test("follow one another in the order of the calls, and what is done alone waits
   expect(seen).toEqual(expected);
 });
 
-test("go on after something done alone has failed", async () => {
+test("continue after an exclusive operation has failed", async () => {
   const order = new AppendOrder();
   await expect(order.alone(() => Promise.reject(new Error("no")))).rejects.toThrow("no");
   expect(await order.follow(async () => "yes")).toBe("yes");
 });
 
-/** Operations of which some fail at random: none of an fsync, after which there are no others. */
+/** Operations that fail at random. Fsync never fails, because that would end the run. */
 function unreliable(operations: FileOperations, below: (limit: number) => number): FileOperations {
   const mayFail = (code: string): void => {
     if (below(12) === 0) throw injected(code);
   };
   return {
     ...operations,
-    async look(path) {
+    async entryKind(path) {
       if (path.endsWith(".envelope") && below(60) === 0) throw injected("EACCES");
-      return operations.look(path);
+      return operations.entryKind(path);
     },
     async openToWrite(path) {
       mayFail("EMFILE");
@@ -83,15 +83,15 @@ function unreliable(operations: FileOperations, below: (limit: number) => number
   };
 }
 
-/** What one name may hold after a loss of power. */
+/** The values that one name may have after a power loss. */
 interface Expected {
   readonly name: string;
   readonly acknowledged: string | undefined;
-  /** What nobody was told of yet, or what nobody knows. */
+  /** Values of writes that are in flight or have an unknown outcome. */
   readonly open: readonly string[];
 }
 
-/** A writer of one name, one write after another. */
+/** Writes to one name sequentially. */
 class Client {
   readonly name: string;
   acknowledged: string | undefined;
@@ -122,7 +122,7 @@ class Client {
 }
 
 test(
-  "keep what was acknowledged and nothing that was refused, however they fail and whenever the power goes",
+  "keep acknowledged writes and drop refused ones, under random failures and power losses",
   { timeout: 120_000 },
   async ({ annotate }) => {
     const seed = givenSeed();
@@ -152,7 +152,7 @@ test(
       losePower();
       for (const { root: survivor, expected } of survivors) {
         const copy = new DurableTree(survivor, diskOver(fileOperations), false);
-        await copy.clearDirectory("_tmp"); // as an open does
+        await copy.clearDirectory("_tmp"); // as opening a store does
         await replayJournal(copy);
         for (const { name, acknowledged, open } of expected) {
           const path = join(survivor, pathOf(name));
@@ -172,7 +172,7 @@ test(
   },
 );
 
-test("are no more once an fsync has failed, though one was made already", async () => {
+test("stop after a failed fsync, even if one was already submitted", async () => {
   const root = makeDirectory();
   const steps: string[] = [];
   let isSound = true;
@@ -207,7 +207,7 @@ test("are no more once an fsync has failed, though one was made already", async 
   await tree.abandon();
 });
 
-test("are refused where somebody has shortened the file, until its writes are in theirs", async () => {
+test("are refused after the segment was truncated externally, until it is flushed", async () => {
   const root = makeDirectory();
   const tree = new DurableTree(root, realDisk, true);
   const journal = new Journal(tree);
@@ -215,7 +215,7 @@ test("are refused where somebody has shortened the file, until its writes are in
   truncateSync(join(root, "_journal/1"), 40);
   const failure = await failureOf(journal.commit(putting("c", "c")));
   expect(failure).toMatchObject({ code: "conflict", outcome: "none" });
-  expect(failure.reason).toMatch(/_journal\/1 has 40 bytes where \d+ belong/);
+  expect(failure.reason).toMatch(/_journal\/1 has 40 bytes, expected \d+/);
   await journal.drain();
   await journal.commit(putting("c", "c"));
   await journal.close();

@@ -1,4 +1,4 @@
-/** A replay of the journal that ends at any of its steps, by the end of the process or by a loss of power. */
+/** A journal replay interrupted at each step by a crash or a power loss. */
 
 import { join } from "node:path";
 import { encodeEnvelope } from "@engenho/sdk";
@@ -10,7 +10,7 @@ import { failureOf, makeDirectory, openOver, podManifest, podRef, stateOf } from
 import { RecordedDisk } from "./recorded-disk.ts";
 
 const slow = { timeout: 240_000 };
-/** How many losses are acted out at each step. */
+/** The number of power losses simulated at each step. */
 const losses = 4;
 
 const pathOf = (name: string): string => `Pod/default/${name}.envelope`;
@@ -24,13 +24,13 @@ function putting(name: string, note: string): Change {
   return { put: { path: pathOf(name), bytes, modified: 1_800_000_000_000_000 }, removes: [] };
 }
 
-/** The second segment takes back what the first one has: neither may count without the other. */
+/** The second segment overwrites the first, so the first must never be replayed alone. */
 const segments: readonly (readonly Change[])[] = [
   [putting("a", "1"), putting("b", "1"), putting("new", "1")],
   [putting("a", "2"), { removes: [pathOf("b")] }, putting("c", "2")],
 ];
 
-/** Files of a store, its journal left behind, all of it safe on a disk of its own. */
+/** A store with a leftover journal, fully synced on its own recorded disk. */
 async function leftBehind(): Promise<{ readonly root: string; readonly disk: RecordedDisk }> {
   const place = makeDirectory();
   const disk = new RecordedDisk(place);
@@ -58,22 +58,27 @@ async function leftBehind(): Promise<{ readonly root: string; readonly disk: Rec
   return { root, disk };
 }
 
-/** For what is only looked at: no power is lost there. */
+/** For copies that are only read, which need no power loss simulation. */
 const unsynced: FileOperations = {
   ...fileOperations,
   sync: async () => {},
   syncData: async () => {},
 };
 
-const harmless: ReadonlySet<string> = new Set(["look", "identify", "openDirectory", "openFile"]);
+const readOnlyOperations: ReadonlySet<string> = new Set([
+  "entryKind",
+  "identify",
+  "openDirectory",
+  "openFile",
+]);
 
-/** Operations of which those from the n-th on fail, as they do for a process that has ended. */
+/** Operations that fail from the n-th call on, to simulate a crash. */
 function dyingAt(operations: FileOperations, nth: number): FileOperations & { steps(): number } {
   let count = 0;
   const dying = Object.entries(operations).map(([name, operation]) => {
     const act = operation as (...args: unknown[]) => unknown;
     const step = async (...args: unknown[]): Promise<unknown> => {
-      if (!harmless.has(name) && name !== "close" && count++ >= nth)
+      if (!readOnlyOperations.has(name) && name !== "close" && count++ >= nth)
         throw new Error("the process is dead");
       return act(...args);
     };
@@ -90,7 +95,7 @@ async function expectedState(): Promise<string> {
 }
 
 test(
-  "every acknowledged write is there after the next open, wherever the replay ended",
+  "every acknowledged write is present after the next open, wherever the replay stopped",
   slow,
   async () => {
     const expected = await expectedState();

@@ -1,4 +1,4 @@
-/** A journal some of whose files cannot be written, and one that there is no room for. */
+/** A journal with files that cannot be written, and a journal on a full disk. */
 
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmdirSync } from "node:fs";
 import { join } from "node:path";
@@ -20,7 +20,7 @@ const putting = (name: string, text = ""): Change => ({
   removes: [],
 });
 
-/** Three of them are more than files may be behind, and than a segment takes. */
+/** Three of these exceed both the backlog limit and the segment size. */
 const large = (name: string): Change => ({
   put: { path: pathOf(name), bytes: new Uint8Array(24 * 1024 * 1024) },
   removes: [],
@@ -28,7 +28,7 @@ const large = (name: string): Change => ({
 
 const removing = (name: string): Change => ({ removes: [pathOf(name)] });
 
-/** A journal that writes files when it is asked to and not by itself, and what it works on. */
+/** A journal that flushes only on request, and its tree. */
 class Bench {
   readonly root = makeDirectory();
   readonly tree: DurableTree;
@@ -45,7 +45,7 @@ class Bench {
     return existsSync(join(this.root, pathOf(name)));
   }
 
-  /** Has a directory where the file of an acknowledged write belongs, and finds that out. */
+  /** Puts a directory at the path of an acknowledged write, and lets the flush fail on it. */
   async takePlace(name: string): Promise<void> {
     await this.journal.commit(putting(name));
     mkdirSync(join(this.root, pathOf(name)), { recursive: true });
@@ -60,7 +60,7 @@ class Bench {
     return readdirSync(join(this.root, "_journal")).sort();
   }
 
-  /** The text of a file after a crash now and the next open. */
+  /** The content that a file would have after a crash now and a reopen. */
   async afterCrash(name: string): Promise<string | undefined> {
     const root = join(makeDirectory(), "copy");
     cpSync(this.root, root, { recursive: true });
@@ -75,7 +75,7 @@ function noSpace(): Error {
   return Object.assign(new Error("injected"), { code: "ENOSPC" });
 }
 
-/** A disk that has no room for files of resources until this one goes. */
+/** A disk with no space for resource files until this file is removed. */
 function fullUntilGone(name: string): FileOperations & { fill(): void } {
   let isFull = false;
   return {
@@ -93,7 +93,7 @@ function fullUntilGone(name: string): FileOperations & { fill(): void } {
 }
 
 describe("a file that cannot be written", () => {
-  test("does not keep a removal from making room for it, were it acknowledged later", async () => {
+  test("does not block a later removal that frees space for it", async () => {
     const disk = fullUntilGone("old");
     const { tree, journal, ...bench } = new Bench(disk);
     await tree.commit(putting("old"));
@@ -106,13 +106,13 @@ describe("a file that cannot be written", () => {
     expect(journal.statistics).toEqual({ pending: 0, pendingBytes: 0, problem: null });
   });
 
-  test("keeps no other from being written, says so, and is tried again", async () => {
+  test("does not block other files, is reported, and is retried", async () => {
     const bench = new Bench();
     const { journal } = bench;
     await bench.takePlace("taken");
     await journal.commit(putting("free"));
     const failure = await failureOf(journal.drain());
-    expect(failure.reason).toContain("the files of writes in the journal cannot be written");
+    expect(failure.reason).toContain("cannot flush the journal to the resource files");
     expect(bench.has("free")).toBe(true);
     expect(journal.statistics).toMatchObject({
       pending: 1,
@@ -124,7 +124,7 @@ describe("a file that cannot be written", () => {
     expect(bench.segments()).toEqual([]);
   });
 
-  test("is forgotten once its file is removed", async () => {
+  test("is no longer pending once it is deleted", async () => {
     const disk = fullUntilGone("old");
     const bench = new Bench(disk);
     disk.fill();
@@ -135,7 +135,7 @@ describe("a file that cannot be written", () => {
     expect(bench.segments()).toEqual([]);
   });
 
-  test("has no later segment go before its own: a crash would bring back what that replaced", async () => {
+  test("keeps later segments, since a crash would otherwise restore overwritten data", async () => {
     const bench = new Bench();
     await bench.journal.commit(putting("a", "older"));
     await bench.takePlace("taken");
@@ -152,7 +152,7 @@ describe("a file that cannot be written", () => {
     expect(await bench.afterCrash("a")).toBeUndefined();
   });
 
-  test("has no segments pile up behind its own with every try", async () => {
+  test("does not add a segment with every retry", async () => {
     const bench = new Bench();
     await bench.takePlace("taken");
     for (const name of ["a", "b", "c"]) {
@@ -162,7 +162,7 @@ describe("a file that cannot be written", () => {
     expect(bench.segments()).toEqual(["1", "2"]);
   });
 
-  test("keeps no writers from a burst, and refuses them where its segment has kept too many", async () => {
+  test("does not block a burst, but refuses writers once the journal reaches its limit", async () => {
     const bench = new Bench();
     await bench.takePlace("taken");
     for (const name of ["a", "b", "c", "d", "e"]) await bench.journal.commit(large(name));
@@ -177,9 +177,9 @@ describe("a file that cannot be written", () => {
   });
 });
 
-describe("a removal that the journal has no room for", () => {
+describe("a removal that does not fit in the journal", () => {
   test.each(["makeDirectory", "create", "writeAt"] as const)(
-    "is done without it, where %s finds none",
+    "bypasses the journal if %s fails with ENOSPC",
     async (at) => {
       const root = makeDirectory();
       const before = await open(root);
@@ -198,7 +198,7 @@ describe("a removal that the journal has no room for", () => {
     },
   );
 
-  test("is refused where a replay would undo it, though the file is written", async () => {
+  test("is refused if a replay would undo it, even though the file is written", async () => {
     const observed = new ObservedOperations();
     const bench = new Bench(observed.operations);
     await bench.journal.commit(putting("a", "kept"));
@@ -214,19 +214,19 @@ describe("a removal that the journal has no room for", () => {
 });
 
 test(
-  "on a full disk deletes make room for what the journal has",
+  "on a full disk, deletes free space for journaled writes",
   { timeout: 120_000 },
   async ({ skip }) => {
     const mount = await mountFilesystem("ext4", skip);
     const root = join(mount, "store");
     const note = "x".repeat(100_000);
     const numbers = Array.from({ length: 20 }, (_, number) => number);
-    // Not in the journal any more: what has a record there is not removed without one.
+    // These have left the journal. A resource with a record there cannot bypass it.
     const before = await open(root);
     await Promise.all(numbers.map((at) => before.apply("yaml", podManifest(`old${at}`, note))));
     await before.close();
     const backend = await open(root, { journal: true });
-    // Fewer than make way for them: the journal itself takes room, too.
+    // Write fewer than were deleted, because the journal takes space too.
     const fewer = numbers.slice(10);
     await Promise.all(fewer.map((at) => backend.apply("yaml", podManifest(`new${at}`, note))));
     fillUp(mount);

@@ -1,4 +1,4 @@
-/** What the journal leaves when it is cut off, what it makes of that, and when files are there. */
+/** The journal's format, its recovery after a crash, and when its files are written. */
 
 import {
   appendFileSync,
@@ -49,7 +49,7 @@ function putting(name: string, note = ""): Change {
 
 const removing = (name: string): Change => ({ removes: [pathOf(name)] });
 
-/** A segment's bytes after its header and after each append, the last being all of it. */
+/** A segment's bytes after its header and after each append. */
 function appended(appends: readonly (readonly Change[])[]): readonly Buffer[] {
   const { mark, header } = beginSegment();
   const stages = [Buffer.from(header)];
@@ -61,12 +61,12 @@ function appended(appends: readonly (readonly Change[])[]): readonly Buffer[] {
   return stages;
 }
 
-/** A segment to which these changes were appended, one after another. */
+/** A segment with one append for each change. */
 function segmentOf(...changes: readonly Change[]): Buffer {
   return appended(changes.map((change) => [change])).at(-1) ?? Buffer.alloc(0);
 }
 
-/** A closed store with `old` in a file, and these segments of a journal. */
+/** A closed store with the resource `old` and these journal segments. */
 async function leftBehind(...segments: readonly Uint8Array[]): Promise<string> {
   const root = makeDirectory();
   const backend = await open(root);
@@ -98,7 +98,7 @@ describe("a segment", () => {
     );
   const appends = fc.array(fc.array(change, { minLength: 1, maxLength: 3 }), { maxLength: 4 });
 
-  test("is read as it was written", () => {
+  test("decodes to what was encoded", () => {
     fc.assert(
       fc.property(appends, (drawn) => {
         const whole = appended(drawn).at(-1) ?? Buffer.alloc(0);
@@ -108,7 +108,7 @@ describe("a segment", () => {
     );
   });
 
-  test("that is cut off is torn, and what is whole is read", () => {
+  test("that is truncated is torn, and its complete records are read", () => {
     fc.assert(
       fc.property(appends, fc.nat(), (drawn, place) => {
         const whole = appended(drawn).at(-1) ?? Buffer.alloc(0);
@@ -121,7 +121,7 @@ describe("a segment", () => {
     );
   });
 
-  test("in which a bit has changed is torn in the last append, and damaged before it", () => {
+  test("with a flipped bit is torn in the last append and corrupt before it", () => {
     fc.assert(
       fc.property(appends, fc.nat(), fc.integer({ min: 0, max: 7 }), (drawn, at, bit) => {
         const stages = appended(drawn);
@@ -141,7 +141,7 @@ describe("a segment", () => {
     );
   });
 
-  test("whose torn append brought the bytes of an earlier segment's records is torn", () => {
+  test("is torn if its last append exposes stale records of an earlier segment", () => {
     const foreign = segmentOf(putting("x"), putting("y"));
     const put = { path: pathOf("b"), bytes: foreign };
     const bytes = segmentOf(putting("a"), { put, removes: [] });
@@ -150,8 +150,8 @@ describe("a segment", () => {
   });
 });
 
-describe("a journal that was left behind", () => {
-  test("of many changes leaves others their turns, and tells how many there are left", async () => {
+describe("a leftover journal", () => {
+  test("with many changes yields to the event loop and reports progress", async () => {
     const changes = Array.from({ length: 2_500 }, (_, at) => putting(`n${at}`));
     const root = await leftBehind(appended([changes]).at(-1) ?? Buffer.alloc(0));
     const told: unknown[] = [];
@@ -167,7 +167,7 @@ describe("a journal that was left behind", () => {
     expect(told.slice(0, 4)).toEqual([2_500, 2_000, 1_000, 0].map(replaying));
   });
 
-  test("is written to files before anything is served, the last change counting", async () => {
+  test("is replayed before anything is served, and the last change wins", async () => {
     const root = await leftBehind(
       segmentOf(putting("a", "1"), putting("b")),
       segmentOf(putting("a", "2"), removing("b"), removing("old")),
@@ -181,7 +181,7 @@ describe("a journal that was left behind", () => {
   });
 
   test.each([3, 30, segmentOf(putting("b")).length - 8])(
-    "may end in an append that was cut off by %i bytes",
+    "may end in an append truncated by %i bytes",
     async (missing) => {
       const whole = segmentOf(putting("a"), putting("b"));
       const root = await leftBehind(whole.subarray(0, whole.length - missing));
@@ -190,13 +190,13 @@ describe("a journal that was left behind", () => {
     },
   );
 
-  test("may end in a segment that was cut off before it was used", async () => {
+  test("may end in a segment that was torn before its first append", async () => {
     const { header } = beginSegment();
     const root = await leftBehind(segmentOf(putting("a")), header.subarray(0, 20));
     expect(await namesIn(root)).toEqual(["a", "old"]);
   });
 
-  /** A segment of three appends, a byte of the second one changed. */
+  /** A segment of three appends, with one byte of the second changed. */
   function damagedSegment(): { readonly bytes: Buffer; readonly at: number } {
     const bytes = segmentOf(putting("a"), putting("b"), putting("c"));
     const at = segmentOf(putting("a")).length;
@@ -204,42 +204,42 @@ describe("a journal that was left behind", () => {
     return { bytes, at };
   }
 
-  test("that is damaged before its last append refuses to open, says where, and keeps everything", async () => {
+  test("that is corrupt before its last append fails the open, names the offset, and is kept", async () => {
     const { bytes, at } = damagedSegment();
     const root = await leftBehind(bytes);
     const failure = await failureOf(open(root));
     expect(failure.code).toBe("corrupt");
     expect(failure.reason).toContain(
-      `${join(root, "_journal/1")} has a damaged record at byte ${at}`,
+      `${join(root, "_journal/1")} has a corrupt record at byte ${at}`,
     );
     expect(readFileSync(join(root, "_journal/1"))).toEqual(bytes);
     expect(readdirSync(join(root, "Pod/default"))).toEqual(["old.envelope"]);
-    // As it is advised.
+    // Follow the message's advice.
     renameSync(join(root, "_journal"), join(makeDirectory(), "journal"));
     expect(await namesIn(root)).toEqual(["old"]);
   });
 
-  test("of another format is no torn one", async () => {
+  test("in another format is not treated as torn", async () => {
     const root = await leftBehind(Buffer.from("\0\0\0\x50".padEnd(100, "record")));
     expect((await failureOf(open(root))).code).toBe("corrupt");
   });
 
   test.each([
-    ["has a damaged record before the last segment", damagedSegment().bytes.subarray(0, 200)],
+    ["has a corrupt record before the last segment", damagedSegment().bytes.subarray(0, 200)],
     ["leads out of the root", segmentOf({ removes: ["../../x.envelope"] })],
     ["names the store's own files", segmentOf({ removes: ["_restore/x.envelope"] })],
-  ])("that %s refuses to open and keeps everything", async (_, segment) => {
+  ])("that %s fails the open and is kept", async (_, segment) => {
     const root = await leftBehind(segment, segmentOf(putting("b")));
     expect((await failureOf(open(root))).code).toBe("corrupt");
     expect(readdirSync(join(root, "_journal"))).toEqual(["1", "2"]);
   });
 
-  test("that leads out of the root at its end refuses to open, too", async () => {
+  test("whose last record points outside the root fails the open", async () => {
     const root = await leftBehind(segmentOf(putting("b"), { removes: ["../../x.envelope"] }));
     expect((await failureOf(open(root))).code).toBe("corrupt");
   });
 
-  test("loses an earlier segment for good before a later one goes", async () => {
+  test("removes each segment durably before the next", async () => {
     const root = await leftBehind(segmentOf(putting("a", "1")), segmentOf(putting("a", "2")));
     const observed = new ObservedOperations();
     await openOver(root, observed.operations);
@@ -250,7 +250,7 @@ describe("a journal that was left behind", () => {
     expect(steps.slice(first, second)).toContain("sync _journal");
   });
 
-  test("is synced to files before it goes, whatever is asked of later writes", async () => {
+  test("is fsynced to files before its removal, even with durability process", async () => {
     const root = await leftBehind(segmentOf(putting("a")));
     const observed = new ObservedOperations();
     const disk = diskOver(observed.operations);
@@ -267,7 +267,7 @@ describe("a journal that was left behind", () => {
     await backend.close();
   });
 
-  test("that cannot be written has nothing more under way once the open has failed", async () => {
+  test("that cannot be replayed leaves nothing in flight after the open fails", async () => {
     const names = Array.from({ length: 300 }, (_, index) => `n${index}`);
     const root = await leftBehind(segmentOf(...names.map((name) => putting(name))));
     const observed = new ObservedOperations();
@@ -278,7 +278,7 @@ describe("a journal that was left behind", () => {
     expect(readdirSync(join(root, "_journal"))).toEqual(["1"]);
   });
 
-  test("has files removed before others are written: on a full disk that makes room", async () => {
+  test("applies removals first, to free space on a full disk", async () => {
     const root = await leftBehind(segmentOf(putting("a"), removing("old")));
     let isFull = true;
     const operations: FileOperations = {
@@ -298,26 +298,26 @@ describe("a journal that was left behind", () => {
     expect(existsSync(join(root, pathOf("a")))).toBe(true);
   });
 
-  test("that cannot be written says that its writes wait", async () => {
+  test("that cannot be replayed is named in the error", async () => {
     const root = await leftBehind(segmentOf(putting("a")));
     const observed = new ObservedOperations();
     observed.arm({ at: "rename", errno: "ENOSPC" });
     const failure = await failureOf(openOver(root, observed.operations));
     expect(failure).toMatchObject({ code: "no_space", outcome: "none" });
     expect(failure.reason).toContain(
-      `writes that ${join(root, "_journal")} has acknowledged wait for their files: cannot write `,
+      `cannot replay the acknowledged writes in ${join(root, "_journal")}: cannot write `,
     );
-    expect(failure.reason).toMatch(/; what else lies there must make room, and an open goes on$/);
+    expect(failure.reason).toMatch(/; free space outside the store and open it again$/);
   });
 
-  test("with somebody's file in it refuses to open", async () => {
+  test("that contains a foreign file fails the open", async () => {
     const root = await leftBehind(segmentOf(putting("a")));
     appendFileSync(join(root, "_journal/notes"), "mine");
     expect((await failureOf(open(root))).code).toBe("conflict");
   });
 });
 
-test("a write is acknowledged by one append, and its file follows by itself", async () => {
+test("a write is acknowledged after one append, and its file is written later", async () => {
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] });
   onTestFinished(() => void vi.useRealTimers());
   const root = makeDirectory();
@@ -346,7 +346,7 @@ test("a write is acknowledged by one append, and its file follows by itself", as
   expect(existsSync(join(root, "_journal"))).toBe(false);
 });
 
-test("an append that finds no room is cut off, and what comes later is kept", async () => {
+test("an append that runs out of space is truncated, and later appends are kept", async () => {
   const root = makeDirectory();
   const observed = new ObservedOperations();
   const backend = await openFsBackend({ root, journal: true }, diskOver(observed.operations));
@@ -354,7 +354,7 @@ test("an append that finds no room is cut off, and what comes later is kept", as
   observed.arm({ at: "writeAt", errno: "ENOSPC", isDone: true });
   const failure = await failureOf(backend.apply("yaml", podManifest("b")));
   expect(failure).toMatchObject({ code: "no_space", outcome: "none" });
-  // For good: a loss of power would bring back what was refused.
+  // The truncation must be durable, or a power loss would restore the refused write.
   const steps = observed.steps.map(({ operation }) => operation);
   expect(steps).toEqual(["openToWrite", "writeAt", "truncate", "sync", "close"]);
   await backend.apply("yaml", podManifest("c"));
@@ -366,13 +366,13 @@ test("an append that finds no room is cut off, and what comes later is kept", as
 });
 
 describe("with timers that do not fire", () => {
-  /** Five of them are more than files may be behind. */
+  /** Five of these exceed the backlog limit. */
   const large = (name: string): Change => ({
     put: { path: pathOf(name), bytes: new Uint8Array(15 * 1024 * 1024) },
     removes: [],
   });
 
-  /** A journal of a tree that is not fsynced. */
+  /** A journal on a tree without fsync. */
   function openJournal(operations: FileOperations = fileOperations): {
     readonly root: string;
     readonly journal: Journal;
@@ -384,14 +384,14 @@ describe("with timers that do not fire", () => {
     return { root, journal: new Journal(tree) };
   }
 
-  test("writers that wait for the files have them written: a timer keeps no process", async () => {
+  test("blocked writers trigger the flush themselves, since the timer does not keep the process alive", async () => {
     const { root, journal } = openJournal();
     for (const name of ["a", "b", "c", "d", "e", "f"]) await journal.commit(large(name));
     expect(existsSync(join(root, pathOf("a")))).toBe(true);
     await journal.close();
   });
 
-  test("and once more if too much has come together meanwhile", async () => {
+  test("blocked writers trigger another flush if the backlog has filled again", async () => {
     const gate = Promise.withResolvers<void>();
     const { journal } = openJournal({
       ...fileOperations,
@@ -410,7 +410,7 @@ describe("with timers that do not fire", () => {
     await journal.close();
   });
 
-  test("one name that is written again and again makes segments that can be read", async () => {
+  test("repeated writes to one name produce segments of bounded size", async () => {
     const { root, journal } = openJournal();
     for (let count = 0; count < 6; count++) await journal.commit(large("a"));
     expect(readdirSync(join(root, "_journal")).sort()).toEqual(["1", "2"]);
@@ -419,7 +419,7 @@ describe("with timers that do not fire", () => {
   });
 });
 
-test("a write that needs files which cannot be written is refused, and has done nothing", async () => {
+test("a write that depends on unwritable files is refused with outcome none", async () => {
   const root = makeDirectory();
   const observed = new ObservedOperations();
   const backend = await openFsBackend({ root, journal: true }, diskOver(observed.operations));
@@ -427,14 +427,14 @@ test("a write that needs files which cannot be written is refused, and has done 
   observed.arm({ at: "rename", errno: "EIO", isDone: true });
   const failure = await failureOf(backend.restore(new Uint8Array([0x80])));
   expect(failure).toMatchObject({ code: "unavailable", outcome: "none" });
-  expect(failure.reason).toContain("the files of writes in the journal cannot be written");
+  expect(failure.reason).toContain("cannot flush the journal to the resource files");
   expect(backend.resourceCount()).toBe(1);
   await backend.restore(new Uint8Array([0x80]));
   await backend.close();
   expect(await namesIn(root)).toEqual([]);
 });
 
-test("a restore is not undone by what the journal had before it", async () => {
+test("a restore is not undone by earlier journal records", async () => {
   const root = makeDirectory();
   const backend = await open(root, { journal: true });
   await backend.apply("yaml", podManifest("gone"));

@@ -1,4 +1,4 @@
-/** Where resources lie: no two in one place, each found again. */
+/** The mapping from references to paths is unique and reversible. */
 
 import type { ResourceRef } from "@engenho/sdk";
 import * as fc from "fast-check";
@@ -35,7 +35,7 @@ const pieces = [
 ];
 const hashLike = encodeSegment("x".repeat(300), 10);
 
-/** Text that looks like what the layout itself writes, and text of any kind. */
+/** Arbitrary text, and text that resembles the layout's own encoding. */
 const text = fc
   .oneof(
     fc
@@ -65,7 +65,7 @@ describe("storePath", () => {
     );
   });
 
-  test("is three ASCII segments that every filesystem takes, and none that is ours", () => {
+  test("is three portable ASCII segments, none of them an internal name", () => {
     fc.assert(
       fc.property(reference, (ref) => {
         const segments = storePath(ref).split("/");
@@ -94,7 +94,7 @@ describe("storePath", () => {
       "%5Fmeta.json/%5Fcluster/%2Ex.envelope",
     ],
     [{ kind: "CON", name: "a.", namespace: "é" }, "CON/%C3%A9/a%2E.envelope"],
-  ])("%j lies at %s", (ref, path) => {
+  ])("%j is stored at %s", (ref, path) => {
     expect(storePath(ref)).toBe(path);
   });
 
@@ -110,8 +110,8 @@ describe("storePath", () => {
   });
 });
 
-describe("what a path says", () => {
-  test("a segment gives its text back", () => {
+describe("decoding a path", () => {
+  test("a segment decodes to its text", () => {
     fc.assert(
       fc.property(text, (value) => {
         const segment = encodeSegment(value);
@@ -121,7 +121,7 @@ describe("what a path says", () => {
     );
   });
 
-  test("what is known of a reference from its path is never wrong", () => {
+  test("the fields derived from a path are never wrong", () => {
     fc.assert(
       fc.property(reference, (ref) => {
         const path = storePath(ref);
@@ -136,7 +136,7 @@ describe("what a path says", () => {
     );
   });
 
-  test("a plain path says everything", () => {
+  test("a plain path determines every field", () => {
     expect(knownReference("Pod/default/nginx.envelope")).toEqual({
       kind: "Pod",
       namespace: "default",

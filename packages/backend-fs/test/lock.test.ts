@@ -1,4 +1,4 @@
-/** One handle per root, whatever happens to the process that had it. */
+/** Only one handle can have a root open, and a crash releases it. */
 
 import { readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -27,7 +27,7 @@ describe("the lock", () => {
     expect((await open(root)).resourceCount()).toBe(1);
   });
 
-  test("another process is named, and not taken for this one where it has the same number", async () => {
+  test("names the other process, and does not mistake an equal pid for this one", async () => {
     const root = makeDirectory();
     const child = startChild("hold", root);
     expect(await child.nextLine()).toBe("open");
@@ -44,7 +44,7 @@ describe("the lock", () => {
     await open(root);
   });
 
-  test("the same root by another name is the same root", async () => {
+  test("also excludes a handle that opens the root through a link", async () => {
     const directory = makeDirectory();
     await open(join(directory, "store"));
     symlinkSync("store", join(directory, "link"));
@@ -70,7 +70,7 @@ describe("the lock", () => {
   });
 
   test.each(["moved away", "removed"])(
-    "a lock file that is %s while the store is open lets nobody in",
+    "still excludes others if the lock file is %s while the store is open",
     async (how) => {
       const root = makeDirectory();
       const first = await open(root);
@@ -80,7 +80,7 @@ describe("the lock", () => {
       for (let attempt = 0; attempt < 3; attempt++) {
         const failure = await failureOf(open(root));
         expect(failure).toMatchObject({ code: "locked", outcome: "none" });
-        expect(failure.reason).toContain("_lock was moved away");
+        expect(failure.reason).toContain("_lock file was moved away");
       }
       const other = startChild("hold", root);
       expect(await other.nextLine()).toBe("locked");
@@ -90,7 +90,7 @@ describe("the lock", () => {
     },
   );
 
-  test("a process that is killed with the lock leaves the root free", slow, async () => {
+  test("is released when its process is killed", slow, async () => {
     const root = makeDirectory();
     const child = startChild("hold", root);
     expect(await child.nextLine()).toBe("open");
@@ -108,14 +108,14 @@ describe("the lock", () => {
     expect(readFileSync(target, "utf8")).toBe("mine");
   });
 
-  test("a file of that name with something else in it keeps its content", async () => {
+  test("a lock file with foreign content is not overwritten", async () => {
     const root = makeDirectory();
     writeFileSync(join(root, "_lock"), "notes of mine\n");
     await open(root);
     expect(readFileSync(join(root, "_lock"), "utf8")).toBe("notes of mine\n");
   });
 
-  test("an open that fails after taking the lock gives it back", async () => {
+  test("an open that fails after taking the lock releases it", async () => {
     const root = makeDirectory();
     writeFileSync(join(root, "_meta.json"), "broken");
     expect((await failureOf(open(root))).code).toBe("corrupt");
@@ -124,7 +124,7 @@ describe("the lock", () => {
   });
 });
 
-test("every write acknowledged by a process that is killed is there", slow, async () => {
+test("every write acknowledged by a killed process is present", slow, async () => {
   for (let round = 0; round < 5; round++) {
     const root = makeDirectory();
     const child = startChild("write", root);

@@ -1,6 +1,6 @@
-/** A manifest to write: no test framework here, child processes use it too. */
+/** A test manifest. This file does not import vitest, because child processes use it too. */
 
-/** A Pod in YAML; the note tells versions apart. */
+/** A Pod in YAML. The note distinguishes versions. */
 export function podManifest(name: string, note: string = ""): Uint8Array {
   const metadata = `{name: ${JSON.stringify(name)}, namespace: default}`;
   return new TextEncoder().encode(

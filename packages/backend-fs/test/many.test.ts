@@ -1,12 +1,12 @@
-/** More files and directories than a function takes arguments. */
+/** More files and directories than can be spread into a function call. */
 
 import { expect, test, vi } from "vitest";
 import { inProcessRunner } from "../src/commit/job-runners.ts";
 import { runJobs } from "../src/commit/run-job.ts";
 import { DurableTree } from "../src/durable-tree.ts";
 import { KnownFiles } from "../src/external/known-files.ts";
-import type * as looking from "../src/external/look-at-file.ts";
-import { type LookReport, TreeLooks } from "../src/external/tree-looks.ts";
+import type * as looking from "../src/external/inspect-file.ts";
+import { type ScanReport, TreeScanner } from "../src/external/tree-scanner.ts";
 import { fileOperations, type FileOperations } from "../src/file-operations.ts";
 import { walkTree } from "../src/load-tree.ts";
 import type { Listing } from "../src/reading/listing.ts";
@@ -17,19 +17,19 @@ const many = 150_000;
 const names: readonly string[] = Array.from({ length: many }, (_, number) => `n${number}`);
 const nothing: Listing = { directories: [], files: [], links: [], others: [] };
 
-/** On a busy machine. */
+/** A timeout that allows for a busy machine. */
 const slow = { timeout: 120_000 };
 
 const looked = vi.hoisted(() => new Set<string>());
 
-vi.mock("../src/external/look-at-file.ts", (): typeof looking => ({
-  lookAtFile: async (_, path) => {
+vi.mock("../src/external/inspect-file.ts", (): typeof looking => ({
+  inspectFile: async (_, path) => {
     looked.add(path);
-    return "as-known";
+    return "unchanged";
   },
 }));
 
-/** A tree that has this at its top, and nothing below. */
+/** A fake tree with this listing at the top and nothing below. */
 function treeWith(listing: Partial<Listing>): DurableTree {
   return new DurableTree(
     makeDirectory(),
@@ -49,22 +49,22 @@ test("are found in a directory", slow, async () => {
   expect((await walkTree(root, reader)).directories.length).toBe(many);
 });
 
-test("are looked at where others write", slow, async () => {
+test("are scanned with external writes", slow, async () => {
   const tree = treeWith({ files: names.map((name) => `${name}.envelope`) });
-  const report = vi.fn<(report: LookReport) => void>();
+  const report = vi.fn<(report: ScanReport) => void>();
   const known = new KnownFiles(tree.root, new StoreIndex());
-  const looks = new TreeLooks(tree, known, 3_600_000, report);
+  const looks = new TreeScanner(tree, known, 3_600_000, report);
   await looks.begin();
   await looks.close();
   expect(looks.status).toMatchObject({ rescans: 1, lastError: null });
   expect(looked.size).toBe(many);
 });
 
-test("are made in one job", slow, async () => {
+test("are created in one job", slow, async () => {
   const made = new Set<string>();
   const operations: FileOperations = {
     ...fileOperations,
-    look: async (path) => (made.has(path) ? "a directory" : undefined),
+    entryKind: async (path) => (made.has(path) ? "a directory" : undefined),
     makeDirectory: async (path) => void made.add(path),
   };
   const paths = names.map((name) => `${name}/x.envelope`);

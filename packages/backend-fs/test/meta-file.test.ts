@@ -1,4 +1,4 @@
-/** `_meta.json`: written once, checked ever after. */
+/** `_meta.json` is written once and checked at every open. */
 
 import { mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -10,14 +10,14 @@ const metaOf = (root: string): unknown =>
   JSON.parse(readFileSync(join(root, "_meta.json"), "utf8"));
 
 describe("a new root", () => {
-  test("is made with all that it lies in, private to its owner, and says what it is", async () => {
+  test("is created with its parents, private to its owner, and gets a _meta.json", async () => {
     const root = join(makeDirectory(), "a/b/store");
     await open(root);
     expect(metaOf(root)).toEqual({ format_version: 1, face_name: "engenho" });
     expect(statSync(root).mode & 0o077).toBe(0);
   });
 
-  test("carries the face's name, which must match from then on", async () => {
+  test("records the face name, which must match from then on", async () => {
     const root = makeDirectory();
     await (await open(root, { faceName: "kubernetes" })).close();
     expect(metaOf(root)).toEqual({ format_version: 1, face_name: "kubernetes" });
@@ -31,7 +31,7 @@ describe("a new root", () => {
 });
 
 describe("an existing _meta.json", () => {
-  test("keeps keys that are not ours", async () => {
+  test("keeps unknown keys", async () => {
     const root = makeDirectory();
     const text = '{"note": [1], "format_version": 1, "face_name": "f"}';
     writeFileSync(join(root, "_meta.json"), text);
@@ -50,7 +50,7 @@ describe("an existing _meta.json", () => {
     ["a face that is no text", '{"format_version": 1, "face_name": 7}'],
     ["invalid UTF-8", new Uint8Array([0x22, 0xff, 0x22])],
     ["a megabyte", " ".repeat(1_000_000)],
-  ])("with %s in it is corrupt, and stays as it is", async (_what, content) => {
+  ])("with %s in it is corrupt and is not modified", async (_what, content) => {
     const root = makeDirectory();
     writeFileSync(join(root, "_meta.json"), content);
     const failure = await failureOf(open(root));
@@ -59,7 +59,7 @@ describe("an existing _meta.json", () => {
     expect(readFileSync(join(root, "_meta.json"))).toEqual(Buffer.from(content as string));
   });
 
-  test("of another version is unsupported, and says which", async () => {
+  test("of another version is unsupported, and the error names the version", async () => {
     const root = makeDirectory();
     writeFileSync(join(root, "_meta.json"), '{"format_version": 999, "face_name": "old"}');
     const failure = await failureOf(open(root));

@@ -1,4 +1,4 @@
-/** Real filesystems for a test, each gone when the test ends or its process is killed. */
+/** Mounts real filesystems for a test. Each is unmounted when the test ends or its process is killed. */
 
 import { execFile, spawn } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
@@ -8,26 +8,26 @@ import { promisify } from "node:util";
 import { onTestFinished } from "vitest";
 import { makeDirectory } from "./support.ts";
 
-/** Commands for a shell that mount something at $mount, with $work to work in. */
+/** Shell commands that mount a filesystem at $mount, using $work as a scratch directory. */
 const recipes = {
   /** In memory. */
   tmpfs: "mount -t tmpfs -o size=1m tmpfs $mount",
-  /** Folds case, has no links of either kind. */
+  /** Case-insensitive, without hard or symbolic links. */
   exfat: `truncate -s 8M $work/image; mkfs.exfat $work/image >/dev/null
     device=$(losetup --find --show $work/image); mount.exfat-fuse $device $mount >/dev/null 2>&1`,
-  /** Can lose power, as can the next: nothing is written but what is synced. */
+  /** This one and the next can simulate a power loss, which discards everything that was not synced. */
   ext4: `xfs_io -V >/dev/null; truncate -s 64M $work/image; mkfs.ext4 -q $work/image
     device=$(losetup --find --show $work/image); mount -o commit=300 $device $mount`,
   xfs: `truncate -s 320M $work/image; mkfs.xfs -q $work/image
     device=$(losetup --find --show $work/image); mount $device $mount`,
-  /** Has no room for the fractions of times. */
+  /** Its inodes are too small for sub-second timestamps. */
   "ext4 with small inodes": `truncate -s 4M $work/image; mkfs.ext4 -q -I 128 $work/image 2>/dev/null
     mount -o loop $work/image $mount; rmdir $mount/lost+found`,
 } as const;
 
 /**
- * Holds the mount until its input ends, which it does with our process however that ends. A mount that
- * somebody still uses goes when they are done (--lazy).
+ * Holds the mount until its input closes, which happens however our process ends. A busy mount is detached
+ * once it is no longer in use (--lazy).
  */
 const keeper = (recipe: string): string => `
   work=$1 mount=$1/mount device=
@@ -41,8 +41,8 @@ const keeper = (recipe: string): string => `
 /**
  * Mounts a filesystem for the test.
  *
- * @param skip Called with the reason where it cannot be mounted; with CI=true that is an error.
- * @returns Where it is mounted.
+ * @param skip Called with the reason if it cannot be mounted. With CI=true that is an error.
+ * @returns The mount point.
  */
 export async function mountFilesystem(
   kind: keyof typeof recipes,
@@ -53,7 +53,7 @@ export async function mountFilesystem(
   mkdirSync(mount);
   const shell = spawn("sh", ["-c", keeper(recipes[kind]), "sh", work], {
     stdio: ["pipe", "pipe", "pipe"],
-    detached: true, // an interrupt from the keyboard must not reach it before it has cleaned up
+    detached: true, // Ctrl-C must not reach it before it has cleaned up
   });
   const ended = new Promise<void>((resolve) => void shell.once("close", () => resolve()));
   onTestFinished(async () => {
@@ -71,7 +71,7 @@ export async function mountFilesystem(
   return skip(reason);
 }
 
-/** Leaves a small filesystem no room. */
+/** Fills a small filesystem. */
 export function fillUp(root: string): void {
   const block = new Uint8Array(4096);
   try {
@@ -83,12 +83,12 @@ export function fillUp(root: string): void {
 
 const run = promisify(execFile);
 
-/** Has an ext4 or xfs refuse everything from now on, with what was not synced lost. */
+/** Shuts down an ext4 or XFS filesystem, discarding everything that was not synced. */
 export async function cutPower(mount: string): Promise<void> {
   await run("xfs_io", ["-x", "-c", "shutdown", mount]);
 }
 
-/** Mounts it again, as after a start of the machine: its journal is replayed. Nothing may be open there. */
+/** Remounts it as after a reboot, which replays its journal. No file on it may be open. */
 export async function restorePower(mount: string): Promise<void> {
   const { stdout } = await run("findmnt", ["--noheadings", "--output", "SOURCE", mount]);
   await run("umount", [mount]);

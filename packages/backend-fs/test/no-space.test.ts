@@ -1,4 +1,4 @@
-/** A full disk: a real one, a tmpfs of 64 KiB. */
+/** A real full disk: a tmpfs of 64 KiB. */
 
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readdirSync } from "node:fs";
@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { failureOf, makeDirectory, open, podManifest, podRef } from "./support.ts";
 
-/** Mounts a small tmpfs for the test; says why not, or undefined. */
+/** Mounts a small tmpfs for the test. Returns the reason if it cannot. */
 function mountSmall(directory: string): string | undefined {
   try {
     execFileSync("mount", ["-t", "tmpfs", "-o", "size=64k", "tmpfs", directory], { stdio: "pipe" });
@@ -17,7 +17,7 @@ function mountSmall(directory: string): string | undefined {
   return undefined;
 }
 
-test("a full disk is no_space, loses nothing, and is over when there is room again", async ({
+test("a full disk is no_space, loses nothing, and recovers when space is freed", async ({
   skip,
 }) => {
   const root = join(makeDirectory(), "mount");

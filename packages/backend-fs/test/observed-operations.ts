@@ -1,29 +1,29 @@
-/** File operations that are recorded, fail once at a chosen step, or stop for good there. */
+/** File operations that are recorded, and can fail or crash at a chosen step. */
 
 import type { FileOperations, OpenFile } from "../src/file-operations.ts";
 import { directOperations } from "./direct-operations.ts";
 
-/** One operation as it was asked for. */
+/** One recorded call. */
 export interface Step {
   readonly operation: keyof FileOperations;
   readonly path: string;
-  /** Of a rename. */
+  /** The destination of a rename. */
   readonly to?: string;
 }
 
-/** The number of a step, or the first one of an operation. */
+/** A step number, or the name of an operation to mean its first call. */
 type Place = number | keyof FileOperations;
 
 /**
- * What happens at a step, without effect or (`isDone`) after it. `errno`: it fails once. `die`: it and
- * everything after it throws, and what comes after it has no effect.
+ * A fault at one step, before the operation takes effect or (`isDone`) after it. With `errno` it fails once.
+ * With `die` it and all later operations throw, and the later ones have no effect.
  */
 export type Fault = { readonly at: Place; readonly isDone?: boolean } & (
   | { readonly errno: string }
   | { readonly die: true }
 );
 
-/** Operations that are watched. */
+/** Records operations and injects faults. */
 export class ObservedOperations {
   readonly steps: Step[] = [];
   #fault: Fault | undefined;
@@ -40,7 +40,7 @@ export class ObservedOperations {
     return this.#isDead;
   }
 
-  /** Starts counting anew, with this fault to come. */
+  /** Resets the step count and arms this fault. */
   arm(fault?: Fault): void {
     this.steps.length = 0;
     this.#fault = fault;
@@ -49,7 +49,7 @@ export class ObservedOperations {
   #watched(): FileOperations {
     const below = this.#below;
     return {
-      look: below.look,
+      entryKind: below.entryKind,
       lengthOf: below.lengthOf,
       identify: below.identify,
       create: (path) => this.#step({ operation: "create", path }, () => below.create(path)),
@@ -98,7 +98,7 @@ export class ObservedOperations {
     throw Object.assign(new Error("injected"), { code: fault.errno });
   }
 
-  /** Really closes in any case: descriptors go with a process. */
+  /** Always closes the descriptor, as the kernel would after a crash. */
   async #close(file: OpenFile): Promise<void> {
     await this.#below.close(file);
     await this.#step({ operation: "close", path: file.path }, () => Promise.resolve());

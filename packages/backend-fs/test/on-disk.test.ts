@@ -1,4 +1,4 @@
-/** What a person finds below the root after each verb, and what travels from here to other backends. */
+/** The files below the root after each verb, and snapshots exchanged with other backends. */
 
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -16,7 +16,7 @@ const clusterRole = new TextEncoder().encode(
   }),
 );
 
-/** All files of resources below a root. */
+/** All resource files below a root. */
 function envelopes(root: string): string[] {
   const paths = readdirSync(root, { recursive: true, encoding: "utf8" });
   return paths.filter((path) => path.includes(".envelope")).sort();
@@ -29,7 +29,7 @@ async function openMemory(): Promise<StoreBackend> {
 }
 
 describe("below the root", () => {
-  test("apply makes the resource's file and leaves nothing beside it", async () => {
+  test("apply creates the resource's file and no other", async () => {
     const root = join(makeDirectory(), "new/store");
     const backend = await open(root);
     expect(backend.name).toBe("filesystem");
@@ -44,7 +44,7 @@ describe("below the root", () => {
     expect(readdirSync(root).sort()).toEqual(["ClusterRole", "Pod", "_lock", "_meta.json"]);
   });
 
-  test("what names no namespace lies in the default one", async () => {
+  test("a resource without a namespace is stored in the default one", async () => {
     const root = makeDirectory();
     const backend = await open(root, { defaultNamespace: "shop" });
     const pod = { apiVersion: "v1", kind: "Pod", metadata: { name: "a" } };
@@ -75,7 +75,7 @@ describe("below the root", () => {
     expect(envelopes(root)).toEqual(["Pod/default/keep.envelope"]);
   });
 
-  test("a name that climbs out of the root makes nothing anywhere", async () => {
+  test("a name with .. segments creates nothing outside the root", async () => {
     const parent = makeDirectory();
     const backend = await open(join(parent, "store"));
     for (const name of ["../../escaped", "a/../../../escaped"]) {
@@ -92,7 +92,7 @@ describe("below the root", () => {
   });
 });
 
-test("snapshots travel to a backend in memory and back, as bytes and as a file", async () => {
+test("snapshots round-trip through the memory backend, as bytes and as a file", async () => {
   const [root, directory] = [makeDirectory(), makeDirectory()];
   const source = await open(root);
   for (const name of ["a", "b", "c/d"]) await source.apply("yaml", podManifest(name));

@@ -1,4 +1,4 @@
-/** An observer is told of every store that opens, of no other, and can do it no harm. */
+/** `onOpen` is called for every successful open, and cannot break the store. */
 
 import { join } from "node:path";
 import { writeFileSync } from "node:fs";
@@ -6,7 +6,7 @@ import { expect, test, vi } from "vitest";
 import type { OpenReport } from "../src/index.ts";
 import { failureOf, makeDirectory, open, podManifest } from "./support.ts";
 
-test("the report says what was opened", async () => {
+test("the report describes the opened store", async () => {
   const root = makeDirectory();
   const first = await open(root, { faceName: "kubernetes" });
   await first.apply("yaml", podManifest("nginx"));
@@ -25,7 +25,7 @@ test("the report says what was opened", async () => {
       damaged: 1,
       skipped: { count: 1, items: [{ path: "README", reason: "not a resource" }] },
       platform,
-      // Of the three directories.
+      // One fsync for each of the three directories.
       commits: { batches: 0, changes: 0, largestBatch: 0, syncs: 3 },
       journal: null,
       milliseconds: expect.any(Number),
@@ -33,7 +33,7 @@ test("the report says what was opened", async () => {
   ]);
 });
 
-test("it is made before open resolves, and never of an open that fails", async () => {
+test("onOpen is called before open resolves, and never for a failed open", async () => {
   const root = makeDirectory();
   const events: string[] = [];
   const onOpen = (): number => events.push("report");
@@ -58,7 +58,7 @@ test.each([
       throw new Error("mine");
     },
   ],
-])("an observer that %s harms nothing, and is warned of", async (_, onOpen) => {
+])("an observer that %s only causes a warning", async (_, onOpen) => {
   const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
   const root = makeDirectory();
   const backend = await open(root, { onOpen });

@@ -1,4 +1,4 @@
-/** Node's permission model, which switches off fsync and futimes in some versions of Node and not in others. */
+/** Node's permission model, which disables fsync and futimes in some Node versions. */
 
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
@@ -8,7 +8,7 @@ import { promisify } from "node:util";
 import { expect, test } from "vitest";
 import { makeDirectory, open } from "./support.ts";
 
-/** Says whether this Node has fsync, and what comes of opening a root and writing to it. */
+/** Prints whether this Node allows fsync, and the result of opening a root and writing to it. */
 const script = `
   import { fsyncSync, openSync } from "node:fs";
   import { createFsBackend } from "./src/index.ts";
@@ -40,7 +40,7 @@ const refusal = {
 };
 
 test.each(["new", "empty", "with a store"])(
-  "a root (%s) opens under it where Node has fsync, and says why where not",
+  "a root (%s) opens if Node allows fsync, and is refused with the reason otherwise",
   async (kind) => {
     const directory = makeDirectory();
     const root = kind === "new" ? join(directory, "root") : directory;
@@ -54,7 +54,7 @@ test.each(["new", "empty", "with a store"])(
     const { fsync, opened } = JSON.parse(stdout) as { fsync: string; opened: unknown };
     expect(["works", "ERR_ACCESS_DENIED"]).toContain(fsync);
     expect(opened).toEqual(fsync === "works" ? "written" : refusal);
-    // Nothing of a store is made where none can be.
+    // A refused open creates no store files.
     const isMade = kind === "with a store" || fsync === "works";
     expect(existsSync(join(root, "_meta.json"))).toBe(isMade);
   },

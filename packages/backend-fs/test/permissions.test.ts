@@ -1,4 +1,7 @@
-/** Files and directories that this user may not read. Root may read everything, so root asks another user. */
+/**
+ * Unreadable files and directories. Root can read everything, so as root these tests run a child as another
+ * user.
+ */
 
 import { chmodSync, chownSync, mkdirSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -7,10 +10,10 @@ import { probeRoot } from "../src/cli/probe-root.ts";
 import { startChild } from "./child-process.ts";
 import { makeDirectory, open, podManifest } from "./support.ts";
 
-/** `nobody`, where there is one. */
+/** The uid of `nobody`, if the tests run as root. */
 const otherUser = process.getuid?.() === 0 ? 65_534 : undefined;
 
-/** A closed store with two Pods, owned by the user who is to read it. */
+/** A closed store with two Pods, owned by the user that will read it. */
 async function ownedStore(): Promise<string> {
   const root = makeDirectory();
   const backend = await open(root);
@@ -24,7 +27,7 @@ async function ownedStore(): Promise<string> {
   return root;
 }
 
-/** What the other user's process says of the store, line by line. */
+/** Inspects the store in a process of the other user. */
 async function inspect(root: string): Promise<unknown> {
   const child = startChild("inspect", root, otherUser);
   const line = await child.nextLine();
@@ -32,7 +35,7 @@ async function inspect(root: string): Promise<unknown> {
   return JSON.parse(line);
 }
 
-test("an unreadable file is damage, which a write repairs", async () => {
+test("an unreadable file is reported as corrupt, and a write repairs it", async () => {
   const root = await ownedStore();
   chmodSync(join(root, "Pod/default/a.envelope"), 0);
   const reason = "cannot read it: permission denied (EACCES)";
@@ -47,7 +50,7 @@ test("an unreadable file is damage, which a write repairs", async () => {
   });
 });
 
-test("an unreadable directory is damage, which only a person can repair", async () => {
+test("an unreadable directory is reported as corrupt, and a write cannot repair it", async () => {
   const root = await ownedStore();
   chmodSync(join(root, "Pod/default"), 0o300);
   const reason = `cannot list ${join(root, "Pod/default")}: permission denied (EACCES)`;
@@ -83,7 +86,7 @@ test.each(["ConfigMap", "ConfigMap/default", "Pod/other"])(
   },
 );
 
-test("a directory that may not be written to refuses a restore before it is decided", async () => {
+test("a read-only directory makes a restore fail before its commit", async () => {
   const root = await ownedStore();
   chmodSync(join(root, "Pod/default"), 0o500);
   expect(await inspect(root)).toMatchObject({
@@ -107,7 +110,7 @@ test.runIf(otherUser !== undefined)(
   },
 );
 
-test.runIf(otherUser !== undefined)("a lock file that is there keeps its owner", async () => {
+test.runIf(otherUser !== undefined)("an existing lock file keeps its owner", async () => {
   const root = makeDirectory();
   chownSync(root, otherUser ?? 0, otherUser ?? 0);
   writeFileSync(join(root, "_lock"), "");
@@ -115,7 +118,7 @@ test.runIf(otherUser !== undefined)("a lock file that is there keeps its owner",
   expect(statSync(join(root, "_lock")).uid).toBe(0);
 });
 
-test("a journal that cannot be listed is what the system says of it", async () => {
+test("a journal that cannot be listed fails the open with permission_denied", async () => {
   const root = await ownedStore();
   mkdirSync(join(root, "_journal"));
   const owner = otherUser ?? process.getuid?.() ?? 0;

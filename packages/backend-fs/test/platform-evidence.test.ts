@@ -1,4 +1,4 @@
-/** What filesystems really do is found out, leaves no trace, and keeps stores from where they cannot be. */
+/** Filesystem probes report real behaviour, clean up after themselves, and reject unsuitable filesystems. */
 
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -33,7 +33,7 @@ const sound = {
   unicode: "distinct",
 } as const;
 
-test("diagnostics report evidence and admission, and nothing is left of the probes", async () => {
+test("diagnostics report the probe results, and no probe files remain", async () => {
   const root = makeDirectory();
   const before = Date.now();
   const { platform } = (await open(root)).diagnostics();
@@ -57,21 +57,19 @@ test("diagnostics report evidence and admission, and nothing is left of the prob
   expect(readdirSync(root).sort()).toEqual(["_lock", "_meta.json"]);
 });
 
-test("a tmpfs takes every sync, and power loss leaves nothing of it", async ({ skip }) => {
+test("tmpfs accepts fsync but is refused for durability power-loss", async ({ skip }) => {
   const root = await mountFilesystem("tmpfs", skip);
   const evidence = await evidenceOf(root);
   expect(evidence).toEqual({ ...sound, filesystem: "tmpfs", storage: "memory" });
   expect(obstacles(evidence, "process")).toEqual([]);
   expect(obstacles(evidence, "power-loss")).toEqual([
-    "lies in memory, of which a loss of power leaves nothing",
+    "is in memory and cannot survive a power loss",
   ]);
   expect((await failureOf(open(root))).code).toBe("unsupported");
   await open(root, { durability: "process" });
 });
 
-test("an exFAT folds case: no store can be there, nor can two resources meet in one file", async ({
-  skip,
-}) => {
+test("exFAT is case-insensitive and is refused", async ({ skip }) => {
   const root = await mountFilesystem("exfat", skip);
   expect(await evidenceOf(root)).toMatchObject({
     filesystem: "fuse",
@@ -83,29 +81,35 @@ test("an exFAT folds case: no store can be there, nor can two resources meet in 
   const failure = await failureOf(open(root));
   expect(failure).toMatchObject({ code: "unsupported", outcome: "none", retryable: false });
   expect(failure.reason).toContain(
-    `the filesystem of ${root} (fuse) does not tell upper from lower case, so that two resources would share a file`,
+    `the filesystem of ${root} (fuse) is case-insensitive, so two resources could share a file`,
   );
   expect(readdirSync(root)).toEqual(["_lock"]);
 });
 
-test("an exFAT folds case whatever its lock file is called", async ({ skip }) => {
+test("exFAT is detected as case-insensitive whatever the case of its lock file", async ({
+  skip,
+}) => {
   const root = await mountFilesystem("exfat", skip);
   writeFileSync(join(root, "_LOCK"), "");
-  expect(await letterCaseOf(root, "_lock")).toBe("folded"); // all that a full disk lets be asked
+  expect(await letterCaseOf(root, "_lock")).toBe("folded"); // the only probe that works on a full disk
   expect(await evidenceOf(root)).toMatchObject({ letterCase: "folded" });
   expect((await failureOf(open(root, { durability: "process" }))).code).toBe("unsupported");
   expect(readdirSync(root)).toEqual(["_LOCK"]);
 });
 
-test("an ext4 with small inodes keeps seconds: no revision would come back", async ({ skip }) => {
+test("ext4 with small inodes has only whole-second times and is refused", async ({ skip }) => {
   const root = await mountFilesystem("ext4 with small inodes", skip);
   expect(await evidenceOf(root)).toMatchObject({ filesystem: "ext", fileTimes: "coarse" });
   const failure = await failureOf(open(root));
   expect(failure.code).toBe("unsupported");
-  expect(failure.reason).toContain("does not keep the times of files to the microsecond");
+  expect(failure.reason).toContain(
+    "does not store modification times with the microsecond precision",
+  );
 });
 
-test("a store that is moved to where case folds is refused as it is", async ({ skip }) => {
+test("a store moved to a case-insensitive filesystem is refused and not modified", async ({
+  skip,
+}) => {
   const root = await mountFilesystem("exfat", skip);
   mkdirSync(join(root, "Pod"));
   writeFileSync(join(root, "_meta.json"), '{"format_version":1,"face_name":"engenho"}');
@@ -115,13 +119,13 @@ test("a store that is moved to where case folds is refused as it is", async ({ s
   expect(readdirSync(root).sort()).toEqual(["Pod", "_lock", "_meta.json"]);
 });
 
-test("a full disk says what it can, and opens", async ({ skip }) => {
+test("a full disk reports partial results and opens", async ({ skip }) => {
   const root = await mountFilesystem("tmpfs", skip);
   const backend = await open(root, { durability: "process" });
   await backend.apply("yaml", podManifest("kept"));
   await backend.close();
   fillUp(root);
-  // Directories and links of a tmpfs take no block of it, contents do.
+  // On tmpfs, directories and links need no blocks, but file contents do.
   const { platform } = (await open(root, { durability: "process" })).diagnostics();
   expect(platform).toMatchObject({
     evidence: {
@@ -131,7 +135,7 @@ test("a full disk says what it can, and opens", async ({ skip }) => {
   });
 });
 
-test("a second lock file in capitals is no folding", async () => {
+test("a separate upper-case _LOCK file is not mistaken for case folding", async () => {
   const root = makeDirectory();
   await (await open(root)).close();
   writeFileSync(join(root, "_LOCK"), "");
@@ -140,7 +144,7 @@ test("a second lock file in capitals is no folding", async () => {
 
 const probing = ".engenho-probe";
 
-test("what a process that was killed while probing has left is cleared away", async () => {
+test("probe files left by a killed process are removed", async () => {
   const root = makeDirectory();
   mkdirSync(join(root, probing));
   for (const name of ["file", "hard-link", "n".repeat(255), "é", "é"]) {
@@ -151,18 +155,21 @@ test("what a process that was killed while probing has left is cleared away", as
   expect(readdirSync(root).sort()).toEqual(["_lock", "_meta.json"]);
 });
 
-test.each(["notes", "file/notes"])("somebody's own %s there is left alone", async (path) => {
-  const root = makeDirectory();
-  const mine = join(root, probing, path);
-  mkdirSync(join(mine, ".."), { recursive: true });
-  writeFileSync(mine, "mine");
-  const failure = await failureOf(open(root));
-  expect(failure.code).toBe("conflict");
-  expect(failure.message).toContain(join(root, probing));
-  expect(readFileSync(mine, "utf8")).toBe("mine");
-});
+test.each(["notes", "file/notes"])(
+  "a foreign %s in the probe directory is not removed",
+  async (path) => {
+    const root = makeDirectory();
+    const mine = join(root, probing, path);
+    mkdirSync(join(mine, ".."), { recursive: true });
+    writeFileSync(mine, "mine");
+    const failure = await failureOf(open(root));
+    expect(failure.code).toBe("conflict");
+    expect(failure.message).toContain(join(root, probing));
+    expect(readFileSync(mine, "utf8")).toBe("mine");
+  },
+);
 
-test("a symbolic link there is not followed", async () => {
+test("a symbolic link in place of the probe directory is not followed", async () => {
   const root = makeDirectory();
   const outside = makeDirectory();
   writeFileSync(join(outside, "file"), "mine");
@@ -177,7 +184,7 @@ test.each<[keyof StorePathEvidence, string]>([
   ["noFollow", "follows-links"],
   ["nameBytes", "143"],
   ["fileTimes", "coarse"],
-])("without %s %s there is no store, however little it promises", (fact, value) => {
+])("without %s %s a store is refused at any durability", (fact, value) => {
   const path = { ...sound, filesystem: "ext", storage: "disk", [fact]: value } as StorePathEvidence;
   expect(
     obstacles({ ...path, ...(fact === "nameBytes" ? { nameBytes: 143 } : {}) }, "process"),
@@ -188,7 +195,7 @@ test.each<[keyof StorePathEvidence, string]>([
   ["fileSync", "refused"],
   ["directorySync", "refused"],
   ["storage", "memory"],
-])("with %s %s there is no store that survives a loss of power", (fact, value) => {
+])("with %s %s durability power-loss is refused", (fact, value) => {
   const path = { ...sound, filesystem: "ext", storage: "disk", [fact]: value } as StorePathEvidence;
   expect(obstacles(path, "process")).toEqual([]);
   expect(obstacles(path, "power-loss")).toHaveLength(1);

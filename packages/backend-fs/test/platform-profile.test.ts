@@ -1,4 +1,4 @@
-/** A profile pins evidence and admission: what is not as it says does not open, and nothing is written. */
+/** A root that does not match its profile is refused, and nothing is written. */
 
 import {
   lstatSync,
@@ -29,7 +29,7 @@ async function observedProfile(): Promise<Content> {
   return JSON.parse(encodeProfile(profileOf(evidence, admission))) as Content;
 }
 
-/** A file with this content, its fingerprint made right. */
+/** Writes a profile file with this content and a valid fingerprint. */
 function sealed(content: object): string {
   const { fingerprint_crc32: _, ...rest } = content as Record<string, unknown>;
   return JSON.stringify({ ...rest, fingerprint_crc32: crc32(JSON.stringify(rest)) });
@@ -41,7 +41,7 @@ function written(text: string | Uint8Array): string {
   return path;
 }
 
-/** Every name below a directory with what must not change of it. */
+/** Every entry below a directory, with the attributes that must not change. */
 function listing(root: string): readonly string[] {
   return readdirSync(root, { recursive: true, encoding: "utf8" })
     .filter((path) => path !== "_lock")
@@ -52,7 +52,10 @@ function listing(root: string): readonly string[] {
     .sort();
 }
 
-/** Expects that a root is refused, unreported and with nothing in it touched; once new, once a store with leftovers. */
+/**
+ * Expects that a new root and a store with leftovers are both refused, without `onOpen` and without any
+ * change.
+ */
 async function expectRefused(profile: string, code: string): Promise<string> {
   const used = makeDirectory();
   const backend = await open(used);
@@ -81,7 +84,7 @@ async function expectRefused(profile: string, code: string): Promise<string> {
   return message;
 }
 
-test("a store opens where all is as its profile has it, and says so", async () => {
+test("a store that matches its profile opens and reports the profile", async () => {
   const profile = written(sealed(await observedProfile()));
   const link = join(makeDirectory(), "link.json");
   symlinkSync(profile, link);
@@ -91,7 +94,7 @@ test("a store opens where all is as its profile has it, and says so", async () =
   }
 });
 
-test("the order and the blanks of a profile's file do not matter", async () => {
+test("key order and whitespace in a profile do not matter", async () => {
   const { host, store_path, admission, ...rest } = JSON.parse(
     sealed(await observedProfile()),
   ) as Content;
@@ -106,7 +109,7 @@ test.each([
   ["is a directory", () => makeDirectory(), "not a regular file"],
   ["is empty", () => written(""), "not JSON"],
   ["is cut off", () => written("{not json"), "not JSON"],
-  ["is no object", () => written("[]"), "not a JSON object"],
+  ["is not an object", () => written("[]"), "not a JSON object"],
   ["is not UTF-8", () => written(new Uint8Array([0x22, 0xff, 0x22])), "not JSON"],
   ["is endless", () => "/dev/zero", "not a regular file"],
   ["is too large", () => written(`${" ".repeat(70_000)}{}`), "more than 65536"],
@@ -114,7 +117,7 @@ test.each([
   expect(await expectRefused(make(), "profile_invalid")).toContain(reason);
 });
 
-test("a profile that says something twice is invalid", async () => {
+test("a profile with a duplicate key is invalid", async () => {
   const text = sealed(await observedProfile());
   const doubled = [
     text.replace('"host":{', '"host":{"platform":"plan9","monotonic_clock":"x"},"host":{'),
@@ -123,19 +126,27 @@ test("a profile that says something twice is invalid", async () => {
   for (const each of doubled) {
     const failure = await failureOf(readProfile(written(each)));
     expect(failure.code).toBe("profile_invalid");
-    expect(failure.reason).toContain("it says something twice");
+    expect(failure.reason).toContain("it has a duplicate key");
   }
 });
 
 const edits: readonly [string, (content: Content) => object, string][] = [
-  ["is of another version", (content) => ({ ...content, schema_version: 2 }), "schema_version 2"],
+  [
+    "is of another version",
+    (content) => ({ ...content, schema_version: 2 }),
+    "schema_version is 2",
+  ],
   ["has a field too many", (content) => ({ ...content, mmap: {} }), '"mmap"'],
   [
     "has a fact too many",
     ({ host, ...rest }) => ({ ...rest, host: { ...host, cores: 2 } }),
     '"host.cores"',
   ],
-  ["lacks a section", (content) => ({ ...content, host: undefined }), "no object host"],
+  [
+    "lacks a section",
+    (content) => ({ ...content, host: undefined }),
+    "host is missing or not an object",
+  ],
   [
     "lacks a fact",
     ({ host, ...rest }) => ({ ...rest, host: { platform: host?.["platform"] } }),
@@ -154,22 +165,22 @@ const edits: readonly [string, (content: Content) => object, string][] = [
   [
     "stores a tmpfs on a disk",
     (content) => edited(content, "store_path", { filesystem: "tmpfs", storage: "disk" }),
-    "contradicts itself",
+    "is inconsistent",
   ],
   [
     "admits a filesystem that folds case",
     (content) => edited(content, "store_path", { letter_case: "folded" }),
-    "contradicts itself",
+    "is inconsistent",
   ],
   [
     "admits links that nothing refuses",
     (content) => edited(content, "admission", { links: "absent" }),
-    "contradicts itself",
+    "is inconsistent",
   ],
   [
     "promises power loss without persistence",
     (content) => edited(content, "admission", { persistence: "not-promised" }),
-    "contradicts itself",
+    "is inconsistent",
   ],
 ];
 
@@ -178,7 +189,7 @@ test.each(edits)("a profile that %s is invalid", async (_, edit, reason) => {
   expect(await expectRefused(profile, "profile_invalid")).toContain(reason);
 });
 
-test("a profile of which any byte is changed is invalid, or says the same", async () => {
+test("changing any byte of a profile makes it invalid or leaves its meaning unchanged", async () => {
   const text = new TextEncoder().encode(sealed(await observedProfile()));
   const root = makeDirectory();
   const change = fc.tuple(fc.nat(text.length - 1), fc.integer({ min: 1, max: 255 }));
@@ -194,9 +205,9 @@ test("a profile of which any byte is changed is invalid, or says the same", asyn
 });
 
 test.each([
-  ["store_path", { unicode: "folded" }, 'store_path.unicode is "distinct", not "folded"'],
-  ["host", { platform: "plan9" }, `host.platform is "${process.platform}", not "plan9"`],
-  ["store_path", { hard_links: "refused" }, 'store_path.hard_links is "made", not "refused"'],
+  ["store_path", { unicode: "folded" }, 'store_path.unicode is "distinct", expected "folded"'],
+  ["host", { platform: "plan9" }, `host.platform is "${process.platform}", expected "plan9"`],
+  ["store_path", { hard_links: "refused" }, 'store_path.hard_links is "made", expected "refused"'],
 ])("a profile with another %s is a mismatch: %j", async (section, fields, reason) => {
   const profile = written(sealed(edited(await observedProfile(), section, fields)));
   expect(await expectRefused(profile, "profile_mismatch")).toContain(reason);
@@ -211,7 +222,7 @@ test("a profile of another filesystem is a mismatch that names it", async ({ ski
   expect(readdirSync(root)).toEqual(["_lock"]);
 });
 
-test("a refused profile does not make a root that was not there", async () => {
+test("a refused profile does not create a missing root", async () => {
   const directory = makeDirectory();
   const root = join(directory, "new/store");
   const failure = await failureOf(open(root, { platformProfile: written("{}") }));
@@ -219,7 +230,7 @@ test("a refused profile does not make a root that was not there", async () => {
   expect(readdirSync(directory)).toEqual([]);
 });
 
-test("a full disk is held to its profile by what can be found out", async ({ skip }) => {
+test("on a full disk, only the facts that can be probed are compared", async ({ skip }) => {
   const root = await mountFilesystem("tmpfs", skip);
   const first = await open(root, { durability: "process" });
   const { evidence, admission } = first.diagnostics()["platform"] as PlatformFindings;
@@ -242,10 +253,10 @@ test("a full disk is held to its profile by what can be found out", async ({ ski
   );
   const failure = await failureOf(open(root, { durability: "process", platformProfile: another }));
   expect(failure.code).toBe("profile_mismatch");
-  expect(failure.reason).toMatch(/has it: host\.platform is "[^"]+", not "plan9"$/);
+  expect(failure.reason).toMatch(/profile\.json: host\.platform is "[^"]+", expected "plan9"$/);
 });
 
-test("a profile that an earlier release has written is read", async () => {
+test("a profile written by an earlier release is read", async () => {
   const path = fileURLToPath(new URL("vectors/linux-ext.profile.json", import.meta.url));
   expect(encodeProfile(await readProfile(path))).toBe(readFileSync(path, "utf8"));
 });

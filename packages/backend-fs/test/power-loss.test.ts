@@ -1,4 +1,4 @@
-/** Loss of power on real filesystems: what was acknowledged is there, and nothing is torn. */
+/** Power loss on real filesystems: acknowledged writes survive, and no file is torn. */
 
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
@@ -11,35 +11,36 @@ import { podManifest, podRef, stateOf } from "./support.ts";
 
 const rounds = process.env["SOAK"] === "true" ? 20 : 3;
 const slow = { timeout: 600_000 };
-/** When the power goes is chosen by it, as far as a disk does the same again. */
+/** Chooses when power is lost, as far as a real disk is deterministic. */
 const seed = givenSeed();
 const pick = numbers(seed);
 
-/** What one name holds: a text, or nothing. */
+/** The value of one name: a text, or nothing. */
 type Held = string | undefined;
 
-/** Writes for as long as the disk takes it, and knows what it was told. */
+/** A workload that writes until the disk fails, and records what was acknowledged. */
 interface Load {
   /** Resolves when the store has failed. */
   run(backend: StoreBackend): Promise<void>;
   /** How many writes were acknowledged. */
   readonly acknowledged: number;
-  /** How many to wait for, at most, before the power goes. */
+  /** The maximum number of writes to wait for before cutting power. */
   readonly patience: number;
   /**
-   * Called just before the power goes. An answer that comes later says nothing: the kernel drops its log at once, and an
-   * fsync that comes after it may find nothing left to write and succeed. Where power is really lost, nobody is told then.
+   * Called just before power is cut. Later acknowledgements do not count: the kernel drops its log at once,
+   * so a later fsync may find nothing to write and succeed. In a real power loss no caller would see that
+   * result.
    */
   powerGoes(): void;
-  /** What is there and must not be, or the other way round. */
+  /** Lists the differences between the store and the acknowledged writes. */
   faults(backend: StoreBackend): Promise<readonly string[]>;
 }
 
-/** Clients that apply and delete, each its own names, some in directories that are new. */
+/** Clients that apply and delete their own names, some in new directories. */
 class ClientLoad implements Load {
   acknowledged = 0;
   readonly patience = 100;
-  /** By name: what was acknowledged last, and what may have happened since. */
+  /** By name: the last acknowledged value, and the values that may have been written since. */
   readonly #settled = new Map<string, Held>();
   readonly #possible = new Map<string, Held[]>();
   #count = 0;
@@ -96,7 +97,7 @@ class ClientLoad implements Load {
   }
 }
 
-/** Restores one of two snapshots after the other. */
+/** Restores two snapshots alternately. */
 class RestoreLoad implements Load {
   acknowledged = 0;
   readonly patience = 3;
@@ -142,7 +143,7 @@ function textOf(bytes: Uint8Array): string {
   return new TextDecoder().decode(bytes);
 }
 
-/** Opens a store, and loses power meanwhile or soon after. */
+/** Opens a store, and cuts power during the open or soon after. */
 async function loseWhileOpening(mount: string, options: FsBackendOptions): Promise<void> {
   const opening = createFsBackend(options);
   const ended = opening.then(
@@ -158,9 +159,9 @@ async function loseWhileOpening(mount: string, options: FsBackendOptions): Promi
 }
 
 /**
- * Lets a load write until the power goes, some writes after it began; gives what is wrong afterwards.
+ * Runs a workload, cuts power after some writes, and returns the problems found afterwards.
  *
- * @param openings How many times power is lost again while the store is opened.
+ * @param openings How many more times power is cut while the store is being reopened.
  */
 async function loseOnce(
   mount: string,
@@ -231,9 +232,7 @@ describe.each(["ext4", "xfs"] as const)("power loss on %s", slow, (kind) => {
     await annotate(`${rounds} rounds, ${load.acknowledged} restores, each whole or not at all`);
   });
 
-  test("takes what was never synced, so that these tests find what they look for", async ({
-    skip,
-  }) => {
+  test("loses unsynced writes, which shows that these tests can fail", async ({ skip }) => {
     const mount = await mountFilesystem(kind, skip);
     const root = join(mount, "store");
     const backend = await createFsBackend({ root, durability: "process" });

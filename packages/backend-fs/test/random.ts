@@ -1,11 +1,11 @@
-/** Choices of a test that can be made again. */
+/** Reproducible random choices for tests. */
 
-/** What a run's choices depend on. Tests say it when they fail. */
+/** The seed of this run. Tests print it when they fail. */
 export function givenSeed(): number {
   return Number(process.env["SEED"]);
 }
 
-/** A small generator of whole numbers below a limit (mulberry32). */
+/** A small generator of integers below a limit (mulberry32). */
 export function numbers(seed: number): (below: number) => number {
   let state = seed;
   return (below) => {

@@ -1,4 +1,4 @@
-/** A store opened for reading only: another process may have it, and nothing at all is changed. */
+/** A read-only store works while another process has it open, and changes nothing. */
 
 import { execFileSync } from "node:child_process";
 import { lstatSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
@@ -15,7 +15,7 @@ async function inspect(root: string): Promise<StoreBackend> {
   return backend;
 }
 
-/** Everything below a directory, with the times of its last changes. */
+/** Every entry below a directory, with its change times. */
 function listing(root: string): readonly string[] {
   const paths = ["", ...readdirSync(root, { recursive: true, encoding: "utf8" })];
   return paths.map((path) => {
@@ -24,7 +24,7 @@ function listing(root: string): readonly string[] {
   });
 }
 
-test("shows a store that is open elsewhere as it was then", async () => {
+test("shows a store that is open elsewhere as it was at load time", async () => {
   const root = makeDirectory();
   const writer = await open(root, { faceName: "kubernetes" });
   for (const name of ["a", "b"]) await writer.apply("yaml", podManifest(name));
@@ -42,7 +42,7 @@ test("shows a store that is open elsewhere as it was then", async () => {
   await writer.delete(podRef("a"));
 });
 
-test("refuses every verb that it does not claim, and changes nothing", async () => {
+test("refuses every verb that it does not declare, and changes nothing", async () => {
   const root = makeDirectory();
   const writer = await open(root);
   await writer.apply("yaml", podManifest("a"));
@@ -62,7 +62,7 @@ test("refuses every verb that it does not claim, and changes nothing", async () 
   expect(listing(root)).toEqual(before);
 });
 
-test("opens where nothing can be written", async ({ skip }) => {
+test("opens on a read-only filesystem", async ({ skip }) => {
   const root = await mountFilesystem("tmpfs", skip);
   const writer = await open(root, { durability: "process" });
   await writer.apply("yaml", podManifest("a"));
@@ -72,7 +72,7 @@ test("opens where nothing can be written", async ({ skip }) => {
   expect((await inspect(root)).resourceCount()).toBe(1);
 });
 
-test("says what is damaged, and shows the rest", async () => {
+test("reports corrupt files and serves the rest", async () => {
   const root = makeDirectory();
   const writer = await open(root);
   for (const name of ["a", "b"]) await writer.apply("yaml", podManifest(name));
@@ -85,7 +85,7 @@ test("says what is damaged, and shows the rest", async () => {
   expect((await reader.get(podRef("b"), "yaml")).body).toEqual(podManifest("b"));
 });
 
-test("says that a restore was decided and is not carried out", async () => {
+test("reports a committed but unfinished restore", async () => {
   const root = makeDirectory();
   await (await open(root)).close();
   mkdirSync(join(root, "_restore"));
@@ -93,7 +93,7 @@ test("says that a restore was decided and is not carried out", async () => {
   expect((await inspect(root)).diagnostics()["restoreUnderWay"]).toBe(true);
 });
 
-test("says that a journal has writes whose files may not be there yet", async () => {
+test("reports a journal with writes that may not be in their files", async () => {
   const root = makeDirectory();
   await (await open(root)).close();
   expect((await inspect(root)).diagnostics()["journalUnderWay"]).toBe(false);
@@ -102,7 +102,7 @@ test("says that a journal has writes whose files may not be there yet", async ()
   expect((await inspect(root)).diagnostics()["journalUnderWay"]).toBe(true);
 });
 
-test("where there is no store there is none to read", async () => {
+test("a directory without a store is not_found", async () => {
   const directory = makeDirectory();
   for (const root of [directory, join(directory, "missing")]) {
     expect(await failureOf(openFsReadOnly({ root }))).toMatchObject({
@@ -114,7 +114,7 @@ test("where there is no store there is none to read", async () => {
   await expect(openFsReadOnly({ root: "" })).rejects.toBeInstanceOf(TypeError);
 });
 
-test("progress is told: what was found, each thousand, and the end", async () => {
+test("reports progress after listing, after every thousand files, and at the end", async () => {
   const root = makeDirectory();
   const writer = await open(root);
   await writer.apply("yaml", podManifest("a"));

@@ -1,4 +1,4 @@
-/** Many files read by a thread, as one would read each by itself. */
+/** Bulk reads give the same results as reading each file separately. */
 
 import { randomBytes } from "node:crypto";
 import { mkdirSync, symlinkSync, truncateSync, utimesSync, writeFileSync } from "node:fs";
@@ -41,7 +41,7 @@ async function readAll(
   return files;
 }
 
-test.each(readers)("%s reads files of every size, whatever is between them", async (_, make) => {
+test.each(readers)("%s reads files of every size in any mix", async (_, make) => {
   const root = makeDirectory();
   mkdirSync(join(root, "a/b"), { recursive: true });
   const sizes = [0, 1, 255, 65_535, 65_536, 65_537, 1024 * 1024, limit, 3, 700_000, 700_000, 2];
@@ -65,7 +65,7 @@ test.each(readers)("%s reads files of every size, whatever is between them", asy
   }
 });
 
-test.each(readers)("%s says what is no file, or more than it takes", async (_, make) => {
+test.each(readers)("%s reports entries that are not files or are too large", async (_, make) => {
   const root = makeDirectory();
   mkdirSync(join(root, "directory"));
   symlinkSync("nowhere", join(root, "link"));
@@ -79,7 +79,7 @@ test.each(readers)("%s says what is no file, or more than it takes", async (_, m
   ]);
 });
 
-test.each(readers)("%s lists names by what they stand for", async (_, make) => {
+test.each(readers)("%s lists names by entry type", async (_, make) => {
   const root = makeDirectory();
   const reader = make(root);
   const nothing = { directories: [], files: [], links: [], others: [] };
@@ -93,7 +93,7 @@ test.each(readers)("%s lists names by what they stand for", async (_, make) => {
   await expect(reader.list("e")).rejects.toMatchObject({ code: "ENOENT" });
 });
 
-test("a store of more files and bytes than come in one message opens with all of them", async () => {
+test("a store that needs several read messages loads completely", async () => {
   const root = makeDirectory();
   const first = await open(root, { durability: "process" });
   const text = "x".repeat(400_000);

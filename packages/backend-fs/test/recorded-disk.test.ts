@@ -1,4 +1,4 @@
-/** The disk that loses power: what is lost there could be lost. */
+/** The simulated disk loses only what a real power loss could lose. */
 
 import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { RecordedDisk } from "./recorded-disk.ts";
 import { makeDirectory } from "./support.ts";
 
-test("synced bytes outlive what is appended to them, which is lost, torn or there", async () => {
+test("synced bytes survive, and bytes appended to them are lost, torn or kept", async () => {
   const [place, survivors] = [makeDirectory(), makeDirectory()];
   const disk = new RecordedDisk(place);
   const { create, openDirectory, writeAt, sync, close } = disk.operations;
@@ -27,7 +27,7 @@ test("synced bytes outlive what is appended to them, which is lost, torn or ther
   expect(new Set(left)).toEqual(new Set(torn));
 });
 
-test("a directory that another call has just made has room for a name", async () => {
+test("an entry can be created in a directory that a concurrent call has just created", async () => {
   const root = makeDirectory();
   const { operations } = new RecordedDisk(root);
   for (let round = 0; round < 300; round++) {

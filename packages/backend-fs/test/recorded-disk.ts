@@ -1,4 +1,4 @@
-/** Notes which names and bytes were synced, so that a loss of power can be acted out on a real directory. */
+/** Records which names and bytes were fsynced, so that a power loss can be simulated on a real directory. */
 
 import { createHash } from "node:crypto";
 import { mkdirSync, readdirSync, readFileSync, utimesSync, writeFileSync } from "node:fs";
@@ -8,7 +8,7 @@ import { directOperations as direct } from "./direct-operations.ts";
 
 interface FileNode {
   content: Content;
-  /** What a loss of power cannot take; undefined: nothing was ever synced. */
+  /** The state that survives a power loss. Undefined if nothing was ever synced. */
   safe: Content | undefined;
 }
 
@@ -26,22 +26,22 @@ type Node = FileNode | DirectoryNode;
 
 const noContent: Content = { bytes: new Uint8Array(), modified: undefined };
 
-/** One directory of a real disk, all of whose changes go through `operations`. */
+/** A real directory whose changes all go through `operations`. */
 export class RecordedDisk {
   readonly #directory: string;
   readonly #top: DirectoryNode = { names: new Map(), safe: new Map() };
   #cuts = 0;
 
-  /** @param directory Empty, and safe itself. */
+  /** @param directory An empty directory that is itself durable. */
   constructor(directory: string) {
     this.#directory = directory;
   }
 
-  /** Whether everything that is there was made through `operations`; not so once another process has written. */
+  /** Whether all content was created through `operations`. False once another process has written. */
   isWhole(): boolean {
     const found = readdirSync(this.#directory, { recursive: true, withFileTypes: true });
     return found.every((entry) => {
-      // Of the lock file, which has no content, nothing is recorded.
+      // The lock file holds no data and is not recorded.
       if (!entry.isFile() || entry.name === "_lock") return true;
       const path = join(entry.parentPath, entry.name);
       const node = this.#find(path);
@@ -54,11 +54,11 @@ export class RecordedDisk {
   }
 
   /**
-   * Makes what a loss of power could leave now. A name that was not synced is the old or the new one, a file
-   * has its synced bytes, the new ones, or a part of those.
+   * Writes out a state that a power loss could leave now. An unsynced name points to its old or new target. A
+   * file has its synced bytes, its new bytes, or part of them.
    *
    * @param to An empty directory.
-   * @param seed What the losses depend on, beside the number of the call.
+   * @param seed Decides what is lost, together with the number of the call.
    */
   losePower(to: string, seed: number): void {
     const cut = this.#cuts++;
@@ -71,8 +71,8 @@ export class RecordedDisk {
   }
 
   /**
-   * A change is recorded in the same turn of the event loop that makes it, so that no other operation comes in between.
-   * An fsync counts when it ends: a loss of power may undo what is under way.
+   * Each change is recorded in the event loop turn that makes it, so that no other operation can intervene.
+   * An fsync counts only when it completes.
    */
   readonly operations: FileOperations = {
     ...direct,
@@ -165,8 +165,8 @@ export class RecordedDisk {
 }
 
 /**
- * A rename is journaled as one change by ext4, XFS and Btrfs: a file that was moved since its names were synced is at
- * one place or at the other, never at none.
+ * ext4, XFS and Btrfs journal a rename as one change, so a moved file is at its old or its new path, never at
+ * neither.
  */
 class Moves {
   readonly #choose: (count: number) => number;
@@ -178,7 +178,7 @@ class Moves {
     this.#count(top);
   }
 
-  /** Whether the new one of two nodes is at a name. */
+  /** Whether a name points to its new node after the power loss. */
   isDone(before: Node | undefined, after: Node | undefined): boolean {
     for (const node of [after, before]) {
       if (node === undefined || (this.#names.get(node) ?? 0) < 2) continue;
@@ -189,7 +189,7 @@ class Moves {
     return this.#choose(2) === 1;
   }
 
-  /** How many names that are not synced each file has, those that it had included. */
+  /** The number of unsynced names of each file, including former ones. */
   #count({ names, safe }: DirectoryNode): void {
     for (const name of new Set([...safe.keys(), ...names.keys()])) {
       const [before, after] = [safe.get(name), names.get(name)];
@@ -226,9 +226,9 @@ function makeSurvivors(
 
 function survivingContent({ content, safe }: FileNode, choose: (count: number) => number): Content {
   if (content === safe) return content;
-  // A time of modification is not a part of the bytes.
+  // The mtime is lost or kept independently of the content.
   if (content.bytes === safe?.bytes) return choose(2) === 1 ? content : safe;
-  // What an append leaves as it was, and was synced, is not lost with it.
+  // Losing an append does not lose the synced bytes before it.
   const kept = commonLength(content.bytes, safe?.bytes ?? noContent.bytes);
   const half = kept + Math.floor((content.bytes.length - kept) / 2);
   const isLost = (at: number): boolean => at >= kept && at < half;
@@ -244,7 +244,7 @@ function survivingContent({ content, safe }: FileNode, choose: (count: number) =
   }
 }
 
-/** How many bytes two sequences begin with alike. */
+/** The length of the common prefix of two byte sequences. */
 function commonLength(a: Uint8Array, b: Uint8Array): number {
   const length = Math.min(a.length, b.length);
   let at = 0;

@@ -1,4 +1,7 @@
-/** A process whose working directory was removed, as by a deployment that replaces it: Node begins no thread there. */
+/**
+ * Node cannot start worker threads in a process whose working directory was removed, for example by a
+ * deployment.
+ */
 
 import { execFile } from "node:child_process";
 import { fileURLToPath } from "node:url";
@@ -25,7 +28,7 @@ const script = `
   console.log(JSON.stringify([there, await write()]));
 `;
 
-test("no root opens there, the message names the directory, and elsewhere it opens", async () => {
+test("opening fails with a message that names the directory, and works after changing directory", async () => {
   const root = makeDirectory();
   const flags = ["--no-warnings", "--conditions=@engenho/source", "--input-type=module"];
   const { stdout } = await promisify(execFile)(

@@ -18,7 +18,7 @@ vi.mock("fs-native-extensions", async (importOriginal) => {
   };
 });
 
-test("is noticed, and the next open takes the file that is there", async () => {
+test("a replaced lock file is detected, and the next open uses the new file", async () => {
   const root = makeDirectory();
   swap.before = () => renameSync(join(root, "_lock"), join(root, "_moved"));
   expect(await failureOf(open(root))).toMatchObject({ code: "locked", retryable: true });

@@ -1,4 +1,4 @@
-/** What open makes of a restore that was under way. */
+/** Recovery from an interrupted restore. */
 
 import {
   existsSync,
@@ -43,8 +43,8 @@ async function interruptedStore(intent?: string): Promise<string> {
 const put = ["Pod/default/new.envelope"];
 const remove = ["Pod/default/old.envelope"];
 
-describe("a restore under way", () => {
-  test("that was not decided is cleared away", async () => {
+describe("an interrupted restore", () => {
+  test("that was not committed is discarded", async () => {
     const root = await interruptedStore();
     const backend = await open(root);
     expect((await backend.list("Pod", undefined, "yaml")).items.map(({ ref }) => ref.name)).toEqual(
@@ -53,7 +53,7 @@ describe("a restore under way", () => {
     expect(existsSync(join(root, "_restore"))).toBe(false);
   });
 
-  test("that was decided is finished before anything is served", async () => {
+  test("that was committed is finished before anything is served", async () => {
     const root = await interruptedStore(JSON.stringify({ version: 1, put, remove }));
     const backend = await open(root);
     expect((await backend.list("Pod", undefined, "yaml")).items.map(({ ref }) => ref.name)).toEqual(
@@ -65,7 +65,7 @@ describe("a restore under way", () => {
   test.each([
     ["is cut off", '{"version": 1, "put": ['],
     ["is of another version", JSON.stringify({ version: 2, put, remove })],
-    ["is no object", "null"],
+    ["is not an object", "null"],
     ["leads out of the root", JSON.stringify({ version: 1, put: ["../../x.envelope"], remove })],
     [
       "leads out of the root by detour",
@@ -82,7 +82,7 @@ describe("a restore under way", () => {
       "misses a staged file",
       JSON.stringify({ version: 1, put: [...put, "Pod/default/lost.envelope"], remove }),
     ],
-  ])("whose intent %s refuses to open and keeps everything", async (_what, intent) => {
+  ])("whose intent %s fails the open and is kept", async (_what, intent) => {
     const root = await interruptedStore(intent);
     const failure = await failureOf(open(root));
     expect(failure.code).toBe("corrupt");
@@ -91,7 +91,7 @@ describe("a restore under way", () => {
     expect(existsSync(join(root, "Pod/default/old.envelope"))).toBe(true);
   });
 
-  test("that was decided and is refused by the system says so, and what to do", async () => {
+  test("that was committed and is blocked by a system error explains how to continue", async () => {
     const root = await interruptedStore(JSON.stringify({ version: 1, put, remove }));
     const observed = new ObservedOperations();
     observed.arm({ at: "rename", errno: "EACCES" });
@@ -99,7 +99,7 @@ describe("a restore under way", () => {
     expect(failure).toMatchObject({ code: "permission_denied", verb: "open" });
     expect(failure.reason).toContain(join(root, "Pod/default/new.envelope"));
     expect(failure.reason).toContain(
-      `a restore was decided (${join(root, "_restore/intent.json")}) and waits for this: mend it`,
+      `this blocks a committed restore (${join(root, "_restore/intent.json")}): fix it`,
     );
     expect((await open(root)).resourceCount()).toBe(1);
   });
@@ -121,7 +121,9 @@ describe("a restore into a directory of another filesystem", () => {
       `apiVersion: v1\nkind: Secret\nmetadata: { name: ${name}, namespace: default }\n`,
     );
 
-  /** A store whose `Secret` is what a volume would be to it, and a snapshot of one with a Pod and a Secret. */
+  /**
+   * A store whose `Secret` directory appears to be a mounted volume, and a snapshot with a Pod and a Secret.
+   */
   async function storeOverVolume(lay: (root: string) => void, names: readonly string[]) {
     const source = await open(makeDirectory());
     await source.apply("yaml", podManifest("new"));
@@ -143,7 +145,7 @@ describe("a restore into a directory of another filesystem", () => {
     ["that is there", "Secret/default", ["new"]],
     ["that is yet to be made", "Secret", ["new"]],
     ["with files that are to be removed", "Secret/default", []],
-  ])("%s is refused before it is decided", async (_, directory, names) => {
+  ])("%s is refused before the commit", async (_, directory, names) => {
     const { root, backend, snapshot } = await storeOverVolume((at) => {
       mkdirSync(join(at, directory), { recursive: true });
       if (directory !== "Secret/default") return;
@@ -155,7 +157,9 @@ describe("a restore into a directory of another filesystem", () => {
     const before = await stateOf(backend);
     const failure = await failureOf(backend.restore(snapshot));
     expect(failure).toMatchObject({ code: "unsupported", outcome: "none" });
-    expect(failure.reason).toContain(`${join(root, "Secret/default")} is on another filesystem`);
+    expect(failure.reason).toContain(
+      `${join(root, "Secret/default")} is on a different filesystem`,
+    );
     expect(await stateOf(backend)).toBe(before);
     expect(existsSync(join(root, "_restore"))).toBe(false);
   });

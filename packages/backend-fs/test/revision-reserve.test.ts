@@ -1,4 +1,4 @@
-/** Moments are reserved ahead of need: no write waits for that while there are some left. */
+/** Timestamps are reserved in advance, so that writes do not wait for a reservation. */
 
 import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
@@ -16,7 +16,7 @@ const fine = (): Promise<void> => Promise.resolve();
 const failing = (errno: string) => (): Promise<void> =>
   Promise.reject(Object.assign(new Error("injected"), { code: errno }));
 
-/** A store with one resource, and what happens to its `_meta.json` from then on. */
+/** A store with one resource, with later operations on its `_meta.json` intercepted. */
 async function storeWithReserve() {
   const root = makeDirectory();
   const meta = join(root, "_meta.json");
@@ -40,7 +40,10 @@ async function storeWithReserve() {
   return { backend, reservations };
 }
 
-/** Has reservations wait until they are released, and go on with this. `begun` resolves when the first one waits. */
+/**
+ * Blocks reservations until they are released, then continues with this. `begun` resolves when the first one
+ * blocks.
+ */
 function holdBack(reservations: { sync: () => Promise<void> }, then = fine) {
   const begun = Promise.withResolvers<void>();
   const released = Promise.withResolvers<void>();
@@ -55,12 +58,12 @@ let note = 0;
 const write = (backend: StoreBackend): Promise<unknown> =>
   backend.apply("yaml", podManifest("a", String(++note)));
 
-/** Lets a write or a close go on to its end, if it can: each of its file operations takes a turn of the event loop. */
+/** Gives a write or a close enough event loop turns to finish. Each file operation takes one. */
 async function manyTurns(): Promise<void> {
   for (let turn = 0; turn < 100; turn++) await setImmediate();
 }
 
-test("no write waits while some of the reserve is left, and one reservation at a time is made", async () => {
+test("no write waits while part of the reserve is left, and only one reservation is in flight", async () => {
   const { backend, reservations } = await storeWithReserve();
   laterBy(4);
   await write(backend);
@@ -80,7 +83,7 @@ test("no write waits while some of the reserve is left, and one reservation at a
   expect(reservations.begun).toBe(1);
 });
 
-test("a reservation that fails ahead of need fails no write, and is tried again when it is needed", async () => {
+test("a failed early reservation fails no write, and is retried when it is needed", async () => {
   const { backend, reservations } = await storeWithReserve();
   reservations.open = failing("EMFILE");
   laterBy(6);
@@ -93,7 +96,7 @@ test("a reservation that fails ahead of need fails no write, and is tried again 
   await write(backend);
 });
 
-test("an fsync that fails ahead of need ends the store, and is told to the next", async () => {
+test("a failed fsync in an early reservation fails the store and the next operation", async () => {
   const { backend, reservations } = await storeWithReserve();
   const { begun, release } = holdBack(reservations, failing("EIO"));
   laterBy(6);
@@ -107,7 +110,7 @@ test("an fsync that fails ahead of need ends the store, and is told to the next"
   expect((await failureOf(backend.get(podRef("a"), "yaml"))).code).toBe("unavailable");
 });
 
-test("closing waits for a reservation that is under way", async () => {
+test("closing waits for a reservation in flight", async () => {
   const { backend, reservations } = await storeWithReserve();
   const { begun, release } = holdBack(reservations);
   laterBy(6);
@@ -118,6 +121,6 @@ test("closing waits for a reservation that is under way", async () => {
   expect(reservations.begun).toBe(1);
   release();
   await closing;
-  // Closing gives back what is left of the reserve.
+  // Closing releases the unused reserve.
   expect(reservations.begun).toBe(2);
 });

@@ -1,4 +1,4 @@
-/** Revisions stay with what nobody touched, change with what anybody did, and never come again. */
+/** Revisions are stable for untouched files, change with every edit, and are never reused. */
 
 import { execFileSync } from "node:child_process";
 import { readFileSync, utimesSync, writeFileSync } from "node:fs";
@@ -22,14 +22,14 @@ async function reopened(backend: StoreBackend, root: string): Promise<StoreBacke
   return open(root);
 }
 
-/** The root as a sudden end of the process leaves it. */
+/** A copy of the root as a crash would leave it. */
 function crashed(root: string): string {
   const copy = join(makeDirectory(), "copy");
   execFileSync("cp", ["--archive", root, copy]);
   return copy;
 }
 
-test("what was applied, restored or moved keeps its revision when the store is opened again", async () => {
+test("applied, restored and moved resources keep their revisions after a reopen", async () => {
   const root = makeDirectory();
   const first = await open(root);
   await first.apply("yaml", podManifest("restored"));
@@ -45,7 +45,7 @@ test("what was applied, restored or moved keeps its revision when the store is o
   expect(await revisionsOf(await reopened(second, root))).toEqual(revisions);
 });
 
-test("an edit by somebody else changes the revision, also one that changes nothing", async () => {
+test("an external edit changes the revision, even if the content is the same", async () => {
   const root = makeDirectory();
   const first = await open(root);
   for (const name of ["same", "other", "kept"]) await first.apply("yaml", podManifest(name));
@@ -62,7 +62,7 @@ test("an edit by somebody else changes the revision, also one that changes nothi
 });
 
 test.each(["closed", "killed"])(
-  "a clock that is set back brings no revision again after the store was %s",
+  "setting the clock back reuses no revision after the store was %s",
   async (how) => {
     vi.useFakeTimers({ toFake: ["Date"], now: new Date("2030-01-02T03:04:05Z") });
     const root = makeDirectory();
@@ -82,7 +82,7 @@ test.each([
   ["before 1970", "1960-01-01T00:00:00.5Z"],
   ["years ahead", "2090-01-01T00:00:00Z"],
   ["beyond what is counted on", "2200-01-01T00:00:00Z"],
-])("a file from %s keeps its revision, and carries no other along", async (_, time) => {
+])("a file dated %s keeps its revision and does not advance the clock", async (_, time) => {
   const root = makeDirectory();
   const first = await open(root);
   await Promise.all(["a", "b"].map((name) => first.apply("yaml", podManifest(name))));
@@ -97,7 +97,7 @@ test.each([
   await third.apply("yaml", podManifest("a", "2"), { ifRevision: before["a"] as never });
 });
 
-test("an edit that keeps the time of the file changes the revision", async () => {
+test("an edit that preserves the mtime changes the revision", async () => {
   const root = makeDirectory();
   const first = await open(root);
   await first.apply("yaml", podManifest("nginx", "1"));
@@ -115,18 +115,18 @@ test("an edit that keeps the time of the file changes the revision", async () =>
   expect(await revisionsOf(await open(root))).not.toEqual(before);
 });
 
-test("a time that the filesystem keeps otherwise fails the write, which changes nothing", async () => {
+test("a write fails without effect if the filesystem cannot store its mtime", async () => {
   vi.useFakeTimers({ toFake: ["Date"], now: new Date("2030-01-02T03:04:05Z") });
   const root = makeDirectory();
   const backend = await open(root);
   const { revision } = await backend.apply("yaml", podManifest("nginx"));
-  vi.setSystemTime(new Date("9999-01-01T00:00:00Z")); // a double has no microseconds of it
+  vi.setSystemTime(new Date("9999-01-01T00:00:00Z")); // too late for microseconds in a double
   const failure = await failureOf(backend.apply("yaml", podManifest("nginx", "2")));
   expect(failure).toMatchObject({ code: "unsupported", outcome: "none" });
   expect(await revisionsOf(backend)).toEqual({ nginx: revision });
 });
 
-/** A store whose every revision is noted, with what it stood for. */
+/** A store that records every revision and the state that it identified. */
 class Witness {
   readonly violations: string[] = [];
   readonly #seen = new Map<string, string>();
@@ -160,36 +160,32 @@ class Witness {
   }
 }
 
-/** Programs with openings and ends of stores take longer than one test has by default. */
+/** Sequences with reopens and crashes need more than the default timeout. */
 const slow = { timeout: 180_000 };
 
-test(
-  "no revision names two states, whatever happens and however the store is opened",
-  slow,
-  async () => {
-    const step = fc.record({
-      name: fc.constantFrom("a", "b"),
-      act: fc.constantFrom("apply", "apply", "delete", "restore", "reopen", "crash", "clock"),
-      text: fc.constantFrom("1", "2"),
-    });
-    await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 12 }), async (steps) => {
-        vi.useFakeTimers({ toFake: ["Date"] });
-        const witness = new Witness();
-        for (const each of steps) await witness.act(each);
-        vi.useRealTimers();
-        expect(witness.violations).toEqual([]);
-      }),
-      { numRuns: process.env["SOAK"] === "true" ? 40 : 15 },
-    );
-  },
-);
+test("no revision identifies two states, across writes, crashes and reopens", slow, async () => {
+  const step = fc.record({
+    name: fc.constantFrom("a", "b"),
+    act: fc.constantFrom("apply", "apply", "delete", "restore", "reopen", "crash", "clock"),
+    text: fc.constantFrom("1", "2"),
+  });
+  await fc.assert(
+    fc.asyncProperty(fc.array(step, { maxLength: 12 }), async (steps) => {
+      vi.useFakeTimers({ toFake: ["Date"] });
+      const witness = new Witness();
+      for (const each of steps) await witness.act(each);
+      vi.useRealTimers();
+      expect(witness.violations).toEqual([]);
+    }),
+    { numRuns: process.env["SOAK"] === "true" ? 40 : 15 },
+  );
+});
 
 async function positionOf(backend: StoreBackend): Promise<number> {
   return Number((await backend.list("Pod", undefined, "yaml")).position);
 }
 
-test("each event has a higher position, and a resource keeps its own when the store is opened again", async () => {
+test("event positions increase, and a resource keeps its position after a reopen", async () => {
   const root = makeDirectory();
   const store = await open(root);
   const watch = await store.watch("Pod", undefined, "yaml");
@@ -213,7 +209,7 @@ test("each event has a higher position, and a resource keeps its own when the st
 test.each([
   ["a delete", (store: StoreBackend) => store.delete(podRef("a"))],
   ["an empty restore", (store: StoreBackend) => store.restore(Uint8Array.of(0x80))],
-])("the position of %s outlasts a crash and a close", async (_, remove) => {
+])("the position of %s survives a crash and a close", async (_, remove) => {
   const root = makeDirectory();
   const first = await open(root);
   await first.apply("yaml", podManifest("a"));

@@ -1,4 +1,7 @@
-/** A root laid out by the Rust implementation: names as they are, payloads as integer arrays, no format. */
+/**
+ * A root written by the Rust implementation: unencoded names, payloads as integer arrays, and no format
+ * label.
+ */
 
 import {
   existsSync,
@@ -15,7 +18,7 @@ import type { ResourceRef } from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
 import { failureOf, makeDirectory, open, podManifest, podRef, stateOf } from "./support.ts";
 
-/** CBOR's head of a major type, for counts below 65,536. */
+/** The CBOR header for a major type and a count below 65,536. */
 function head(major: number, count: number): number[] {
   const type = major << 5;
   if (count < 24) return [type | count];
@@ -27,7 +30,7 @@ function text(value: string): number[] {
   return [...head(3, bytes.length), ...bytes];
 }
 
-/** An envelope as serde and ciborium write it: every payload byte an integer of its own. */
+/** An envelope as serde and ciborium write it, with each payload byte as a separate integer. */
 function rustEnvelope(ref: ResourceRef, payload: Uint8Array): Uint8Array {
   const namespace = ref.namespace === undefined ? [0xf6] : text(ref.namespace);
   const reference = [
@@ -66,7 +69,7 @@ function rustRoot(): string {
 }
 
 describe("a root laid out by the Rust implementation", () => {
-  test("opens with everything in it, and stays as it is", async () => {
+  test("opens with all its resources and is not modified", async () => {
     const root = rustRoot();
     const backend = await open(root, { faceName: "kubernetes" });
     expect(backend.resourceCount()).toBe(names.length + 1);
@@ -82,7 +85,7 @@ describe("a root laid out by the Rust implementation", () => {
     );
   });
 
-  test("a write moves a file to its place", async () => {
+  test("a write moves a file to its canonical path", async () => {
     const root = rustRoot();
     const backend = await open(root);
     await backend.apply("yaml", podManifest("with space", "new"));
@@ -104,7 +107,7 @@ describe("a root laid out by the Rust implementation", () => {
     expect(await stateOf(await open(root))).toBe(expected);
   });
 
-  test("a file in another reference's place is not overwritten", async () => {
+  test("a file at another reference's canonical path is not overwritten", async () => {
     const root = rustRoot();
     const backend = await open(root);
     const failure = await failureOf(backend.apply("yaml", podManifest("a/b", "new")));
@@ -117,7 +120,7 @@ describe("a root laid out by the Rust implementation", () => {
     expect((await reopened.get(podRef("a%2Fb"), "yaml")).body).toEqual(podManifest("a%2Fb"));
   });
 
-  test("a directory that becomes a symbolic link is not reached through", async () => {
+  test("a directory replaced by a symbolic link is not followed", async () => {
     const root = rustRoot();
     const outside = makeDirectory();
     const backend = await open(root);
@@ -133,7 +136,7 @@ describe("a root laid out by the Rust implementation", () => {
     expect(readdirSync(join(outside, "d"))).toEqual(["e.envelope"]);
   });
 
-  test("a restore puts everything in its place", async () => {
+  test("a restore writes every file at its canonical path", async () => {
     const root = rustRoot();
     const backend = await open(root);
     const before = await stateOf(backend);

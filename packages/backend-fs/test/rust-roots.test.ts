@@ -1,4 +1,4 @@
-/** Roots that the Rust implementation wrote, and roots of ours as it has read them: each life again, file by file. */
+/** Replays the recorded interoperability scenarios with the Rust implementation, comparing file by file. */
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -19,7 +19,7 @@ const { stages } = JSON.parse(
 ) as StageVectors;
 const faceName = "kubernetes";
 
-// What long bytes are packed to is up to the Node that packs them: they are compared unpacked.
+// Compressed bytes depend on the Node version, so compare them uncompressed.
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString("hex");
 const unpacked = (sight: Sight): object =>
   sight.body === undefined ? sight : { ...sight, body: hex(loadBytes(sight.body)) };
@@ -37,7 +37,7 @@ function rootOf(tree: FileTree): string {
   return root;
 }
 
-// What is left has been read by Rust. Where it differs, Rust must judge it again: npm run rust-vectors.
+// Rust has read the expected files. If ours differ, verify them again with `npm run rust-vectors`.
 test.each(stages.filter(({ refused }) => refused === undefined))("$id", async (stage) => {
   const root = rootOf(stage.before);
   const backend = await open(root, { faceName });
@@ -62,7 +62,7 @@ test.each(stages.filter(({ refused }) => refused !== undefined))(
   },
 );
 
-test("every snapshot of these roots is one that another store restores", async () => {
+test("another store can restore every snapshot of these roots", async () => {
   for (const { snapshot } of stages) {
     if (snapshot === undefined) continue;
     await using memory = await createInMemoryBackend();

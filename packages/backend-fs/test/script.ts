@@ -1,12 +1,15 @@
-/** What the child writes while the system fails it, and where it says what it was told. */
+/** The workload that the child runs under injected system call failures, and the paths of its files. */
 
-/** An apply; without a text, a delete; without a name, the restore. */
+/** An apply. Without `text` it is a delete, and without `name` it is the restore. */
 export interface ScriptStep {
   readonly name?: string;
   readonly text?: string;
 }
 
-/** The steps of a line at once, one line after another. The restore leaves `a` with the text `restored` and nothing else. */
+/**
+ * Groups run in order, and the steps of a group run concurrently. The restore leaves only `a`, with the text
+ * `restored`.
+ */
 export const scriptSteps: readonly (readonly ScriptStep[])[] = [
   [{ name: "a", text: "1" }],
   [{ name: "a", text: "2" }],

@@ -1,4 +1,4 @@
-/** What the tests of this package share: places, manifests, states. */
+/** Shared test helpers. */
 
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -12,14 +12,14 @@ import { openFsBackend } from "../src/open-fs-backend.ts";
 import type { Disk } from "../src/disk.ts";
 import { threadlessDisk } from "./threadless-disk.ts";
 
-/** An empty directory that goes when the test ends. */
+/** An empty directory that is removed when the test ends. */
 export function makeDirectory(): string {
   const directory = mkdtempSync(join(tmpdir(), "engenho-fs-"));
   onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
   return directory;
 }
 
-/** Opens a root, without threads; the handle is closed when the test ends, at the latest. */
+/** Opens a root without worker threads. The handle is closed at the end of the test. */
 export function open(
   root: string,
   options: Omit<FsBackendOptions, "root"> = {},
@@ -27,12 +27,12 @@ export function open(
   return closedAtEnd(openFsBackend({ root, ...options }, threadlessDisk));
 }
 
-/** The same with threads, as users open it. */
+/** Like {@link open}, but with worker threads, as in production. */
 export function openWithThreads(root: string): Promise<StoreBackend> {
   return closedAtEnd(createFsBackend({ root }));
 }
 
-/** The same over other file operations. */
+/** Like {@link open}, but with the given file operations. */
 export function openOver(root: string, operations: FileOperations): Promise<StoreBackend> {
   return closedAtEnd(openFsBackend({ root }, diskOver(operations)));
 }
@@ -43,7 +43,7 @@ async function closedAtEnd(opening: Promise<StoreBackend>): Promise<StoreBackend
   return backend;
 }
 
-/** All that happens to the disk, through these operations. */
+/** A disk that does all its I/O through these operations. */
 export function diskOver(operations: FileOperations): Disk {
   return { operations, makeRunner: (place) => inProcessRunner(place, operations) };
 }
@@ -55,12 +55,12 @@ export function podRef(name: string): ResourceRef {
   return { kind: "Pod", name, namespace: "default" };
 }
 
-/** Everything a store holds, as text; equal states are equal. */
+/** A store's complete content as a string, for comparison. */
 export async function stateOf(backend: StoreBackend): Promise<string> {
   return Buffer.from(await backend.snapshot()).toString("latin1");
 }
 
-/** What a promise rejects with; fails if it does not. */
+/** The error that a promise rejects with. Fails if the promise resolves. */
 export async function failureOf(promise: Promise<unknown>): Promise<BackendError> {
   const error: unknown = await promise.then(
     (value) => {

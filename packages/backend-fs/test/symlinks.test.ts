@@ -1,4 +1,6 @@
-/** Symbolic links and other things in the way: an error or a stated skip, and nothing outside is touched. */
+/**
+ * Symbolic links and other obstacles cause an error or a reported skip. Nothing outside the root is touched.
+ */
 
 import {
   mkdirSync,
@@ -20,7 +22,7 @@ import { failureOf, makeDirectory, open, podManifest, podRef, stateOf } from "./
 const envelope = (name: string): Uint8Array =>
   encodeEnvelope({ ref: podRef(name), format: "yaml", payload: podManifest(name) });
 
-/** A directory outside of every root, with a file that looks like a resource. */
+/** A directory outside every root, with a file that looks like a resource. */
 function makeOutside(): string {
   const outside = makeDirectory();
   mkdirSync(join(outside, "default"));
@@ -64,7 +66,7 @@ describe("a symbolic link", () => {
     },
   );
 
-  test("that takes a directory's place while the store is open is noticed", async () => {
+  test("that replaces a directory while the store is open is detected", async () => {
     const root = makeDirectory();
     const outside = makeOutside();
     const backend = await open(root);
@@ -76,7 +78,7 @@ describe("a symbolic link", () => {
     expect(readdirSync(join(outside, "default"))).toEqual(["secret.envelope"]);
   });
 
-  test("in place of the directory of a second file keeps the first from being replaced", async () => {
+  test("in place of a later file's directory stops a restore before any file is replaced", async () => {
     const root = makeDirectory();
     const outside = makeOutside();
     for (const place of ["Pod/default", "Pod/def%61ult"]) {
@@ -93,7 +95,7 @@ describe("a symbolic link", () => {
     );
   });
 
-  test("in place of a directory is not read through when one resource is read again", async () => {
+  test("in place of a directory is not followed when a resource is reread", async () => {
     const root = makeDirectory();
     const { driver } = await openRoot(root, { durability: "process" }, disk);
     onTestFinished(() => driver.close());
@@ -118,7 +120,7 @@ describe("a symbolic link", () => {
     expect((await failureOf(open(root))).code).toBe("conflict");
   });
 
-  test("is followed once where it is the root itself", async () => {
+  test("is resolved once if it is the root itself", async () => {
     const directory = makeDirectory();
     const [first, second] = ["first", "second"].map((name) => join(directory, name)) as [
       string,
@@ -136,14 +138,14 @@ describe("a symbolic link", () => {
     expect(readdirSync(join(first, "Pod/default"))).toEqual(["nginx.envelope"]);
   });
 
-  test("to nothing is no root", async () => {
+  test("that dangles is refused as a root", async () => {
     const directory = makeDirectory();
     symlinkSync(join(directory, "nowhere"), join(directory, "link"));
     expect((await failureOf(open(join(directory, "link")))).code).toBe("conflict");
   });
 });
 
-describe("something else in the way", () => {
+describe("other obstacles", () => {
   test("a file where a directory belongs is a conflict", async () => {
     const root = makeDirectory();
     writeFileSync(join(root, "Pod"), "mine");
@@ -182,7 +184,7 @@ describe("something else in the way", () => {
     expect(readFileSync(file, "utf8")).toBe("mine");
   });
 
-  test("foreign files are left alone, by a restore too, and named", async () => {
+  test("foreign files are reported and left untouched, also by a restore", async () => {
     const root = makeDirectory();
     mkdirSync(join(root, "Pod/default"), { recursive: true });
     mkdirSync(join(root, ".private"));

@@ -1,4 +1,7 @@
-/** Every call of a scripted workload fails below Node, one run for each: what the store said of it is true. */
+/**
+ * Makes each system call of a scripted workload fail in turn, and checks the outcomes that the store
+ * reported.
+ */
 
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -14,12 +17,12 @@ const slow = { timeout: 1_800_000 };
 
 const isSoak = process.env["SOAK"] === "true";
 
-/** Every call fails once in `npm run soak`, and every twenty-fifth elsewhere. */
+/** `npm run soak` fails every call once. Other runs fail every twenty-fifth. */
 const stride = isSoak ? 1 : 25;
 
 const faults = { EIO: "error=EIO", ENOSPC: "error=ENOSPC", SIGKILL: "signal=KILL" } as const;
 
-/** Why strace cannot be used here, in one line; with CI=true that is an error. */
+/** Why strace cannot be used here. With CI=true that is an error. */
 function obstacle(): string | undefined {
   try {
     execFileSync("strace", ["-qq", "-o", "/dev/null", "true"], { stdio: "pipe" });
@@ -36,7 +39,7 @@ type LogLine =
   | { readonly done: ScriptStep }
   | { readonly failed: ScriptStep; readonly code: string; readonly outcome: string };
 
-/** A store after a run: its root, what its process said, and whether the fault happened. */
+/** The result of a run: the root, the child's log, and whether the fault was injected. */
 interface Run {
   readonly root: string;
   readonly log: readonly LogLine[];
@@ -64,7 +67,7 @@ async function runScript(
     if (line.includes("attached")) break;
   tracer.stderr.resume();
   child.say("go");
-  await ended; // with the process that it traces
+  await ended; // strace exits with the traced process
   await child.end("kill -9");
   const log = existsSync(logFile(root)) ? readFileSync(logFile(root), "utf8") : "";
   const hasHappened = /\(INJECTED\)|killed by SIGKILL/.test(readFileSync(trace, "utf8"));
@@ -78,7 +81,7 @@ async function runScript(
   };
 }
 
-/** The states that a log allows: after each step that may have happened, in their order. */
+/** The states that are consistent with a log, given the steps that may have happened. */
 function allowedStates(log: readonly LogLine[]): ReadonlySet<string> {
   let states = new Set(["{}"]);
   const applied = (state: string, { name, text }: ScriptStep): string => {
@@ -122,23 +125,23 @@ async function stateAfter(root: string): Promise<string> {
   return canonical(Object.fromEntries(held));
 }
 
-/** Of failed fsyncs and fdatasyncs: what was acknowledged after one. */
+/** The writes that were acknowledged after a failed fsync or fdatasync. */
 function acknowledgedAfterFailure(log: readonly LogLine[]): readonly LogLine[] {
   const failure = log.findIndex((line) => "failed" in line);
   return failure < 0 ? [] : log.slice(failure).filter((line) => "done" in line);
 }
 
-// Each with the fault that it is likely to meet; the soak has each meet all.
+// Each call gets its most likely error. The soak tries every error on every call.
 describe.each([
   ["fsync", "EIO"],
-  // Appends to the journal alone are followed by it.
+  // Only journal appends use this call.
   ["fdatasync", "EIO"],
   ["rename", "SIGKILL"],
   ["openat", "ENOSPC"],
   ["write", "ENOSPC"],
 ])("%s", slow, (call, likely) => {
   test.for(Object.entries(faults).filter(([name]) => isSoak || name === likely))(
-    "%s at any call is told truly",
+    "%s at any call is reported with an accurate outcome",
     slow,
     async ([name, fault], { skip, annotate }) => {
       const reason = obstacle();

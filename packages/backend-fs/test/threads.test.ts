@@ -1,14 +1,14 @@
-/** Threads that cannot be had, and what they are not to inherit. */
+/** Worker threads that fail to start, and the settings that they must not inherit. */
 
 import type * as threads from "node:worker_threads";
 import { afterEach, expect, test, vi } from "vitest";
 import { threadRunner } from "../src/commit/job-runners.ts";
 import { failureOf, makeDirectory, openWithThreads, podManifest } from "./support.ts";
 
-/** How many threads the system still gives. */
+/** How many more threads can be created. */
 const system = vi.hoisted(() => ({
   left: Infinity,
-  /** How many end before they have begun, as where there are no file descriptors. */
+  /** How many threads exit before they come online, as when file descriptors run out. */
   stillborn: 0,
   begun: new Set<threads.Worker>(),
 }));
@@ -38,7 +38,7 @@ afterEach(() => {
   vi.unstubAllEnvs();
 });
 
-test("writes go on with the threads that are there", async () => {
+test("writes continue on the existing threads", async () => {
   const backend = await openWithThreads(makeDirectory());
   for (const left of [1, 0]) {
     system.left = left;
@@ -50,7 +50,7 @@ test("writes go on with the threads that are there", async () => {
   expect(backend.resourceCount()).toBe(41);
 });
 
-test("what waits for one that never begins is done by one that has begun", async () => {
+test("work queued on a thread that fails to start moves to a running one", async () => {
   const backend = await openWithThreads(makeDirectory());
   await backend.apply("yaml", podManifest("first"));
   system.stillborn = 100;
@@ -60,7 +60,7 @@ test("what waits for one that never begins is done by one that has begun", async
   expect(backend.resourceCount()).toBe(201);
 });
 
-test("where none has begun, what waits for one that never begins is refused, and the store goes on", async () => {
+test("if no thread is running, work queued on one that fails to start is refused and the store stays usable", async () => {
   const backend = await openWithThreads(makeDirectory());
   await backend.apply("yaml", podManifest("first"));
   for (const thread of system.begun) await thread.terminate();
@@ -75,7 +75,7 @@ test("where none has begun, what waits for one that never begins is refused, and
   expect(backend.resourceCount()).toBe(2);
 });
 
-test("without any, a root does not open, and does once there is one", async () => {
+test("a root does not open without a thread, and opens once one is available", async () => {
   const root = makeDirectory();
   system.left = 0;
   expect(await failureOf(openWithThreads(root))).toMatchObject({
@@ -86,7 +86,7 @@ test("without any, a root does not open, and does once there is one", async () =
   await openWithThreads(root);
 });
 
-test("one that is lost between writes is replaced, or the write is refused and nothing else", async () => {
+test("a thread lost between writes is replaced, or only that write is refused", async () => {
   const runner = threadRunner({ root: makeDirectory(), syncs: false });
   await runner.run([]);
   for (const thread of system.begun) await thread.terminate();
@@ -97,7 +97,7 @@ test("one that is lost between writes is replaced, or the write is refused and n
   await runner.close();
 });
 
-test("once closed, they begin no more: not for a read that comes late, nor for one that was under way", async () => {
+test("no thread starts after close, even for a late or in-flight read", async () => {
   const runner = threadRunner({ root: makeDirectory(), syncs: false });
   await runner.run([]);
   const underWay = Promise.allSettled([runner.list("."), runner.read(".", ["a"], 10)]);
@@ -110,7 +110,7 @@ test("once closed, they begin no more: not for a read that comes late, nor for o
   expect(system.begun.size).toBe(0);
 });
 
-test("what NODE_OPTIONS has for this process does not reach them", async () => {
+test("worker threads do not inherit NODE_OPTIONS", async () => {
   vi.stubEnv("NODE_OPTIONS", "--require /nowhere/to/be/found.cjs");
   const backend = await openWithThreads(makeDirectory());
   await backend.apply("yaml", podManifest("nginx"));

@@ -1,40 +1,47 @@
-/** Refuses options that can't be: what nobody looks at would be found out only when it matters. */
+/** Validates options at open, so that a mistake does not surface later during a failure. */
 
 import { tlsCredentials } from "./etcd/etcd-client.ts";
 import type { RaftStoreOptions } from "./raft-options.ts";
-import { shown } from "./shown.ts";
+import { describeValue } from "./describe-value.ts";
 
 const kindsOfReads: ReadonlySet<unknown> = new Set(["linearizable", "read-your-writes"]);
 
-/** @throws TypeError that names the option and what it takes. */
+/** @throws TypeError that names the invalid option and its valid values. */
 export function checkOptions(options: RaftStoreOptions): void {
   if (!isObject(options))
     throw new TypeError("the options must be an object, with endpoints and prefix or with nodeId");
   const { timeoutMs = 5_000, reads = "linearizable", auth, tls } = options;
   if (typeof timeoutMs !== "number" || !(timeoutMs > 0))
-    throw new TypeError(`timeoutMs must be a positive number, not ${shown(timeoutMs)}`);
+    throw new TypeError(`timeoutMs must be a positive number, not ${describeValue(timeoutMs)}`);
   if (!kindsOfReads.has(reads))
-    throw new TypeError(`reads must be "linearizable" or "read-your-writes", not ${shown(reads)}`);
+    throw new TypeError(
+      `reads must be "linearizable" or "read-your-writes", not ${describeValue(reads)}`,
+    );
   if (auth !== undefined && !isUser(auth))
-    throw new TypeError("auth must be { username, password }, two strings");
+    throw new TypeError("auth must be { username, password }, both strings");
   if (tls === undefined) return;
   if (!isObject(tls)) throw new TypeError("tls must be { ca, cert, key }, each in PEM");
   tlsCredentials(tls);
 }
 
 /**
- * Endpoints as they are dialled: without a slash behind them.
+ * Validates endpoints and removes any trailing slash. The port is required, because etcd's tools would
+ * default to 2379 and a URL to 80 or 443.
  *
- * @throws TypeError for what is no list of URLs, each with its port: etcd's tools take 2379 for none, URLs 80 or 443.
+ * @throws TypeError unless `endpoints` is a non-empty list of URLs with ports.
  */
 export function checkEndpoints(endpoints: unknown): readonly string[] {
   if (!Array.isArray(endpoints) || endpoints.length === 0)
-    throw new TypeError(`endpoints must be a list of at least one, not ${shown(endpoints)}`);
+    throw new TypeError(
+      `endpoints must be a non-empty list of URLs, not ${describeValue(endpoints)}`,
+    );
   return endpoints.map((endpoint) => {
     const url = String(endpoint);
     if (/^https?:\/\/[^/?#@]+:\d+\/?$/.test(url) && URL.canParse(url))
       return url.replace(/\/$/, "");
-    throw new TypeError(`endpoints must look like https://host:2379, not ${shown(endpoint)}`);
+    throw new TypeError(
+      `endpoints must look like https://host:2379, not ${describeValue(endpoint)}`,
+    );
   });
 }
 

@@ -1,4 +1,4 @@
-/** Makes what core is told of what a watch says. */
+/** Converts etcd watch responses to the SDK's change events. */
 
 import type { FeedEvent, StoreChange } from "@engenho/sdk";
 import { endedWatch } from "./etcd/etcd-error.ts";
@@ -6,17 +6,17 @@ import { deletion, type KeyValue, type WatchedEvent, type WatchResponse } from "
 import type { Layout } from "./layout.ts";
 import { readEntry } from "./read-entry.ts";
 
-/** Where the watched keys belong. */
+/** The store that a watch follows. */
 export interface WatchedStore {
   readonly layout: Layout;
   /** The id of the generation that is watched. */
   readonly generation: string;
-  /** A revision that is known already, with all before it. */
+  /** Events up to and including this revision are already known. */
   readonly from: bigint;
 }
 
 /**
- * The events of one answer, in order: one for each revision, since what was changed in one transaction is seen at once.
+ * Yields one event for each revision in a response, so that a transaction's changes become visible together.
  *
  * @throws BackendError if the watch was cancelled.
  */
@@ -25,7 +25,7 @@ export function* feedEvents(
   store: WatchedStore,
 ): Generator<FeedEvent, void> {
   if (response.compactRevision > 0n) {
-    yield { type: "gap", reason: "etcd has compacted its history further than this store was" };
+    yield { type: "gap", reason: "etcd compacted revisions that this handle had not yet seen" };
     return;
   }
   if (response.canceled) throw endedWatch(response.cancelReason);
@@ -37,12 +37,12 @@ export function* feedEvents(
     }
     yield { type: "changes", position, changes: events.flatMap((event) => changeOf(event, store)) };
   }
-  // Without events it is progress: etcd says its revision once all before it was told.
+  // A response without events is a progress notification: everything up to its revision has been delivered.
   if (response.events.length === 0 && !response.created && response.header !== undefined)
     yield { type: "changes", position: response.header.revision, changes: [] };
 }
 
-/** etcd tells all events of one revision in one answer, one after the other. */
+/** etcd delivers all events of a revision consecutively in one response. */
 function byRevision(events: readonly WatchedEvent[]): ReadonlyMap<bigint, WatchedEvent[]> {
   return Map.groupBy(events, ({ kv }) => kv?.modRevision ?? 0n);
 }
@@ -51,7 +51,7 @@ function isPointer({ key }: KeyValue, { pointer }: Layout): boolean {
   return key.length === pointer.length && key.every((byte, i) => byte === pointer[i]);
 }
 
-/** None for a key that is no resource of this generation. */
+/** Returns no change for a key that is not a resource of this generation. */
 function changeOf({ type, kv }: WatchedEvent, store: WatchedStore): readonly StoreChange[] {
   if (kv === undefined) return [];
   if (type === deletion) {

@@ -1,22 +1,22 @@
 /**
- * Where a store lies in etcd. Below its prefix `P` there is one key that points to the generation that counts, and the
- * generations, each a whole store:
+ * The key layout of a store. A generation is a complete copy of the store; a restore writes a new one. Below the
+ * prefix `P`, one pointer key names the current generation:
  *
- *     P/:current                        the id of a generation
+ *     P/:current                        the id of the current generation
  *     P/:g/<id>/Deployment/shop/web     a resource
- *     P/:g/<id>/ClusterRole//admin      one without a namespace
- *     P/:recalled/<id>                  a write that must not happen any more
+ *     P/:g/<id>/ClusterRole//admin      a resource without a namespace
+ *     P/:recalled/<id>                  a fence that stops an unanswered write from being applied late
  *
- * Ids sort by age: the keys from the pointer to the end of the generation that counts have nothing of a newer one, which is
- * being written. So one watch is told, in order, whatever changes the store.
+ * Generation ids sort by age. The range from the pointer to the end of the current generation therefore excludes
+ * newer generations that are still being written, and one watch on it sees every change to the store in order.
  *
- * No segment of a prefix begins with a colon, so that no two prefixes meet, be one the beginning of the other.
+ * No segment of a prefix starts with a colon, so two stores never overlap, even if one prefix starts with the other.
  */
 
 import { BackendError, type ResourceRef } from "@engenho/sdk";
 import type { OperationId } from "./stored-value.ts";
 
-/** Keys from `key` up to before `rangeEnd`. */
+/** The keys in `[key, rangeEnd)`. */
 export interface KeyRange {
   readonly key: Uint8Array;
   readonly rangeEnd: Uint8Array;
@@ -24,23 +24,28 @@ export interface KeyRange {
 
 /** The keys of one store. */
 export interface Layout {
-  /** All of them. */
+  /** All keys of the store. */
   readonly all: KeyRange;
-  /** The pointer. */
+  /** The key that names the current generation. */
   readonly pointer: Uint8Array;
-  /** Of all recalls. */
-  readonly recalls: KeyRange;
-  /** What recalls a write. */
-  recalled(operation: OperationId): Uint8Array;
-  /** All generations that are older than this one, and others that were begun when it was: they count no more, or never will. */
+  /** The range of all fence keys. */
+  readonly fences: KeyRange;
+  /** The fence key of one write. */
+  fenceKey(operation: OperationId): Uint8Array;
+  /**
+   * The generations made obsolete by this one: all older ones, and those of restores that lost the race to
+   * it.
+   */
   replacedBy(generation: string): readonly KeyRange[];
-  /** What one watches who follows a generation: it, the pointer, and what is left of older ones. */
+  /**
+   * The range to watch for a generation: the pointer, any remains of older generations, and the generation.
+   */
   watched(generation: string): KeyRange;
   /** The resources of a generation. */
   generation(id: string): KeyRange;
-  /** One resource. */
+  /** The key of one resource. */
   resource(generation: string, ref: ResourceRef): Uint8Array;
-  /** The resource of a generation that has this key; undefined for a key that is none. */
+  /** The reference that a key stands for, or undefined if it is not a resource key of this generation. */
   referenceOf(generation: string, key: Uint8Array): ResourceRef | undefined;
 }
 
@@ -53,19 +58,19 @@ export function layoutOf(prefix: string): Layout {
   if (!prefixPattern.test(prefix) || hasDots || prefix.length > LONGEST_PREFIX) {
     throw new BackendError(
       "invalid_reference",
-      `the prefix must be segments of letters, digits, "_", "." and "-" with "/" between them, ${LONGEST_PREFIX} characters at most`,
+      `the prefix must consist of letters, digits, "_", "." and "-" in segments separated by "/", with at most ${LONGEST_PREFIX} characters`,
       { field: "prefix" },
     );
   }
   const generations = `${prefix}/:g/`;
   const start = (generation: string): string => `${generations}${generation}/`;
   const pointer = utf8(`${prefix}/:current`);
-  const recalls = `${prefix}/:recalled/`;
+  const fences = `${prefix}/:recalled/`;
   return {
     all: { key: utf8(`${prefix}/:`), rangeEnd: utf8(`${prefix}/;`) },
     pointer,
-    recalls: { key: utf8(recalls), rangeEnd: after(recalls) },
-    recalled: (operation) => utf8(recalls + Buffer.from(operation).toString("hex")),
+    fences: { key: utf8(fences), rangeEnd: after(fences) },
+    fenceKey: (operation) => utf8(fences + Buffer.from(operation).toString("hex")),
     replacedBy: (generation) => [
       { key: utf8(generations), rangeEnd: utf8(start(generation)) },
       { key: after(start(generation)), rangeEnd: utf8(`${generations}${ageOf(generation)}.`) },
@@ -81,17 +86,20 @@ export function layoutOf(prefix: string): Layout {
   };
 }
 
-/** What an id begins with, up to a hyphen; the character after that is a full stop. */
+/**
+ * The part of an id before the hyphen. `.` follows `-` in ASCII, so `<age>.` ends the range of ids with that
+ * age.
+ */
 function ageOf(generation: string): string {
   return generation.slice(0, generation.indexOf("-"));
 }
 
-/** No reference has an empty namespace: nothing between two slashes is no namespace. */
+/** A namespace is never empty, so an empty segment means no namespace. */
 function pathOf({ kind, namespace = "", name }: ResourceRef): string {
   return `${encodeURIComponent(kind)}/${encodeURIComponent(namespace)}/${encodeURIComponent(name)}`;
 }
 
-/** Undefined for what {@link pathOf} does not write. */
+/** The inverse of {@link pathOf}. Returns undefined for any path that it would not produce. */
 function referenceAt(path: string): ResourceRef | undefined {
   let parts: readonly string[];
   try {
@@ -105,14 +113,14 @@ function referenceAt(path: string): ResourceRef | undefined {
   return pathOf(ref) === path ? ref : undefined;
 }
 
-/** The first key that does not begin like this; the last character is a slash. */
+/** The end of the range of keys with this prefix, which must end in a slash. */
 function after(start: string): Uint8Array {
   return utf8(`${start.slice(0, -1)}0`);
 }
 
 const decoder = new TextDecoder("utf-8", { fatal: true });
 
-/** In memory of Node's pool, which a TextEncoder does not use. */
+/** `Buffer.from` allocates from Node's pool, which is faster than a TextEncoder. */
 function utf8(value: string): Uint8Array {
   return Buffer.from(value);
 }

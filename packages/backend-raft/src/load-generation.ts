@@ -1,4 +1,4 @@
-/** Reads the generation that counts, whole, as it was at one revision. */
+/** Loads the current generation at a single revision. */
 
 import { status } from "@grpc/grpc-js";
 import {
@@ -16,30 +16,31 @@ import type { Layout } from "./layout.ts";
 import { readEntry } from "./read-entry.ts";
 import { keyAfter } from "./remove-keys.ts";
 
-/** A generation, as the pointer names it. */
+/** A generation named by the pointer key. */
 export interface Generation {
   readonly id: string;
-  /** In which the pointer was set to it: another one was restored since if the pointer's is another. */
+  /** The pointer's mod revision. If that changes, the store has been restored since. */
   readonly revision: bigint;
 }
 
-/** The generation that counts at a revision. */
+/** The current generation at a revision. */
 export interface CurrentGeneration {
   readonly generation: Generation;
   readonly position: Position;
 }
 
-/** How often the reading begins anew because its revision was compacted away meanwhile. */
+/** How many times a load starts when its revision keeps being compacted. */
 const ATTEMPTS = 3;
-/** About how much one answer holds; a value of etcd's can have 1.5 MiB. */
+/** The target size of one page. A single etcd value can be 1.5 MiB. */
 const PAGE_BYTES = 4 * 1024 * 1024;
-const [FIRST_PAGE, LARGEST_PAGE] = [16, 1024];
-/** One that does not come in time is asked for again with so many times less in it. */
-const SMALLER = 8;
+const FIRST_PAGE = 16;
+const LARGEST_PAGE = 1024;
+/** The factor by which a page shrinks after a timeout. */
+const SHRINK_FACTOR = 8;
 
 /**
- * Everything that is stored, and the generation that it is of. Makes an empty one where there is none. Asks for no more, and
- * rejects with the signal's reason, when that is aborted.
+ * Loads all resources of the current generation, creating an empty store if there is none. If the signal
+ * aborts, it requests no more pages and rejects with the signal's reason.
  */
 export async function loadGeneration(
   client: EtcdClient,
@@ -65,32 +66,32 @@ export async function loadGeneration(
   }
 }
 
-/** Which generation counts now. Makes an empty one where there is none. */
+/** Reads the current generation, creating an empty one if there is none. */
 export async function currentGeneration(
   client: EtcdClient,
   layout: Layout,
 ): Promise<CurrentGeneration> {
   const key = layout.pointer;
   for (;;) {
-    const { header, kvs } = await client.ask(rangeCall, { key });
+    const { header, kvs } = await client.retryingCall(rangeCall, { key });
     const [pointer] = kvs;
     if (pointer !== undefined && header !== undefined)
       return { generation: generationIn(pointer), position: header.revision };
-    // If another handle is faster, its generation counts.
+    // If another handle creates the pointer first, the next iteration uses its generation.
     const id = newGenerationId(header?.revision ?? 0n);
-    await client.ask(txnCall, {
+    await client.retryingCall(txnCall, {
       compare: [{ target: compareTarget.created, key, createRevision: 0n }],
       success: [{ put: { key, value: [new TextEncoder().encode(id)] } }],
     });
   }
 }
 
-/** The condition that a generation still counts. */
+/** A transaction condition that holds while a generation is current. */
 export function isCurrent({ pointer: key }: Layout, { revision }: Generation): Draft<Compare> {
   return { target: compareTarget.modified, key, modRevision: revision };
 }
 
-/** A name that no other generation has, and that sorts behind those that counted before the pointer's next change. */
+/** A unique generation id that sorts after every generation that was current up to `pointerRevision`. */
 export function newGenerationId(pointerRevision: bigint): string {
   const random = Buffer.from(crypto.getRandomValues(new Uint8Array(8)));
   return `${pointerRevision.toString(16).padStart(16, "0")}-${random.toString("hex")}`;
@@ -100,10 +101,12 @@ function generationIn({ key, value, modRevision }: KeyValue): Generation {
   const id = new TextDecoder().decode(value);
   if (/^[0-9a-f]{16}-[0-9a-f]{16}$/.test(id)) return { id, revision: modRevision };
   const where = new TextDecoder().decode(key);
-  throw new BackendError("corrupt", `the key ${where} names no generation of a store`);
+  throw new BackendError("corrupt", `the key ${where} does not hold a valid generation id`);
 }
 
-/** In pages, the next one as large as the last one's values let expect, unless that is too much for the connection. */
+/**
+ * Reads a generation in pages. The page size adapts to the size of the values, and shrinks after a timeout.
+ */
 async function* keysOf(
   client: EtcdClient,
   layout: Layout,
@@ -118,11 +121,11 @@ async function* keysOf(
   for (let limit = FIRST_PAGE, more = true; more;) {
     signal?.throwIfAborted();
     const request = { key, rangeEnd, limit: BigInt(limit), revision: position };
-    const page = await client.ask(rangeCall, request).catch((error: unknown) => {
-      if (limit === 1 || !isTooLate(error)) throw error;
+    const page = await client.retryingCall(rangeCall, request).catch((error: unknown) => {
+      if (limit === 1 || !isDeadlineExceeded(error)) throw error;
     });
     if (page === undefined) {
-      limit = Math.ceil(limit / SMALLER);
+      limit = Math.ceil(limit / SHRINK_FACTOR);
       continue;
     }
     yield* page.kvs;
@@ -135,6 +138,6 @@ async function* keysOf(
   }
 }
 
-function isTooLate(error: unknown): boolean {
+function isDeadlineExceeded(error: unknown): boolean {
   return isServiceError(error) && error.code === status.DEADLINE_EXCEEDED;
 }

@@ -1,17 +1,17 @@
-/** Opens a driver over etcd as a backend. */
+/** Creates a backend from an etcd driver. */
 
 import { createBackend, type StoreBackend } from "@engenho/sdk";
 import type { MemberDriver } from "./member/member-driver.ts";
 import type { RaftDriver } from "./raft-driver.ts";
 import type { RaftStoreOptions } from "./raft-options.ts";
 
-/** What messages call this backend. */
+/** The backend's name in messages. */
 export const backendName = "etcd-raft";
 
-/** What etcd takes is 1.5 MiB; the envelope and its key need some of it. */
-const MOST_BODY_BYTES = 1024 * 1024;
+/** etcd accepts 1.5 MiB in a request, which must also hold the envelope and its key. */
+const MAX_BODY_BYTES = 1024 * 1024;
 
-/** Closes the driver if it can't. */
+/** Creates the backend. If that fails, the driver is closed. */
 export function openDriver(
   driver: RaftDriver | MemberDriver,
   { reads = "linearizable", adapters = [], defaultNamespace, timeoutMs = 0 }: RaftStoreOptions,
@@ -20,14 +20,14 @@ export function openDriver(
     name: backendName,
     adapters,
     defaultNamespace,
-    // Verbs wait for the change stream too, so that it gets no less time than they have.
+    // Operations also wait for the change stream, so its timeout must not be shorter than theirs.
     feedTimeoutMs: Math.max(timeoutMs, 10_000),
     positions: { of: (revision) => BigInt(revision) },
     capabilities: {
       durability: "process",
       sharing: "shared",
       reads,
-      maxBodyBytes: MOST_BODY_BYTES,
+      maxBodyBytes: MAX_BODY_BYTES,
     },
   });
 }

@@ -1,37 +1,39 @@
-/** Opens a store on an etcd cluster: one that is there, or one that this process runs a member of. */
+/** Opens a store on an existing etcd cluster, or on one in which this process runs a member. */
 
 import { BackendError, type StoreBackend } from "@engenho/sdk";
 import { checkEndpoints, checkOptions } from "./check-options.ts";
 import { EtcdClient } from "./etcd/etcd-client.ts";
 import { layoutOf } from "./layout.ts";
-import { lookAtVersion } from "./old-etcd.ts";
+import { checkServerVersion } from "./old-etcd.ts";
 import { backendName, openDriver } from "./open-driver.ts";
 import type { RaftMemberBackend } from "./open-raft-member.ts";
 import { RaftDriver } from "./raft-driver.ts";
 import type { RaftBackendOptions, RaftMemberOptions } from "./raft-options.ts";
 
 /**
- * Opens the store with this prefix on a cluster that is there; where there is none, it is made.
+ * Opens or creates the store with this prefix on an existing cluster.
  *
- * @throws BackendError with verb `open`: `invalid_reference` for the prefix, `unavailable` where no member with a quorum
- * answers, `permission_denied`. TypeError for options that can't be.
+ * @throws BackendError with verb `open`: `invalid_reference` for an invalid prefix, `unavailable` if no
+ * member with a quorum responds, or `permission_denied`.
+ * @throws TypeError for invalid options.
  *
  * @example
  * const store = await createRaftBackend({ endpoints: ["http://127.0.0.1:2379"], prefix: "shop" });
  */
 export function createRaftBackend(options: RaftBackendOptions): Promise<StoreBackend>;
 /**
- * Runs this node's member of a cluster, and opens a store on it. The first boot founds the cluster with `peers`, later ones
- * know it from `logDir`. It resolves once the member is one of a quorum: on a first boot, when more than half of the nodes
- * have been started.
+ * Runs an etcd member for this node and opens a store on its cluster. The first start creates the cluster
+ * from `peers`; later starts read it from `logDir`. The promise resolves once the member has joined a quorum,
+ * which on a first start needs more than half of the nodes.
  *
- * etcd ends when the store is closed and when this process ends, by SIGKILL too. When it ends by itself, it is started
- * again, after ever longer pauses; meanwhile other members are asked.
+ * etcd exits when the store is closed or this process ends, even by SIGKILL. If it exits unexpectedly, it is
+ * restarted with backoff, and the store uses the other members meanwhile.
  *
- * @throws BackendError with verb `open`: `unavailable` where there is no etcd program, where it ends again and again or is
- * not one of a quorum in time, `unsupported` where it is too old, `locked` where the directory is in use, `conflict` where
- * it is another node's or was begun with other peers, `corrupt` where it has lost its log, `permission_denied`, `invalid_reference` for the prefix.
- * TypeError for options that can't be, and for `http` off the loopback address without `insecure`.
+ * @throws BackendError with verb `open`: `unavailable` if etcd is missing, keeps exiting or finds no quorum
+ * in time; `unsupported` if it is too old; `locked` if `logDir` is in use; `conflict` if `logDir` belongs to
+ * another node or was initialised with other peers; `corrupt` if its Raft log is missing;
+ * `permission_denied`; `invalid_reference` for an invalid prefix.
+ * @throws TypeError for invalid options, and for `http` on a non-loopback address without `insecure`.
  *
  * @example
  * const store = await createRaftBackend({
@@ -46,8 +48,8 @@ export async function createRaftBackend(
 ): Promise<StoreBackend> {
   checkOptions(options);
   try {
-    if (!isOfMember(options)) return await openOnCluster(options);
-    // Only a member locks its directory, by an addon that is not there for every platform.
+    if (!isMemberOptions(options)) return await openOnCluster(options);
+    // Import lazily: members lock their directory with a native addon that not every platform has.
     const { openRaftMember } = await import("./open-raft-member.ts");
     return await openRaftMember(options);
   } catch (error) {
@@ -56,14 +58,16 @@ export async function createRaftBackend(
   }
 }
 
-/** @throws TypeError for what is half of one and half of the other. */
-function isOfMember(options: RaftBackendOptions | RaftMemberOptions): options is RaftMemberOptions {
+/** @throws TypeError if the options mix the two modes. */
+function isMemberOptions(
+  options: RaftBackendOptions | RaftMemberOptions,
+): options is RaftMemberOptions {
   const given: Partial<Record<"endpoints" | "nodeId" | "peers" | "logDir", unknown>> = options;
   const { endpoints, nodeId, peers, logDir } = given;
   if (nodeId !== undefined && endpoints !== undefined)
-    throw new TypeError("give endpoints or nodeId, not both");
+    throw new TypeError("set either endpoints or nodeId, not both");
   if (nodeId === undefined && endpoints === undefined && (peers ?? logDir) !== undefined)
-    throw new TypeError("nodeId is missing: which of the peers this node is");
+    throw new TypeError("nodeId is missing: set it to this node's id in peers");
   return nodeId !== undefined;
 }
 
@@ -74,6 +78,6 @@ async function openOnCluster(options: RaftBackendOptions): Promise<StoreBackend>
   const layout = layoutOf(prefix);
   const client = new EtcdClient({ ...options, endpoints, timeoutMs });
   const store = await openDriver(new RaftDriver(client, layout), options);
-  void lookAtVersion(client);
+  void checkServerVersion(client);
   return store;
 }

@@ -1,4 +1,4 @@
-/** Opens a store whose cluster has a member that this process runs. */
+/** Opens a store and runs a local etcd member for it. */
 
 import { mkdir } from "node:fs/promises";
 import { join, resolve } from "node:path";
@@ -14,32 +14,34 @@ import { LogFile } from "./member/log-file.ts";
 import { MemberDriver } from "./member/member-driver.ts";
 import { writeMember } from "./member/member-file.ts";
 import { Member, type RaftMemberStatus } from "./member/member.ts";
-import { checkWishes, planMember } from "./member/plan-member.ts";
+import { checkMemberOptions, planMember } from "./member/plan-member.ts";
 import { openDriver } from "./open-driver.ts";
 import { RaftDriver } from "./raft-driver.ts";
 import type { RaftMemberOptions } from "./raft-options.ts";
-import { shown } from "./shown.ts";
+import { describeValue } from "./describe-value.ts";
 
-/** A store, and the member of its cluster that this process runs. */
+/** A store whose process also runs a member of its etcd cluster. */
 export interface RaftMemberBackend extends StoreBackend {
-  /** The member. `diagnostics().member` has its status too. */
+  /** The local member. Its status is also in `diagnostics().member`. */
   readonly member: {
-    /** How it is now. */
+    /** The current status of the etcd process. */
     status(): RaftMemberStatus;
-    /** The newest lines of its log, at most 64 KiB: etcd's JSON, one object a line. */
+    /** The last lines of etcd's log, at most 64 KiB. Each line is a JSON object. */
     logTail(): Promise<readonly string[]>;
   };
 }
 
-/** Errors are those of `createRaftBackend`, without backend and verb. */
+/** Throws the errors documented on `createRaftBackend`, which adds the backend name and verb. */
 export async function openRaftMember(options: RaftMemberOptions): Promise<RaftMemberBackend> {
   const { prefix = "engenho", timeoutMs = 5_000, startTimeoutMs = 60_000, etcd = "etcd" } = options;
   const { minimumVersion = "3.5.13" } = options;
   if (!(startTimeoutMs > 0))
-    throw new TypeError(`startTimeoutMs must be a positive number, not ${shown(startTimeoutMs)}`);
+    throw new TypeError(
+      `startTimeoutMs must be a positive number, not ${describeValue(startTimeoutMs)}`,
+    );
   checkVersion(minimumVersion);
   if (typeof options.logDir !== "string") throw new TypeError("logDir must be a path");
-  const wishes = checkWishes(options);
+  const settings = checkMemberOptions(options);
   const layout = layoutOf(prefix);
   const logDir = resolve(options.logDir);
   await checkProgram(etcd, minimumVersion);
@@ -53,7 +55,7 @@ export async function openRaftMember(options: RaftMemberOptions): Promise<RaftMe
     return (ended ??= (member?.stop() ?? Promise.resolve()).then(unlock));
   };
   try {
-    const record = await planMember(logDir, wishes);
+    const record = await planMember(logDir, settings);
     await writeMember(logDir, record);
     const command = [etcd, ...(await etcdArguments(logDir, record, options))];
     member = new Member(record, command, log);
@@ -81,7 +83,7 @@ const codes: Readonly<Record<string, ErrorCode>> = {
   ENOSPC: "no_space",
 };
 
-/** Makes the directory if need be, and locks it. */
+/** Creates the directory if it is missing, and locks it. */
 async function openDirectory(logDir: string): Promise<() => Promise<void>> {
   try {
     await mkdir(logDir, { recursive: true, mode: 0o700 });

@@ -118,14 +118,14 @@ async function removeStore(client: EtcdClient, prefix: string): Promise<void> {
   const range = layoutOf(prefix).all;
   await removeKeys(client, range);
   // removeKeys works in batches and ignores errors. This removes what it left, or reports why it cannot.
-  await client.ask(txnCall, { success: [{ deleteRange: range }] });
+  await client.retryingCall(txnCall, { success: [{ deleteRange: range }] });
 }
 
 /** One range request reads all keys at one revision. */
 async function copyStore(client: EtcdClient, from: string, to: string): Promise<void> {
-  const { kvs } = await client.ask(rangeCall, layoutOf(from).all);
+  const { kvs } = await client.retryingCall(rangeCall, layoutOf(from).all);
   for (const { key, value } of kvs) {
     const copied = Buffer.concat([Buffer.from(to), key.subarray(from.length)]);
-    await client.ask(txnCall, { success: [{ put: { key: copied, value: [value] } }] });
+    await client.retryingCall(txnCall, { success: [{ put: { key: copied, value: [value] } }] });
   }
 }

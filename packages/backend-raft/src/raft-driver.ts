@@ -1,4 +1,4 @@
-/** The driver over an etcd cluster. */
+/** The driver for an etcd cluster. */
 
 import {
   BackendError,
@@ -11,9 +11,9 @@ import {
   type StoredEntry,
   type Written,
 } from "@engenho/sdk";
-import { revisionIn, translated, withoutEffect } from "./answers.ts";
+import { revisionIn, translated, withoutEffect } from "./responses.ts";
 import type { Draft } from "./etcd/codec.ts";
-import { type EtcdClient, questionShare } from "./etcd/etcd-client.ts";
+import { type EtcdClient, outcomeCheckShare } from "./etcd/etcd-client.ts";
 import {
   type Compare,
   compareTarget,
@@ -26,33 +26,37 @@ import { feedEvents } from "./feed-events.ts";
 import type { Layout } from "./layout.ts";
 import { type Generation, isCurrent } from "./load-generation.ts";
 import { revisionOf } from "./read-entry.ts";
-import { Recalls } from "./recalls.ts";
+import { Fences } from "./fences.ts";
 import { Restores } from "./restores.ts";
 import { isBy, newOperationId, type OperationId, writeValue } from "./stored-value.ts";
 import { WatchFeed } from "./watch-feed.ts";
 import { checkSize, REQUEST_OVERHEAD } from "./write-generation.ts";
 import { WriteGroups } from "./write-groups.ts";
 
-/** How often a write that expects nothing is tried again because others were faster. */
+/** The maximum number of attempts of an unconditional write that keeps losing races. */
 const OVERWRITE_ATTEMPTS = 64;
 
-/** One handle's driver. Positions are etcd's revisions. */
+/** The driver of one handle. Positions are etcd revisions. */
 export class RaftDriver implements Driver {
   readonly #client: EtcdClient;
   readonly #layout: Layout;
   readonly #feed: WatchFeed;
   readonly #groups: WriteGroups;
-  readonly #recalls: Recalls;
+  readonly #fences: Fences;
   readonly #restores: Restores;
-  /** What the position of the feed shows. */
+  /** The generation that the change stream follows. */
   #generation: Generation = { id: "", revision: 0n };
-  /** Whether the cluster was restored to an older state: its count has begun again from there, and all is to be loaded. */
+  /**
+   * Set when etcd was restored to an older state. Its revisions then repeat, so the store must be reloaded.
+   */
   #isOtherHistory = false;
-  /** What the last load has found: until somebody goes on from there, nobody may have taken it over. */
+  /**
+   * The position of the last load. The SDK has adopted that load only once it requests changes from there.
+   */
   #loaded = 0n;
-  /** Where the cluster was at least, by every answer since the last load. */
+  /** The highest revision in any response since the last load. */
   #seen = 0n;
-  /** How many loads there were: what was known before one says nothing of what it has found. */
+  /** The number of loads. Revisions observed before a load cannot be compared with those after it. */
   #loads = 0;
 
   constructor(client: EtcdClient, layout: Layout) {
@@ -60,15 +64,15 @@ export class RaftDriver implements Driver {
     this.#layout = layout;
     this.#feed = new WatchFeed(client);
     this.#groups = new WriteGroups(client);
-    this.#recalls = new Recalls(client, layout);
-    this.#restores = new Restores({ client, layout, recalls: this.#recalls });
+    this.#fences = new Fences(client, layout);
+    this.#restores = new Restores({ client, layout, fences: this.#fences });
   }
 
   async load(signal?: AbortSignal): Promise<LoadedStore> {
     const { generation, ...store } = await translated(this.#restores.load(signal));
-    // Too late: nobody will show it.
+    // The SDK discards an aborted load, so do not adopt its state.
     signal?.throwIfAborted();
-    if (generation.revision !== this.#generation.revision) this.#recalls.forgetResources();
+    if (generation.revision !== this.#generation.revision) this.#fences.forgetResources();
     this.#generation = generation;
     this.#loaded = store.position;
     this.#seen = store.position;
@@ -84,32 +88,35 @@ export class RaftDriver implements Driver {
     const { key } = place;
     const value = writeValue(operation, envelope);
     checkSize(key, envelope);
-    await this.#recalls.settle(key);
+    await this.#fences.settle(key);
     const before = this.#feed.reached;
-    let met = expected;
+    let lastExpected = expected;
     try {
       const change = { operation, put: { key, value } };
       return this.#written(
-        await this.#write(place, expected, change, (found) => (met = found)),
-        met,
+        await this.#write(place, expected, change, (found) => (lastExpected = found)),
+        lastExpected,
       );
     } catch (error) {
-      const landed = await this.#findWrite({ key, operation, expected: met, before }, error);
-      // In another history nothing that readers see could show it before all is loaded anew.
+      const landed = await this.#findWrite(
+        { key, operation, expected: lastExpected, before },
+        error,
+      );
+      // After etcd was restored, readers cannot see the write until the store is reloaded.
       if (landed === undefined || this.#isOtherHistory) throw error;
-      return this.#written({ position: landed }, met);
+      return this.#written({ position: landed }, lastExpected);
     }
   }
 
   async remove(ref: ResourceRef, expected: Expected): Promise<Written> {
     const place = this.#placeOf(ref);
     const { key } = place;
-    await this.#recalls.settle(key);
-    let met = expected;
+    await this.#fences.settle(key);
+    let lastExpected = expected;
     const change = { deleteRange: { key } };
-    const done = await this.#write(place, expected, change, (found) => (met = found));
+    const done = await this.#write(place, expected, change, (found) => (lastExpected = found));
     this.#feed.want(done.position, { brings: "perhaps nothing" });
-    return { ...done, replaced: met !== "absent" };
+    return { ...done, replaced: lastExpected !== "absent" };
   }
 
   async replaceAll(entries: readonly StoredEntry[]): Promise<Written> {
@@ -120,16 +127,17 @@ export class RaftDriver implements Driver {
 
   async changes(from: Position, signal: AbortSignal): Promise<AsyncIterable<FeedEvent>> {
     const { id, revision } = this.#generation;
-    // Only now: whoever waits for a restore waits until the new generation is shown, and not for this.
+    // Clean up only now, so that a restore's caller waits for the new generation and not for the cleanup.
     void this.#restores.clear();
     if (from === this.#loaded) this.#isOtherHistory = false;
-    if (this.#isOtherHistory) return gap(restoredEtcd);
-    if (from < revision) return gap("the store was restored from a snapshot");
+    if (this.#isOtherHistory) return gap(restoredEtcd, true);
+    if (from < revision) return gap("the store was restored from a snapshot", false);
     const watched = this.#layout.watched(id);
     const { responses, revision: begun = from } = await this.#feed.follow(watched, from, signal);
     try {
       const { position } = this.#known;
-      // A member may be behind; the cluster is not. While the watch began, an answer may have shown another history.
+      // One member may lag, so confirm with the cluster. Another response may also have revealed an etcd
+      // restore meanwhile.
       const isAsKnown = begun >= position || (await this.#head()) >= position;
       if (isAsKnown && !this.#isOtherHistory)
         return this.#events(responses, { generation: id, from });
@@ -139,7 +147,7 @@ export class RaftDriver implements Driver {
     }
     await responses.return();
     this.#isOtherHistory = true;
-    return gap(restoredEtcd);
+    return gap(restoredEtcd, true);
   }
 
   async sync(): Promise<Position> {
@@ -161,72 +169,74 @@ export class RaftDriver implements Driver {
     return { endpoint, endpoints, watchedEndpoint, generation: this.#generation.id };
   }
 
-  /** The cluster's newest revision: everything acknowledged so far has it or an older one. */
+  /** The cluster's current revision, which is at least that of every acknowledged write. */
   async #head(): Promise<Position> {
     const request = { key: this.#layout.pointer, countOnly: true };
-    return revisionIn(await translated(this.#client.ask(rangeCall, request)));
+    return revisionIn(await translated(this.#client.retryingCall(rangeCall, request)));
   }
 
   async *#events(
     responses: AsyncIterable<WatchResponse>,
     { generation, from }: { readonly generation: string; readonly from: Position },
   ): AsyncGenerator<FeedEvent, void> {
-    // Of this connection: one that was given up may tell of something still, which this one has to tell of too.
-    let told = from;
+    // Track this per stream: an abandoned stream may still deliver events that this one must deliver too.
+    let emitted = from;
     for await (const response of responses) {
       for (const event of feedEvents(response, { layout: this.#layout, generation, from })) {
         if (event.type === "gap") {
           yield event;
           return;
         }
-        // Progress tells of what was told already.
-        if (event.position <= told) continue;
-        told = event.position;
-        this.#feed.reach(told);
+        // Skip progress notifications for revisions that were already emitted.
+        if (event.position <= emitted) continue;
+        emitted = event.position;
+        this.#feed.reach(emitted);
         yield event;
       }
     }
   }
 
   /**
-   * One write, if the key is as expected. One that expects nothing is done under the condition that the key is as it was just
-   * found: where nobody answers, it could come late otherwise, over what others have written since.
+   * Writes if the key is as expected. An unconditional write first reads the key and uses that as its
+   * condition. Otherwise, an unanswered write could be applied late and overwrite newer data.
    *
-   * @param meeting Told what each attempt of such a one is to find.
+   * @param onAttempt Receives the state that each attempt of an unconditional write expects.
    */
   async #write(
     place: Place,
     expected: Expected,
     change: Change,
-    meeting: (found: NonNullable<Expected>) => void,
+    onAttempt: (found: NonNullable<Expected>) => void,
   ): Promise<Done> {
     const { key } = place;
     if (expected !== undefined) return this.#writeIf(place, expected, change);
     for (let attempt = 1, last: Expected; ; attempt++) {
-      const { kvs } = await withoutEffect(this.#client.ask(rangeCall, { key }, questionShare));
+      const { kvs } = await withoutEffect(
+        this.#client.retryingCall(rangeCall, { key }, outcomeCheckShare),
+      );
       const found = kvs[0] === undefined ? "absent" : revisionOf(kvs[0].modRevision);
-      meeting(found);
+      onAttempt(found);
       try {
         return await this.#writeIf(place, found, change);
       } catch (error) {
         const isConflict = BackendError.is(error, "conflict") && error.outcome === "none";
-        // Where the key is as it was, it is the generation that counts no more.
+        // If the key is unchanged, the conflict means that the generation is no longer current.
         if (!isConflict || found === last || attempt === OVERWRITE_ATTEMPTS) throw error;
         last = found;
       }
     }
   }
 
-  /** One write, if the generation is still the one that counts and the key is as expected. */
+  /** Writes if the generation is still current and the key is as expected. */
   async #writeIf(
     { generation, key }: Place,
     expected: NonNullable<Expected>,
     { operation, ...change }: Change,
   ): Promise<Done> {
     const compare = [isCurrent(this.#layout, generation), expectation(key, expected)];
-    // What is absent may be absent again; no revision comes again.
+    // Revisions never repeat, but a key can become absent again, so only a creation needs a fence.
     if (expected === "absent" && operation !== undefined)
-      compare.push(this.#recalls.condition(operation));
+      compare.push(this.#fences.condition(operation));
     const request = { compare, success: [change] };
     const value = change.put?.value ?? [];
     const bytes = value.reduce(
@@ -237,9 +247,14 @@ export class RaftDriver implements Driver {
     const known = this.#known;
     const answer = await translated(this.#groups.write({ request, bytes, grows }));
     if (!answer.succeeded)
-      throw new BackendError("conflict", "the resource has changed meanwhile", { outcome: "none" });
+      throw new BackendError(
+        "conflict",
+        "revision mismatch: the resource was modified; read it again and retry",
+        { outcome: "none" },
+      );
     const position = answer.revision;
-    // A revision is one transaction that has changed something; where nothing was removed, the last one is somebody else's.
+    // Only a transaction that changes something gets a new revision. A delete of an absent key returns
+    // another write's.
     const isOurs = grows || expected !== "absent";
     const before = isOurs ? position - 1n : position;
     this.#checkHistory({ position, before }, known, "unknown");
@@ -247,19 +262,21 @@ export class RaftDriver implements Driver {
   }
 
   /**
-   * Where a write has happened that was not acknowledged, if its key still shows it. Throws its error with the outcome `none`
-   * where that is proven.
+   * Returns the revision of an unacknowledged write if its key shows that it happened. If the write provably
+   * did not happen, throws its error with outcome `none`.
    */
   async #findWrite(write: Sent, error: unknown): Promise<Position | undefined> {
     if (!BackendError.is(error) || error.outcome === "none") return undefined;
     const { key, operation, expected } = write;
-    // A full database is an answer: the write does not happen later.
+    // `no_space` is a final response: the write cannot be applied later.
     const isOver = error.code === "no_space";
     const mayComeLate = !isOver && expected === "absent";
-    if (mayComeLate) await this.#recalls.recall(operation, key);
-    const share = mayComeLate ? questionShare / 2 : questionShare;
-    const answer = await this.#client.ask(rangeCall, { key }, share).catch(() => undefined);
-    if (answer === undefined) return undefined; // What happened first is what the caller should learn.
+    if (mayComeLate) await this.#fences.fence(operation, key);
+    const share = mayComeLate ? outcomeCheckShare / 2 : outcomeCheckShare;
+    const answer = await this.#client
+      .retryingCall(rangeCall, { key }, share)
+      .catch(() => undefined);
+    if (answer === undefined) return undefined; // report the original error instead
     const [found] = answer.kvs;
     if (found !== undefined && isBy(operation, found.value)) return found.modRevision;
     if (isOver && hasNotHappened(write, found, revisionIn(answer)))
@@ -267,17 +284,19 @@ export class RaftDriver implements Driver {
     return undefined;
   }
 
-  /** Where the cluster is at least, as its watch and its answers have told. */
+  /** The highest revision seen in the watch or in any response. */
   get #known(): Known {
     const { reached } = this.#feed;
     return { position: reached > this.#seen ? reached : this.#seen, loads: this.#loads };
   }
 
   /**
-   * @param now Where the cluster is, and where it was before what was asked of it.
-   * @param known Where it was when that was asked.
-   * @throws BackendError `unavailable` if the count has gone back. Nothing that the mirror has is true of the cluster then,
-   * and once the count has caught up, nobody could tell: all is loaded anew.
+   * Detects that etcd was restored to an older state, and forces a reload. It must act at once: the cache is
+   * then wrong, and the restore is undetectable once revisions have caught up.
+   *
+   * @param now The cluster's revision after the request, and just before it.
+   * @param known The highest revision seen before the request was sent.
+   * @throws BackendError `unavailable` if the revision went backwards.
    */
   #checkHistory(
     now: { readonly position: Position; readonly before: Position },
@@ -294,39 +313,47 @@ export class RaftDriver implements Driver {
     throw new BackendError("unavailable", restoredEtcd, { outcome, retryable: true });
   }
 
-  /** Where a resource is in the generation that is loaded. Another one may be loaded at any moment. */
+  /**
+   * A resource's key in the loaded generation. It captures the generation, since a reload can replace it at
+   * any time.
+   */
   #placeOf(ref: ResourceRef): Place {
     const generation = this.#generation;
     return { generation, key: this.#layout.resource(generation.id, ref) };
   }
 
-  #written({ position, previous }: Done, met: Expected): Written {
+  #written({ position, previous }: Done, lastExpected: Expected): Written {
     this.#feed.want(position, { brings: "an event" });
-    return { position, previous, revision: revisionOf(position), replaced: met !== "absent" };
+    return {
+      position,
+      previous,
+      revision: revisionOf(position),
+      replaced: lastExpected !== "absent",
+    };
   }
 }
 
 const restoredEtcd = "etcd was restored to an older state";
 
-async function* gap(reason: string): AsyncGenerator<FeedEvent, void> {
-  yield { type: "gap", reason, isOtherHistory: reason === restoredEtcd };
+async function* gap(reason: string, isOtherHistory: boolean): AsyncGenerator<FeedEvent, void> {
+  yield { type: "gap", reason, isOtherHistory };
 }
 
-/** Where a write has happened, and what is right before it if that is known. */
+/** The position of a write, and the position just before it if that is known. */
 type Done = Pick<Written, "previous"> & { readonly position: Position };
 
-/** Where a cluster has been, in the history that so many loads have shown. */
+/** The highest revision seen, and the number of loads at that time. */
 interface Known {
   readonly position: Position;
   readonly loads: number;
 }
 
-/** What a write does, and by which name, if it has one. */
+/** An etcd operation, with the id of the write if it has one. */
 interface Change extends Draft<RequestOperation> {
   readonly operation?: OperationId;
 }
 
-/** Where a write goes: a key of a generation, which must still be the one that counts. */
+/** The target of a write: a key, and the generation that must still be current. */
 interface Place {
   readonly generation: Generation;
   readonly key: Uint8Array;
@@ -336,13 +363,13 @@ interface Place {
 interface Sent {
   readonly key: Uint8Array;
   readonly operation: OperationId;
-  /** What its last attempt was to find. */
+  /** The state that its last attempt expected. */
   readonly expected: Expected;
-  /** A revision of the cluster before it. */
+  /** A cluster revision from before it was sent. */
   readonly before: bigint;
 }
 
-/** What it was to replace is there still, or nothing at all has happened since. */
+/** Whether the write provably did not happen: the cluster's revision or the key is unchanged. */
 function hasNotHappened(
   { expected, before }: Sent,
   found: KeyValue | undefined,

@@ -1,85 +1,98 @@
-/** What `createRaftBackend` takes. */
+/** The options of `createRaftBackend`. */
 
 import type { FormatAdapter } from "@engenho/sdk";
 
-/** What a store takes wherever its cluster comes from. */
+/** The options shared by both modes: an existing cluster and a local member. */
 export interface RaftStoreOptions {
-  /** For `https`, in PEM. Default: the authorities that Node trusts, and no certificate of our own. */
+  /** PEM data for `https`. Default: Node's certificate authorities and no client certificate. */
   readonly tls?: {
-    /** The authority that vouches for the members. */
+    /** The certificate authority that signed the members' certificates. */
     readonly ca?: string | Uint8Array;
-    /** Our certificate, where members ask for one. */
+    /** The client certificate, if members require one. */
     readonly cert?: string | Uint8Array;
-    /** Its key. */
+    /** The private key of `cert`. */
     readonly key?: string | Uint8Array;
   };
-  /** A user of etcd's, where it asks for one. */
+  /** The credentials of an etcd user, if the cluster has authentication enabled. */
   readonly auth?: {
-    /** Its name. */
+    /** The user name. */
     readonly username: string;
-    /** Its password. Never stands in an error. */
+    /** The password. It never appears in an error. */
     readonly password: string;
   };
   /**
-   * `linearizable` (the default): a read shows all that was acknowledged to anybody before, and asks the cluster for that.
-   * `read-your-writes`: a read shows at least what this handle has written, and comes from memory.
+   * With `linearizable` (the default), a read checks with the cluster and sees every write acknowledged to
+   * any client. With `read-your-writes`, it is served from memory and sees at least this handle's writes.
    */
   readonly reads?: "linearizable" | "read-your-writes";
-  /** How long a verb waits for the cluster, in milliseconds. Default 5,000. */
+  /** How long an operation waits for the cluster, in milliseconds. Default: 5,000. */
   readonly timeoutMs?: number;
-  /** The namespace of Kubernetes' namespaced kinds where a manifest or reference names none. Default: they have none. */
+  /**
+   * The namespace for namespaced Kubernetes kinds when a manifest or reference has none. Default: no
+   * namespace.
+   */
   readonly defaultNamespace?: string;
-  /** Formats beside yaml, json, hcl and native, or in place of one of them. */
+  /** Format adapters that add to or replace the built-in yaml, json, hcl and native. */
   readonly adapters?: readonly FormatAdapter[];
 }
 
-/** Which store, on which cluster. */
+/** The options for a store on an existing cluster. */
 export interface RaftBackendOptions extends RaftStoreOptions {
   /**
-   * Members of an etcd cluster: `https://host:2379` or `http://host:2379` each, always with the port. They are asked in turn
-   * when one fails.
+   * The members' client URLs, such as `https://host:2379`. The port is required. If one member fails, the
+   * next is used.
    */
   readonly endpoints: readonly string[];
   /**
-   * The store, below which all its keys lie: segments of letters, digits, `_`, `.` and `-` with `/` between them, at most 200
-   * characters. Handles with the same prefix see one store; two prefixes never meet.
+   * The key prefix of the store: segments of letters, digits, `_`, `.` and `-`, separated by `/`, at most 200
+   * characters. Handles with the same prefix share a store; different prefixes never overlap.
    */
   readonly prefix: string;
 }
 
-/** Which store, and which member of its cluster this process runs. */
+/** The options for a store whose process runs an etcd member. */
 export interface RaftMemberOptions extends RaftStoreOptions {
-  /** This node: a number, or letters, digits, `_`, `.` and `-`, at most 64 characters. */
+  /** This node's id: a number, or at most 64 letters, digits, `_`, `.` and `-`. */
   readonly nodeId: string | number;
   /**
-   * Every node that founds the cluster, this one too: its id, and where it listens for the others, such as
-   * `{ 1: "https://10.0.0.1:2380" }`. The same on each of them. Needed by the first boot only: later ones know the cluster
-   * from `logDir`. Once the node was one of a quorum, they don't look at this; before, it must be what it was.
+   * The peer URL of every founding node by id, including this one, such as `{ 1: "https://10.0.0.1:2380" }`.
+   * It must be the same on all nodes.
+   *
+   * It is required only for the first start. Until the node has joined a quorum it must not change; after
+   * that it is ignored.
    */
   readonly peers?: Readonly<Record<string, string>>;
-  /** The directory that is this node's alone: etcd's data and log. Made if it is not there. */
+  /**
+   * The directory for this node's etcd data and log. It is created if it is missing, and must not be shared.
+   */
   readonly logDir: string;
   /**
-   * Where this member listens for clients: `http://10.0.0.1:2379`. Default: as for its peers, one port lower. May change
-   * from boot to boot.
+   * The URL on which the member listens for clients, such as `https://10.0.0.1:2379`. It may change between
+   * starts. Default: the peer URL with a port one lower.
    */
   readonly clientUrl?: string;
   /**
-   * This node's certificate, its key and the authority of all nodes, in PEM. Members show it to each other and to clients,
-   * and ask them for one: it must be good for servers and clients, and for this host. Needed for `https`, and kept in
-   * `logDir` for etcd to read.
+   * This node's certificate and key, and the authority that signs all nodes' certificates, in PEM. The
+   * certificate must be valid for this host and for both server and client authentication. Required for
+   * `https`. The files are written to `logDir` for etcd to read.
    */
   readonly tls?: Required<NonNullable<RaftStoreOptions["tls"]>>;
-  /** Lets `http` be used off the loopback address, where whoever reaches a port can change everything. Default false. */
+  /**
+   * Allows `http` on a non-loopback address, where anyone who reaches the port can modify the store. Default:
+   * false.
+   */
   readonly insecure?: boolean;
-  /** As with `endpoints`. Default `engenho`. */
+  /** The key prefix of the store, as in `RaftBackendOptions`. Default: `engenho`. */
   readonly prefix?: string;
-  /** The path of etcd. Default: the `etcd` on PATH. */
+  /** The path of the etcd executable. Default: `etcd` on PATH. */
   readonly etcd?: string;
-  /** The oldest etcd to run: `3.5.13`, `3.6`. Default 3.5.13: watches of older ones can lose events. */
+  /**
+   * The oldest etcd version to accept, such as `3.6`. Default: `3.5.13`, because older watches can lose
+   * events.
+   */
   readonly minimumVersion?: string;
-  /** More arguments for etcd, after ours: `["--quota-backend-bytes=8589934592"]`. Default none. */
+  /** Extra arguments appended to etcd's command line, such as `["--quota-backend-bytes=8589934592"]`. */
   readonly flags?: readonly string[];
-  /** How long opening waits until the member is one of a quorum, in milliseconds. Default 60,000. */
+  /** How long opening waits for the member to join a quorum, in milliseconds. Default: 60,000. */
   readonly startTimeoutMs?: number;
 }

@@ -1,11 +1,14 @@
-/** Reads a key and its value as an entry of the store. */
+/** Converts an etcd key and value to a store entry. */
 
 import type { DamagedEntry, Revision, StoredEntry } from "@engenho/sdk";
 import type { KeyValue } from "./etcd/messages.ts";
 import type { Layout } from "./layout.ts";
 import { envelopeIn } from "./stored-value.ts";
 
-/** The entry, or what is wrong with it; undefined for a key that is no resource of the generation. */
+/**
+ * Returns the entry, a description of its corruption, or undefined if the key is not a resource of the
+ * generation.
+ */
 export function readEntry(
   { key, value, modRevision }: KeyValue,
   { layout, generation }: { readonly layout: Layout; readonly generation: string },
@@ -21,7 +24,7 @@ export function readEntry(
   };
 }
 
-/** The revision of a resource is that of etcd in which its key was changed last, in decimal. */
+/** A resource's revision is the mod revision of its key, in decimal. */
 export function revisionOf(modRevision: bigint): Revision {
   return String(modRevision) as Revision;
 }

@@ -1,16 +1,16 @@
-/** Removes keys, some at a time. */
+/** Deletes a range of keys in batches. */
 
 import type { Draft } from "./etcd/codec.ts";
 import type { EtcdClient } from "./etcd/etcd-client.ts";
 import { type Compare, rangeCall, txnCall } from "./etcd/messages.ts";
 import type { KeyRange } from "./layout.ts";
 
-/** 100,000 keys in one transaction hold up everybody on the cluster for a second; so many for some milliseconds. */
+/** Deleting 100,000 keys in one transaction stalls the cluster for a second. This many take milliseconds. */
 const KEYS_AT_ONCE = 1_000n;
 
 /**
- * Removes the keys of a range, as long as a condition holds. What it cannot remove now stays, and is no error: nobody sees
- * generations that do not count, and the next restore removes them.
+ * Deletes the keys of a range while a condition holds. Failures are ignored, because obsolete generations are
+ * invisible and the next restore deletes them.
  */
 export async function removeKeys(
   client: EtcdClient,
@@ -20,13 +20,16 @@ export async function removeKeys(
   const compare = condition === undefined ? [] : [condition];
   try {
     for (let from = key, more = true; more;) {
-      const question = { key: from, rangeEnd, limit: KEYS_AT_ONCE, keysOnly: true };
-      const found = await client.ask(rangeCall, question);
+      const request = { key: from, rangeEnd, limit: KEYS_AT_ONCE, keysOnly: true };
+      const found = await client.retryingCall(rangeCall, request);
       const last = found.kvs.at(-1);
       if (last === undefined) return;
       const end = keyAfter(last.key);
       const deleteRange = { key: from, rangeEnd: end };
-      const { succeeded } = await client.ask(txnCall, { compare, success: [{ deleteRange }] });
+      const { succeeded } = await client.retryingCall(txnCall, {
+        compare,
+        success: [{ deleteRange }],
+      });
       more = found.more && succeeded;
       from = end;
     }
@@ -35,7 +38,7 @@ export async function removeKeys(
   }
 }
 
-/** The first one behind a key. */
+/** The smallest key greater than `key`. */
 export function keyAfter(key: Uint8Array): Uint8Array {
   return Buffer.concat([key, Buffer.alloc(1)]);
 }

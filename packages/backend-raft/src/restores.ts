@@ -1,9 +1,9 @@
-/** Writes whole generations, makes them the one that counts, and removes what they replace. */
+/** Atomic restore: write a new generation, switch the pointer to it, then delete the old generations. */
 
 import { BackendError, type Position, type StoredEntry } from "@engenho/sdk";
-import { revisionIn, translated, withoutEffect } from "./answers.ts";
+import { revisionIn, translated, withoutEffect } from "./responses.ts";
 import type { Draft } from "./etcd/codec.ts";
-import { type EtcdClient, questionShare } from "./etcd/etcd-client.ts";
+import { type EtcdClient, outcomeCheckShare } from "./etcd/etcd-client.ts";
 import { type Compare, rangeCall, txnCall } from "./etcd/messages.ts";
 import type { Layout } from "./layout.ts";
 import {
@@ -13,7 +13,7 @@ import {
   loadGeneration,
   newGenerationId,
 } from "./load-generation.ts";
-import type { Recalls } from "./recalls.ts";
+import type { Fences } from "./fences.ts";
 import { removeKeys } from "./remove-keys.ts";
 import { newOperationId } from "./stored-value.ts";
 import {
@@ -22,37 +22,39 @@ import {
   type WrittenGeneration,
 } from "./write-generation.ts";
 
-/** How often a restore begins again because another one was faster. */
+/** The maximum number of attempts of a restore that keeps losing to concurrent restores. */
 const RESTORE_ATTEMPTS = 3;
 
-/** What they are done with. */
+/** The dependencies of {@link Restores}. */
 export interface RestoresParts {
   readonly client: EtcdClient;
   readonly layout: Layout;
-  readonly recalls: Recalls;
+  readonly fences: Fences;
 }
 
 /** The restores of one handle. */
 export class Restores {
   readonly #client: EtcdClient;
   readonly #layout: Layout;
-  readonly #recalls: Recalls;
-  /** What this handle has written and is about to make the one that counts, or just has: nobody need read it again. */
+  readonly #fences: Fences;
+  /**
+   * The generation that this handle has just written, kept so that the following load need not read it back.
+   */
   #prepared: WrittenGeneration | undefined;
-  /** The generation that this handle has made the one that counts, while older ones are there still. */
+  /** The generation that this handle made current, until the older ones are deleted. */
   #successor: Generation | undefined;
-  /** Ends when they are gone. */
+  /** Resolves when the older generations are deleted. */
   #clearing: Promise<void> = Promise.resolve();
 
-  constructor({ client, layout, recalls }: RestoresParts) {
+  constructor({ client, layout, fences }: RestoresParts) {
     this.#client = client;
     this.#layout = layout;
-    this.#recalls = recalls;
+    this.#fences = fences;
   }
 
   /**
-   * Everything that is stored. What this handle has written itself it knows: nobody else knew of it before the pointer was set
-   * to it, and so it is as it was written at the pointer's revision.
+   * Loads the store. A generation that this handle wrote comes from memory: no other client could modify it
+   * before the pointer was switched, so it is exact at the pointer's revision.
    */
   async load(signal?: AbortSignal): ReturnType<typeof loadGeneration> {
     const prepared = this.#prepared;
@@ -66,14 +68,14 @@ export class Restores {
   }
 
   /**
-   * Makes these entries all there is. Resolves to the revision in which they are.
+   * Replaces the store's content and returns the revision of the switch.
    *
-   * @throws BackendError `conflict` if others were faster again and again.
+   * @throws BackendError `conflict` if concurrent restores won every attempt.
    */
   async replaceAll(entries: readonly StoredEntry[]): Promise<Position> {
-    // The database holds one generation that counts no more, and not as many as restores follow each other.
+    // Clean up first, so that consecutive restores do not pile up obsolete generations.
     await this.clear();
-    await this.#recalls.settle();
+    await this.#fences.settle();
     for (let attempt = 1; attempt <= RESTORE_ATTEMPTS; attempt++) {
       const current = currentGeneration(this.#client, this.#layout);
       const { generation } = await withoutEffect(current);
@@ -85,13 +87,17 @@ export class Restores {
       this.#successor = { id, revision: position };
       return position;
     }
-    throw new BackendError("conflict", "other restores of this store were faster", {
-      outcome: "none",
-      retryable: true,
-    });
+    throw new BackendError(
+      "conflict",
+      "concurrent restores kept replacing this store; retry when they have finished",
+      {
+        outcome: "none",
+        retryable: true,
+      },
+    );
   }
 
-  /** Writes a generation and makes it the one that counts; undefined if the guard does not hold. */
+  /** Writes a generation and makes it current. Returns undefined if the guard fails. */
   async #replaceBy(
     plan: GenerationPlan,
     entries: readonly StoredEntry[],
@@ -99,9 +105,9 @@ export class Restores {
     let position: Position | undefined;
     try {
       this.#prepared = await withoutEffect(writeGeneration(plan, entries));
-      position = this.#prepared && (await this.#flip(plan.id, plan.guard));
+      position = this.#prepared && (await this.#switchPointer(plan.id, plan.guard));
     } catch (error) {
-      // It never counts, and would fill the database until the next restore.
+      // This generation will never become current, and would use space until the next restore.
       if (BackendError.is(error) && error.outcome === "none") await this.#discard(plan);
       throw error;
     }
@@ -109,30 +115,30 @@ export class Restores {
     return position;
   }
 
-  /** Removes a generation that never counts. */
+  /** Deletes a generation that will never become current. */
   async #discard({ id }: GenerationPlan): Promise<void> {
     this.#prepared = undefined;
     await removeKeys(this.#client, this.#layout.generation(id));
   }
 
-  /** Makes a generation the one that counts; undefined if the guard does not hold. */
-  async #flip(id: string, guard: Draft<Compare>): Promise<Position | undefined> {
-    const { pointer: key, recalls } = this.#layout;
+  /** Switches the pointer to a generation. Returns undefined if the guard fails. */
+  async #switchPointer(id: string, guard: Draft<Compare>): Promise<Position | undefined> {
+    const { pointer: key, fences } = this.#layout;
     const put = { key, value: [new TextEncoder().encode(id)] };
     const operation = newOperationId();
     try {
-      const compare = [guard, this.#recalls.condition(operation)];
-      // What was recalled before it cannot happen after it: the pointer is another.
-      const request = { compare, success: [{ put }, { deleteRange: recalls }] };
-      const response = await translated(this.#client.order(txnCall, request));
+      const compare = [guard, this.#fences.condition(operation)];
+      // Existing fences can go: the writes that they stop require the old pointer.
+      const request = { compare, success: [{ put }, { deleteRange: fences }] };
+      const response = await translated(this.#client.callAtMostOnce(txnCall, request));
       return response.succeeded ? revisionIn(response) : undefined;
     } catch (error) {
       if (!BackendError.is(error) || error.outcome === "none") throw error;
-      // A full database is an answer, and would refuse the recall too.
+      // `no_space` is a final response, and a full database would reject the fence too.
       const isOver = error.code === "no_space";
-      const cannotCome = isOver || (await this.#recalls.recall(operation, "everything"));
+      const cannotCome = isOver || (await this.#fences.fence(operation, "everything"));
       const { kvs } = await this.#client
-        .ask(rangeCall, { key }, questionShare / 2)
+        .retryingCall(rangeCall, { key }, outcomeCheckShare / 2)
         .catch(() => ({ kvs: [] }));
       const [found] = kvs;
       if (found !== undefined && new TextDecoder().decode(found.value) === id)
@@ -144,7 +150,9 @@ export class Restores {
     }
   }
 
-  /** Removes what the last restore replaced, unless another one has done so since: what is newer is left to that. */
+  /**
+   * Deletes the generations that this handle's last restore replaced. It stops if a newer restore takes over.
+   */
   clear(): Promise<void> {
     const successor = this.#successor;
     if (successor !== undefined) {

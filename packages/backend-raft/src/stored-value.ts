@@ -1,9 +1,9 @@
 /**
- * What a resource's key holds: one byte for the layout (1), sixteen that name the write, and the envelope. By the name of
- * the write its author knows it again when it has not heard what became of it.
+ * The value of a resource key: a version byte (1), a 16-byte operation id, and the envelope. The id lets a
+ * writer recognise its own write after a lost response.
  */
 
-/** A name that no other write has. */
+/** The unique id of a write. */
 export type OperationId = Uint8Array;
 
 const VERSION = 1;
@@ -11,7 +11,10 @@ const version: Uint8Array = Uint8Array.of(VERSION);
 const ID_BYTES = 16;
 const HEADER_BYTES = 1 + ID_BYTES;
 
-/** Bytes of a name that count; the others are those of no other process. Asking for random ones each time takes longer. */
+/**
+ * The id's first bytes are a counter, and the rest is random per process. That is faster than fresh random
+ * bytes.
+ */
 const COUNT_BYTES = 6;
 const random: Uint8Array = crypto.getRandomValues(new Uint8Array(ID_BYTES));
 let count = 0;
@@ -26,18 +29,18 @@ export function newOperationId(): OperationId {
   return id;
 }
 
-/** The value, in pieces. */
+/** Encodes a value as chunks, without copying the envelope. */
 export function writeValue(operation: OperationId, envelope: Uint8Array): readonly Uint8Array[] {
   return [version, operation, envelope];
 }
 
-/** The envelope, as a view; undefined for a value that {@link writeValue} does not write. */
+/** A view of the envelope in a value, or undefined if {@link writeValue} did not produce the value. */
 export function envelopeIn(value: Uint8Array): Uint8Array | undefined {
   if (value[0] !== VERSION || value.length < HEADER_BYTES) return undefined;
   return value.subarray(HEADER_BYTES);
 }
 
-/** Whether this write is the one that put the value there. */
+/** Whether a value was written by this operation. */
 export function isBy(operation: OperationId, value: Uint8Array): boolean {
   return value.length >= HEADER_BYTES && operation.every((byte, i) => value[i + 1] === byte);
 }

@@ -1,4 +1,4 @@
-/** A watch of keys, on whatever member answers, and how far it has come. */
+/** An etcd watch that tracks its progress and detects a stalled member. */
 
 import { BackendError, type Clock } from "@engenho/sdk";
 import type { EtcdClient } from "./etcd/etcd-client.ts";
@@ -6,138 +6,148 @@ import { endedWatch, etcdError, isStaleToken } from "./etcd/etcd-error.ts";
 import type { WatchResponse } from "./etcd/messages.ts";
 import type { KeyRange } from "./layout.ts";
 
-/** A silent stream is asked this often how far it has come. */
+/** The interval between liveness checks of a silent stream. */
 const SILENT_MS = 500;
-/** One that leaves so many questions unanswered is of a member that is stalled or cut off. */
-const MOST_UNANSWERED = 5;
-/** Fewer, where nobody has written anything to the cluster since it began: etcd may not be able to answer. */
-const MOST_UNANSWERABLE = 3;
-/** So many bytes between two looks are a part of a large answer, and more than pings are. */
+/** After this many checks without a response, the member counts as stalled or partitioned. */
+const MAX_UNANSWERED = 5;
+/**
+ * The lower limit while nothing was written since the watch started, when etcd may be unable to report
+ * progress.
+ */
+const MAX_UNANSWERED_WHILE_IDLE = 3;
+/** Receiving this many bytes between two checks means that a large response is arriving, not just pings. */
 const SENDING_BYTES = 16_384;
-/** Between two questions how far the watch has come: at first, and at most. */
-const [FIRST_PAUSE_MS, LONGEST_PAUSE_MS] = [5, 200];
+/** The interval between progress requests starts short and doubles up to the maximum. */
+const FIRST_PAUSE_MS = 5;
+const LONGEST_PAUSE_MS = 200;
 
 type Stream = Awaited<ReturnType<EtcdClient["watch"]>>;
 
-/** A watch that has begun. */
+/** An established watch. */
 interface Followed {
   readonly responses: AsyncGenerator<WatchResponse, void>;
   readonly revision: bigint | undefined;
 }
 
-/** How a watch begins. */
-interface Beginning {
+/** The parameters of a new watch. */
+interface WatchStart {
   readonly endpoint: string;
   readonly signal: AbortSignal;
   readonly from: bigint;
-  /** Whether it is from a revision on that may be still to come. */
-  readonly isToCome: boolean;
+  /** Whether the watch starts at a revision that may not exist yet. */
+  readonly startsInFuture: boolean;
 }
 
-/** One watch at a time. */
+/** Runs one watch at a time. */
 export class WatchFeed {
   readonly #client: EtcdClient;
   readonly #clock: Clock;
   #stream: Stream | undefined;
   #endpoint: string | undefined;
   #reached = 0n;
-  /** What somebody waits for. */
+  /** The highest revision that a caller is waiting for. */
   #wanted = 0n;
-  /** After which revision a watch from the next one on has heard nothing. */
+  /** The revision after which the last watch received nothing. */
   #quietAt: bigint | undefined;
-  #question: object | number | undefined;
+  #progressTimer: object | number | undefined;
 
   constructor(client: EtcdClient) {
     this.#client = client;
     this.#clock = client.clock;
   }
 
-  /** Of the member that is watched; undefined while none is. */
+  /** The endpoint of the watched member, or undefined if there is no watch. */
   get endpoint(): string | undefined {
     return this.#stream === undefined ? undefined : this.#endpoint;
   }
 
-  /** Up to which revision everything has been told. */
+  /** The revision up to which all events have been delivered. */
   get reached(): bigint {
     return this.#reached;
   }
 
-  /** Everything up to this revision has been told. */
+  /** Records that all events up to this revision have been delivered. */
   reach(revision: bigint): void {
     this.#reached = revision;
-    if (this.#wanted <= revision) this.#askNoMore();
+    if (this.#wanted <= revision) this.#stopRequestingProgress();
   }
 
-  /** All is at this revision, which is less than was told before: of another history. */
+  /** Resets to a lower revision, after etcd was restored to an older state. */
   startOver(revision: bigint): void {
     this.#wanted = revision;
     this.reach(revision);
   }
 
   /**
-   * Resolves when the member watches these keys from the revision after this one on. Yields what it says, and throws what
-   * ends it, as a `BackendError`; after an abort it only ends. `revision` is how far the member was then, if it has said so.
+   * Starts watching the keys after revision `from`. The returned generator yields the responses, throws a
+   * `BackendError` if the stream fails, and ends normally on abort. `revision` is the member's revision at
+   * the start, if it reported one.
    *
-   * To a watch from a revision that is still to come etcd answers no question how far it is: where nobody writes, a member
-   * that is well could not be told from a stalled one. Such a one ends after a while, without an error, and the next one is
-   * from this revision itself: that is answered, but begins up to 100 ms later.
+   * etcd ignores progress requests for a watch that starts at a future revision, so on an idle cluster a
+   * healthy member would look stalled. Such a watch ends without an error after a while, and the next one
+   * starts at `from` itself. That one gets progress notifications, but takes up to 100 ms longer to start.
    */
   async follow(range: KeyRange, from: bigint, signal: AbortSignal): Promise<Followed> {
     this.reach(from);
     const { endpoint } = this.#client;
     try {
       const stream = await this.#client.watch();
-      stream.on("error", () => {}); // Whoever reads it is told.
-      const isToCome = from !== this.#quietAt;
-      const responses = this.#responses(stream, { endpoint, signal, from, isToCome });
-      stream.write({ create: { ...range, startRevision: isToCome ? from + 1n : from } });
+      stream.on("error", () => {}); // the reader of the stream gets the error
+      const startsInFuture = from !== this.#quietAt;
+      const responses = this.#responses(stream, { endpoint, signal, from, startsInFuture });
+      stream.write({ create: { ...range, startRevision: startsInFuture ? from + 1n : from } });
       const first = await responses.next();
       if (first.done !== true) await this.#checkBegun(first.value, responses);
-      // Whoever wanted it may want it no more.
+      // The caller may have aborted while the watch was starting.
       if (!signal.aborted) this.#stream = stream;
       this.#endpoint = endpoint;
-      if (this.#wanted > this.#reached) this.#ask(FIRST_PAUSE_MS);
+      if (this.#wanted > this.#reached) this.#requestProgress(FIRST_PAUSE_MS);
       return { responses, revision: first.value?.header?.revision };
     } catch (error) {
-      this.#client.leave(endpoint);
+      this.#client.failOver(endpoint);
       throw etcdError(error);
     }
   }
 
   /**
-   * Somebody waits for this revision: makes sure that it is told, if it brings no event of this watch, and that a member
-   * that tells nothing is left.
+   * Registers that a caller waits for this revision. Requests progress, at once if the revision may bring no
+   * event to this watch, and otherwise after a delay.
    */
   want(revision: bigint, { brings }: { readonly brings: "an event" | "perhaps nothing" }): void {
     if (revision <= this.#reached) return;
     if (revision > this.#wanted) this.#wanted = revision;
-    if (this.#stream === undefined) return; // The next one is asked when it begins.
-    if (brings === "perhaps nothing") this.#ask(FIRST_PAUSE_MS);
+    if (this.#stream === undefined) return; // the next watch requests progress when it starts
+    if (brings === "perhaps nothing") this.#requestProgress(FIRST_PAUSE_MS);
     else
-      this.#question ??= this.#clock.setTimeout(() => this.#ask(FIRST_PAUSE_MS), LONGEST_PAUSE_MS);
+      this.#progressTimer ??= this.#clock.setTimeout(
+        () => this.#requestProgress(FIRST_PAUSE_MS),
+        LONGEST_PAUSE_MS,
+      );
   }
 
-  /** Ends the watch: whoever reads it is told that it is lost. */
+  /** Cancels the watch. Its reader gets an error. */
   end(): void {
     this.#stream?.cancel();
   }
 
-  /** Asks how far the watch has come, again and again until that is enough. */
-  #ask(pause: number): void {
-    this.#askNoMore();
+  /** Requests progress repeatedly until the wanted revision is reached. */
+  #requestProgress(pause: number): void {
+    this.#stopRequestingProgress();
     const stream = this.#stream;
     if (stream === undefined || this.#wanted <= this.#reached) return;
     stream.write({ progress: {} });
     const next = Math.min(2 * pause, LONGEST_PAUSE_MS);
-    this.#question = this.#clock.setTimeout(() => this.#ask(next), pause);
+    this.#progressTimer = this.#clock.setTimeout(() => this.#requestProgress(next), pause);
   }
 
-  #askNoMore(): void {
-    this.#clock.clearTimeout(this.#question);
-    this.#question = undefined;
+  #stopRequestingProgress(): void {
+    this.#clock.clearTimeout(this.#progressTimer);
+    this.#progressTimer = undefined;
   }
 
-  /** A watch that etcd refuses is both created and cancelled; its stream stays open, and tells nothing. */
+  /**
+   * etcd reports a rejected watch as both created and cancelled, and then leaves the stream open and silent.
+   */
   async #checkBegun(
     { created, canceled, cancelReason }: WatchResponse,
     responses: AsyncGenerator<WatchResponse, void>,
@@ -150,33 +160,35 @@ export class WatchFeed {
 
   async *#responses(
     stream: Stream,
-    { endpoint, signal, from, isToCome }: Beginning,
+    { endpoint, signal, from, startsInFuture }: WatchStart,
   ): AsyncGenerator<WatchResponse, void> {
-    // Counted, not timed: when this process itself stood still, the member was not silent.
+    // Count checks instead of measuring time, so that a pause of this process does not look like a silent
+    // member.
     let unanswered = 0;
-    let isUnanswerable = isToCome;
+    let isUnanswerable = startsInFuture;
     let guard: object | number;
     let bytes = this.#client.streamedBytes(endpoint);
-    const look = (): void => {
-      guard = this.#clock.setTimeout(look, SILENT_MS);
+    const checkLiveness = (): void => {
+      guard = this.#clock.setTimeout(checkLiveness, SILENT_MS);
       const before = bytes;
       bytes = this.#client.streamedBytes(endpoint);
-      // A new watch would be sent the same answer from its beginning, and be left in its turn.
+      // Do not cancel during a large response: a new watch would receive it from the start and time out
+      // again.
       if (bytes - before >= SENDING_BYTES) return;
-      if (++unanswered > MOST_UNANSWERED) stream.cancel();
+      if (++unanswered > MAX_UNANSWERED) stream.cancel();
       else if (stream !== this.#stream) return;
-      else if (isUnanswerable && unanswered > MOST_UNANSWERABLE) {
+      else if (isUnanswerable && unanswered > MAX_UNANSWERED_WHILE_IDLE) {
         this.#quietAt = from;
         stream.cancel();
       } else if (unanswered > 1) stream.write({ progress: {} });
     };
-    guard = this.#clock.setTimeout(look, SILENT_MS);
-    // By the abort itself: who was to read this may never have begun to.
+    guard = this.#clock.setTimeout(checkLiveness, SILENT_MS);
+    // Clean up from the abort listener, because the consumer may never have started this generator.
     const end = (): void => {
       signal.removeEventListener("abort", end);
       this.#clock.clearTimeout(guard);
       if (this.#stream === stream) {
-        this.#askNoMore();
+        this.#stopRequestingProgress();
         this.#stream = undefined;
       }
       stream.cancel();
@@ -189,10 +201,10 @@ export class WatchFeed {
         if ((response.header?.revision ?? 0n) > from) isUnanswerable = false;
         yield response;
       }
-      throw new BackendError("unavailable", "etcd has ended the watch");
+      throw new BackendError("unavailable", "etcd closed the watch stream");
     } catch (error) {
       if (isUnanswerable && this.#quietAt === from) return;
-      this.#client.leave(endpoint);
+      this.#client.failOver(endpoint);
       if (!signal.aborted) throw etcdError(error);
     } finally {
       end();

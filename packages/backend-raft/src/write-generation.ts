@@ -1,4 +1,4 @@
-/** Writes a whole generation, in transactions of the size that etcd takes. */
+/** Writes a whole generation in transactions that fit etcd's limits. */
 
 import { BackendError, type StoredEntry } from "@engenho/sdk";
 import type { EtcdClient } from "./etcd/etcd-client.ts";
@@ -9,33 +9,33 @@ import { revisionOf } from "./read-entry.ts";
 import { newOperationId, writeValue } from "./stored-value.ts";
 
 /** etcd's own limits are 128 operations (`--max-txn-ops`) and 1.5 MiB (`--max-request-bytes`). */
-const [MOST_OPERATIONS, MOST_BYTES] = [128, 1_200_000];
-/** How many transactions are under way at once. */
+const MAX_OPERATIONS = 128;
+const MAX_BYTES = 1_200_000;
+/** The number of transactions in flight. */
 const LANES = 4;
 
-/** Where and under which condition. */
+/** The generation to write and the condition for writing it. */
 export interface GenerationPlan {
   readonly client: EtcdClient;
   readonly layout: Layout;
   /** The new generation's id. */
   readonly id: string;
-  /** Holds while nobody else has restored the store meanwhile. */
+  /** Holds as long as no other restore has completed. */
   readonly guard: Draft<Compare>;
 }
 
 /** A generation that was written. */
 export interface WrittenGeneration {
   readonly id: string;
-  /** Its entries with the revisions that they got; undefined if that is not sure. */
+  /** Its entries with their revisions, or undefined if a retry made the revisions uncertain. */
   readonly entries: readonly StoredEntry[] | undefined;
 }
 
 /**
- * Writes the entries. Nobody sees them yet, so that a transaction whose answer is lost is just sent again.
+ * Writes the entries. They are not visible yet, so a transaction with a lost response is simply sent again.
+ * No transaction is in flight when this function returns or throws.
  *
- * Nothing is under way any more when it ends, be it with an error.
- *
- * @returns Undefined if the guard did not hold all the time.
+ * @returns Undefined if the guard failed.
  */
 export async function writeGeneration(
   plan: GenerationPlan,
@@ -43,15 +43,16 @@ export async function writeGeneration(
 ): Promise<WrittenGeneration | undefined> {
   const batches = batchesOf(plan, entries);
   const written: StoredEntry[] = [];
-  let [holds, isSure] = [true, true];
+  let holds = true;
+  let isSure = true;
   const lane = async (): Promise<void> => {
     for (let next = batches.next(); holds && next.done !== true; next = batches.next()) {
       const request = { compare: [plan.guard], success: next.value.puts };
       const { client } = plan;
-      const { succeeded, header } = await client.order(txnCall, request).catch(() => {
-        // The one that nobody answered may come after this one, and change the revisions again.
+      const { succeeded, header } = await client.callAtMostOnce(txnCall, request).catch(() => {
+        // The unanswered transaction may be applied after the retry, and change the revisions again.
         isSure = false;
-        return client.ask(txnCall, request);
+        return client.retryingCall(txnCall, request);
       });
       if (!succeeded || header === undefined) holds = false;
       else {
@@ -89,9 +90,10 @@ function* batchesOf(
     checkSize(key, envelope);
     const bytes = key.length + envelope.length + PUT_OVERHEAD;
     const { length } = batch.puts;
-    if (length === MOST_OPERATIONS || (length > 0 && size + bytes > MOST_BYTES)) {
+    if (length === MAX_OPERATIONS || (length > 0 && size + bytes > MAX_BYTES)) {
       yield batch;
-      [batch, size] = [{ entries: [], puts: [] }, 0];
+      batch = { entries: [], puts: [] };
+      size = 0;
     }
     batch.entries.push(entry);
     batch.puts.push({ put: { key, value } });
@@ -100,14 +102,17 @@ function* batchesOf(
   if (batch.puts.length > 0) yield batch;
 }
 
-/** What a write takes beside the envelope and the key. */
+/** The bytes that a put needs in addition to its key and envelope. */
 const PUT_OVERHEAD = 40;
-/** What a request takes beside the envelope and the key, which stands in its condition too. */
+/** The bytes that a request needs in addition to the envelope and two copies of the key. */
 export const REQUEST_OVERHEAD = 1_024;
-const MOST_REQUEST_BYTES = 1.5 * 1024 * 1024;
+const MAX_REQUEST_BYTES = 1.5 * 1024 * 1024;
 
 /** @throws BackendError `too_large`, before anything is sent. */
 export function checkSize(key: Uint8Array, envelope: Uint8Array): void {
-  if (2 * key.length + envelope.length + REQUEST_OVERHEAD <= MOST_REQUEST_BYTES) return;
-  throw new BackendError("too_large", "the envelope is larger than etcd's 1.5 MiB for a request");
+  if (2 * key.length + envelope.length + REQUEST_OVERHEAD <= MAX_REQUEST_BYTES) return;
+  throw new BackendError(
+    "too_large",
+    "the encoded resource exceeds etcd's request limit of 1.5 MiB",
+  );
 }

@@ -1,4 +1,4 @@
-/** Users and tokens: a real cluster that asks who one is, and forgets it or thinks anew of it. */
+/** Authentication against a real cluster that expires tokens and changes its users. */
 
 import { generateKeyPairSync } from "node:crypto";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
@@ -25,14 +25,14 @@ const server = await serverForTests(etcd);
 const auth = { username: "root", password: "secret-word" };
 const credentials = { name: auth.username, password: auth.password };
 
-/** A cluster that asks for a user. */
+/** A cluster with authentication enabled. */
 async function start(flags: readonly string[] = []): Promise<EtcdCluster> {
   const cluster = await startOpen({ flags });
   await askForUsers(cluster);
   return cluster;
 }
 
-/** One that asks nobody. */
+/** A cluster without authentication. */
 async function startOpen(options: Omit<EtcdClusterOptions, "server">): Promise<EtcdCluster> {
   if (server === undefined) throw new Error("skipped without it");
   const cluster = await startEtcd({ ...options, server });
@@ -51,7 +51,7 @@ function endpointOf({ endpoints: [endpoint = ""] }: EtcdCluster): string {
   return endpoint;
 }
 
-/** What takes a user, by one that is asked for now. */
+/** Calls the gateway with a fresh token. */
 async function administer(cluster: EtcdCluster, path: string, body: object): Promise<void> {
   const endpoint = endpointOf(cluster);
   const { token } = (await gateway(endpoint, "auth/authenticate", credentials)) as {
@@ -63,7 +63,7 @@ async function administer(cluster: EtcdCluster, path: string, body: object): Pro
   expect(response.status).toBe(200);
 }
 
-/** A driver that asks the member with this index, and must ask it for a token again; and the clock that it waits by. */
+/** A driver on the member with this index that must authenticate again, and its clock. */
 async function openWithoutToken(cluster: EtcdCluster, index: number) {
   const clock = new ManualClock();
   onTestFinished(clock.run());
@@ -72,20 +72,20 @@ async function openWithoutToken(cluster: EtcdCluster, index: number) {
   onTestFinished(() => client.close());
   const driver = new RaftDriver(client, layoutOf("test"));
   await driver.load();
-  while (client.endpoint !== cluster.endpoints[index]) client.leave(client.endpoint);
+  while (client.endpoint !== cluster.endpoints[index]) client.failOver(client.endpoint);
   await driver.sync(); // connected
   client.forgetToken();
   return { driver, clock };
 }
 
-/** What a driver stores. */
+/** An entry for a driver to store. */
 function entryOf(name: string): StoredEntry {
   const ref = { kind: "ConfigMap", name };
   const envelope = encodeEnvelope({ ref, format: "json", payload: configMap(name) });
   return { ref, envelope, revision: "1" as Revision };
 }
 
-/** Flags for tokens that carry the revision of the users which they were made at. */
+/** Flags for JWT tokens, which record the auth revision at which they were issued. */
 async function jwtFlags(): Promise<readonly string[]> {
   const directory = await mkdtemp(join(tmpdir(), "engenho-jwt-"));
   onTestFinished(() => rm(directory, { recursive: true }));
@@ -101,11 +101,11 @@ async function jwtFlags(): Promise<readonly string[]> {
 }
 
 describe.skipIf(server === undefined)("a store with a user", () => {
-  test("follows a member that has forgotten its token, though nobody asks it anything", async () => {
+  test("keeps watching an idle member that has lost its token", async () => {
     const cluster = await start();
     const reader = await open(cluster, { auth, reads: "read-your-writes" });
     const { state } = follow(await reader.watch("ConfigMap", undefined, "json"));
-    // In peace: what it has not saved, it would do again when it begins, and know the token.
+    // Stop gracefully. After a kill, the member would replay its log and know the token again.
     await cluster.members[0]?.kill("SIGTERM");
     await cluster.members[0]?.start();
     await cluster.healthy();
@@ -114,7 +114,7 @@ describe.skipIf(server === undefined)("a store with a user", () => {
     await expect.poll(() => Object.fromEntries(state.content)).toEqual({ one: "1" });
   });
 
-  test("renews a token that is older than the users", async () => {
+  test("renews a token that predates a change of users", async () => {
     const cluster = await start(await jwtFlags());
     const store = await open(cluster, { auth });
     await store.apply("json", configMap("one", "1"));
@@ -124,7 +124,7 @@ describe.skipIf(server === undefined)("a store with a user", () => {
     expect(await contentOf(store)).toEqual({ one: "2" });
   });
 
-  test("writes by another member where the one asked gives no token", async () => {
+  test("writes through another member if the current one issues no token", async () => {
     const cluster = await startOpen({ size: 3 });
     const follower = (cluster.members.indexOf(await cluster.leader()) + 1) % 3;
     await askForUsers(cluster);
@@ -136,7 +136,7 @@ describe.skipIf(server === undefined)("a store with a user", () => {
     expect((await written).position).toBeGreaterThan(0n);
   });
 
-  test("knows that a write for which no member gave a token was not sent", async () => {
+  test("reports outcome none for a write when no member issued a token", async () => {
     const cluster = await start();
     const { driver, clock } = await openWithoutToken(cluster, 0);
     cluster.members[0]?.pause();
@@ -146,7 +146,7 @@ describe.skipIf(server === undefined)("a store with a user", () => {
     expect(await failure).toMatchObject({ code: "unavailable", outcome: "none", retryable: true });
   });
 
-  test("that may write and not watch is permission_denied when it is opened", async () => {
+  test("that may write but not watch fails to open with permission_denied", async () => {
     const cluster = await start();
     const user = { username: "user", password: "other-word" };
     const whole = { permType: "READWRITE", key: btoa("test/:current") };
@@ -164,10 +164,10 @@ describe.skipIf(server === undefined)("a store with a user", () => {
     expect(failure).toMatchObject({ code: "permission_denied", verb: "open" });
   });
 
-  test("that etcd does not ask for is told to leave it out", async () => {
+  test("on a cluster without authentication is advised to remove auth", async () => {
     const cluster = await startOpen({});
     const failure = await failureOf(open(cluster, { auth }));
     expect(failure).toMatchObject({ code: "permission_denied", outcome: "none" });
-    expect(failure.message).toContain("leave `auth` out");
+    expect(failure.message).toContain("remove `auth`");
   });
 });

@@ -1,4 +1,4 @@
-/** Clients and stores whose time a test moves. */
+/** Clients and stores on a clock that the test advances. */
 
 import { type BackendError, createBackend, type StoreBackend } from "@engenho/sdk";
 import { ManualClock } from "@engenho/testbed";
@@ -8,15 +8,15 @@ import { layoutOf } from "../src/layout.ts";
 import { RaftDriver } from "../src/raft-driver.ts";
 import { failureOf } from "./support.ts";
 
-/** What a client pauses between two attempts, and how long it waits for one member. */
+/** The client's pause between attempts, and its timeout for one member. */
 export const [pauseMs, attemptMs]: readonly [number, number] = [50, 1_500];
-/** How long a watch may be silent before its member is asked. */
+/** How long a watch may be silent before the client requests progress. */
 export const silentMs = 500;
 
-/** What a call has by the clock, and how long a feed may be lost. */
+/** The call timeout on the test clock, and the change stream's timeout. */
 export const [clientTimeoutMs, feedTimeoutMs]: readonly [number, number] = [30_000, 60_000];
 
-/** A store by a clock, which its client may have too. */
+/** A store on a test clock, which its client may share. */
 export async function openByClock(clock: ManualClock, client: EtcdClient): Promise<StoreBackend> {
   const store = await createBackend(new RaftDriver(client, layoutOf("test")), {
     name: "test",
@@ -28,7 +28,7 @@ export async function openByClock(clock: ManualClock, client: EtcdClient): Promi
   return store;
 }
 
-/** Lets a client pause after so many attempts that fail without being waited for. */
+/** Advances the clock through the pauses after this many attempts that fail immediately. */
 export async function passFailures(clock: ManualClock, count: number): Promise<void> {
   for (let i = 0; i < count; i++) {
     await clock.due(pauseMs);
@@ -36,7 +36,7 @@ export async function passFailures(clock: ManualClock, count: number): Promise<v
   }
 }
 
-/** What is said where a store cannot be opened: at once, or when so many attempts have failed and then time is up. */
+/** The error of a failed open: either immediate, or after this many failed attempts and the timeout. */
 export async function refusal(
   options: Omit<EtcdClientOptions, "timeoutMs" | "clock">,
   { timeoutMs = pauseMs, failures = 0 } = {},

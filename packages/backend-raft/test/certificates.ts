@@ -1,18 +1,18 @@
-/** Authorities and certificates for one test, made by openssl. */
+/** Creates certificate authorities and certificates with openssl. */
 
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { makeDirectory } from "./member-support.ts";
 
-/** In PEM, as options take them. */
+/** PEM data, as the options accept it. */
 interface Certificate {
   readonly ca: string;
   readonly cert: string;
   readonly key: string;
 }
 
-/** An authority that gives certificates for a host, good for servers and clients. */
+/** An authority that issues certificates valid for both server and client authentication. */
 export function makeAuthority(): (host: string) => Certificate {
   const directory = makeDirectory();
   const place = (name: string): string => join(directory, name);

@@ -1,4 +1,4 @@
-/** Messages as protocol buffers have them. */
+/** The Protocol Buffers codec. */
 
 import { describe, expect, test } from "vitest";
 import {
@@ -28,7 +28,7 @@ const outer = message<{
 const hex = (encoded: Uint8Array): string => Buffer.from(encoded).toString("hex");
 
 describe("a message", () => {
-  test("is written field by field, as the encoding's specification has it", () => {
+  test("is encoded field by field as the specification requires", () => {
     expect(hex(outer.encode({ name: "testing" }))).toBe("120774657374696e67");
     expect(hex(outer.encode({ one: { count: 150n } }))).toBe("1a03089601");
     expect(hex(outer.encode({ many: [{ count: 1n }, {}] }))).toBe("8201020801820100");
@@ -36,7 +36,7 @@ describe("a message", () => {
     expect(hex(outer.encode({ one: {} }))).toBe("1a00");
   });
 
-  test("comes back whole, beyond what a number can count", () => {
+  test("round-trips, including integers too large for a number", () => {
     const value = {
       name: "é",
       one: { count: -1n },
@@ -52,7 +52,7 @@ describe("a message", () => {
     });
   });
 
-  test("has the same bytes however many pieces they came in", () => {
+  test("encodes to the same bytes however its value is chunked", () => {
     const inPieces = message<{ readonly raw: readonly Uint8Array[] }>({
       raw: field(5, bytesInPieces, []),
     });
@@ -70,18 +70,18 @@ describe("a message", () => {
     expect(outer.decode(later.encode({ extra: "?", name: "n" }))).toMatchObject({ name: "n" });
   });
 
-  test("that ends too early is an error", () => {
+  test("that is truncated is an error", () => {
     const encoded = outer.encode({ name: "testing" });
     expect(() => outer.decode(encoded.subarray(0, -1))).toThrow("premature EOF");
   });
 
-  test("that cannot be written leaves nothing to the next one", () => {
+  test("that fails to encode does not corrupt the next one", () => {
     const broken = { name: "testing", many: [{ count: "none" as never }] };
     expect(() => outer.encode(broken)).toThrow("BigInt");
     expect(hex(outer.encode({ one: { count: 150n } }))).toBe("1a03089601");
   });
 
-  test("read twice from one buffer shares nothing", () => {
+  test("decoded twice from one buffer shares no memory", () => {
     const encoded = outer.encode({ raw: new Uint8Array([1]) });
     const { raw } = outer.decode(encoded);
     encoded.fill(0);

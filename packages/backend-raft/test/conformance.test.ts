@@ -1,20 +1,20 @@
-/** The suite, over a real cluster of three. */
+/** Runs the conformance suite on a real three-member cluster. */
 
 import { conformance } from "@engenho/conformance/vitest";
 import { etcd, serverForTests } from "@engenho/testbed";
 import { expect, test, vi } from "vitest";
 
-// No member is ended here, and the suite's hundreds of copies would wait for a disk that other tests keep busy.
+// No member is killed here, so skip fsync: the suite's hundreds of copies would wait for a busy disk.
 vi.stubEnv("ETCD_UNSAFE_NO_FSYNC", "true");
 
 const server = await serverForTests(etcd);
 
-test("there is an etcd to judge it on", ({ skip }) => {
+test("etcd is available for the suite", ({ skip }) => {
   skip(server === undefined, "there is no etcd");
   expect(server?.name).toBe("etcd");
 });
 
-// Each call goes to a cluster of real processes, which a busy machine lets wait.
+// Each call goes to real processes, which are slow on a busy machine.
 if (server !== undefined)
   conformance((await import("../conformance.ts")).default, {
     seed: Number(process.env["SEED"]),

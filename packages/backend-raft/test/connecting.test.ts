@@ -1,4 +1,4 @@
-/** Members that cannot be reached, and that take a connection and say nothing. */
+/** Members that are unreachable, or that accept a connection and stay silent. */
 
 import { promises as dns } from "node:dns";
 import { once } from "node:events";
@@ -8,7 +8,7 @@ import { Worker } from "node:worker_threads";
 import { type sendUnaryData, Server, ServerCredentials, status } from "@grpc/grpc-js";
 import { etcd, freePorts, ManualClock, serverForTests, startEtcd } from "@engenho/testbed";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { EtcdClient, questionShare } from "../src/etcd/etcd-client.ts";
+import { EtcdClient, outcomeCheckShare } from "../src/etcd/etcd-client.ts";
 import { etcdError } from "../src/etcd/etcd-error.ts";
 import { memberListCall, txnCall } from "../src/etcd/messages.ts";
 import { createRaftBackend } from "../src/index.ts";
@@ -17,7 +17,7 @@ import { failureOf } from "./support.ts";
 
 const server = await serverForTests(etcd);
 
-/** The endpoint of one that never answers. */
+/** The endpoint of a server that never responds. */
 async function startMute(): Promise<string> {
   const sockets = new Set<Socket>();
   const mute = createServer((socket) => {
@@ -34,7 +34,7 @@ async function startMute(): Promise<string> {
 }
 
 test.skipIf(server === undefined)(
-  "an order that no connection comes about for goes to the next member",
+  "a write that gets no connection goes to the next member",
   async () => {
     if (server === undefined) throw new Error("skipped without it");
     const cluster = await startEtcd({ server });
@@ -44,7 +44,7 @@ test.skipIf(server === undefined)(
     const client = new EtcdClient({ endpoints, timeoutMs: 9_000, clock });
     onTestFinished(() => client.close());
     const put = { key: Buffer.from("key"), value: [Buffer.from("value")] };
-    const answer = client.order(txnCall, { success: [{ put }] });
+    const answer = client.callAtMostOnce(txnCall, { success: [{ put }] });
     await clock.due(attemptMs);
     await clock.move(attemptMs + pauseMs);
     expect(await answer).toMatchObject({ succeeded: true });
@@ -52,11 +52,11 @@ test.skipIf(server === undefined)(
   },
 );
 
-/** A host that has no address, which is known without a name server: no name is so long. */
+/** A host name so long that it fails to resolve without asking a name server. */
 const nameless = `http://${"a".repeat(64)}:2379`;
 
 test.skipIf(server === undefined)(
-  "an order for a member whose name does not resolve goes to the next one",
+  "a write for a member whose name does not resolve goes to the next one",
   async () => {
     if (server === undefined) throw new Error("skipped without it");
     const cluster = await startEtcd({ server });
@@ -66,20 +66,20 @@ test.skipIf(server === undefined)(
     const client = new EtcdClient({ endpoints, timeoutMs: 9_000, clock });
     onTestFinished(() => client.close());
     const put = { key: Buffer.from("key"), value: [Buffer.from("value")] };
-    const answer = client.order(txnCall, { success: [{ put }] });
+    const answer = client.callAtMostOnce(txnCall, { success: [{ put }] });
     await passFailures(clock, 1);
     expect(await answer).toMatchObject({ succeeded: true });
     expect(client.endpoint).toBe(cluster.endpoints[0]);
   },
 );
 
-/** So that nothing else on the machine decides how soon it is known that a name has no address. */
+/** Makes name resolution independent of the machine's DNS setup. */
 function resolveNothing(): void {
   const lookup = vi.spyOn(dns, "lookup").mockRejectedValue(new Error("no such name"));
   onTestFinished(() => lookup.mockRestore());
 }
 
-test("a member that comes back at another address is found before grpc-js by itself would look", async () => {
+test("a member that returns at a new address is found before grpc-js's default re-resolution", async () => {
   const [port = 0] = await freePorts(1);
   const lookup = vi.spyOn(dns, "lookup");
   onTestFinished(() => lookup.mockRestore());
@@ -96,16 +96,16 @@ test("a member that comes back at another address is found before grpc-js by its
     return member;
   };
   const first = await startAt("127.0.0.1");
-  // By itself, it looks 30 s after the first time.
+  // By default, grpc-js resolves again only after 30 s.
   const client = new EtcdClient({
     endpoints: [`http://etcd.example:${port}`],
     timeoutMs: 20_000,
   });
   onTestFinished(() => client.close());
-  await client.ask(memberListCall, {});
+  await client.retryingCall(memberListCall, {});
   first.forceShutdown();
   await startAt("127.0.0.2");
-  expect(await client.ask(memberListCall, {})).toMatchObject({ members: [] });
+  expect(await client.retryingCall(memberListCall, {})).toMatchObject({ members: [] });
 });
 
 test("opening with a name that does not resolve says so", async () => {
@@ -115,62 +115,65 @@ test("opening with a name that does not resolve says so", async () => {
   expect(failure.message).toMatch(/at http:\S+: etcd\.example:2379 does not resolve$/);
 });
 
-test("opening says what is wrong with one member, also where its time ends at another that is silent", async () => {
+test("opening reports one member's error even if the timeout hits on another, silent member", async () => {
   resolveNothing();
   const endpoints = ["http://etcd.example:2379", await startMute()];
   const { message } = await refusal({ endpoints }, { timeoutMs: 1_000, failures: 1 });
   expect(message).toMatch(/: etcd\.example:2379 does not resolve$/);
 });
 
-describe.each(["order", "ask"] as const)("who has tried all of its time, by %s, says", (verb) => {
-  /** How much of a verb's time an order has for itself. */
-  const share = verb === "order" ? 1 - questionShare : 1;
+describe.each(["callAtMostOnce", "retryingCall"] as const)(
+  "a %s that times out reports",
+  (verb) => {
+    /** The fraction of the timeout that the call may use. */
+    const share = verb === "callAtMostOnce" ? 1 - outcomeCheckShare : 1;
 
-  function ask(endpoints: readonly string[], ms: number) {
-    const clock = new ManualClock();
-    const client = new EtcdClient({ endpoints, timeoutMs: ms / share, clock });
-    onTestFinished(() => client.close());
-    const told = client[verb](txnCall, { success: [] }).catch((caught: unknown) => caught);
-    return { clock, told: told.then((error) => (etcdError(error) as Error).message) };
-  }
+    function ask(endpoints: readonly string[], ms: number) {
+      const clock = new ManualClock();
+      const client = new EtcdClient({ endpoints, timeoutMs: ms / share, clock });
+      onTestFinished(() => client.close());
+      const told = client[verb](txnCall, { success: [] }).catch((caught: unknown) => caught);
+      return { clock, told: told.then((error) => (etcdError(error) as Error).message) };
+    }
 
-  test("what a member has answered rather than that another is not there", async () => {
-    const [nobody = 0, port = 0] = await freePorts(2);
-    const member = new Server();
-    const noLeader = { code: status.UNAVAILABLE, details: "etcdserver: no leader" };
-    const answer = (_: unknown, callback: sendUnaryData<Buffer>): void => callback(noLeader);
-    const same = (bytes: Buffer): Buffer => bytes;
-    member.register(txnCall.path, answer, same, same, "unary");
-    await promisify(member.bindAsync.bind(member))(
-      `127.0.0.1:${port}`,
-      ServerCredentials.createInsecure(),
-    );
-    onTestFinished(() => member.forceShutdown());
-    const endpoints = [nobody, port].map((each) => `http://127.0.0.1:${each}`);
-    const { clock, told } = ask([...endpoints, await startMute()], 1_000);
-    await passFailures(clock, 2);
-    await clock.move(1_000);
-    expect(await told).toMatch(/no leader/);
-  });
+    test("a member's own error in preference to another member being unreachable", async () => {
+      const [nobody = 0, port = 0] = await freePorts(2);
+      const member = new Server();
+      const noLeader = { code: status.UNAVAILABLE, details: "etcdserver: no leader" };
+      const answer = (_: unknown, callback: sendUnaryData<Buffer>): void => callback(noLeader);
+      const same = (bytes: Buffer): Buffer => bytes;
+      member.register(txnCall.path, answer, same, same, "unary");
+      await promisify(member.bindAsync.bind(member))(
+        `127.0.0.1:${port}`,
+        ServerCredentials.createInsecure(),
+      );
+      onTestFinished(() => member.forceShutdown());
+      const endpoints = [nobody, port].map((each) => `http://127.0.0.1:${each}`);
+      const { clock, told } = ask([...endpoints, await startMute()], 1_000);
+      await passFailures(clock, 2);
+      await clock.move(1_000);
+      expect(await told).toMatch(/no leader/);
+    });
 
-  test("nothing of a name that resolves again: that its member is silent", async () => {
-    const endpoint = await startMute();
-    const { port } = new URL(endpoint);
-    const lookup = vi.spyOn(dns, "lookup");
-    onTestFinished(() => lookup.mockRestore());
-    lookup.mockRejectedValueOnce(new Error("not now"));
-    lookup.mockResolvedValue([{ address: "127.0.0.1", family: 4 }] as never);
-    const { clock, told } = ask([`http://etcd.example:${port}`], 60_000);
-    const stop = clock.run();
-    // grpc-js looks again when it wants to.
-    await expect.poll(() => lookup.mock.calls.length).toBeGreaterThan(1);
-    stop();
-    await clock.move(60_000);
-    expect(await told).toMatch(/no connection came about in time$/);
-  });
-});
+    test("a silent member, not an earlier failure to resolve its name", async () => {
+      const endpoint = await startMute();
+      const { port } = new URL(endpoint);
+      const lookup = vi.spyOn(dns, "lookup");
+      onTestFinished(() => lookup.mockRestore());
+      lookup.mockRejectedValueOnce(new Error("not now"));
+      lookup.mockResolvedValue([{ address: "127.0.0.1", family: 4 }] as never);
+      const { clock, told } = ask([`http://etcd.example:${port}`], 60_000);
+      const stop = clock.run();
+      // The time of grpc-js's next resolution is not under our control.
+      await expect.poll(() => lookup.mock.calls.length).toBeGreaterThan(1);
+      stop();
+      await clock.move(60_000);
+      expect(await told).toMatch(/the connection attempt timed out$/);
+    });
+  },
+);
 
-test("opening where nobody listens says where, and why", async () => {
+test("opening with no server listening reports the endpoint and the cause", async () => {
   const [port = 0, other = 0] = await freePorts(2);
   const endpoints = [port, other].map((each) => `http://127.0.0.1:${each}`);
   const failure = await refusal({ endpoints });
@@ -179,13 +182,13 @@ test("opening where nobody listens says where, and why", async () => {
   expect(failure.message).toMatch(/connect ECONNREFUSED 127\.0\.0\.1:\d+$/);
 });
 
-test("opening where nobody answers says so in one line", async () => {
+test("opening with a silent server reports the timeout in one line", async () => {
   const { message } = await refusal({ endpoints: [await startMute()] }, { timeoutMs: 500 });
-  expect(message).toMatch(/can be reached at http:[^\n]*: no connection came about in time$/);
+  expect(message).toMatch(/can be reached at http:[^\n]*: the connection attempt timed out$/);
 });
 
 test.skipIf(server === undefined)(
-  "an order on its way to a member that is left out goes to another one",
+  "a write waiting for a member that is removed goes to another one",
   async () => {
     if (server === undefined) throw new Error("skipped without it");
     const cluster = await startEtcd({ server });
@@ -195,8 +198,8 @@ test.skipIf(server === undefined)(
     const client = new EtcdClient({ endpoints: [await startMute()], timeoutMs: 9_000, clock });
     onTestFinished(() => client.close());
     const put = { key: Buffer.from("key"), value: [Buffer.from("value")] };
-    const answer = client.order(txnCall, { success: [{ put }] });
-    client.reach(cluster.endpoints);
+    const answer = client.callAtMostOnce(txnCall, { success: [{ put }] });
+    client.setEndpoints(cluster.endpoints);
     expect(await answer).toMatchObject({ succeeded: true });
   },
 );
@@ -204,7 +207,7 @@ test.skipIf(server === undefined)(
 const connecting = (): number =>
   process.getActiveResourcesInfo().filter((name) => /^(?:TCP)?ConnectWrap$/.test(name)).length;
 
-/** The port of one that lets nobody in: its queue is full, and it never looks. */
+/** The port of a server whose accept queue is full and never drained. */
 async function startFull(): Promise<number> {
   const code = `
     const { parentPort } = require("node:worker_threads");

@@ -1,6 +1,6 @@
-/** The sockets of one handle beside those of others. */
+/** Tracking one handle's sockets among those of other handles. */
 
-/* oxlint-disable eslint/no-underscore-dangle -- grpc-js's name for what connects */
+/* oxlint-disable eslint/no-underscore-dangle -- the name of grpc-js's hook for custom credentials */
 
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer } from "node:net";
@@ -8,7 +8,7 @@ import { credentials } from "@grpc/grpc-js";
 import { expect, onTestFinished, test } from "vitest";
 import { Connections } from "../src/etcd/connections.ts";
 
-test("a handle that is closed while it connects takes its own socket with it, and nobody else's", async () => {
+test("closing a handle while it connects destroys its own socket and no other", async () => {
   const server = createServer().listen(0, "127.0.0.1");
   onTestFinished(() => void server.close());
   await once(server, "listening");
@@ -16,7 +16,7 @@ test("a handle that is closed while it connects takes its own socket with it, an
   const own = credentials.createInsecure();
   const connections = new Connections(own);
   const target = { scheme: "dns", path: `127.0.0.1:${port}` };
-  // As grpc-js connects: it makes the socket when the credentials are ready.
+  // Mimic grpc-js, which creates the socket once the credentials are ready.
   await own._createSecureConnector(target, {}).waitForReady();
   const [first, other] = [connect(port, "127.0.0.1"), connect(port, "127.0.0.1")];
   onTestFinished(() => void other.destroy());
@@ -25,7 +25,7 @@ test("a handle that is closed while it connects takes its own socket with it, an
   expect([first.destroyed, other.destroyed]).toEqual([true, false]);
 });
 
-test("many handles that connect at once put one listener on a socket, others' too", async () => {
+test("many handles connecting at once add only one listener to each socket", async () => {
   const server = createServer().listen(0, "127.0.0.1");
   onTestFinished(() => void server.close());
   await once(server, "listening");
@@ -42,4 +42,13 @@ test("many handles that connect at once put one listener on a socket, others' to
   const socket = connect(port, "127.0.0.1");
   onTestFinished(() => void socket.destroy());
   expect(socket.listenerCount("connectionAttempt")).toBe(1);
+});
+
+test("refuses a grpc-js that lacks the private hook for tracking sockets", () => {
+  const withoutHook = Object.assign(credentials.createInsecure(), {
+    _createSecureConnector: undefined,
+  });
+  expect(() => new Connections(withoutHook)).toThrow(
+    expect.objectContaining({ code: "unsupported", retryable: false }),
+  );
 });

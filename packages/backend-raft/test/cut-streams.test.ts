@@ -1,4 +1,7 @@
-/** Members that go in the middle of an answer, and what is no etcd: the call may have had its effect, and may be made again. */
+/**
+ * Responses that are cut off, and servers that are not etcd. The outcome is unknown and the error is
+ * retryable.
+ */
 
 import { constants, createServer, type ServerHttp2Stream } from "node:http2";
 import type { AddressInfo } from "node:net";
@@ -13,7 +16,7 @@ import { passFailures, pauseMs, silentMs } from "./by-clock.ts";
 
 const head = { ":status": 200, "content-type": "application/grpc" };
 
-/** What talks gRPC until its answer is due. */
+/** A server that speaks gRPC until its response is due. */
 async function clientOf(answer: (stream: ServerHttp2Stream) => void) {
   const server = createServer();
   const asked: ServerHttp2Stream[] = [];
@@ -64,27 +67,27 @@ test.each(Object.entries(ends))("a stream that %s is a lost connection", async (
   const { pointer: key } = layoutOf("test");
   const told = async (answer: Promise<unknown>): Promise<unknown> =>
     etcdError(await answer.catch((error: unknown) => error));
-  expect(await told(client.order(rangeCall, { key }))).toMatchObject(lost);
-  // What may have happened is never ordered twice.
+  expect(await told(client.callAtMostOnce(rangeCall, { key }))).toMatchObject(lost);
+  // A call that may have taken effect is never sent again.
   expect(asked).toHaveLength(1);
-  const answer = told(client.ask(rangeCall, { key }));
+  const answer = told(client.retryingCall(rangeCall, { key }));
   await passFailures(clock, 2);
   expect(await answer).toMatchObject(lost);
   expect(asked).toHaveLength(1 + 3);
   const range = { key, rangeEnd: key };
   const watch = told(new WatchFeed(client).follow(range, 1n, new AbortController().signal));
   if (how === "ends without a status") {
-    // Only its member's half has ended, which nobody is told: it is silent for too long.
+    // Only the member's half of the stream ended, which raises no event, so the liveness check detects it.
     await clock.due(silentMs);
     await clock.move(6 * silentMs);
   }
   expect(await watch).toMatchObject(lost);
 });
 
-test("what is no etcd is told as it answers", async () => {
+test("the response of a server that is not etcd is quoted in the error", async () => {
   const { client } = await clientOf((stream) => stream.close(constants.NGHTTP2_PROTOCOL_ERROR));
-  const answer = client.order(rangeCall, { key: layoutOf("test").pointer });
+  const answer = client.callAtMostOnce(rangeCall, { key: layoutOf("test").pointer });
   const error = etcdError(await answer.catch((thrown: unknown) => thrown));
-  const told = "the call has ended without etcd's answer: Received RST_STREAM with code 1";
+  const told = "the call ended without a response from etcd: Received RST_STREAM with code 1";
   expect(error).toMatchObject({ reason: told });
 });

@@ -1,4 +1,4 @@
-/** A subject whose connections to a real etcd break and come back: each handle goes through a proxy of its own. */
+/** Runs the suite with connections to a real etcd that break and recover. Each handle has its own proxy. */
 
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";

@@ -1,4 +1,4 @@
-/** How a handle comes to its endpoints. */
+/** How a handle resolves and connects to its endpoints. */
 
 import { createSocket } from "node:dgram";
 import { getServers, promises as dns, setServers } from "node:dns";
@@ -11,7 +11,7 @@ import { configMap, failureOf, valueOf } from "./support.ts";
 
 const server = await serverForTests(etcd);
 
-test.skipIf(server === undefined)("a proxy of the environment's is not asked", async () => {
+test.skipIf(server === undefined)("proxy environment variables are ignored", async () => {
   if (server === undefined) throw new Error("skipped without it");
   const cluster = await startEtcd({ server });
   onTestFinished(() => cluster.close());
@@ -24,7 +24,7 @@ test.skipIf(server === undefined)("a proxy of the environment's is not asked", a
   expect(await valueOf(store, "one")).toBe("1");
 });
 
-test.skipIf(server === undefined)("no TXT record says how members are asked", async () => {
+test.skipIf(server === undefined)("DNS TXT records are not queried", async () => {
   if (server === undefined) throw new Error("skipped without it");
   const cluster = await startEtcd({ server });
   onTestFinished(() => cluster.close());
@@ -44,18 +44,18 @@ test.skipIf(server === undefined)("no TXT record says how members are asked", as
   const endpoints = cluster.endpoints.map((each) => each.replace("127.0.0.1", "localhost"));
   const store = await createRaftBackend({ endpoints, prefix: "test" });
   onTestFinished(() => store.close());
-  // Questions come in their order: behind this one there is none from before.
+  // Queries arrive in order, so any earlier query has arrived before this one.
   dns.resolveTxt("last.example").catch(() => {});
   await last.promise;
   expect(questions).toEqual([]);
 });
 
-test("a port is taken as it is said, also the protocol's own", async () => {
+test("the port is used as given, even if it is the protocol's default", async () => {
   const options = { endpoints: ["http://127.0.0.2:80"], prefix: "test", timeoutMs: 500 };
   expect(inspect(await failureOf(createRaftBackend(options)))).toContain("127.0.0.2:80");
 });
 
-test("a slash behind an endpoint is none of it", async () => {
+test("a trailing slash on an endpoint is ignored", async () => {
   const options = { endpoints: ["http://127.0.0.1:9/"], prefix: "test", timeoutMs: 500 };
   const failure = await failureOf(createRaftBackend(options));
   expect(failure).toMatchObject({ code: "unavailable" });

@@ -1,4 +1,4 @@
-/** Errors of etcd's that no test can have it say when it wants: what they say of the outcome. */
+/** The classification of etcd errors that tests cannot provoke on demand. */
 
 import { Metadata, type ServiceError, status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
@@ -8,7 +8,7 @@ function serviceError(code: status, details: string): ServiceError {
   return Object.assign(new Error(details), { code, details, metadata: new Metadata() });
 }
 
-test("of a watch that we have given up, nobody blames a leader", () => {
+test("a watch that we cancelled is not reported as a lost leader", () => {
   const failure = etcdError(serviceError(status.CANCELLED, "Cancelled on client"));
   expect(failure).toMatchObject({ code: "unavailable", outcome: "unknown", retryable: true });
   expect(String(failure)).not.toContain("leader");

@@ -1,4 +1,4 @@
-/** A feed that nobody wants any more before it has begun. */
+/** A change stream that is aborted before it has started. */
 
 import { etcd, serverForTests, startEtcd } from "@engenho/testbed";
 import { expect, onTestFinished, test } from "vitest";
@@ -11,24 +11,24 @@ import { gateway, patientMs } from "./support.ts";
 
 const server = await serverForTests(etcd);
 
-/** A client whose questions wait for a gate, once there is one. */
+/** A client whose reads can be blocked by a gate. */
 class GatedClient extends EtcdClient {
   gate: PromiseWithResolvers<void> | undefined;
   readonly asked = Promise.withResolvers<void>();
 
-  override async ask<Request, Response>(
+  override async retryingCall<Request, Response>(
     call: Call<Request, Response>,
     request: Draft<Request>,
     share?: number,
   ): Promise<Response> {
     if (this.gate !== undefined) this.asked.resolve();
     await this.gate?.promise;
-    return super.ask(call, request, share);
+    return super.retryingCall(call, request, share);
   }
 }
 
 test.skipIf(server === undefined)(
-  "a feed that is given up while its member is behind leaves no watch",
+  "a change stream aborted while its member lags leaves no watch open",
   async () => {
     if (server === undefined) throw new Error("skipped without it");
     const cluster = await startEtcd({ server });

@@ -1,4 +1,4 @@
-/** What a handle makes of a past that is not the one it knows: a real cluster that is another one all of a sudden. */
+/** A handle whose cluster is suddenly replaced by one with a different history. */
 
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
@@ -29,7 +29,7 @@ function driverOn({ endpoints }: EtcdCluster): RaftDriver {
   return driver;
 }
 
-/** One address, behind which there is one cluster or another. */
+/** One address that can be switched between two clusters. */
 async function openSwitch(first: EtcdCluster) {
   const sockets = new Set<Socket>();
   let [target = ""] = first.endpoints;
@@ -63,7 +63,7 @@ async function openSwitch(first: EtcdCluster) {
 }
 
 describe.skipIf(server === undefined)("a handle", () => {
-  test("whose cluster was set back shows what is there, and has its watches start over", async () => {
+  test("whose cluster was rolled back serves the current state and resets its watches", async () => {
     const [before, after] = [await start(), await start()];
     const address = await openSwitch(before);
     const store = await createRaftBackend({ endpoints: [address.endpoint], prefix: "test" });
@@ -81,7 +81,7 @@ describe.skipIf(server === undefined)("a handle", () => {
     expect(await contentOf(other)).toEqual({ kept: "2", new: "3" });
   });
 
-  test("that has given a load up goes on with what it shows", async () => {
+  test("that abandons a load continues from its previous state", async () => {
     const cluster = await start();
     const [driver, other] = [driverOn(cluster), driverOn(cluster)];
     const { position = 0n } = await driver.load();
@@ -91,14 +91,14 @@ describe.skipIf(server === undefined)("a handle", () => {
     await other.replaceAll([{ ref, envelope, revision: "1" as Revision }]);
     await expect(driver.load(AbortSignal.abort())).rejects.toThrow(/abort/);
     expect(driver.diagnostics()).toMatchObject({ generation });
-    // It has loaded; but the one who asked did not wait until it was shown.
+    // The load finished, but its caller did not wait for it to be adopted.
     await driver.load();
     const { signal } = new AbortController();
     for await (const event of await driver.changes(position, signal))
       expect(event).toMatchObject({ type: "gap" });
   });
 
-  test("is told everything by a new connection, whatever an old one goes on telling", async () => {
+  test("gets every event from a new connection, whatever an old one still delivers", async () => {
     const cluster = await start();
     const driver = driverOn(cluster);
     const { position: from = 0n } = await driver.load();

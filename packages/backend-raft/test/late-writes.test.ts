@@ -1,4 +1,4 @@
-/** Writes that nobody answered and that come late, on a real member: they change nothing that was written since. */
+/** Unanswered writes that a real member applies late must not overwrite newer data. */
 
 import { inspect } from "node:util";
 import { status } from "@grpc/grpc-js";
@@ -20,30 +20,30 @@ import { configMap, contentOf, failureOf, patientMs } from "./support.ts";
 
 const server = await serverForTests(etcd);
 
-/** A client whose orders stay on their way, once it is told so, and that may be unable to recall any. */
+/** A client that can delay its writes, and whose fence requests can be made to fail. */
 class LateClient extends EtcdClient {
   isLate: boolean | ((request: string) => boolean) = false;
   recallsFail = false;
   isFull = false;
-  /** What recalls wait for. */
+  /** The gate that fence requests wait for. */
   gate: PromiseWithResolvers<void> | undefined;
   readonly recalling = Promise.withResolvers<void>();
   readonly #late: (() => Promise<unknown>)[] = [];
 
-  override async order<Request, Response>(
+  override async callAtMostOnce<Request, Response>(
     call: Call<Request, Response>,
     request: Draft<Request>,
   ): Promise<Response> {
     if (this.isFull) throw noSpace();
     const { isLate } = this;
     const stays = typeof isLate === "boolean" ? isLate : isLate(inspect(request, { depth: 4 }));
-    if (!stays) return super.order(call, request);
-    this.#late.push(() => super.order(call, request));
+    if (!stays) return super.callAtMostOnce(call, request);
+    this.#late.push(() => super.callAtMostOnce(call, request));
     const details = "Deadline exceeded after 1s";
     throw Object.assign(new Error(details), { code: status.DEADLINE_EXCEEDED, details });
   }
 
-  override async ask<Request, Response>(
+  override async retryingCall<Request, Response>(
     call: Call<Request, Response>,
     request: Draft<Request>,
     share?: number,
@@ -59,10 +59,10 @@ class LateClient extends EtcdClient {
       const details = "Deadline exceeded after 1s";
       throw Object.assign(new Error(details), { code: status.DEADLINE_EXCEEDED, details });
     }
-    return super.ask(call, request, share);
+    return super.retryingCall(call, request, share);
   }
 
-  /** Resolves when they have come. */
+  /** Delivers the delayed writes. */
   async arrive(): Promise<void> {
     await Promise.all(this.#late.map((order) => order()));
   }
@@ -81,7 +81,7 @@ function entry(value: string): StoredEntry {
   return { ref, envelope: encodeEnvelope({ ref, format: "json", payload }), revision };
 }
 
-describe.skipIf(server === undefined)("what nobody answered and comes late", () => {
+describe.skipIf(server === undefined)("an unanswered write that arrives late", () => {
   let cluster: EtcdCluster;
 
   beforeAll(async () => {
@@ -102,7 +102,7 @@ describe.skipIf(server === undefined)("what nobody answered and comes late", () 
     return { client, store };
   };
 
-  test("(a creation) does not come back after it was made and deleted by others", async () => {
+  test("(a creation) does not recreate a resource that others have created and deleted", async () => {
     const { client, store } = await openStore("late-creation");
     client.isLate = true;
     const failure = await failureOf(store.apply("json", configMap("one", "late")));
@@ -114,7 +114,7 @@ describe.skipIf(server === undefined)("what nobody answered and comes late", () 
     expect(await contentOf(store)).toEqual({});
   });
 
-  test("(a restore) leaves what was applied since, and is known not to have happened", async () => {
+  test("(a restore) does not undo later applies, and is reported with outcome none", async () => {
     const { client, store } = await openStore("late-restore");
     await store.apply("json", configMap("one", "old"));
     const snapshot = await store.snapshot();
@@ -126,7 +126,7 @@ describe.skipIf(server === undefined)("what nobody answered and comes late", () 
     expect(await contentOf(store)).toEqual({ one: "old", two: "new" });
   });
 
-  test("what a full database refuses is no such thing: later writes need no recall, which it refuses too", async () => {
+  test("a write rejected by a full database needs no fence before later writes", async () => {
     const { client, store } = await openStore("late-full");
     const snapshot = await store.snapshot();
     [client.isFull, client.recallsFail] = [true, true];
@@ -137,7 +137,7 @@ describe.skipIf(server === undefined)("what nobody answered and comes late", () 
     expect(await contentOf(store)).toEqual({ one: "2" });
   });
 
-  test("a recall that a full database refuses is told as that", async () => {
+  test("a fence rejected by a full database is reported as no_space", async () => {
     const { client, store } = await openStore("late-and-full");
     [client.isLate, client.recallsFail] = [true, true];
     await failureOf(store.apply("json", configMap("one", "late")));
@@ -146,7 +146,7 @@ describe.skipIf(server === undefined)("what nobody answered and comes late", () 
     expect(refused).toMatchObject({ code: "no_space", outcome: "none", retryable: false });
   });
 
-  test("(a creation) keeps its resource from being written until it is recalled", async () => {
+  test("(a creation) blocks writes to its resource until it is fenced", async () => {
     const { client, store } = await openStore("late-recall");
     [client.isLate, client.recallsFail] = [true, true];
     expect(await failureOf(store.apply("json", configMap("one", "late")))).toMatchObject({
@@ -164,7 +164,7 @@ describe.skipIf(server === undefined)("what nobody answered and comes late", () 
   });
 });
 
-describe.skipIf(server === undefined)("a write that expects nothing and comes late", () => {
+describe.skipIf(server === undefined)("an unconditional write that arrives late", () => {
   let cluster: EtcdCluster;
 
   beforeAll(async () => {
@@ -172,7 +172,7 @@ describe.skipIf(server === undefined)("a write that expects nothing and comes la
   });
   afterAll(() => cluster.close());
 
-  test("a write that waits for a recall while others restore is no write of what they have replaced", async () => {
+  test("a write that waits for a fence during another handle's restore does not go to the old generation", async () => {
     const options = { endpoints: cluster.endpoints, timeoutMs: patientMs };
     const [client, plain] = [new LateClient(options), new EtcdClient(options)];
     onTestFinished(async () => void (await Promise.all([client.close(), plain.close()])));
@@ -191,7 +191,7 @@ describe.skipIf(server === undefined)("a write that expects nothing and comes la
     expect(await write).toMatchObject({ code: "conflict", outcome: "none" });
   });
 
-  test.each(["put", "remove"] as const)("(%s) leaves what others have put since", async (verb) => {
+  test.each(["put", "remove"] as const)("(%s) does not overwrite later writes", async (verb) => {
     const client = new LateClient({ endpoints: cluster.endpoints, timeoutMs: patientMs });
     const plain = new EtcdClient({ endpoints: cluster.endpoints, timeoutMs: patientMs });
     onTestFinished(async () => {

@@ -1,4 +1,4 @@
-/** Keys: every reference has one of its own and comes back from it; stores never meet. */
+/** Keys are unique and reversible, and stores never overlap. */
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -19,7 +19,7 @@ const inRange = (key: Uint8Array, { key: from, rangeEnd }: KeyRange): boolean =>
 const isReplaced = (key: Uint8Array, layout: Layout, generation: string): boolean =>
   layout.replacedBy(generation).some((range) => inRange(key, range));
 
-test("a reference comes back from its key, and lies in its generation and store only", () => {
+test("a reference round-trips through its key, which is only in its own generation and store", () => {
   const layout = layoutOf("some/store");
   fc.assert(
     fc.property(reference, (ref) => {
@@ -32,12 +32,12 @@ test("a reference comes back from its key, and lies in its generation and store 
       expect(inRange(layout.pointer, layout.all)).toBe(true);
       expect(isReplaced(key, layout, "one")).toBe(false);
       expect(isReplaced(key, layout, "two")).toBe(true);
-      expect(inRange(key, layout.recalls)).toBe(false);
+      expect(inRange(key, layout.fences)).toBe(false);
     }),
   );
 });
 
-test("who watches a generation is told of the pointer and of nothing newer, which nobody removes", () => {
+test("a generation's watch range includes the pointer, and newer generations are neither watched nor removed", () => {
   const layout = layoutOf("store");
   const revision = fc.bigInt(1n, 2n ** 63n - 2n);
   fc.assert(
@@ -53,7 +53,7 @@ test("who watches a generation is told of the pointer and of nothing newer, whic
   );
 });
 
-test("of generations that were begun at once, the one that counts replaces all others, and not itself", () => {
+test("of concurrently started generations, the winner makes all others obsolete", () => {
   const layout = layoutOf("store");
   const revision = fc.bigInt(1n, 2n ** 63n - 2n);
   fc.assert(
@@ -68,11 +68,11 @@ test("of generations that were begun at once, the one that counts replaces all o
   );
 });
 
-test("a recall lies among those of its store, and nobody who watches is told of it", () => {
+test("a fence key is inside its store and outside the watched range", () => {
   const layout = layoutOf("store");
   for (const operation of [newOperationId(), newOperationId()]) {
-    const key = layout.recalled(operation);
-    expect(inRange(key, layout.recalls)).toBe(true);
+    const key = layout.fenceKey(operation);
+    expect(inRange(key, layout.fences)).toBe(true);
     expect(inRange(key, layout.all)).toBe(true);
     expect(inRange(key, layout.watched(newGenerationId(2n ** 63n)))).toBe(false);
   }
@@ -91,7 +91,7 @@ test("two references never share a key", () => {
 const segment = fc.stringMatching(/^[\w.-]{1,4}$/).filter((text) => !/^\.{1,2}$/.test(text));
 const prefix = fc.array(segment, { minLength: 1, maxLength: 4 }).map((parts) => parts.join("/"));
 
-test("two prefixes never meet, be one the beginning of the other", () => {
+test("two prefixes never overlap, even if one starts with the other", () => {
   const related = fc.tuple(prefix, fc.constantFrom("", "/", "-", "0"), prefix);
   fc.assert(
     fc.property(related, reference, ([start, between, rest], ref) => {
@@ -132,6 +132,6 @@ test.each([
   "store/:g/one/Pod//%zz",
   "store/:g/one/a/b/c/d",
   "store/:g/one/Pod//%61",
-])("%s is the key of no reference", (key) => {
+])("%s is not a resource key", (key) => {
   expect(layoutOf("store").referenceOf("one", new TextEncoder().encode(key))).toBeUndefined();
 });

@@ -1,4 +1,4 @@
-/** Opening a store: what is in it comes in pages, however large it is and however slow the connection. */
+/** A store loads in pages, however large it is and however slow the connection. */
 
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
@@ -15,10 +15,10 @@ import { configMap, open, patientMs } from "./support.ts";
 
 const server = await serverForTests(etcd);
 
-/** Bytes that go through in a second: no page of the first size comes in time. */
+/** The link's bytes per second, too few for a page of the initial size to arrive in time. */
 const BYTES_PER_SECOND = 4 * 1024 * 1024;
 
-/** An address from which answers of a member come slowly. */
+/** A proxy that throttles a member's responses. */
 async function slowly(endpoint: string): Promise<string> {
   const sockets = new Set<Socket>();
   const proxy = createServer((client) => {
@@ -46,28 +46,25 @@ async function slowly(endpoint: string): Promise<string> {
   return `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
 }
 
-test.skipIf(server === undefined)(
-  "a store whose first page does not come in time is opened all the same",
-  async () => {
-    if (server === undefined) throw new Error("skipped without it");
-    const cluster = await startEtcd({ server });
-    onTestFinished(() => cluster.close());
-    const source = await open(cluster);
-    const large = "x".repeat(500_000);
-    for (let i = 0; i < 40; i++) await source.apply("json", configMap(`name${i}`, large));
-    const endpoint = await slowly(cluster.endpoints[0] ?? "");
-    const store = await createRaftBackend({ endpoints: [endpoint], prefix: "test" });
-    onTestFinished(() => store.close());
-    expect(store.resourceCount()).toBe(40);
-  },
-);
+test.skipIf(server === undefined)("a store whose first page times out still opens", async () => {
+  if (server === undefined) throw new Error("skipped without it");
+  const cluster = await startEtcd({ server });
+  onTestFinished(() => cluster.close());
+  const source = await open(cluster);
+  const large = "x".repeat(500_000);
+  for (let i = 0; i < 40; i++) await source.apply("json", configMap(`name${i}`, large));
+  const endpoint = await slowly(cluster.endpoints[0] ?? "");
+  const store = await createRaftBackend({ endpoints: [endpoint], prefix: "test" });
+  onTestFinished(() => store.close());
+  expect(store.resourceCount()).toBe(40);
+});
 
-/** Aborts a signal when it is asked for a page, and counts pages. */
+/** Counts page requests, and aborts a signal on one. */
 class PagingClient extends EtcdClient {
   readonly controller = new AbortController();
   pages = 0;
 
-  override ask<Request, Response>(
+  override retryingCall<Request, Response>(
     call: Call<Request, Response>,
     request: Draft<Request>,
     share?: number,
@@ -77,22 +74,19 @@ class PagingClient extends EtcdClient {
       this.pages++;
       this.controller.abort(new Error("nobody waits"));
     }
-    return super.ask(call, request, share);
+    return super.retryingCall(call, request, share);
   }
 }
 
-test.skipIf(server === undefined)(
-  "a load that nobody waits for any more asks no more",
-  async () => {
-    if (server === undefined) throw new Error("skipped without it");
-    const cluster = await startEtcd({ server });
-    onTestFinished(() => cluster.close());
-    const source = await open(cluster);
-    for (let i = 0; i < 20; i++) await source.apply("json", configMap(`name${i}`));
-    const client = new PagingClient({ endpoints: cluster.endpoints, timeoutMs: patientMs });
-    onTestFinished(() => client.close());
-    const driver = new RaftDriver(client, layoutOf("test"));
-    await expect(driver.load(client.controller.signal)).rejects.toThrow("nobody waits");
-    expect(client.pages).toBe(1);
-  },
-);
+test.skipIf(server === undefined)("an aborted load requests no more pages", async () => {
+  if (server === undefined) throw new Error("skipped without it");
+  const cluster = await startEtcd({ server });
+  onTestFinished(() => cluster.close());
+  const source = await open(cluster);
+  for (let i = 0; i < 20; i++) await source.apply("json", configMap(`name${i}`));
+  const client = new PagingClient({ endpoints: cluster.endpoints, timeoutMs: patientMs });
+  onTestFinished(() => client.close());
+  const driver = new RaftDriver(client, layoutOf("test"));
+  await expect(driver.load(client.controller.signal)).rejects.toThrow("nobody waits");
+  expect(client.pages).toBe(1);
+});

@@ -1,4 +1,4 @@
-/** What of etcd's log says why a member is not there. */
+/** Selecting the line of etcd's log that explains a member's failure. */
 
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -54,8 +54,8 @@ test.each([
     ['invalid value "much" for flag -quota-backend-bytes: parse error', "Usage:"],
     'invalid value "much" for flag -quota-backend-bytes: parse error',
   ],
-])("%s", async (_, lines, complaint) => {
+])("%s", async (_, lines, loggedError) => {
   const path = join(makeDirectory(), "etcd.log");
   writeFileSync(path, `${lines.join("\n")}\n`);
-  expect(await new LogFile(path).complaint(0)).toBe(complaint);
+  expect(await new LogFile(path).loggedError(0)).toBe(loggedError);
 });

@@ -1,4 +1,4 @@
-/** A process that runs a member and tells its etcd's process id: `node member-child.ts <options as JSON>`. */
+/** Runs a member and prints its etcd's pid: `node member-child.ts <options as JSON>`. */
 
 import { createRaftBackend, type RaftMemberOptions } from "../src/index.ts";
 

@@ -1,4 +1,4 @@
-/** The core requirements over stores that each run a member of their own. */
+/** Runs the core requirements on stores that each run their own member. */
 
 import { join } from "node:path";
 import { defineSubject, requirements, samplesFrom, type StoreContext } from "@engenho/conformance";
@@ -10,16 +10,19 @@ import { createRaftBackend, type RaftMemberOptions } from "../src/index.ts";
 
 const server = await serverForTests(etcd);
 /**
- * They need what a member leaves at one instant, while it goes on: a copy of its directory would have its addresses too.
- * The cluster's subject is judged by them (conformance.ts), and member.test.ts kills members.
+ * These need a crash image, but a copy of a member's directory would reuse its addresses. The cluster subject
+ * (conformance.ts) runs them, and member.test.ts kills members.
  */
 const suddenEnds: ReadonlySet<string> = new Set(["CORE-102", "CORE-103"]);
-/** Each store starts an etcd. A member differs from the cluster in how it opens and closes; the soak asks the rest too. */
+/**
+ * Each store starts an etcd, so test only opening and closing, where a member differs. The soak runs the
+ * rest.
+ */
 const asked = process.env["SOAK"] === "true" ? /^CORE-/ : /^CORE-(0[01]|1(?!01))/;
-/** Where each store's member listens for clients. */
+/** The client URL of each store's member. */
 const clientUrls = new Map<string, string>();
 
-test("there is an etcd to judge it on", ({ skip }) => {
+test("etcd is available for the suite", ({ skip }) => {
   skip(server === undefined, "there is no etcd");
   expect(server?.name).toBe("etcd");
 });
@@ -52,12 +55,12 @@ async function planStore({ directory }: StoreContext, path: string): Promise<Raf
     clientUrl,
     logDir: join(directory, "member"),
     etcd: path,
-    // Nothing here loses power.
+    // No test here simulates a power loss, so skip fsync.
     flags: ["--heartbeat-interval=20", "--election-timeout=200", "--unsafe-no-fsync"],
   };
 }
 
-/** A directory has one member; a second handle connects to it like other clients. */
+/** A directory has one member. A second handle connects to it as an ordinary client. */
 async function beside({ directory }: StoreContext, error: unknown): Promise<StoreBackend> {
   if (!BackendError.is(error, "locked")) throw error;
   return createRaftBackend({ endpoints: [clientUrls.get(directory) ?? ""], prefix: "engenho" });

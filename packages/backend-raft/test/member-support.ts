@@ -1,4 +1,4 @@
-/** What tests of supervised members share. */
+/** Shared helpers for tests of supervised members. */
 
 import { chmodSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -16,10 +16,10 @@ export function makeDirectory(): string {
   return directory;
 }
 
-/** What a test's node is told. */
+/** The options of a test node. */
 type NodePlan = RaftMemberOptions & { readonly clientUrl: string };
 
-/** Options of a cluster's nodes, whose members elect a leader fast. */
+/** The options for a cluster's nodes, with a short election timeout. */
 export async function planNodes(count: number, scheme = "http"): Promise<NodePlan[]> {
   const { path } = await findServer(etcd);
   const ports = await freePorts(2 * count);
@@ -37,7 +37,7 @@ export async function planNodes(count: number, scheme = "http"): Promise<NodePla
   }));
 }
 
-/** The one node of a cluster. */
+/** The options for a single-node cluster. */
 export async function planNode(options: Partial<RaftMemberOptions> = {}): Promise<NodePlan> {
   const [node] = await planNodes(1);
   if (node === undefined) throw new Error("there is one");
@@ -51,19 +51,19 @@ export async function openMember(options: RaftMemberOptions): Promise<RaftMember
   return store;
 }
 
-/** How opening fails. */
+/** The error with which opening fails. */
 export function refusalOf(options: RaftMemberOptions): Promise<BackendError> {
   return failureOf(openMember(options));
 }
 
-/** The process of a store's etcd. */
+/** The pid of a store's etcd. */
 export function pidOf(store: RaftMemberBackend): number {
   const { pid } = store.member.status();
   if (pid === null) throw new Error("its etcd does not run");
   return pid;
 }
 
-/** Waits for a process to be gone. */
+/** Waits for a process to exit. */
 export async function expectGone(pid: number): Promise<void> {
   await expect.poll(() => isThere(pid)).toBe(false);
 }
@@ -76,7 +76,7 @@ export function isThere(pid: number): boolean {
   }
 }
 
-/** Writes a program of the shell's. */
+/** Writes an executable shell script. */
 export function writeProgram(path: string, script: string): string {
   writeFileSync(path, `#!/bin/sh\n${script}\n`);
   chmodSync(path, 0o755);

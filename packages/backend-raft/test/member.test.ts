@@ -1,4 +1,4 @@
-/** A member of the cluster that the store's own process runs. */
+/** An etcd member run by the store's own process. */
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -46,7 +46,7 @@ async function startChild(options: RaftMemberOptions) {
 }
 
 describe.skipIf(server === undefined)("a node", () => {
-  test("founds its cluster with its peers, and boots again without them", async () => {
+  test("creates its cluster from peers, and restarts without them", async () => {
     const node = await planNode();
     const first = await openMember(node);
     await first.apply("json", configMap("one", "1"));
@@ -66,7 +66,7 @@ describe.skipIf(server === undefined)("a node", () => {
     expect(await contentOf(await openMember({ ...later, peers: moved }))).toEqual({ one: "1" });
   });
 
-  test("makes one store with its peers, and stays one when one of three is gone", async () => {
+  test("shares one store with its peers, and keeps working when one of three is gone", async () => {
     const nodes = await planNodes(3);
     const stores = await Promise.all(nodes.map(openMember));
     const [one, two, three] = stores;
@@ -79,7 +79,7 @@ describe.skipIf(server === undefined)("a node", () => {
     expect(await contentOf(one)).toEqual({ a: "1", b: "2" });
   });
 
-  test("whose etcd is killed starts it again, and loses nothing", async () => {
+  test("whose etcd is killed restarts it and loses nothing", async () => {
     const store = await openMember(await planNode());
     await store.apply("json", configMap("one", "1"));
     const { state } = follow(await store.watch("ConfigMap", undefined, "json"));
@@ -94,7 +94,7 @@ describe.skipIf(server === undefined)("a node", () => {
     expect(store.member.status().lastEnd).toBe("SIGKILL");
   });
 
-  test("whose etcd ends again and again is unavailable with why, until it does not", async () => {
+  test("whose etcd keeps exiting is unavailable with the reason, until etcd recovers", async () => {
     const directory = makeDirectory();
     const program = join(directory, "etcd");
     writeProgram(program, `exec ${server?.path} "$@"`);
@@ -115,7 +115,7 @@ describe.skipIf(server === undefined)("a node", () => {
     await expect.poll(() => valueOf(store, "one").catch(() => "")).toBe("1");
   });
 
-  test("whose etcd stays away works through the other members, until it is back", async () => {
+  test("whose etcd stays down uses the other members until it is back", async () => {
     const [first, ...others] = await planNodes(3);
     if (first === undefined) throw new Error("three");
     const program = join(makeDirectory(), "etcd");
@@ -137,7 +137,7 @@ describe.skipIf(server === undefined)("a node", () => {
     expect(await contentOf(store)).toEqual({ one: "1" });
     const asked = (): unknown => store.diagnostics()["endpoint"];
     expect(asked()).not.toBe(first.clientUrl);
-    // When it is there again, so is the store.
+    // The store switches back to its own member once that has recovered.
     writeProgram(`${program}.new`, `exec ${server?.path} "$@"`);
     renameSync(`${program}.new`, program);
     await expect.poll(asked).toBe(first.clientUrl);
@@ -154,11 +154,12 @@ describe.skipIf(server === undefined)("a node", () => {
       readonly members: readonly { readonly name: string; readonly ID: string }[];
     };
     const ID = members.find(({ name }) => name === "3")?.ID;
-    // etcd refuses as long as it takes the member for one of the quorum, and has known the others for less than 5 s.
+    // etcd refuses while it counts the member as active, or has been connected to the others for less than 5
+    // s.
     await expect.poll(() => call("member/remove", { ID }).catch(() => undefined)).toBeDefined();
     const [fourth] = await planNodes(1);
     const peerUrl = fourth?.peers?.["1"] ?? "";
-    // etcd refuses to grow while it has not heard from all.
+    // etcd refuses to add a member until all existing ones are connected.
     await expect
       .poll(() => call("member/add", { peerURLs: [peerUrl] }).catch(() => undefined))
       .toBeDefined();
@@ -178,7 +179,7 @@ describe.skipIf(server === undefined)("a node", () => {
     expect(new Set(known() as readonly string[])).toEqual(new Set(urls));
   });
 
-  test("is started with compaction on, and with flags after ours", async () => {
+  test("is started with compaction enabled, and with the user's flags after ours", async () => {
     const flags = ["--quota-backend-bytes=3000000000", "--auto-compaction-retention=2h"];
     const starts = async (options: object): Promise<Readonly<Record<string, unknown>>> => {
       const store = await openMember(await planNode(options));
@@ -192,7 +193,7 @@ describe.skipIf(server === undefined)("a node", () => {
     });
   });
 
-  test("that can't start says why, and leaves nothing that runs", async () => {
+  test("that cannot start reports why and leaves no process", async () => {
     const node = await planNode();
     const { port } = new URL(node.clientUrl);
     const taken = createServer((socket) => socket.resume()).listen(Number(port), "127.0.0.1");
@@ -208,12 +209,12 @@ describe.skipIf(server === undefined)("a node", () => {
     expect(await contentOf(store)).toEqual({});
   });
 
-  test("that is alone says so when its time is up", async () => {
+  test("without its peers reports the missing quorum at the timeout", async () => {
     const [node] = await planNodes(3);
     if (node === undefined) throw new Error("three");
     const failure = await refusalOf({ ...node, startTimeoutMs: 1_000 });
     expect(failure).toMatchObject({ code: "unavailable", outcome: "none" });
-    expect(failure.message).toMatch(/node 1 is not one of a quorum yet .*etcd\.log$/);
+    expect(failure.message).toMatch(/node 1 has not joined a quorum .*etcd\.log$/);
     for (const id of ["2", "3"])
       expect(failure.message).toContain(`peer ${id} (${node.peers?.[id]})`);
     expect(failure.message).not.toContain("ECONNREFUSED");
@@ -223,15 +224,15 @@ describe.skipIf(server === undefined)("a node", () => {
     ["--no-such-flag=1", "flag provided but not defined: -no-such-flag"],
     ["--quota-backend-bytes=much", 'invalid value "much" for flag -quota-backend-bytes'],
     ["--election-timeout=1", "failed to verify flags: --election-timeout"],
-  ])("is not worth a retry with %s", async (flag, words) => {
+  ])("fails without retryable for %s", async (flag, words) => {
     const failure = await refusalOf(await planNode({ flags: [flag] }));
     expect(failure).toMatchObject({ code: "unavailable", outcome: "none", retryable: false });
-    expect(failure.message).toContain("look at `flags`");
+    expect(failure.message).toContain("check `flags`");
     expect(failure.message).toContain(words);
     expect(failure.message).not.toContain("ECONNREFUSED");
   });
 
-  test("that was removed from its cluster says so, and what to do", async () => {
+  test("that was removed from its cluster reports that, with advice", async () => {
     const [first, second, removed] = await planNodes(3);
     if (!first || !second || !removed) throw new Error("three");
     const [, , gone] = await Promise.all([first, second, removed].map(openMember));
@@ -241,7 +242,8 @@ describe.skipIf(server === undefined)("a node", () => {
       readonly members: readonly { readonly name: string; readonly ID: string }[];
     };
     const ID = members.find(({ name }) => name === "3")?.ID;
-    // etcd refuses as long as it takes the member for one of the quorum, and has known the others for less than 5 s.
+    // etcd refuses while it counts the member as active, or has been connected to the others for less than 5
+    // s.
     await expect.poll(() => call("member/remove", { ID }).catch(() => undefined)).toBeDefined();
     const failure = await refusalOf(removed);
     expect(failure).toMatchObject({ code: "unavailable", outcome: "none", retryable: false });
@@ -249,7 +251,7 @@ describe.skipIf(server === undefined)("a node", () => {
     expect(failure.message).toContain("etcdctl member add");
   });
 
-  test("whose first boot had a wrong peer says so, and begins anew without that one's data", async () => {
+  test("whose first start had a wrong peer reports a conflict, and starts once its data is removed", async () => {
     const [first, ...others] = await planNodes(3);
     if (first === undefined) throw new Error("three");
     const wrong = { ...first.peers, 3: "http://127.0.0.1:1" };
@@ -260,7 +262,7 @@ describe.skipIf(server === undefined)("a node", () => {
     for (const part of [data, "3: http://127.0.0.1:1 ", `3: ${first.peers?.["3"]} `])
       expect(failure.message).toContain(part);
     expect(existsSync(join(data, "member/wal"))).toBe(true);
-    // Without peers, it goes on with those that it knows.
+    // Without `peers`, it uses the stored ones.
     const { peers: _, ...later } = first;
     expect(await refusalOf({ ...later, startTimeoutMs: 1_000 })).toMatchObject({
       code: "unavailable",
@@ -270,7 +272,7 @@ describe.skipIf(server === undefined)("a node", () => {
     expect(store && (await contentOf(store))).toEqual({});
   });
 
-  test("that has waited for others in vain is not alone by peers that leave them out", async () => {
+  test("that never reached its peers cannot drop them to become a single-node cluster", async () => {
     const [node] = await planNodes(2);
     if (node === undefined) throw new Error("two");
     await refusalOf({ ...node, startTimeoutMs: 4_000 });
@@ -279,27 +281,27 @@ describe.skipIf(server === undefined)("a node", () => {
   });
 
   test.each(["SIGKILL", "SIGTERM", "SIGINT"] as const)(
-    "whose process ends by %s takes its etcd with it, and can boot again",
+    "whose process ends by %s stops its etcd, and can restart",
     async (signal) => {
       const node = await planNode();
       const { child, pid } = await startChild(node);
       const ended = once(child, "exit");
       child.kill(signal);
       await ended;
-      // Its etcd may have a moment left: the new one waits for it, or is started again.
+      // The old etcd may still be exiting. The new one waits for it or is restarted.
       const store = await openMember(node);
       expect(await contentOf(store)).toEqual({});
       await expectGone(pid);
     },
   );
 
-  test("takes its etcd with it when its whole process group is killed", async () => {
+  test("stops its etcd when its whole process group is killed", async () => {
     const { child, pid } = await startChild(await planNode());
     process.kill(-(child.pid ?? 0), "SIGKILL");
     await expectGone(pid);
   });
 
-  test("ends an etcd that is stalled", async () => {
+  test("kills a stalled etcd on close", async () => {
     const store = await openMember(await planNode());
     const pid = pidOf(store);
     process.kill(pid, "SIGSTOP");
@@ -307,7 +309,7 @@ describe.skipIf(server === undefined)("a node", () => {
     await expectGone(pid);
   });
 
-  test("has its directory for itself", async () => {
+  test("locks its directory", async () => {
     const node = await planNode();
     const { child, pid } = await startChild(node);
     expect(await refusalOf(node)).toMatchObject({ code: "locked", verb: "open" });
@@ -319,7 +321,7 @@ describe.skipIf(server === undefined)("a node", () => {
     expect(await contentOf(store)).toEqual({ one: "1" });
   });
 
-  test("does not boot as another node, or without the log it had", async () => {
+  test("refuses another node's directory, and one that has lost its Raft log", async () => {
     const node = await planNode();
     await (await openMember(node)).close();
     const other = { ...node, nodeId: 2, peers: { 2: node.clientUrl } };
@@ -327,7 +329,7 @@ describe.skipIf(server === undefined)("a node", () => {
     rmSync(join(node.logDir, "etcd"), { recursive: true });
     const failure = await refusalOf(node);
     expect(failure).toMatchObject({ code: "corrupt" });
-    expect(failure.message).toContain("add it anew");
+    expect(failure.message).toContain("add it again");
   });
 
   test("creates its log directory with mode 0700", async () => {
@@ -348,18 +350,19 @@ describe.skipIf(server === undefined)("a node", () => {
     expect(statSync(node.logDir).mode & 0o777).toBe(0o755);
   });
 
-  test("whose keeper is killed runs no second etcd beside the first", async () => {
+  test("whose supervisor is killed does not run two etcd processes", async () => {
     const store = await openMember(await planNode());
     const pid = pidOf(store);
-    const [, keeper] = /^PPid:\t(\d+)$/m.exec(readFileSync(`/proc/${pid}/status`, "utf8")) ?? [];
-    process.kill(Number(keeper), "SIGKILL");
+    const [, supervisor] =
+      /^PPid:\t(\d+)$/m.exec(readFileSync(`/proc/${pid}/status`, "utf8")) ?? [];
+    process.kill(Number(supervisor), "SIGKILL");
     await expectGone(pid);
     await expect.poll(() => store.member.status().restarts).toBeGreaterThan(0);
     await store.apply("json", configMap("one", "1"));
     expect(await contentOf(store)).toEqual({ one: "1" });
   });
 
-  test("boots for a user who may only write to the store's keys", async () => {
+  test("starts with a user that may write only the store's keys", async () => {
     const node = await planNode();
     const first = await openMember(node);
     const call = (path: string, body: object) => gateway(node.clientUrl, `auth/${path}`, body);
@@ -384,7 +387,7 @@ describe.skipIf(server === undefined)("a node", () => {
     expect(await refusalOf(node)).toMatchObject({ code: "permission_denied" });
   });
 
-  test("does not take etcd's variables from its process", async () => {
+  test("does not pass ETCD_ variables to etcd", async () => {
     process.env["ETCD_INITIAL_CLUSTER_STATE"] = "nonsense";
     onTestFinished(() => void delete process.env["ETCD_INITIAL_CLUSTER_STATE"]);
     expect(await contentOf(await openMember(await planNode()))).toEqual({});
@@ -393,7 +396,7 @@ describe.skipIf(server === undefined)("a node", () => {
 
 describe("before anything starts", () => {
   const loopback = { nodeId: 1, peers: { 1: "http://127.0.0.1:2380" } };
-  /** Options with a directory that is not there. */
+  /** Options with a directory that does not exist. */
   const optionsOf = (options: object): RaftMemberOptions => ({
     ...loopback,
     logDir: join(makeDirectory(), "logs"),
@@ -403,17 +406,17 @@ describe("before anything starts", () => {
   test.each([
     [
       { peers: { 1: "http://127.0.0.1:2380", 2: "http://10.0.0.2:2380" } },
-      "(http://10.0.0.2:2380) is http off",
+      "(http://10.0.0.2:2380) uses http on a non-loopback",
     ],
     [{ peers: { 1: "http://node1.example:2380" } }, "insecure: true"],
     [{ clientUrl: "http://0.0.0.0:2379" }, "insecure: true"],
-    [{ peers: { 1: "https://10.0.0.1:2380" } }, "needs `tls`"],
-    [{ tls: {} }, "must be https"],
+    [{ peers: { 1: "https://10.0.0.1:2380" } }, "requires the `tls` option"],
+    [{ tls: {} }, "must use https"],
     [{ peers: { 1: "https://[::1]:2" }, tls: { ca: "", cert: "", key: "" } }, "in PEM"],
-    [{ peers: { 2: "http://127.0.0.1:2380" } }, "this node too"],
+    [{ peers: { 2: "http://127.0.0.1:2380" } }, "must include this node"],
     [{ peers: { 1: "127.0.0.1:2380" } }, "https://host:2380, not '127.0.0.1:2380'"],
     [{ peers: { 1: "http://127.0.0.1" } }, "must look like"],
-    [{ nodeId: "a/b" }, "64 at most, not 'a/b'"],
+    [{ nodeId: "a/b" }, "\"-\", not 'a/b'"],
     [{ nodeId: undefined }, "nodeId"],
     [{ logDir: undefined }, "logDir"],
     [{ startTimeoutMs: 0 }, "startTimeoutMs"],
@@ -425,34 +428,34 @@ describe("before anything starts", () => {
     expect(existsSync(asked.logDir ?? "")).toBe(false);
   });
 
-  test("the first boot wants peers", async ({ skip }) => {
-    skip(server === undefined, "there is no etcd");
+  test("the first start requires peers", async ({ skip }) => {
+    skip(server === undefined, "there is not etcd");
     const { peers: _, ...node } = await planNode();
-    await expect(createRaftBackend(node)).rejects.toThrow("peers must be given");
+    await expect(createRaftBackend(node)).rejects.toThrow("peers is required");
   });
 
-  test("no etcd is unavailable, and says how to get one", async () => {
+  test("a missing etcd is unavailable, with installation advice", async () => {
     const failure = await refusalOf(optionsOf({ etcd: "/no/such/etcd" }));
     expect(failure).toMatchObject({ code: "unavailable", outcome: "none", retryable: false });
     expect(failure.message).toContain("https://etcd.io/docs/latest/install/");
     const other = await refusalOf(optionsOf({ etcd: "/bin/echo" }));
-    expect(other.message).toContain("/bin/echo is no etcd");
+    expect(other.message).toContain("/bin/echo is not etcd");
   });
 
-  test("an old etcd is unsupported, unless it is asked for", async () => {
+  test("an old etcd is unsupported unless minimumVersion allows it", async () => {
     const program = writeProgram(join(makeDirectory(), "etcd"), "echo etcd Version: 3.5.12");
     const options = optionsOf({ etcd: program });
     const failure = await refusalOf(options);
     expect(failure).toMatchObject({ code: "unsupported", retryable: false });
     expect(failure.message).toContain("3.5.12, older than 3.5.13");
     expect(existsSync(options.logDir)).toBe(false);
-    // It says its version and ends: that it was started shows that it was taken.
+    // The fake prints its version and exits. That it was started shows that the version was accepted.
     const asked = await refusalOf({ ...options, minimumVersion: "3.5" });
     expect(asked).toMatchObject({ code: "unavailable" });
     expect(readFileSync(join(options.logDir, "etcd.log"), "utf8")).toContain("3.5.12");
   });
 
-  test("a directory that can't be is said", async () => {
+  test("an unusable log directory is reported", async () => {
     const file = join(makeDirectory(), "file");
     const program = writeProgram(file, "echo etcd Version: 3.6.0");
     const failure = await refusalOf(optionsOf({ logDir: join(file, "logs"), etcd: program }));
@@ -460,7 +463,7 @@ describe("before anything starts", () => {
     expect(failure.message).toContain("cannot use the log directory");
   });
 
-  test("a file that is not ours is corrupt", async () => {
+  test("an invalid member.json is corrupt", async () => {
     const directory = makeDirectory();
     const program = writeProgram(join(directory, "etcd"), "echo etcd Version: 3.6.0");
     mkdirSync(join(directory, "logs"));

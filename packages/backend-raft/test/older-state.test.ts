@@ -1,4 +1,4 @@
-/** Clusters that are restored to an older state in the least convenient moments. */
+/** Clusters that are restored to an older state at the worst possible times. */
 
 import { cpSync, renameSync, rmSync } from "node:fs";
 import { status } from "@grpc/grpc-js";
@@ -10,12 +10,12 @@ import { EtcdClient } from "../src/etcd/etcd-client.ts";
 import { type Call, groupCall, rangeCall, type WatchResponse } from "../src/etcd/messages.ts";
 import { layoutOf } from "../src/layout.ts";
 import { RaftDriver } from "../src/raft-driver.ts";
-import { shown } from "../src/shown.ts";
+import { describeValue } from "../src/describe-value.ts";
 import { configMap, contentOf, failureOf, open, patientMs, valueOf } from "./support.ts";
 
 const server = await serverForTests(etcd);
 
-/** A cluster of one member, a state of it that can be kept, and come back. */
+/** A single-member cluster whose state can be saved and restored. */
 async function start() {
   if (server === undefined) throw new Error("skipped without it");
   const cluster = await startEtcd({ server });
@@ -42,19 +42,21 @@ async function start() {
   };
 }
 
-/** A client whose watches begin when they may, and whose writes or answers can be held up. */
+/** A client whose watches, writes and responses can be delayed. */
 class HeldClient extends EtcdClient {
-  /** What a watch waits for before it is asked for. */
+  /** The gate that a new watch waits for. */
   gate: PromiseWithResolvers<void> | undefined;
   waiting = 0;
-  /** Whether writes are given up, and carried out later. */
+  /** Whether writes time out and are applied later. */
   isLate = false;
   readonly late: (() => Promise<unknown>)[] = [];
-  /** Whether watches bring nothing but that they have begun. */
+  /** Whether watches deliver only their creation response. */
   isDeaf = false;
-  /** Told when writes are answered that were sent together: those wait until a watch brings them. */
-  onAnswer: (() => void) | undefined;
-  /** Whether answers come from a member whose count has gone back. */
+  /**
+   * Called when a group of writes gets its response. Those writes then wait for the watch to deliver them.
+   */
+  onResponse: (() => void) | undefined;
+  /** Whether responses come from a member whose revision went backwards. */
   isBehind = false;
 
   override async watch(): ReturnType<EtcdClient["watch"]> {
@@ -70,19 +72,23 @@ class HeldClient extends EtcdClient {
     return Object.assign(stream, { [Symbol.asyncIterator]: () => heard });
   }
 
-  override async order<Q, S>(call: Call<Q, S>, request: Draft<Q>): Promise<S> {
+  override async callAtMostOnce<Q, S>(call: Call<Q, S>, request: Draft<Q>): Promise<S> {
     if (this.isLate) {
-      this.late.push(() => super.order(call, request));
+      this.late.push(() => super.callAtMostOnce(call, request));
       const details = "Deadline exceeded after 1s";
       throw Object.assign(new Error(details), { code: status.DEADLINE_EXCEEDED, details });
     }
-    const answer = await super.order(call, request);
-    if (Object.is(call, groupCall)) this.onAnswer?.();
+    const answer = await super.callAtMostOnce(call, request);
+    if (Object.is(call, groupCall)) this.onResponse?.();
     return answer;
   }
 
-  override async ask<Q, S>(call: Call<Q, S>, request: Draft<Q>, share?: number): Promise<S> {
-    const answer = await super.ask(call, request, share);
+  override async retryingCall<Q, S>(
+    call: Call<Q, S>,
+    request: Draft<Q>,
+    share?: number,
+  ): Promise<S> {
+    const answer = await super.retryingCall(call, request, share);
     return this.isBehind && Object.is(call, rangeCall)
       ? { ...answer, header: { revision: 1n } }
       : answer;
@@ -95,21 +101,21 @@ class HeldClient extends EtcdClient {
 
 async function openHeld(endpoints: readonly string[]) {
   const client = new HeldClient({ endpoints, timeoutMs: patientMs });
-  // A watch that a test holds up is none that is lost, however long a member takes to start.
+  // A watch that the test delays must not time out, however long the member takes to start.
   const options = { name: "held", feedTimeoutMs: Infinity };
   const store = await createBackend(new RaftDriver(client, layoutOf("test")), options);
   onTestFinished(() => store.close());
   return { client, store };
 }
 
-/** Until the store has said that its cluster has another history. */
+/** Waits until the store reports that etcd was restored. */
 async function noticed(store: StoreBackend): Promise<void> {
   const message = async (): Promise<string> => (await failureOf(valueOf(store, "base"))).message;
   await expect.poll(message).toContain("older state");
 }
 
-describe.skipIf(server === undefined)("another history", () => {
-  test("that is noticed while a watch begins is loaded before the watch counts", async () => {
+describe.skipIf(server === undefined)("a restored etcd", () => {
+  test("detected while a watch starts is reloaded before the watch is used", async () => {
     const { cluster, ...past } = await start();
     const { client, store } = await openHeld(cluster.endpoints);
     await store.apply("json", configMap("base", "1"));
@@ -128,7 +134,7 @@ describe.skipIf(server === undefined)("another history", () => {
     client.gate = undefined;
     const content = (): Promise<unknown> => contentOf(store).catch(() => undefined);
     await expect.poll(content).toEqual({ base: "1", new: "59" });
-    // A creation that nobody answers is recalled as ever.
+    // An unanswered creation is still fenced.
     client.isLate = true;
     expect(await failureOf(store.apply("json", configMap("one", "late")))).toMatchObject({
       outcome: "unknown",
@@ -140,7 +146,7 @@ describe.skipIf(server === undefined)("another history", () => {
     expect(await contentOf(other)).toEqual({ base: "1", new: "59" });
   });
 
-  test("acknowledges no write of the lost one, though its count comes to where that was", async () => {
+  test("does not acknowledge a lost write when its revision is reached again", async () => {
     const { cluster, member, ...past } = await start();
     const first = await open(cluster);
     await first.apply("json", configMap("base", "1"));
@@ -149,8 +155,8 @@ describe.skipIf(server === undefined)("another history", () => {
     const { client, store } = await openHeld(cluster.endpoints);
     const killed = Promise.withResolvers<void>();
     client.isDeaf = true;
-    client.onAnswer = () => {
-      client.onAnswer = undefined;
+    client.onResponse = () => {
+      client.onResponse = undefined;
       void member.kill("SIGKILL").then(() => killed.resolve());
     };
     const names = Array.from({ length: 10 }, (_, i) => `lost${i}`);
@@ -164,7 +170,7 @@ describe.skipIf(server === undefined)("another history", () => {
     const early = new Set(acknowledged);
     client.isDeaf = false;
     await past.bringBack();
-    // Where others are faster than this, only `--bump-revision` tells.
+    // If other writers advance the revision first, only `--bump-revision` reveals the restore.
     await expect.poll(() => valueOf(store, "base").catch(() => undefined)).toBe("1");
     const other = await open(cluster);
     for (let i = 0; i < 5; i++) await other.apply("json", configMap("new", `${i}`));
@@ -172,7 +178,7 @@ describe.skipIf(server === undefined)("another history", () => {
     const ends = await writes;
     const there = await contentOf(other);
     await expect.poll(content).toEqual(there);
-    // What was sent after the restore may have happened.
+    // A write sent after the restore may have been applied.
     const late = [...acknowledged].filter((name) => !early.has(name));
     expect(Object.keys(there)).toEqual(expect.arrayContaining(late));
     const reasons = ends.map((end) => (end.status === "rejected" ? end.reason : undefined));
@@ -180,7 +186,7 @@ describe.skipIf(server === undefined)("another history", () => {
     expect(reasons).toContainEqual(expect.objectContaining(unknown));
   });
 
-  test("is not forgotten by a load that nobody takes over", async () => {
+  test("is still detected after an abandoned load", async () => {
     const { cluster } = await start();
     const client = new HeldClient({ endpoints: cluster.endpoints, timeoutMs: patientMs });
     const plain = new EtcdClient({ endpoints: cluster.endpoints, timeoutMs: patientMs });
@@ -207,7 +213,7 @@ describe.skipIf(server === undefined)("another history", () => {
 test.each([`https://root:${"s3cret".repeat(50)}@host:1`, "root:s3cret@host:2379"])(
   "an address (%#) is shown without its password",
   (address) => {
-    expect(shown(address)).not.toContain("s3cret");
-    expect(shown(address)).toContain("@host:");
+    expect(describeValue(address)).not.toContain("s3cret");
+    expect(describeValue(address)).toContain("@host:");
   },
 );

@@ -1,4 +1,4 @@
-/** What the options of a store mean for the SDK around its driver. */
+/** How a store's options configure the SDK. */
 
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Driver, FeedEvent } from "@engenho/sdk";
@@ -6,14 +6,14 @@ import { expect, test } from "vitest";
 import { openDriver } from "../src/open-driver.ts";
 import type { RaftDriver } from "../src/raft-driver.ts";
 
-// The SDK's own limit for a silent stream is 10 s, and a store has no option for a clock.
+// The SDK's default timeout for a silent stream is 10 s, and a store has no clock option.
 async function* lateChanges(signal: AbortSignal): AsyncGenerator<FeedEvent> {
   await sleep(10_500, undefined, { signal });
   yield { type: "changes", position: 1n, changes: [] };
   await sleep(3_600_000, undefined, { signal });
 }
 
-test("a verb waits for a late change stream as long as `timeoutMs` says", async () => {
+test("an operation waits up to `timeoutMs` for a slow change stream", async () => {
   const driver: Driver = {
     load: async () => ({ entries: [], position: 0n }),
     put: async () => {},

@@ -1,11 +1,11 @@
-/** Options that can't be: which one it is, and what it takes. */
+/** Errors for invalid options name the option and its valid values. */
 
 import { expect, test } from "vitest";
 import { createRaftBackend } from "../src/index.ts";
 
 const possible = { endpoints: ["http://127.0.0.1:9"], prefix: "test" };
 
-/** From a caller without types. */
+/** Opens a store as an untyped caller would. */
 async function openUnchecked(...parameters: readonly unknown[]): Promise<void> {
   const store = await Reflect.apply(createRaftBackend, undefined, parameters);
   await store.close();
@@ -30,24 +30,27 @@ test.each([
   [{ endpoints: ["http://127.0.0.1:99999"] }, "endpoints must look like https://host:2379"],
   [{ endpoints: ["http://a b:2379"] }, "endpoints must look like https://host:2379"],
   [{ endpoints: ["127.0.0.1:2379"] }, "endpoints must look like https://host:2379"],
-  [{ endpoints: [] }, "endpoints must be a list of at least one"],
+  [{ endpoints: [] }, "endpoints must be a non-empty list of URLs"],
   [{ endpoints: ["http://127.0.0.1"] }, "https://host:2379, not 'http://127.0.0.1'"],
   [{ endpoints: ["https://[::1]"] }, "https://host:2379, not 'https://[::1]'"],
   [{ endpoints: ["http://127.0.0.1:9//"] }, "endpoints must look like https://host:2379"],
   [{ endpoints: [undefined] }, "https://host:2379, not undefined"],
-  [{ endpoints: "http://127.0.0.1:9" }, "at least one, not 'http://127.0.0.1:9'"],
+  [{ endpoints: "http://127.0.0.1:9" }, "list of URLs, not 'http://127.0.0.1:9'"],
   [{ prefix: undefined }, "prefix must be a string"],
-])("%j cannot be", async (options, message) => {
+])("%j is refused", async (options, message) => {
   const opened = openUnchecked({ ...possible, ...options });
   await expect(opened).rejects.toThrow(TypeError);
   await expect(opened).rejects.toThrow(message);
 });
 
-test.each([[], [null], ["http://127.0.0.1:9"]])("there must be options", async (...parameters) => {
-  const opened = openUnchecked(...parameters);
-  await expect(opened).rejects.toThrow(TypeError);
-  await expect(opened).rejects.toThrow("the options must be an object");
-});
+test.each([[], [null], ["http://127.0.0.1:9"]])(
+  "the options must be an object",
+  async (...parameters) => {
+    const opened = openUnchecked(...parameters);
+    await expect(opened).rejects.toThrow(TypeError);
+    await expect(opened).rejects.toThrow("the options must be an object");
+  },
+);
 
 test("no password is shown", async () => {
   const opened = openUnchecked({ ...possible, endpoints: ["http://root:pass/word@host:2379"] });
@@ -57,11 +60,11 @@ test("no password is shown", async () => {
 test.each([
   [{ peers: { 1: "http://127.0.0.1:9" }, logDir: "/dev/null/nowhere" }],
   [{ nodeId: undefined, logDir: "/dev/null/nowhere" }],
-])("%j is a node without its id", async (options) => {
+])("%j is refused for lack of nodeId", async (options) => {
   await expect(openUnchecked(options)).rejects.toThrow(/^nodeId is missing/);
 });
 
-test("an id that is undefined is none", async () => {
+test("an undefined nodeId counts as absent", async () => {
   const opened = openUnchecked({ ...possible, nodeId: undefined, timeoutMs: 300 });
   await expect(opened).rejects.toMatchObject({ code: "unavailable" });
 });
@@ -76,7 +79,7 @@ test.each(["v3.5.13", "", 35, "3.x", "3.5.", null])(
   },
 );
 
-test("a node's options are looked at too", async () => {
+test("a member's options are validated too", async () => {
   const node = { nodeId: 1, logDir: "/dev/null/nowhere", peers: { 1: "http://127.0.0.1:9" } };
   const opened = openUnchecked({ ...node, reads: "linearisable" });
   await expect(opened).rejects.toThrow(/^reads must be/);

@@ -1,4 +1,4 @@
-/** A member that a user without the rights of root runs. */
+/** A member run by an unprivileged user. */
 
 import { execFile } from "node:child_process";
 import { chownSync, copyFileSync } from "node:fs";
@@ -10,10 +10,10 @@ import { expect, test } from "vitest";
 import { planNode } from "./member-support.ts";
 
 const server = await serverForTests(etcd);
-/** Where the tests run as root: the user that systems call `nobody`. */
+/** The uid of `nobody`, if the tests run as root. */
 const user = process.getuid?.() || 65_534;
 
-/** Loads everything first: that user may not be let into the repository. */
+/** Imports everything before dropping privileges, because that user may be unable to read the repository. */
 const script = `
   import "./src/open-raft-member.ts";
   import { createRaftBackend } from "./src/index.ts";
@@ -31,7 +31,7 @@ const script = `
   await store.close();
 `;
 
-test.skipIf(server === undefined)("it starts, and takes writes", async () => {
+test.skipIf(server === undefined)("a member starts and accepts writes without root", async () => {
   const node = await planNode();
   const directory = dirname(node.logDir);
   const program = join(directory, "etcd");

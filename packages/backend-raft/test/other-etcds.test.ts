@@ -1,7 +1,4 @@
-/**
- * Writes that come together on the oldest etcd, which does not look into transactions within one for all that it checks, and on
- * the newest.
- */
+/** Grouped writes on the newest etcd, and on the oldest, which skips some checks for nested transactions. */
 
 import { once } from "node:events";
 import {
@@ -33,7 +30,7 @@ async function start(
 }
 
 test.skipIf(oldest === undefined)(
-  "the oldest comes with a warning that names the version to take",
+  "the oldest etcd causes a warning that names the version to upgrade to",
   async () => {
     const warning = once(process, "warning");
     await open(await start(oldest));
@@ -47,7 +44,7 @@ describe.skipIf(!isCi).each([
   ["oldest", oldest],
   ["oldest 3.6", oldest36],
   ["newest", newest],
-] as const)("on the %s etcd, writes at once", (_name, server) => {
+] as const)("on the %s etcd, concurrent writes", (_name, server) => {
   test("are refused when the database is full, as single ones are", async () => {
     const mib = 1024 * 1024;
     const store = await open(await start(server, ["--quota-backend-bytes", String(8 * mib)]));
@@ -58,7 +55,7 @@ describe.skipIf(!isCi).each([
           store.apply("json", configMap(`n${round}-${i}`, value)),
         ),
       );
-    // etcd looks at its size some times a second: how much is taken before depends on the disk.
+    // etcd checks its size a few times a second, so the number of accepted writes depends on the disk.
     let round = 0;
     while ((await writeSome(round)).every(({ status }) => status === "fulfilled"))
       expect(++round, "rounds of 1.6 MB that were taken").toBeLessThan(100);

@@ -1,4 +1,4 @@
-/** A cluster on which nobody writes anything. */
+/** An idle cluster. */
 
 import { createBackend } from "@engenho/sdk";
 import { etcd, ManualClock, serverForTests, startEtcd } from "@engenho/testbed";
@@ -12,14 +12,14 @@ import { configMap, contentOf } from "./support.ts";
 
 const server = await serverForTests(etcd);
 
-/** A client that notes from which revision its watches begin, and how often they are asked and answer. */
+/** A client that records each watch's start revision, progress requests and responses. */
 class NotingClient extends EtcdClient {
   readonly begins: (bigint | undefined)[] = [];
   asked = 0;
   answered = 0;
   #stream: Awaited<ReturnType<EtcdClient["watch"]>> | undefined;
 
-  /** Asks the last watch how far it has come. */
+  /** Requests progress on the latest watch. */
   askWatch(): void {
     this.#stream?.write({ progress: {} });
   }
@@ -49,7 +49,7 @@ class NotingClient extends EtcdClient {
 }
 
 test.skipIf(server === undefined)(
-  "keeps its watches, begins each feed at most twice, and is told of nothing twice",
+  "keeps its watches, starts each stream at most twice, and gets no duplicate events",
   async () => {
     if (server === undefined) throw new Error("skipped without it");
     const cluster = await startEtcd({ server });
@@ -57,11 +57,11 @@ test.skipIf(server === undefined)(
     const clock = new ManualClock();
     const client = new NotingClient({ endpoints: cluster.endpoints, timeoutMs: 5_000, clock });
     const driver = new RaftDriver(client, layoutOf("test"));
-    // Reads that ask the cluster would have the watch asked too.
+    // Linearizable reads would request progress too.
     const capabilities = { reads: "read-your-writes" } as const;
     const store = await createBackend(driver, { name: "quiet", clock, capabilities });
     onTestFinished(() => store.close());
-    /** More than a member may be silent: whenever the watch is asked, it answers. */
+    /** Waits longer than the stall timeout, while the watch answers every progress request. */
     const quiet = async (): Promise<void> => {
       for (let i = 0; i < 12; i++) {
         const { asked, answered } = client;
@@ -70,7 +70,7 @@ test.skipIf(server === undefined)(
         await expect.poll(() => client.answered).toBeGreaterThanOrEqual(least);
       }
     };
-    // The last revision is the pointer's own, and then a resource's.
+    // The latest revision is first the pointer's, then a resource's.
     await store.restore(new Uint8Array([0x80]));
     const told: string[] = [];
     const watch = await store.watch("ConfigMap", undefined, "json");
@@ -79,7 +79,7 @@ test.skipIf(server === undefined)(
     })();
     await expect.poll(() => client.begins).toHaveLength(2);
     await expect.poll(() => driver.diagnostics()["watchedEndpoint"]).not.toBeNull();
-    // That one is from what is to come, of which etcd says nothing; the next one is answered, once it has begun.
+    // That watch starts at a future revision and gets no progress. The next one does, once it has started.
     await clock.move(4 * silentMs);
     await expect.poll(() => client.begins).toHaveLength(3);
     const begins = [...client.begins];

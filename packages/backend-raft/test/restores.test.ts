@@ -1,4 +1,4 @@
-/** Restores of one store at once, one of them stopped where it matters; and one that fails. */
+/** Concurrent restores, paused at critical points, and failed restores. */
 
 import { inspect } from "node:util";
 import { encodeEnvelope, type Revision, type StoredEntry } from "@engenho/sdk";
@@ -23,22 +23,22 @@ function entriesOf(count: number, text: string): readonly StoredEntry[] {
   });
 }
 
-/** A client that has something else done before it removes anything. */
+/** A client that runs a callback before it deletes anything. */
 class InterruptedClient extends EtcdClient {
   beforeRemoval: (() => Promise<void>) | undefined;
 
-  override async ask<Request, Response>(
+  override async retryingCall<Request, Response>(
     call: Call<Request, Response>,
     request: Draft<Request>,
     share?: number,
   ): Promise<Response> {
     if (inspect(request, { depth: 4 }).includes("deleteRange")) await this.beforeRemoval?.();
-    return super.ask(call, request, share);
+    return super.retryingCall(call, request, share);
   }
 }
 
 test.skipIf(server === undefined)(
-  "a restore that clears up leaves what the next one has written meanwhile",
+  "a restore's cleanup keeps what the next restore has written meanwhile",
   async () => {
     if (server === undefined) throw new Error("skipped without it");
     const cluster = await startEtcd({ server });
@@ -58,28 +58,28 @@ test.skipIf(server === undefined)(
     };
     const driver = new RaftDriver(slow, layout);
     await driver.load();
-    // The second one has something to remove.
+    // The second restore has an old generation to delete.
     for (let i = 0; i < 2; i++) await driver.replaceAll(entries);
     await driver.close();
-    expect((await fast.ask(rangeCall, layout.generation(next))).kvs).toHaveLength(1);
+    expect((await fast.retryingCall(rangeCall, layout.generation(next))).kvs).toHaveLength(1);
   },
 );
 
-/** A client that has something else done before the pointer is flipped. */
+/** A client that runs a callback before it switches the pointer. */
 class OvertakenClient extends EtcdClient {
   beforeFlip: (() => Promise<unknown>) | undefined;
 
-  override async order<Request, Response>(
+  override async callAtMostOnce<Request, Response>(
     call: Call<Request, Response>,
     request: Draft<Request>,
   ): Promise<Response> {
     if (inspect(request, { depth: 4 }).includes("deleteRange")) await this.beforeFlip?.();
-    return super.order(call, request);
+    return super.callAtMostOnce(call, request);
   }
 }
 
 test.skipIf(server === undefined)(
-  "a restore that others were faster than leaves nothing of what it has written",
+  "a restore that loses to another one deletes what it wrote",
   async () => {
     if (server === undefined) throw new Error("skipped without it");
     const cluster = await startEtcd({ server });
@@ -93,13 +93,13 @@ test.skipIf(server === undefined)(
     slow.beforeFlip = () => other.replaceAll(entriesOf(1, "fast"));
     const failure = await failureOf(driver.replaceAll(entriesOf(2, "slow")));
     expect(failure).toMatchObject({ code: "conflict", outcome: "none" });
-    const { kvs } = await slow.ask(rangeCall, layout.all);
+    const { kvs } = await slow.retryingCall(rangeCall, layout.all);
     expect(kvs.filter(({ value }) => Buffer.from(value).includes("slow"))).toEqual([]);
   },
 );
 
 test.skipIf(server === undefined)(
-  "what a restore has left that was interrupted, the next one removes",
+  "the next restore deletes the leftovers of an interrupted one",
   async () => {
     if (server === undefined) throw new Error("skipped without it");
     const cluster = await startEtcd({ server });
@@ -118,14 +118,14 @@ test.skipIf(server === undefined)(
       await writeGeneration({ client: plain, layout, id, guard }, entriesOf(1, "interrupted"));
     await driver.replaceAll(entriesOf(1, "kept"));
     await driver.close();
-    const { kvs } = await plain.ask(rangeCall, layout.all);
+    const { kvs } = await plain.retryingCall(rangeCall, layout.all);
     expect(kvs.filter(({ value }) => Buffer.from(value).includes("interrupted"))).toEqual([]);
     expect(kvs.filter(({ value }) => Buffer.from(value).includes("kept"))).toHaveLength(1);
   },
 );
 
 test.skipIf(server === undefined)(
-  "a restore clears up nothing of a store that was removed and begun anew since",
+  "a restore's cleanup does not touch a store that was deleted and recreated",
   async () => {
     if (server === undefined) throw new Error("skipped without it");
     const cluster = await startEtcd({ server });
@@ -137,7 +137,7 @@ test.skipIf(server === undefined)(
     const [driver, other] = [new RaftDriver(late, layout), new RaftDriver(plain, layout)];
     await driver.load();
     await driver.replaceAll(entriesOf(1, "replaced"));
-    await plain.ask(txnCall, { success: [{ deleteRange: layout.all }] });
+    await plain.retryingCall(txnCall, { success: [{ deleteRange: layout.all }] });
     await other.load();
     for (const entry of entriesOf(1, "acknowledged")) await other.put(entry, "absent");
     await driver.close();
@@ -147,7 +147,7 @@ test.skipIf(server === undefined)(
 );
 
 test.skipIf(server === undefined)(
-  "more keys than go at once are removed all the same",
+  "a range larger than one batch is deleted completely",
   async () => {
     if (server === undefined) throw new Error("skipped without it");
     const cluster = await startEtcd({ server });
@@ -161,33 +161,34 @@ test.skipIf(server === undefined)(
     await driver.replaceAll(entriesOf(1, "new"));
     await driver.load();
     const changes = await driver.changes((await driver.sync()) - 1n, new AbortController().signal);
-    await expect.poll(async () => (await client.ask(rangeCall, layout.all)).kvs.length).toBe(2);
+    await expect
+      .poll(async () => (await client.retryingCall(rangeCall, layout.all)).kvs.length)
+      .toBe(2);
     await changes[Symbol.asyncIterator]().return?.();
   },
 );
 
-test.skipIf(server === undefined)(
-  "a restore that fails leaves nothing of what it has written",
-  async () => {
-    if (server === undefined) throw new Error("skipped without it");
-    const flags = ["--quota-backend-bytes", String(4 * 1024 * 1024)];
-    const cluster = await startEtcd({ server, flags });
-    onTestFinished(() => cluster.close());
-    const client = new EtcdClient({ endpoints: cluster.endpoints, timeoutMs: patientMs });
-    onTestFinished(() => client.close());
-    const layout = layoutOf("store");
-    const driver = new RaftDriver(client, layout);
-    await driver.load();
-    await driver.replaceAll(entriesOf(1, "kept"));
-    // More than etcd takes within 100 ms: it learns only then how large its database has become.
-    const failure = await failureOf(driver.replaceAll(entriesOf(1_500, "x".repeat(60_000))));
-    expect(failure).toMatchObject({ code: "no_space", outcome: "none" });
-    const { generation } = await currentGeneration(client, layout);
-    const [there, counting] = await Promise.all(
-      [layout.all, layout.generation(generation.id)].map((range) => client.ask(rangeCall, range)),
-    );
-    expect(counting?.kvs).toHaveLength(1);
-    // And the pointer.
-    expect(there?.kvs).toHaveLength(2);
-  },
-);
+test.skipIf(server === undefined)("a failed restore deletes what it wrote", async () => {
+  if (server === undefined) throw new Error("skipped without it");
+  const flags = ["--quota-backend-bytes", String(4 * 1024 * 1024)];
+  const cluster = await startEtcd({ server, flags });
+  onTestFinished(() => cluster.close());
+  const client = new EtcdClient({ endpoints: cluster.endpoints, timeoutMs: patientMs });
+  onTestFinished(() => client.close());
+  const layout = layoutOf("store");
+  const driver = new RaftDriver(client, layout);
+  await driver.load();
+  await driver.replaceAll(entriesOf(1, "kept"));
+  // More than etcd can write in 100 ms, which is how often it updates its database size.
+  const failure = await failureOf(driver.replaceAll(entriesOf(1_500, "x".repeat(60_000))));
+  expect(failure).toMatchObject({ code: "no_space", outcome: "none" });
+  const { generation } = await currentGeneration(client, layout);
+  const [there, counting] = await Promise.all(
+    [layout.all, layout.generation(generation.id)].map((range) =>
+      client.retryingCall(rangeCall, range),
+    ),
+  );
+  expect(counting?.kvs).toHaveLength(1);
+  // Plus one for the pointer.
+  expect(there?.kvs).toHaveLength(2);
+});

@@ -15,7 +15,7 @@ describe.skipIf(server === undefined)("on one member", () => {
   });
   afterAll(() => cluster.close());
 
-  test("prefixes never meet: what one store restores, another one keeps", async () => {
+  test("a restore does not affect a store with another prefix", async () => {
     const prefixes = ["a", "a/b", "ab", "/a"];
     const stores = await Promise.all(prefixes.map((prefix) => open(cluster, { prefix })));
     for (const [index, store] of stores.entries())
@@ -26,7 +26,7 @@ describe.skipIf(server === undefined)("on one member", () => {
     expect(contents).toEqual([{}, { one: "1" }, { one: "2" }, { one: "3" }]);
   });
 
-  test("what names no namespace is in the handle's default one", async () => {
+  test("a resource without a namespace gets the handle's default one", async () => {
     const prefix = "namespaces";
     const store = await open(cluster, { prefix, defaultNamespace: "shop" });
     await store.apply("json", configMap("one", "1"));
@@ -58,7 +58,7 @@ describe.skipIf(server === undefined)("on one member", () => {
     }
   });
 
-  test("writes that come together are done under a fake setImmediate", async () => {
+  test("concurrent writes complete under a fake setImmediate", async () => {
     const store = await open(cluster, { prefix: "fake-timers" });
     vi.useFakeTimers({ toFake: ["setImmediate"] });
     onTestFinished(() => void vi.useRealTimers());
@@ -83,7 +83,7 @@ describe.skipIf(server === undefined)("on one member", () => {
     expect(state.resets).toBe(1);
   });
 
-  test("of two restores at once, each is whole, and one is the last", async () => {
+  test("each of two concurrent restores is atomic, and one wins", async () => {
     const [one, other] = [await open(cluster), await open(cluster)];
     const snapshots = ["x", "y"].map(async (value) => {
       const store = await open(cluster, { prefix: `of-${value}` });
@@ -98,7 +98,7 @@ describe.skipIf(server === undefined)("on one member", () => {
     expect(new Set(Object.values(content)).size).toBe(1);
   });
 
-  test("after a restore every handle has the same revisions, and a write can name one", async () => {
+  test("after a restore all handles have the same revisions, which work as preconditions", async () => {
     const [one, other] = [await open(cluster), await open(cluster)];
     const names = Array.from({ length: 300 }, (_, i) => `name${i}`);
     await Promise.all(names.map((name) => one.apply("json", configMap(name))));
@@ -112,7 +112,7 @@ describe.skipIf(server === undefined)("on one member", () => {
     expect(seen).not.toContain(written.revision);
   });
 
-  test("a store that somebody removed from the cluster is empty, and takes writes again", async () => {
+  test("a store deleted from the cluster externally is empty and accepts writes", async () => {
     const stores = [
       await open(cluster, { prefix: "wiped" }),
       await open(cluster, { prefix: "wiped" }),
@@ -127,7 +127,7 @@ describe.skipIf(server === undefined)("on one member", () => {
     }
   });
 
-  test("a store whose pointer somebody has set to another generation shows that one", async () => {
+  test("a store follows an external change of its pointer", async () => {
     const options = { prefix: "pointed" };
     const [store, other] = [await open(cluster, options), await open(cluster, options)];
     await store.apply("json", configMap("one", "1"));
@@ -158,7 +158,7 @@ describe.skipIf(server === undefined)("on one member", () => {
     expect(found).toMatchObject({ count: "1" });
   });
 
-  test("a value that somebody else wrote is damage, and a write repairs it", async () => {
+  test("a foreign value is reported as corrupt, and a write repairs it", async () => {
     const store = await open(cluster, { prefix: "damaged" });
     await store.apply("json", configMap("one", "1"));
     const endpoint = cluster.endpoints[0] ?? "";
@@ -174,10 +174,10 @@ describe.skipIf(server === undefined)("on one member", () => {
     expect(await valueOf(store, "one")).toBe("2");
   });
 
-  test("what etcd would not take is too_large before it is sent", async () => {
+  test("a resource above etcd's limit is too_large before it is sent", async () => {
     const store = await open(cluster, { prefix: "large" });
     const payload = configMap("large", "x".repeat(900_000));
-    // An array of integers takes two bytes for most of a payload's.
+    // Encoded as an integer array, most payload bytes take two bytes.
     const envelope = encodeEnvelope({ ref: { kind: "ConfigMap", name: "large" }, payload });
     expect(envelope.length).toBeLessThan(1_000_000);
     await store.apply("native", envelope);
@@ -188,7 +188,7 @@ describe.skipIf(server === undefined)("on one member", () => {
     });
   });
 
-  test("a handle that is closed has no connection left at that moment", async () => {
+  test("a handle has no open connection once close resolves", async () => {
     const sockets = (): number =>
       process.getActiveResourcesInfo().filter((name) => name === "TCPSocketWrap").length;
     const before = sockets();
@@ -198,7 +198,7 @@ describe.skipIf(server === undefined)("on one member", () => {
     expect(sockets()).toBeGreaterThan(before);
     void valueOf(store, "one").catch(() => {});
     await store.close();
-    expect(sockets()).toBeLessThanOrEqual(before); // others may have ended meanwhile
+    expect(sockets()).toBeLessThanOrEqual(before); // other sockets may have closed meanwhile
   });
 
   test("without sync, reads come from memory and show what this handle wrote", async () => {

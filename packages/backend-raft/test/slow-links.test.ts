@@ -1,4 +1,4 @@
-/** Large bodies from a member that is far away, or behind a narrow link. */
+/** Large bodies over links with high latency or low bandwidth. */
 
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
@@ -21,7 +21,7 @@ function putLarge(name: string): Promise<unknown> {
   return gateway(member.origin, "kv/put", { key: btoa(name), value: btoa("x".repeat(size)) });
 }
 
-/** A watch of one key, over a connection whose two directions the test can stop. */
+/** A watch of one key, over a connection that the test can pause in either direction. */
 async function watchOverLink(name: string) {
   const link = Promise.withResolvers<{ near: Socket; far: Socket }>();
   const proxy = createServer({ noDelay: true }, (near) => {
@@ -35,7 +35,7 @@ async function watchOverLink(name: string) {
   const clock = new ManualClock();
   const client = new EtcdClient({ endpoints: [endpoint], timeoutMs: patientMs, clock });
   const key = Buffer.from(name);
-  const { header } = await client.ask(rangeCall, { key });
+  const { header } = await client.retryingCall(rangeCall, { key });
   const { near, far } = await link.promise;
   const ending = new AbortController();
   onTestFinished(async () => {
@@ -52,21 +52,21 @@ async function watchOverLink(name: string) {
     far,
     clock,
     bytesRead: () => client.streamedBytes(endpoint),
-    get: (other: string) => client.ask(rangeCall, { key: Buffer.from(other) }),
+    get: (other: string) => client.retryingCall(rangeCall, { key: Buffer.from(other) }),
     isWatching: () => feed.endpoint !== undefined,
     nextSize: async () => (await responses.next()).value?.events[0]?.kv?.value.length,
   };
 }
 
 describe.skipIf(cluster === undefined)("a change of a megabyte", () => {
-  test("comes without a round trip", async () => {
+  test("arrives without a flow-control round trip", async () => {
     const { near, nextSize } = await watchOverLink("far");
     near.unpipe();
     await putLarge("far");
     expect(await nextSize()).toBe(size);
   });
 
-  test("may take longer than a member may be silent", async () => {
+  test("may take longer than the stall timeout", async () => {
     const { near, far, clock, bytesRead, nextSize } = await watchOverLink("narrow");
     const held: Buffer[] = [];
     far.unpipe().on("data", (chunk: Buffer) => held.push(chunk));
@@ -86,9 +86,9 @@ describe.skipIf(cluster === undefined)("a change of a megabyte", () => {
     expect(await told).toBe(size);
   });
 
-  test("that is read by calls keeps no silent watch alive", async () => {
+  test("fetched by unary calls does not keep a silent watch alive", async () => {
     await putLarge("read");
-    // etcd tells nothing to a watch from a revision that is still to come.
+    // etcd sends nothing to a watch that starts at a future revision.
     const { clock, get, isWatching, nextSize } = await watchOverLink("silent");
     const told = nextSize();
     for (let look = 0; look < 4; look++) {

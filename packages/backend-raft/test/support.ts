@@ -1,11 +1,11 @@
-/** What the tests here share. */
+/** Shared test helpers. */
 
 import { BackendError, type StoreBackend, type Watch } from "@engenho/sdk";
 import type { EtcdCluster } from "@engenho/testbed";
 import { onTestFinished } from "vitest";
 import { createRaftBackend, type RaftBackendOptions } from "../src/index.ts";
 
-/** For what is answered, however busy the machine is: longer than any test. */
+/** A timeout longer than any test, for calls that must succeed however busy the machine is. */
 export const patientMs = 600_000;
 
 /** A store on the cluster, closed when the test ends. */
@@ -31,7 +31,7 @@ export function configMap(name: string, value = ""): Uint8Array {
   );
 }
 
-/** The value that the store has under a name. */
+/** The value stored under a name. */
 export async function valueOf(backend: StoreBackend, name: string): Promise<string> {
   const { body } = await backend.get({ kind: "ConfigMap", name }, "json");
   return JSON.parse(new TextDecoder().decode(body)).data.value;
@@ -57,7 +57,7 @@ export async function failureOf(promise: Promise<unknown>): Promise<BackendError
   throw error;
 }
 
-/** What a watch has told so far, as a faithful reader remembers it. */
+/** The state that a client would build from a watch's events. */
 export interface WatchState {
   /** Names and values, as they follow from the events. */
   readonly content: Map<string, string>;
@@ -66,7 +66,7 @@ export interface WatchState {
   resets: number;
 }
 
-/** Follows a watch until it ends; an event that cannot follow the one before is an error of the result. */
+/** Follows a watch until it ends. An event that contradicts the earlier ones is reported as an error. */
 export function follow(watch: Watch): { readonly state: WatchState; readonly end: Promise<void> } {
   const state: WatchState = { content: new Map(), values: [], resets: 0 };
   const read = async (): Promise<void> => {
@@ -93,7 +93,7 @@ export function follow(watch: Watch): { readonly state: WatchState; readonly end
   return { state, end: read() };
 }
 
-/** One call to etcd's JSON gateway, with what only tests need. */
+/** Calls etcd's JSON gateway, for operations that only tests need. */
 export async function gateway(endpoint: string, path: string, body: object): Promise<unknown> {
   const response = await fetch(`${endpoint}/v3/${path}`, {
     method: "POST",

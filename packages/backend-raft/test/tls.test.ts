@@ -20,7 +20,7 @@ if (!hasOpenssl) console.warn(problem);
 const canRun = server !== undefined && hasOpenssl;
 const loopback = "IP:127.0.0.1,DNS:localhost";
 
-/** A node of a cluster of one, and what its clients need. */
+/** A single-node cluster and the TLS settings for its clients. */
 async function openNode() {
   const tls = makeAuthority()(loopback);
   const [node] = await planNodes(1, "https");
@@ -29,7 +29,7 @@ async function openNode() {
   return { node, tls };
 }
 
-/** A store over what a node runs. */
+/** Opens a client store on a node's etcd. */
 async function openClient(endpoint: string, tls: NonNullable<RaftBackendOptions["tls"]>) {
   const options = { endpoints: [endpoint], prefix: "engenho", timeoutMs: patientMs };
   const store = await createRaftBackend({ ...options, tls });
@@ -38,7 +38,7 @@ async function openClient(endpoint: string, tls: NonNullable<RaftBackendOptions[
 }
 
 describe.skipIf(!canRun)("with TLS", () => {
-  test("three members found a cluster, and outsiders with a certificate are let in", async () => {
+  test("three members form a cluster and accept outside clients with a certificate", async () => {
     const authority = makeAuthority();
     const nodes = await planNodes(3, "https");
     const stores = await Promise.all(
@@ -51,20 +51,20 @@ describe.skipIf(!canRun)("with TLS", () => {
     expect(await contentOf(client)).toEqual({ one: "1" });
   });
 
-  test("a client with another authority hears that the member is not trusted", async () => {
+  test("a client with another authority reports that the member is not trusted", async () => {
     const { node, tls } = await openNode();
     const { ca } = makeAuthority()(loopback);
     const { ca: _, ...own } = tls;
     const endpoints = [node.clientUrl];
     for (const other of [{ ...tls, ca }, own]) {
-      // The time may run out in the middle of a second attempt: that is not what is said.
+      // The timeout may hit during a second attempt, but the TLS error must be the one reported.
       const failure = await refusal({ endpoints, tls: other }, { timeoutMs: 100, failures: 1 });
       expect(failure).toMatchObject({ code: "unavailable", verb: "open", retryable: false });
-      expect(failure.message).toContain("not one of `tls.ca` for this host");
+      expect(failure.message).toContain("not trusted or not valid for this host");
     }
   });
 
-  test("a client without a certificate, or with a stranger's, is not let in", async () => {
+  test("a client with no certificate or an untrusted one is refused", async () => {
     const { node, tls } = await openNode();
     const stranger = makeAuthority()(loopback);
     for (const other of [{ ca: tls.ca }, { ...stranger, ca: tls.ca }]) {
@@ -74,7 +74,7 @@ describe.skipIf(!canRun)("with TLS", () => {
     }
   });
 
-  test("a client that speaks plainly gets nowhere", async () => {
+  test("a client without TLS cannot connect", async () => {
     const { node } = await openNode();
     const plain = node.clientUrl.replace("https", "http");
     expect(await refusal({ endpoints: [plain] })).toMatchObject({ code: "unavailable" });
@@ -88,7 +88,7 @@ describe.skipIf(!canRun)("with TLS", () => {
     expect(failure.message).toContain("for this host");
   });
 
-  test("a member of another authority does not become one of the cluster", async () => {
+  test("a member with another authority does not join the cluster", async () => {
     const [patient, hasty] = await planNodes(2, "https");
     if (patient === undefined || hasty === undefined) throw new Error("there are two");
     const refused = (node: typeof patient, startTimeoutMs: number): Promise<BackendError> =>
@@ -96,13 +96,13 @@ describe.skipIf(!canRun)("with TLS", () => {
     const failures = await Promise.all([refused(hasty, 6_000), refused(patient, 9_000)]);
     for (const failure of failures) {
       expect(failure).toMatchObject({ code: "unavailable", verb: "open" });
-      expect(failure.message).toContain("not one of a quorum yet");
+      expect(failure.message).toContain("has not joined a quorum");
     }
-    // The other one may say at its end that this one is gone.
+    // The other node may report on close that this one is gone.
     expect(failures[0]?.message).toContain("certificate");
   });
 
-  test("what is no certificate is a TypeError, for clients and nodes", async () => {
+  test("an invalid certificate is a TypeError, for clients and nodes", async () => {
     const { key } = makeAuthority()(loopback);
     const tls = { ...makeAuthority()(loopback), key };
     const [node] = await planNodes(1, "https");
@@ -111,7 +111,7 @@ describe.skipIf(!canRun)("with TLS", () => {
     await expect(openMember({ ...node, tls })).rejects.toThrow(/^tls must be/);
   });
 
-  test("the key that etcd reads is nobody else's to read", async () => {
+  test("the key file is readable only by its owner", async () => {
     const { node } = await openNode();
     expect(statSync(join(node.logDir, "tls/key.pem")).mode & 0o077).toBe(0);
   });

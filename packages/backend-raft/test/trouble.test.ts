@@ -1,4 +1,4 @@
-/** What a store does when its cluster is in trouble: a real one, with real trouble. */
+/** A store on a real cluster with real failures. */
 
 import { cpSync, renameSync, rmSync } from "node:fs";
 import type { BackendError, Cursor, StoreBackend } from "@engenho/sdk";
@@ -18,12 +18,12 @@ async function start(size: number, flags: readonly string[] = []): Promise<EtcdC
   return cluster;
 }
 
-/** The endpoints, beginning with this one. */
+/** The endpoints, with this one first. */
 function beginningWith({ endpoints }: EtcdCluster, index: number): readonly string[] {
   return [...endpoints.slice(index), ...endpoints.slice(0, index)];
 }
 
-/** What a call fails with, and how long it took by the clock. */
+/** A call's error and its duration on the test clock. */
 async function timedFailure(
   call: Promise<unknown>,
   clock: ManualClock,
@@ -35,7 +35,7 @@ async function timedFailure(
 
 describe.skipIf(server === undefined)("a store", () => {
   test.each(["kill", "pause"] as const)(
-    "whose watched member goes (%s) tells every change once",
+    "whose watched member fails (%s) emits every change once",
     async (trouble) => {
       const cluster = await start(3);
       const leader = cluster.members.indexOf(await cluster.leader());
@@ -59,7 +59,7 @@ describe.skipIf(server === undefined)("a store", () => {
     },
   );
 
-  test("that missed what was compacted starts its watches over", async () => {
+  test("that missed compacted revisions resets its watches", async () => {
     const cluster = await start(1);
     const [member] = cluster.members;
     const writer = await open(cluster);
@@ -68,7 +68,7 @@ describe.skipIf(server === undefined)("a store", () => {
     const watch = await reader.watch("ConfigMap", undefined, "json");
     const { state } = follow(watch);
     await expect.poll(() => state.content.size).toBe(1);
-    // Both lose their connections; what is written and compacted before the reader is back, it has missed.
+    // Both lose their connections. The reader misses what is written and compacted before it reconnects.
     await member?.kill();
     await member?.start();
     await cluster.healthy();
@@ -82,7 +82,7 @@ describe.skipIf(server === undefined)("a store", () => {
     await expect.poll(() => Object.fromEntries(state.content)).toEqual({ one: "0", two: "1" });
   });
 
-  /** On three members, with a clock that goes as the real one does. */
+  /** A store on three members, with a test clock that follows real time. */
   async function openOnThree() {
     const cluster = await start(3);
     const clock = new ManualClock();
@@ -94,7 +94,7 @@ describe.skipIf(server === undefined)("a store", () => {
     return { cluster, clock, store };
   }
 
-  test("without a quorum is unavailable in time, and works again with one", async () => {
+  test("without a quorum is unavailable within the timeout, and recovers with one", async () => {
     const { cluster, clock, store } = await openOnThree();
     const [, second, third] = cluster.members;
     await Promise.all([second?.kill(), third?.kill()]);
@@ -113,7 +113,7 @@ describe.skipIf(server === undefined)("a store", () => {
     expect(await valueOf(store, "one")).toBe("3");
   });
 
-  test("whose members are silent tells everybody so within a call's time, whoever has asked before", async () => {
+  test("whose members are silent fails every concurrent call within its own timeout", async () => {
     const { cluster, clock, store } = await openOnThree();
     for (const member of cluster.members) member.pause();
     const over = clock.now() + 4 * clientTimeoutMs;
@@ -130,7 +130,7 @@ describe.skipIf(server === undefined)("a store", () => {
     expect(Math.max(...(await times))).toBeLessThanOrEqual(clientTimeoutMs);
   });
 
-  test("that was restored to an earlier state is read anew, and nothing is told of what it had", async () => {
+  test("that was restored to an earlier state reloads and serves no stale data", async () => {
     const cluster = await start(1);
     const [member] = cluster.members;
     if (member === undefined) throw new Error("a cluster without members");
@@ -150,7 +150,7 @@ describe.skipIf(server === undefined)("a store", () => {
     renameSync(`${member.dataDirectory}.copy`, member.dataDirectory);
     await member.start();
     await cluster.healthy();
-    // Its next attempt to watch comes after a pause: it writes before that.
+    // It writes during the pause before its next attempt to watch.
     const same = (): Promise<unknown> => store.apply("json", configMap("lost", "19"));
     expect((await failureOf(same())).message).toContain("older state");
     onTestFinished(clock.run());
@@ -160,7 +160,7 @@ describe.skipIf(server === undefined)("a store", () => {
     expect(await contentOf(fresh)).toEqual({ base: "1", lost: "19" });
   });
 
-  test("without a quorum ends its watches, and new ones go on from their last cursors", async () => {
+  test("without a quorum ends its watches, and new ones resume from their last cursors", async () => {
     const { cluster, clock, store } = await openOnThree();
     const told: string[] = [];
     let last: Cursor | undefined;
@@ -193,7 +193,7 @@ describe.skipIf(server === undefined)("a store", () => {
         await new Promise<void>((resolve) => void clock.setTimeout(resolve, 100));
       }
     };
-    void reading().catch(() => {}); // It is over with the store.
+    void reading().catch(() => {}); // it ends when the store closes
     const again = (): Promise<unknown> => store.apply("json", configMap("three", "1"));
     await expect.poll(() => again().catch(() => undefined)).toBeDefined();
     await expect.poll(() => told.slice(3)).toContain("added");
@@ -220,7 +220,7 @@ describe.skipIf(server === undefined)("a store", () => {
     };
     const names = Array.from({ length: 16 }, (_, i) => `name${i}`);
     const writers = names.map(writer);
-    /** Until each of them has written something more. */
+    /** Waits until every writer has made more progress. */
     const written = async (): Promise<void> => {
       const before = new Map(acknowledged);
       const isFurther = (name: string): boolean =>
@@ -265,7 +265,7 @@ describe.skipIf(server === undefined)("a store", () => {
     expect(await valueOf(store, "kept")).toBe("1");
   });
 
-  test("on a full disk still deletes, also what is deleted while others apply", async () => {
+  test("on a full disk still deletes, even concurrently with applies", async () => {
     const cluster = await start(1, ["--quota-backend-bytes", String(4 * 1024 * 1024)]);
     const store = await open(cluster);
     const names = Array.from({ length: 16 }, (_, i) => `name${i}`);
@@ -282,7 +282,7 @@ describe.skipIf(server === undefined)("a store", () => {
     expect(Object.keys(await contentOf(store))).toEqual(["large"]);
   });
 
-  test("whose disk fills under many writes says of none that happened that it did not", async () => {
+  test("whose disk fills under many writes never reports outcome none for an applied write", async () => {
     const cluster = await start(1, ["--quota-backend-bytes", String(4 * 1024 * 1024)]);
     const handles = await Promise.all(Array.from({ length: 4 }, () => open(cluster)));
     const outcomes = new Map<string, string>();
@@ -309,7 +309,7 @@ describe.skipIf(server === undefined)("a store", () => {
     expect(new Set(gone.map(([, outcome]) => outcome))).not.toContain("acknowledged");
   });
 
-  test("that etcd does not let in is permission_denied, and no password is told", async () => {
+  test("with rejected credentials is permission_denied, without revealing the password", async () => {
     const cluster = await start(1);
     const endpoint = cluster.endpoints[0] ?? "";
     await gateway(endpoint, "auth/user/add", { name: "root", password: "secret-word" });
@@ -333,14 +333,14 @@ describe.skipIf(server === undefined)("a store", () => {
     expect(await valueOf(store, "one")).toBe("1");
   });
 
-  test("that no member answers is unavailable at open", async () => {
+  test("with no responding member is unavailable at open", async () => {
     const cluster = await start(1);
     await cluster.members[0]?.kill();
     const failure = await refusal(cluster);
     expect(failure).toMatchObject({ code: "unavailable", verb: "open", retryable: true });
   });
 
-  test("that one member refuses and another one stalls is unavailable, whoever was asked last", async () => {
+  test("with one refusing and one stalled member is unavailable, in either order", async () => {
     const cluster = await start(2);
     await cluster.members[0]?.kill();
     cluster.members[1]?.pause();

@@ -1,4 +1,4 @@
-/** Calls to a server that answers as no etcd does. */
+/** Calls to a server that responds in ways that etcd never does. */
 
 import {
   credentials,
@@ -16,7 +16,7 @@ import { startCall } from "../src/etcd/unary-call.ts";
 
 const broken = Buffer.from([0x0a, 0xff]);
 
-/** A call to a server whose answer is this; never, without one. */
+/** Calls a server that returns these bytes, or never responds if there are none. */
 async function ask(answer?: Buffer) {
   const definition = {
     Range: {
@@ -53,12 +53,12 @@ async function ask(answer?: Buffer) {
   return { call, asked: asked.promise };
 }
 
-test("an answer that cannot be read is an error of the call", async () => {
+test("an undecodable response fails the call", async () => {
   const { call } = await ask(broken);
   await expect(call.answer).rejects.toMatchObject({ code: status.INTERNAL });
 });
 
-test("a call that is cancelled rejects, and says by whom", async () => {
+test("a cancelled call rejects and says that the client cancelled it", async () => {
   const { call, asked } = await ask();
   await asked;
   call.cancel();

@@ -1,4 +1,7 @@
-/** Clients of a cluster need no native addon, which not every platform has: Node's permission model refuses all of them. */
+/**
+ * Clients need no native addon, which some platforms lack. Node's permission model, used here, blocks all
+ * addons.
+ */
 
 import { execFile } from "node:child_process";
 import { fileURLToPath } from "node:url";
@@ -11,7 +14,7 @@ const script = `
   console.log(await messageOf({ endpoints: [] }));
 `;
 
-test("a client begins without one", async () => {
+test("a client starts without native addons", async () => {
   const flags = ["--permission", "--allow-fs-read=*", "--no-warnings"];
   const { stdout } = await promisify(execFile)(
     process.execPath,

@@ -1,4 +1,4 @@
-/** Writes that share transactions, on a real member: each has its own answer, and none waits for one that is stalled. */
+/** Grouped writes on a real member: each gets its own result, and none waits for a stalled transaction. */
 
 import { BackendError } from "@engenho/sdk";
 import {
@@ -18,19 +18,19 @@ import { configMap, contentOf, open, patientMs } from "./support.ts";
 
 const server = await serverForTests(etcd);
 
-/** A client whose first transactions are answered only when the gate opens. */
+/** A client that delays the responses to its first transactions until a gate opens. */
 class StalledClient extends EtcdClient {
   stalled = 0;
   orders = 0;
   readonly gate = Promise.withResolvers<void>();
 
-  override async order<Request, Response>(
+  override async callAtMostOnce<Request, Response>(
     call: Call<Request, Response>,
     request: Draft<Request>,
   ): Promise<Response> {
     this.orders++;
     if (this.stalled-- > 0) await this.gate.promise;
-    return super.order(call, request);
+    return super.callAtMostOnce(call, request);
   }
 }
 
@@ -40,7 +40,7 @@ function putting(name: string): GroupedWrite {
   return { request: { success: [{ put }] }, bytes: 100, grows: true };
 }
 
-describe.skipIf(server === undefined)("writes at once", () => {
+describe.skipIf(server === undefined)("concurrent writes", () => {
   let cluster: EtcdCluster;
 
   beforeAll(async () => {
@@ -48,7 +48,7 @@ describe.skipIf(server === undefined)("writes at once", () => {
   });
   afterAll(() => cluster.close());
 
-  test("share transactions, and only those whose own condition does not hold are refused", async () => {
+  test("share transactions, and only those whose own condition fails are refused", async () => {
     const store = await open(cluster, { prefix: "conditions" });
     const there = await store.apply("json", configMap("name0", "old"));
     const names = Array.from({ length: 150 }, (_, i) => `name${i}`);
@@ -72,7 +72,7 @@ describe.skipIf(server === undefined)("writes at once", () => {
     expect(new Set(Object.values(content))).toEqual(new Set(["new"]));
   });
 
-  test("are no more in a transaction than etcd takes", async () => {
+  test("never exceed etcd's operation limit in one transaction", async () => {
     const store = await open(cluster, { prefix: "many", timeoutMs: patientMs });
     const large = Array.from({ length: 6 }, (_, i) => [`large${i}`, "x".repeat(700_000)] as const);
     const small = Array.from({ length: 300 }, (_, i) => [`small${i}`, "x"] as const);
@@ -85,7 +85,7 @@ describe.skipIf(server === undefined)("writes at once", () => {
     ["--max-txn-ops=8", 100],
     ["--max-request-bytes=262144", 10_000],
     ["--max-request-bytes=65536", 10_000], // gRPC refuses these groups, before etcd sees them.
-  ])("are taken where an operator has lowered a limit: %s", async (flag, length) => {
+  ])("succeed when an operator has lowered a limit: %s", async (flag, length) => {
     if (server === undefined) throw new Error("skipped without it");
     const small = await startEtcd({ server, size: 1, flags: [flag] });
     onTestFinished(() => small.close());
@@ -95,7 +95,7 @@ describe.skipIf(server === undefined)("writes at once", () => {
     expect(await contentOf(store)).toEqual(Object.fromEntries(all));
   });
 
-  test("and later ones do not wait for one that is not answered", async () => {
+  test("do not wait for an earlier, unanswered transaction", async () => {
     const clock = new ManualClock();
     const client = new StalledClient({ endpoints: cluster.endpoints, timeoutMs: patientMs, clock });
     onTestFinished(() => client.close());

@@ -1,4 +1,4 @@
-/** What the driver says of its writes. */
+/** The positions that the driver reports for its writes. */
 
 import { encodeEnvelope, type Revision, type StoredEntry } from "@engenho/sdk";
 import { etcd, serverForTests, startEtcd } from "@engenho/testbed";
@@ -17,7 +17,7 @@ const entry = (name: string): StoredEntry => ({
 });
 
 test.skipIf(server === undefined)(
-  "a write by itself follows the revision before it; of one that shares its revision, or has changed nothing, nobody knows",
+  "a lone write reports the previous position; a grouped or no-op write does not",
   async () => {
     if (server === undefined) throw new Error("skipped without it");
     const cluster = await startEtcd({ server });

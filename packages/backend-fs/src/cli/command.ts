@@ -1,18 +1,18 @@
-/** What the commands of `engenho-fs` have in common. */
+/** Types shared by the `engenho-fs` commands. */
 
 import type { PromisedDurability } from "../evidence/admission.ts";
 import type { Lines } from "./layout-lines.ts";
 
-/** 0 yes, 1 no, 2 it could not be found out. */
+/** 0: success. 1: the check failed. 2: the check could not be run. */
 export type ExitStatus = 0 | 1 | 2;
 
-/** The options that are not every command's. */
-export type OwnOption = "profile" | "durability" | "force";
+/** Options that only some commands accept. */
+export type CommandOption = "profile" | "durability" | "force";
 
-/** What a command is asked. */
+/** The parsed arguments of a command. */
 export interface Request {
   readonly root: string;
-  /** What a store is to survive, if that was said. */
+  /** The value of `--durability`, if given. */
   readonly durability: PromisedDurability | undefined;
   /** The path of a profile. */
   readonly profile: string | undefined;
@@ -20,11 +20,11 @@ export interface Request {
   readonly force: boolean;
 }
 
-/** What a store is to survive if nothing says otherwise: as with `createFsBackend`. */
-export const usualDurability: PromisedDurability = "power-loss";
+/** The default of `--durability`, the same as in `createFsBackend`. */
+export const defaultDurability: PromisedDurability = "power-loss";
 
-/** What it answers, for people and for programs. */
-export interface Answer {
+/** The result of a command, as text and as JSON. */
+export interface CommandResult {
   readonly status: ExitStatus;
   readonly lines: Lines;
   /** For `--json`. */
@@ -34,14 +34,11 @@ export interface Answer {
 /** One command of `engenho-fs`. */
 export interface Command {
   readonly name: string;
-  /** For the help text, in a few words. */
+  /** A short description for the help text. */
   readonly summary: string;
-  /** Those that it takes; any other is refused. */
-  readonly options: readonly OwnOption[];
+  /** The options that the command accepts. Others are a usage error. */
+  readonly options: readonly CommandOption[];
   readonly needsProfile: boolean;
-  /** @throws BackendError where it cannot be found out; UsageError. */
-  run(request: Request): Promise<Answer>;
+  /** @throws BackendError if the check cannot be run; UsageError for invalid arguments. */
+  run(request: Request): Promise<CommandResult>;
 }
-
-/** Thrown for a command line that the help text does not offer. */
-export class UsageError extends Error {}

@@ -1,24 +1,27 @@
-/** `engenho-fs doctor`: looks at everything that can be the matter with a root, open elsewhere or not. */
+/** `engenho-fs doctor`: runs every check on a root, even while another process has the store open. */
 
-import { type Answer, type Command, UsageError } from "./command.ts";
+import { UsageError } from "@engenho/sdk/internal";
+import type { CommandResult, Command } from "./command.ts";
 import { platformFindings } from "./platform-findings.ts";
 import { storeFindings } from "./store-findings.ts";
 
-/** What is wrong makes it 1; what was asked for and could not be found out makes it 2. */
+/** Exits with 1 if it finds a problem, and with 2 if a requested check could not be run. */
 export const doctor: Command = {
   name: "doctor",
-  summary: "all of it: the directory, its profile if one is given, and the store in it",
+  summary: "check the filesystem, the profile if one is given, and the store",
   options: ["profile", "durability"],
   needsProfile: false,
   async run(request) {
     const { root, durability, profile } = request;
     if (profile !== undefined && durability !== undefined)
-      throw new UsageError("the profile says which durability; leave out --durability");
+      throw new UsageError(
+        "--durability cannot be combined with --profile, which already sets it; remove one",
+      );
     const all = [...(await platformFindings(request)), await storeFindings(root)];
     const problems = all.flatMap((findings) => findings.problems);
     const unknown = all.flatMap((findings) => findings.unknown);
     return {
-      ...judge(problems.length, unknown.length, {
+      ...summarize(problems.length, unknown.length, {
         heading: root,
         sections: all.flatMap(({ sections }) => sections),
       }),
@@ -30,17 +33,17 @@ export const doctor: Command = {
   },
 };
 
-function judge(
+function summarize(
   problems: number,
   unknown: number,
-  lines: Omit<Answer["lines"], "verdict">,
-): Pick<Answer, "status" | "lines"> {
+  lines: Omit<CommandResult["lines"], "verdict">,
+): Pick<CommandResult, "status" | "lines"> {
   if (problems > 0) {
     const text = problems === 1 ? "1 problem" : `${problems} problems`;
     return { status: 1, lines: { ...lines, verdict: { text, mark: "bad" } } };
   }
   if (unknown > 0) {
-    const text = "no problem was found, but not all could be looked at";
+    const text = "no problems found, but some checks could not be run";
     return { status: 2, lines: { ...lines, verdict: { text, mark: "note" } } };
   }
   return { status: 0, lines: { ...lines, verdict: { text: "healthy", mark: "good" } } };

@@ -1,13 +1,13 @@
-/** What one part of an examination has found. */
+/** The result of one part of `engenho-fs doctor`. */
 
 import type { Section } from "./layout-lines.ts";
 
-/** For people, for programs, and for the verdict. */
+/** Findings as text sections, as JSON data, and as the lists that decide the exit status. */
 export interface Findings {
   readonly sections: readonly Section[];
-  /** What is wrong, a sentence each. */
+  /** One message for each problem found. */
   readonly problems: readonly string[];
-  /** What was asked for and could not be found out. */
+  /** One message for each check that could not be run. */
   readonly unknown: readonly string[];
   readonly data: object;
 }

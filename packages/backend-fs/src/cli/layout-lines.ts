@@ -1,11 +1,11 @@
-/** Lays out what commands say: sections of facts in columns, each with a mark that a colour goes with. */
+/** Formats command output as aligned sections of labelled values with coloured status marks. */
 
-import { visible } from "./visible.ts";
+import { visible } from "@engenho/sdk/internal";
 
-/** How something is: as it should be, worth a look, not as it should be, or only a fact. */
+/** The status of a line: passed, warning, failed, or informational. */
 export type Mark = "good" | "note" | "bad" | "fact";
 
-/** One line: what it is about, and what is to say of it. */
+/** One line of output: a label, a value and a status. */
 export interface Fact {
   readonly label: string;
   readonly value: string;
@@ -18,7 +18,7 @@ export interface Section {
   readonly facts: readonly Fact[];
 }
 
-/** All that a command says. */
+/** The complete text output of a command. */
 export interface Lines {
   readonly heading: string;
   readonly sections: readonly Section[];
@@ -26,13 +26,13 @@ export interface Lines {
   readonly verdict: { readonly text: string; readonly mark: Mark };
 }
 
-/** Puts a colour or a weight on a text, or leaves it as it is. */
+/** Applies a terminal style to text, or returns it unchanged when colour is off. */
 export type Paint = (style: "green" | "yellow" | "red" | "bold", text: string) => string;
 
 const signs = { good: "✓", note: "!", bad: "✗", fact: " " } as const;
 const colours = { good: "green", note: "yellow", bad: "red" } as const;
 
-/** The lines as text, aligned over all sections. */
+/** Renders the output, with columns aligned across all sections. */
 export function layOut({ heading, sections, verdict }: Lines, paint: Paint): readonly string[] {
   const titles = width(sections.map(({ title }) => title));
   const labels = width(sections.flatMap(({ facts }) => facts.map(({ label }) => label)));

@@ -1,26 +1,26 @@
-/** The command `engenho-fs`, apart from the process that it runs in. */
+/** Runs `engenho-fs` with injected arguments and output, so that tests can call it in process. */
 
 import { BackendError } from "@engenho/sdk";
-import { type Answer, type ExitStatus, UsageError } from "./command.ts";
+import { UsageError, visible } from "@engenho/sdk/internal";
+import type { CommandResult, ExitStatus } from "./command.ts";
 import { layOut, type Paint } from "./layout-lines.ts";
 import { helpText, parseArguments } from "./parse-arguments.ts";
-import { visible } from "./visible.ts";
 
-/** Where it writes to. */
+/** Where the command writes its output. */
 export interface Output {
   readonly print: (line: string) => void;
-  readonly complain: (line: string) => void;
+  readonly printError: (line: string) => void;
   readonly paint: Paint;
 }
 
-/** The codes that say no; with every other one nothing was found out. */
-const refusals: ReadonlySet<string> = new Set([
+/** Error codes that mean the check failed (exit status 1). Any other code means it could not be run (2). */
+const checkFailedCodes: ReadonlySet<string> = new Set([
   "unsupported",
   "profile_invalid",
   "profile_mismatch",
 ]);
 
-/** Runs the command to its exit status. */
+/** Runs the command and returns its exit status. */
 export async function main(args: readonly string[], output: Output): Promise<ExitStatus> {
   let isJson = false;
   try {
@@ -29,31 +29,35 @@ export async function main(args: readonly string[], output: Output): Promise<Exi
       output.print(helpText);
       return 0;
     }
-    ({ isJson } = parsed);
-    const answer = await parsed.command.run(parsed.request);
-    printAnswer(answer, isJson, output);
-    return answer.status;
+    isJson = parsed.isJson;
+    const result = await parsed.command.run(parsed.request);
+    printResult(result, isJson, output);
+    return result.status;
   } catch (error) {
     return explain(error, isJson, output);
   }
 }
 
-function printAnswer({ lines, data }: Answer, isJson: boolean, { print, paint }: Output): void {
+function printResult(
+  { lines, data }: CommandResult,
+  isJson: boolean,
+  { print, paint }: Output,
+): void {
   if (isJson) print(JSON.stringify(data, null, 2));
   else for (const line of layOut(lines, paint)) print(line);
 }
 
-function explain(error: unknown, isJson: boolean, { print, complain }: Output): ExitStatus {
+function explain(error: unknown, isJson: boolean, { print, printError }: Output): ExitStatus {
   if (error instanceof UsageError) {
-    complain(`engenho-fs: ${visible(error.message)} (see engenho-fs --help)`);
+    printError(`engenho-fs: ${visible(error.message)} (see engenho-fs --help)`);
     return 2;
   }
   if (!BackendError.is(error)) {
-    complain(`engenho-fs: ${visible(error instanceof Error ? error.message : String(error))}`);
+    printError(`engenho-fs: ${visible(error instanceof Error ? error.message : String(error))}`);
     return 2;
   }
   const { code, reason } = error;
   if (isJson) print(JSON.stringify({ error: { code, reason } }, null, 2));
-  complain(`engenho-fs: ${visible(reason)}`);
-  return refusals.has(code) ? 1 : 2;
+  printError(`engenho-fs: ${visible(reason)}`);
+  return checkFailedCodes.has(code) ? 1 : 2;
 }

@@ -1,64 +1,71 @@
-/** Reads the command line of `engenho-fs`. */
+/** Parses the command line of `engenho-fs`. */
 
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
+import { UsageError } from "@engenho/sdk/internal";
 import { bless } from "./bless.ts";
-import { type Command, type OwnOption, type Request, UsageError } from "./command.ts";
+import type { Command, CommandOption, Request } from "./command.ts";
 import { doctor } from "./doctor.ts";
 import { probe } from "./probe.ts";
 import { verify } from "./verify.ts";
 
-const ownOptions: readonly OwnOption[] = ["profile", "durability", "force"];
+const commandOptions: readonly CommandOption[] = ["profile", "durability", "force"];
 const commands: readonly Command[] = [doctor, probe, verify, bless];
 
 /** The text of `--help`. */
 export const helpText: string = `Usage: engenho-fs <command> <directory> [options]
 
-Says what a directory does, and whether a store of @engenho/backend-fs can be kept in it.
+Checks whether a directory can hold an @engenho/backend-fs store, and whether that store is healthy.
 
 Commands:
 ${commands.map(({ name, summary }) => `  ${name.padEnd(17)}${summary}`).join("\n")}
 
 Options:
-  --profile FILE   doctor, verify: read it, and its durability; bless: write it, outside the directory
-  --durability D   doctor, probe, bless: what a store is to survive, power-loss (default) or process
-  --force          bless: replace a profile that is there
-  --json           print one JSON object
-  --help           print this
+  --profile FILE   doctor, verify: the profile to compare with; bless: the profile to write
+  --durability D   doctor, probe, bless: power-loss (default) or process
+  --force          bless: replace an existing profile
+  --json           print the result as one JSON object
+  --help           print this help
 
-Trying needs the lock: nothing but the lock file is left behind. While a store is open, and where nothing
-can be written, only doctor has something to say. Colours are for terminals; NO_COLOR turns them off.
+Probing the filesystem locks the directory and leaves only the file _lock behind. Only doctor works
+while the store is open or the directory is read-only. Set NO_COLOR to turn colours off.
 
-Exit status: 0 yes, 1 no (no store can be kept, the profile is invalid or does not match, something is
-damaged, doctor finds no store), 2 it could not be found out (usage, no such directory, locked, no permission).`;
+Exit status:
+  0  success
+  1  the check failed: unsupported filesystem, invalid or mismatched profile, corrupt or missing store
+  2  the check could not be run: invalid usage, missing directory, store locked, permission denied`;
 
-/** What was asked for. */
+/** A parsed command line. */
 export interface Arguments {
   readonly command: Command;
   readonly request: Request;
   readonly isJson: boolean;
 }
 
-/** What was asked for, or `help`. @throws UsageError for anything that the help text does not offer. */
+/**
+ * Returns the parsed command line, or `help`.
+ *
+ * @throws UsageError if the command line is invalid.
+ */
 export function parseArguments(args: readonly string[]): Arguments | "help" {
   const { values, positionals } = read(args);
   if (values.help === true) return "help";
   const [name, root, ...more] = positionals;
   if (name === undefined) throw new UsageError("no command given");
   const command = commands.find((candidate) => candidate.name === name);
-  if (command === undefined) throw new UsageError(`there is no command "${name}"`);
+  if (command === undefined) throw new UsageError(`unknown command "${name}"`);
   if (root === undefined || root === "") throw new UsageError("no directory given");
   if (more.length > 0) throw new UsageError("more than one directory given");
   const { profile, durability, force = false, json = false } = values;
-  const stranger = ownOptions.find(
+  const unsupported = commandOptions.find(
     (option) => values[option] !== undefined && !command.options.includes(option),
   );
-  if (stranger !== undefined) throw new UsageError(`${name} has no option --${stranger}`);
+  if (unsupported !== undefined) throw new UsageError(`${name} has no option --${unsupported}`);
   if (durability !== undefined && durability !== "power-loss" && durability !== "process") {
-    throw new UsageError(`--durability is power-loss or process, not "${durability}"`);
+    throw new UsageError(`--durability must be power-loss or process, not "${durability}"`);
   }
   if (profile === "" || (command.needsProfile && profile === undefined)) {
-    throw new UsageError(`${name} needs --profile FILE`);
+    throw new UsageError(`${name} requires --profile FILE`);
   }
   const path = profile === undefined ? undefined : resolve(profile);
   return {

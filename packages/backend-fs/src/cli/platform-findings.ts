@@ -1,4 +1,4 @@
-/** What a directory does, whether a store can stand on that, and whether it is as a profile has it. */
+/** The filesystem checks of `doctor`: probe results, supported durability, and comparison with a profile. */
 
 import { BackendError } from "@engenho/sdk";
 import { obstacles } from "../evidence/admission.ts";
@@ -6,21 +6,23 @@ import type { PinnedProfile } from "../evidence/examine-platform.ts";
 import type { PlatformEvidence } from "../evidence/platform-evidence.ts";
 import { readProfile } from "../evidence/platform-profile.ts";
 import type { PlatformProfile } from "../evidence/profile-content.ts";
-import { type Request, usualDurability } from "./command.ts";
+import { type Request, defaultDurability } from "./command.ts";
 import { compareWithProfile } from "./compare-with-profile.ts";
 import type { Findings } from "./findings.ts";
 import { platformSections } from "./platform-sections.ts";
 import { probeRoot } from "./probe-root.ts";
 
-/** The store can still be looked at: it is open elsewhere, only to be read, or the disk is full. */
-const hindrances: ReadonlySet<string> = new Set([
+/**
+ * Errors that prevent probing but not reading the store: it is open elsewhere, read-only, or on a full disk.
+ */
+const probeBlockers: ReadonlySet<string> = new Set([
   "locked",
   "permission_denied",
   "no_space",
   "unavailable",
 ]);
 
-/** @throws BackendError where there is no such directory. */
+/** @throws BackendError if the directory does not exist. */
 export async function platformFindings(request: Request): Promise<readonly Findings[]> {
   const { profile: path, ...rest } = request;
   if (path === undefined) return examine(rest, undefined);
@@ -35,17 +37,17 @@ export async function platformFindings(request: Request): Promise<readonly Findi
 }
 
 async function examine(
-  { root, durability: asked }: Pick<Request, "root" | "durability">,
+  { root, durability: requested }: Pick<Request, "root" | "durability">,
   pinned: PinnedProfile | undefined,
 ): Promise<readonly Findings[]> {
   let evidence: PlatformEvidence;
   try {
     evidence = await probeRoot(root);
   } catch (error) {
-    if (!BackendError.is(error) || !hindrances.has(error.code)) throw error;
+    if (!BackendError.is(error) || !probeBlockers.has(error.code)) throw error;
     return [notTried(error.reason, pinned)];
   }
-  const durability = asked ?? pinned?.content.admission.durability ?? usualDurability;
+  const durability = requested ?? pinned?.content.admission.durability ?? defaultDurability;
   const found = obstacles(evidence.storePath, durability).map((text) => `the filesystem ${text}`);
   const directory: Findings = {
     sections: platformSections(evidence),
@@ -68,7 +70,7 @@ function invalidProfile(reason: string): Findings {
 function notTried(reason: string, pinned: PinnedProfile | undefined): Findings {
   return {
     sections: [
-      { title: "directory", facts: [{ label: "not tried", value: reason, mark: "note" }] },
+      { title: "directory", facts: [{ label: "not probed", value: reason, mark: "note" }] },
     ],
     problems: [],
     unknown: pinned === undefined ? [] : [`the profile ${pinned.path} was not compared: ${reason}`],
@@ -81,7 +83,7 @@ function compared(pinned: PinnedProfile, evidence: PlatformEvidence): Findings {
   return {
     sections: [section],
     problems: differences.length === 0 ? [] : [`the profile ${pinned.path} does not match`],
-    unknown: untried.map((field) => `${field} could not be tried: the disk is full`),
+    unknown: untried.map((field) => `${field} could not be probed: the disk is full`),
     data: {},
   };
 }

@@ -1,10 +1,13 @@
-/** Evidence and admission as people read them. */
+/** Formats probe results for the terminal. */
 
 import { admissionOf, obstacles, type PromisedDurability } from "../evidence/admission.ts";
 import type { PlatformEvidence, StorePathEvidence } from "../evidence/platform-evidence.ts";
 import type { Fact, Mark, Section } from "./layout-lines.ts";
 
-/** Values that keep stores away or are worth a look; one fact's own first; all others are as they should be. */
+/**
+ * The status of each probe value that is a warning or a failure; all other values pass. A key of the form
+ * `<fact> <value>` takes precedence over the bare value.
+ */
 const marks: Readonly<Record<string, Mark>> = {
   memory: "note",
   network: "note",
@@ -14,7 +17,7 @@ const marks: Readonly<Record<string, Mark>> = {
   "follows-links": "bad",
   coarse: "bad",
   folded: "bad",
-  // Two spellings of a name are told apart by the layout, which encodes what is not plain.
+  // Only a warning: the layout percent-encodes non-ASCII names, so normalisation cannot merge two of them.
   "unicode folded": "note",
 };
 
@@ -26,16 +29,16 @@ const labels: readonly (readonly [fact: keyof StorePathEvidence, label: string])
   ["renameOver", "rename over a file"],
   ["noFollow", "O_NOFOLLOW"],
   ["hardLinks", "hard links"],
-  ["positionalReads", "reads at positions"],
-  ["fileTimes", "times of files"],
-  ["nameBytes", "bytes in a name"],
-  ["letterCase", "upper and lower case"],
-  ["unicode", "forms of Unicode"],
+  ["positionalReads", "positional reads"],
+  ["fileTimes", "timestamp precision"],
+  ["nameBytes", "max name bytes"],
+  ["letterCase", "letter case"],
+  ["unicode", "Unicode forms"],
 ];
 
 const durabilities: readonly PromisedDurability[] = ["power-loss", "process"];
 
-/** Sections for what was seen, and what it is good for. */
+/** Builds the host, directory and durability sections of the output. */
 export function platformSections(evidence: PlatformEvidence): readonly Section[] {
   const { host, storePath } = evidence;
   return [
@@ -69,7 +72,7 @@ function verdictOn(path: StorePathEvidence, durability: PromisedDurability): Fac
   if (persistence !== "unverified") return { label: durability, value: "yes", mark: "good" };
   return {
     label: durability,
-    value: "yes, if what lies behind the filesystem keeps it",
+    value: "yes, if the underlying storage honours fsync",
     mark: "note",
   };
 }

@@ -1,4 +1,4 @@
-/** Takes a root's lock for a moment to find out what the root does. */
+/** Locks a root briefly in order to probe its filesystem. */
 
 import { lstat, realpath } from "node:fs/promises";
 import { BackendError } from "@engenho/sdk";
@@ -8,9 +8,10 @@ import { fsError, unlessMissing } from "../fs-error.ts";
 import { lockRoot } from "../root-lock.ts";
 
 /**
- * The evidence of a directory that is there. It is left with a lock file, which is never removed.
+ * Probes an existing directory. Leaves a `_lock` file in it, which is never removed.
  *
- * @throws BackendError `locked` while a store is open there, `not_found`, `conflict` for what is no directory.
+ * @throws BackendError `locked` while a store is open there, `not_found`, or `conflict` if it is not a
+ * directory.
  */
 export async function probeRoot(root: string): Promise<PlatformEvidence> {
   const location = await existingDirectory(root);
@@ -22,7 +23,11 @@ export async function probeRoot(root: string): Promise<PlatformEvidence> {
   }
 }
 
-/** The real path of a directory that is there. @throws BackendError `not_found`, `conflict`. */
+/**
+ * Returns the real path of an existing directory.
+ *
+ * @throws BackendError `not_found` or `conflict`.
+ */
 export async function existingDirectory(root: string): Promise<string> {
   let location: string | undefined;
   try {
@@ -30,7 +35,8 @@ export async function existingDirectory(root: string): Promise<string> {
   } catch (error) {
     throw fsError(error, `open ${root}`);
   }
-  if (location === undefined) throw new BackendError("not_found", `there is no directory ${root}`);
+  if (location === undefined)
+    throw new BackendError("not_found", `the directory ${root} does not exist`);
   if ((await lstat(location)).isDirectory()) return location;
   throw new BackendError("conflict", `${root} is not a directory`);
 }

@@ -1,17 +1,17 @@
-/** `engenho-fs probe`: what a directory does. */
+/** `engenho-fs probe`: reports what a directory's filesystem supports. */
 
 import { admissionOf, obstacles } from "../evidence/admission.ts";
-import { type Command, usualDurability } from "./command.ts";
+import { type Command, defaultDurability } from "./command.ts";
 import { platformSections } from "./platform-sections.ts";
 import { probeRoot } from "./probe-root.ts";
 
-/** Answers whether a store of that durability can be kept there. */
+/** Succeeds if the directory supports a store with the requested durability. */
 export const probe: Command = {
   name: "probe",
-  summary: "what the directory does, and which durability a store can have there",
+  summary: "show what the filesystem supports and which durability it can provide",
   options: ["durability"],
   needsProfile: false,
-  async run({ root, durability = usualDurability }) {
+  async run({ root, durability = defaultDurability }) {
     const evidence = await probeRoot(root);
     const found = obstacles(evidence.storePath, durability);
     const admission = found.length === 0 ? admissionOf(evidence.storePath, durability) : null;
@@ -22,8 +22,8 @@ export const probe: Command = {
         heading: root,
         sections: platformSections(evidence),
         verdict: isAdmitted
-          ? { text: `a store with durability ${durability} can be kept here`, mark: "good" }
-          : { text: `no store with durability ${durability} can be kept here`, mark: "bad" },
+          ? { text: `this directory supports durability ${durability}`, mark: "good" }
+          : { text: `this directory does not support durability ${durability}`, mark: "bad" },
       },
       data: { root, durability, evidence, admission, obstacles: found },
     };

@@ -1,15 +1,15 @@
-/** What lies in a root: its resources, what is damaged, what is left alone, and what an open would finish. */
+/** The store checks of `doctor`: resource count, corrupt and skipped files, and pending recovery work. */
 
 import { BackendError, type StoreBackend } from "@engenho/sdk";
 import type { SkippedFiles } from "../load-tree.ts";
 import { openFsReadOnly } from "../open-read-only.ts";
 import type { Findings } from "./findings.ts";
 import type { Fact } from "./layout-lines.ts";
-import { unfinishedFindings } from "./unfinished-findings.ts";
+import { recoveryFindings } from "./recovery-findings.ts";
 
 const listedProblems = 10;
 
-/** Reads the store, which takes no lock and needs no right to write. */
+/** Opens the store read-only, which needs neither the lock nor write permission. */
 export async function storeFindings(root: string): Promise<Findings> {
   let store: StoreBackend;
   try {
@@ -30,7 +30,7 @@ export async function storeFindings(root: string): Promise<Findings> {
       .slice(0, listedProblems)
       .map(({ where, reason }): Fact => ({ label: "", value: `${where}: ${reason}`, mark: "bad" })),
     {
-      label: "left alone",
+      label: "skipped",
       value: String(skipped.count),
       mark: skipped.count > 0 ? "note" : "good",
     },
@@ -39,16 +39,16 @@ export async function storeFindings(root: string): Promise<Findings> {
       .map(({ path, reason }): Fact => ({ label: "", value: `${path}: ${reason}`, mark: "note" })),
   ];
   if (isHalfway) {
-    const value = "decided and not carried out: the next open does it";
+    const value = "committed but unfinished; the next open will finish it";
     facts.push({ label: "restore", value, mark: "note" });
   }
   if (diagnostics["journalUnderWay"] === true) {
-    const value = "has writes whose files may not be there yet: the next open writes them";
+    const value = "holds writes that may not be in their files yet; the next open will replay them";
     facts.push({ label: "journal", value, mark: "note" });
   }
-  const unfinished = await unfinishedFindings(root);
+  const unfinished = await recoveryFindings(root);
   for (const value of unfinished.problems)
-    facts.push({ label: "does not open", value, mark: "bad" });
+    facts.push({ label: "cannot be opened", value, mark: "bad" });
   for (const value of unfinished.unknown) facts.push({ label: "not read", value, mark: "note" });
   return {
     sections: [{ title: "store", facts }],
@@ -62,8 +62,8 @@ export async function storeFindings(root: string): Promise<Findings> {
 }
 
 /**
- * None where one was to be looked at is a problem: the path is wrong, or a disk is not mounted. One that does not let
- * itself be read may be sound or not.
+ * Reports a store that failed to open. A missing store is a problem, because the path is wrong or a disk is
+ * not mounted. An unreadable store may be healthy, so its state is reported as unknown.
  */
 function noStore({ code, reason }: BackendError): Findings {
   const isUnknown = code === "permission_denied" || code === "unavailable";

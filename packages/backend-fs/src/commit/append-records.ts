@@ -1,37 +1,38 @@
-/** Adds records of changes to the end of a file, each append in one go. */
+/** Appends batches of change records to a journal segment, one write for each batch. */
 
 import { type BatchResult, durableAncestors } from "./commit-batch.ts";
 import type { Job, JobResult, JobRunner } from "./job.ts";
 import type { TreeProblem } from "./tree-problem.ts";
 
-/** A file that only grows. */
+/** An append-only file. */
 export interface RecordFile {
   readonly path: string;
-  /** Its bytes that are on the disk for good. */
+  /** The number of bytes known to be durable. */
   length: number;
-  /** Where the next append begins: behind those that are on their way. */
+  /** The offset of the next append: `length` plus the appends in flight. */
   end: number;
 }
 
-/** What is to be added to a file. */
+/** A batch of records to append. */
 export interface Append<R> {
   readonly file: RecordFile;
   /** One for each change. */
   readonly records: readonly R[];
-  /** For each change, the files that it puts. */
+  /** For each change, the paths of the files that it writes. */
   readonly paths: readonly (readonly string[])[];
-  /** The bytes of records that begin at a place of the file. */
+  /** Encodes records for the given file offset. */
   readonly encode: (records: readonly R[], at: number) => Uint8Array<ArrayBuffer>;
 }
 
 /**
- * Adds all records of an append, behind those that are on their way. Undefined if none of them was added, because one of
- * the changes cannot be made or because what goes before them was not added either: {@link appendAlone} tells.
+ * Appends all records after the appends already in flight. Returns undefined if nothing was appended, because
+ * one of the changes is blocked or an earlier append failed. The caller then uses {@link appendExclusive} to get
+ * a result for each change.
  *
- * @param runner Does jobs in their order.
- * @param durable Directories that are durable in their parents; those that become so are added.
+ * @param runner Must run jobs in submission order.
+ * @param durable Directories whose entry in their parent is durable. This function adds to the set.
  */
-export async function appendBehind<R>(
+export async function appendPipelined<R>(
   runner: JobRunner,
   append: Append<R>,
   durable: Set<string>,
@@ -40,7 +41,7 @@ export async function appendBehind<R>(
   const at = file.end;
   const bytes = encode(records, at);
   file.end += bytes.length;
-  const { end } = file; // the bytes are gone once they are handed over
+  const { end } = file; // read now: later appends move it while this one is in flight
   const jobs = [prepareJob(append, durable), appendJob(file, at, bytes)];
   const [prepared, appended] = await runner.run(jobs);
   noteDurable(durable, prepared);
@@ -53,8 +54,11 @@ export async function appendBehind<R>(
   return { problems: records.map(() => failure ?? problem), failure, syncs };
 }
 
-/** Adds the records of those changes that can be made, while nothing else is on its way. Parameters as above. */
-export async function appendAlone<R>(
+/**
+ * Appends the records of the changes that are not blocked. No other append may be in flight. The parameters
+ * are those of {@link appendPipelined}.
+ */
+export async function appendExclusive<R>(
   runner: JobRunner,
   append: Append<R>,
   durable: Set<string>,

@@ -1,32 +1,35 @@
-/** Takes a batch of changes through its phases: directories, new files, and only then their places. */
+/**
+ * Commits a batch of changes in three phases: create directories, write temporary files, rename them into
+ * place.
+ */
 
 import { posix } from "node:path";
 import { BackendError } from "@engenho/sdk";
 import type { Job, JobResult, JobRunner, NewFile, Publication } from "./job.ts";
 import type { TreeProblem } from "./tree-problem.ts";
 
-/** One change of the tree: it happens whole, or is told to have failed. Paths are relative to the root. */
+/** One change to the tree, which succeeds or fails as a whole. Paths are relative to the root. */
 export interface Change {
-  /** A file to put in place of what is there. */
+  /** A file to create or replace. */
   readonly put?: { readonly path: string; readonly bytes: Uint8Array; readonly modified?: number };
-  /** Files to remove after that; ones that are not there are no error. */
+  /** Files to remove afterwards. A missing file is not an error. */
   readonly removes: readonly string[];
 }
 
-/** What came of a batch, in the order of its changes. */
+/** The result of a batch: an error or undefined for each change, in order. */
 export interface CommitResult {
   readonly errors: readonly (Error | undefined)[];
   readonly syncs: number;
 }
 
-/** What came of one, before anybody made errors of it. */
+/** The result of a batch before its problems are converted to errors. */
 export interface BatchResult {
   readonly problems: readonly (TreeProblem | undefined)[];
   readonly failure: TreeProblem | undefined;
   readonly syncs: number;
 }
 
-/** A change on its way. */
+/** A change being committed, with its index in the batch and its temporary file. */
 interface Step {
   readonly index: number;
   readonly change: Change;
@@ -34,10 +37,10 @@ interface Step {
 }
 
 /**
- * Commits changes that concern different files. A change with a problem does not keep others from being made.
+ * Commits changes to distinct files. A failed change does not stop the others.
  *
- * @param durable Directories that are durable in their parents; those that become so are added.
- * @param temporary Names a file under construction that was not there before.
+ * @param durable Directories whose entry in their parent is durable. This function adds to the set.
+ * @param temporary Returns an unused path for a temporary file.
  */
 export async function commitBatch(
   runner: JobRunner,
@@ -52,51 +55,52 @@ export async function commitBatch(
     temporary: change.put === undefined ? "" : temporary(),
   }));
   for (let attempt = 0; attempt < maxAttempts && steps.length > 0; attempt++) {
-    batch.beginAnew(steps);
-    await takePhases(runner, batch, steps, durable);
+    batch.resetForRetry(steps);
+    await runPhases(runner, batch, steps, durable);
     steps = batch.missedDirectories(steps);
   }
   return batch.result();
 }
 
-/** Others may remove a directory again and again while changes are being made in it. */
+/** Another process may keep removing a directory that a change needs, so retries are limited. */
 const maxAttempts = 5;
 
-async function takePhases(
+async function runPhases(
   runner: JobRunner,
   batch: Batch,
   all: readonly Step[],
   durable: ReadonlySet<string>,
 ): Promise<void> {
-  let left = all;
+  let remaining = all;
   let phases: readonly Phase[] = [
     (steps) => ({ steps, job: prepareJob(steps, durable) }),
     createPhase,
     (steps) => ({ steps, job: publishJob(steps) }),
   ];
-  // All in one go, unless a change has a problem: then the others go on without it.
-  while (phases.length > 0 && left.length > 0) {
-    const steps = left;
-    const asked = phases.map((phase) => phase(steps));
+  // Submit all phases at once. If a change fails, submit the remaining phases again without it.
+  while (phases.length > 0 && remaining.length > 0) {
+    const steps = remaining;
+    const planned = phases.map((phase) => phase(steps));
     let results: readonly JobResult[];
     try {
-      results = await runner.run(asked.map(({ job }) => job));
+      results = await runner.run(planned.map(({ job }) => job));
     } catch (error) {
       if (!BackendError.is(error)) throw error;
-      // No thread could take these jobs. Earlier attempts may have written other changes of the batch.
+      // No worker thread could run these jobs. Earlier attempts may have committed other changes of the
+      // batch.
       batch.refuse(steps, error);
       return;
     }
-    for (const [at, result] of results.entries()) batch.note(asked[at]?.steps ?? [], result);
-    left = batch.left(steps);
+    for (const [at, result] of results.entries()) batch.record(planned[at]?.steps ?? [], result);
+    remaining = batch.remaining(steps);
     phases = phases.slice(results.length);
   }
 }
 
-/** What a phase asks for, and the step of each of the job's items. */
+/** Builds the job for one phase, and returns the step that each of the job's items belongs to. */
 type Phase = (steps: readonly Step[]) => { readonly steps: readonly Step[]; readonly job: Job };
 
-/** What is known of a batch so far. */
+/** The results collected for a batch so far. */
 class Batch {
   readonly #problems: (TreeProblem | undefined)[];
   readonly #durable: Set<string>;
@@ -108,8 +112,12 @@ class Batch {
     this.#durable = durable;
   }
 
-  /** @param steps Of the job's items, in their order. */
-  note(steps: readonly Step[], { problems, failure, durable, syncs }: JobResult): void {
+  /**
+   * Records a job's result.
+   *
+   * @param steps The step for each of the job's items, in order.
+   */
+  record(steps: readonly Step[], { problems, failure, durable, syncs }: JobResult): void {
     this.#failure ??= failure;
     this.#syncs += syncs;
     for (const directory of durable) this.#durable.add(directory);
@@ -119,20 +127,20 @@ class Batch {
     }
   }
 
-  /** Notes that nothing was done of steps. */
+  /** Records that these steps were never started. */
   refuse(steps: readonly Step[], refusal: BackendError): void {
     const { message } = refusal;
     for (const { index } of steps)
       this.#problems[index] = { action: "write", message, outcome: "none", refusal };
   }
 
-  /** Those that can go on: none once an fsync has failed. */
-  left(steps: readonly Step[]): readonly Step[] {
+  /** The steps that can continue. After a failed fsync there are none. */
+  remaining(steps: readonly Step[]): readonly Step[] {
     if (this.#failure !== undefined) return [];
     return steps.filter(({ index }) => this.#problems[index] === undefined);
   }
 
-  /** Those of which nothing was done, because a directory was removed since it was looked at or made. */
+  /** The steps that had no effect because a directory was removed after it was checked or created. */
   missedDirectories(steps: readonly Step[]): readonly Step[] {
     if (this.#failure !== undefined) return [];
     return steps.filter(({ index }) => {
@@ -141,8 +149,11 @@ class Batch {
     });
   }
 
-  /** Forgets what came of steps, and that their directories are durable if there was a problem: those may be others now. */
-  beginAnew(steps: readonly Step[]): void {
+  /**
+   * Clears the problems of steps before a retry. Their directories may have been recreated, so they no longer
+   * count as durable.
+   */
+  resetForRetry(steps: readonly Step[]): void {
     for (const { index, change, temporary } of steps) {
       if (this.#problems[index] === undefined) continue;
       this.#problems[index] = undefined;
@@ -170,7 +181,7 @@ function prepareJob(steps: readonly Step[], durable: ReadonlySet<string>): Job {
   };
 }
 
-/** Which of the directories that paths lie in, at every depth, are durable in their parents. */
+/** The ancestors of `paths` that are in the set of durable directories. */
 export function durableAncestors(
   paths: readonly string[],
   durable: ReadonlySet<string>,
@@ -198,7 +209,7 @@ function publishJob(steps: readonly Step[]): Job {
   return { phase: "publish", items };
 }
 
-/** The directories that paths lie in, at every depth. */
+/** All ancestor directories of `paths`, except the root. */
 function ancestors(paths: readonly string[]): ReadonlySet<string> {
   const found = new Set<string>();
   for (const path of paths) {

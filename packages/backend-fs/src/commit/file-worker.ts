@@ -1,39 +1,42 @@
-/** The thread that touches the disk: takes what it is asked for one message at a time, and answers each. */
+/** The entry point of a worker thread that does file I/O. It answers each request message in order. */
 
 import { readdirSync } from "node:fs";
 import { parentPort, workerData } from "node:worker_threads";
 import type { PackedFiles } from "../reading/file-pack.ts";
 import { type Listing, listingOf } from "../reading/listing.ts";
 import { readFiles } from "../reading/read-files.ts";
-import { absolute, type Landmark } from "./inside-root.ts";
+import { absolute, type Sentinel } from "./inside-root.ts";
 import type { Job, JobResult } from "./job.ts";
 import { type JobPlace, runJobs } from "./run-job.ts";
 import { syncFileOperations } from "./sync-file-operations.ts";
 
-/** What a thread works on, for all its life. */
+/** The fixed configuration of a worker thread. */
 export interface WorkerPlace {
   readonly root: string;
   readonly syncs: boolean;
-  readonly landmark?: Landmark | undefined;
-  /** Whether jobs are done one after another, in the order in which they are asked for. Default: several at once. */
+  readonly sentinel?: Sentinel | undefined;
+  /** Whether jobs run one at a time, in submission order. By default they run concurrently. */
   readonly inOrder?: boolean;
 }
 
-/** What it may be asked for. */
+/** A request to a worker thread. */
 export type WorkerRequest =
   | { readonly jobs: readonly Job[] }
   | { readonly list: string }
-  /** Names with `/` between them, which none of them has: one text costs less than many, and stops the event loop for less time. */
+  /**
+   * `names` is joined with `/`, which no file name contains. One string is much cheaper to send than an
+   * array.
+   */
   | { readonly directory: string; readonly names: string; readonly limit: number };
 
-/** A {@link Listing}, its files with `/` between them. */
+/** A {@link Listing} with its file names joined by `/`. */
 export type PackedListing = Omit<Listing, "files"> & { readonly files: string };
 
-/** What it gives for that. */
+/** The result of a successful request. */
 export type WorkerValue = readonly JobResult[] | PackedListing | PackedFiles;
 
-/** The value; or what went wrong, in words and with the operating system's code. */
-export type WorkerAnswer =
+/** A worker's reply: the result, or an error message with its errno code. */
+export type WorkerReply =
   | { readonly value: WorkerValue }
   | { readonly error: string; readonly errno: unknown };
 
@@ -58,6 +61,6 @@ async function answer(request: WorkerRequest): Promise<WorkerValue> {
   return readFiles(directory, request.names.split("/"), request.limit);
 }
 
-function send(message: WorkerAnswer, transfer: ArrayBuffer[] = []): void {
+function send(message: WorkerReply, transfer: ArrayBuffer[] = []): void {
   parentPort?.postMessage(message, transfer);
 }

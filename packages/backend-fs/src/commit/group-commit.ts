@@ -1,17 +1,17 @@
-/** Commits changes in batches: what is asked for while one batch is on its way to the disk makes the next. */
+/** Group commit: changes that arrive while a batch is being written form the next batch. */
 
 import { nextTurn } from "@engenho/sdk";
 import type { Change, CommitResult } from "./commit-batch.ts";
 
-/** What was committed since the root was opened. */
+/** Counts of what was committed since the store was opened. */
 export interface CommitStatistics {
-  /** How many went to the disk together, taken as one. */
+  /** The number of batches committed. */
   batches: number;
-  /** Applies and deletes. */
+  /** The number of applies and deletes committed. */
   changes: number;
-  /** The most changes that one batch had. */
+  /** The number of changes in the largest batch. */
   largestBatch: number;
-  /** How many fsyncs were made, those of restores and of the store's own files included. */
+  /** The number of fsync calls, including those for restores and metadata. */
   syncs: number;
 }
 
@@ -20,49 +20,52 @@ interface Waiting {
   readonly done: PromiseWithResolvers<void>;
 }
 
-/** The most of one batch: what comes first should not wait for all that comes later. */
+/** Limits on one batch, so that early changes do not wait for an unbounded number of later ones. */
 const maxChanges = 256;
 const maxBytes = 16 * 1024 * 1024;
 
-/** Fewer are not worth a batch of their own while another is on its way: theirs share its end. */
-const leastShare = 8;
+/** While another batch is in flight, fewer changes than this wait instead of starting their own batch. */
+const minBatchSize = 8;
 
-/** The queue before `commitBatch`. */
+/** Queues changes and commits them in batches. */
 export class GroupCommit {
   readonly statistics: CommitStatistics = { batches: 0, changes: 0, largestBatch: 0, syncs: 0 };
   readonly #commit: (changes: readonly Change[]) => Promise<CommitResult>;
-  readonly #together: number;
+  readonly #maxInFlight: number;
   readonly #waiting: Waiting[] = [];
-  /** Batches on their way to the disk, and their changes. */
+  /** The number of batches in flight, and of the changes in them. */
   #batches = 0;
   #changes = 0;
-  /** Those who were told of their change in this turn of the event loop, less those who have come back with another. */
-  #told = 0;
+  /** Callers acknowledged in this turn of the event loop that have not yet submitted another change. */
+  #expectedBack = 0;
 
   /**
-   * @param commit Gives an error or nothing for each change; what it throws is every change's.
-   * @param together How many batches may be on their way at once.
+   * @param commit Returns an error or undefined for each change. If it throws, every change fails.
+   * @param maxInFlight The maximum number of batches in flight.
    */
-  constructor(commit: (changes: readonly Change[]) => Promise<CommitResult>, together: number) {
+  constructor(commit: (changes: readonly Change[]) => Promise<CommitResult>, maxInFlight: number) {
     this.#commit = commit;
-    this.#together = together;
+    this.#maxInFlight = maxInFlight;
   }
 
-  /** Resolves when the change is as durable as the store promises. */
+  /** Resolves when the change has the store's configured durability. */
   add(change: Change): Promise<void> {
     const done = Promise.withResolvers<void>();
     this.#waiting.push({ change, done });
-    this.#told = Math.max(0, this.#told - 1);
-    this.#begin();
+    this.#expectedBack = Math.max(0, this.#expectedBack - 1);
+    this.#startBatches();
     return done.promise;
   }
 
-  /** Begins batches, each with its share of all who write at once: then some are made ready while others are on the disk. */
-  #begin(): void {
-    while (this.#waiting.length > 0 && this.#batches < this.#together) {
-      const writers = this.#changes + this.#waiting.length + this.#told;
-      const share = Math.max(leastShare, Math.ceil(writers / this.#together));
-      if (this.#waiting.length < share && this.#batches + this.#told > 0) return;
+  /**
+   * Starts batches, dividing the active writers evenly among them, so that one batch is prepared while
+   * another waits for the disk.
+   */
+  #startBatches(): void {
+    while (this.#waiting.length > 0 && this.#batches < this.#maxInFlight) {
+      const writers = this.#changes + this.#waiting.length + this.#expectedBack;
+      const share = Math.max(minBatchSize, Math.ceil(writers / this.#maxInFlight));
+      if (this.#waiting.length < share && this.#batches + this.#expectedBack > 0) return;
       void this.#run(this.#take(Math.min(share, maxChanges)));
     }
   }
@@ -73,21 +76,21 @@ export class GroupCommit {
     await this.#commitBatch(batch);
     this.#batches--;
     this.#changes -= batch.length;
-    // Whoever had company comes back with company: those that were just told go first.
+    // Callers of a batch usually write again at once. Wait one turn so that they share the next batch.
     if (batch.length > 1) {
-      this.#told += batch.length;
+      this.#expectedBack += batch.length;
       await nextTurn();
-      this.#told = 0;
+      this.#expectedBack = 0;
     }
-    this.#begin();
+    this.#startBatches();
   }
 
-  #take(most: number): Waiting[] {
+  #take(limit: number): Waiting[] {
     let bytes = 0;
     let count = 0;
     for (const { change } of this.#waiting) {
       bytes += change.put?.bytes.length ?? 0;
-      if (count === most || (count > 0 && bytes > maxBytes)) break;
+      if (count === limit || (count > 0 && bytes > maxBytes)) break;
       count++;
     }
     return this.#waiting.splice(0, count);

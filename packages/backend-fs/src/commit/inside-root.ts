@@ -1,72 +1,72 @@
-/** Looks at places below a root before they are used, so that no symbolic link leads out of it. */
+/** Checks paths below a root before they are used, so that no symbolic link leads outside it. */
 
 import { posix } from "node:path";
 import type { FileOperations, FoundKind } from "../file-operations.ts";
 import { treeError, TreeError, type TreeProblem } from "./tree-problem.ts";
 
-/** A root and what it is reached with. Paths below it are relative, with `/`. */
+/** A root directory and the file operations used on it. Paths below it are relative and use `/`. */
 export interface Place {
-  /** Absolute, and no symbolic link. */
+  /** An absolute path that is not a symbolic link. */
   readonly root: string;
   readonly operations: FileOperations;
-  /** Where this is another file, the root is another too. Default: nobody looks. */
-  readonly landmark?: Landmark | undefined;
+  /** Used to detect that the root was replaced. Without it, there is no such check. */
+  readonly sentinel?: Sentinel | undefined;
 }
 
-/** A file that a root is known by, as long as somebody has it open. */
-export interface Landmark {
+/** A file that identifies an open root: if its inode changes, the root was replaced. */
+export interface Sentinel {
   readonly path: string;
-  /** As {@link FileOperations.identify} tells. */
+  /** The result of {@link FileOperations.identify} when the root was opened. */
   readonly identity: string | undefined;
 }
 
 /**
- * The problem if the root is not the one any more that was opened: it was moved away or removed, and what is
- * there now may be another handle's.
+ * Returns a problem if the root was moved or removed since it was opened. The directory now at that path may
+ * belong to another handle.
  */
-export async function lostRoot(place: Place): Promise<TreeProblem | undefined> {
-  const { root, operations, landmark } = place;
-  if (landmark === undefined) return undefined;
-  const name = absolute(place, landmark.path);
+export async function checkRootReplaced(place: Place): Promise<TreeProblem | undefined> {
+  const { root, operations, sentinel } = place;
+  if (sentinel === undefined) return undefined;
+  const name = absolute(place, sentinel.path);
   const found = await operations.identify(name).catch((error: unknown) => {
-    throw treeError(error, `look at ${name}`);
+    throw treeError(error, `stat ${name}`);
   });
-  if (found !== undefined && found === landmark.identity) return undefined;
-  const sentence = `the root ${root} is gone: ${landmark.path} was removed or replaced while it was open`;
-  return { action: `use ${root}`, message: sentence, outcome: "none", conflict: sentence };
+  if (found !== undefined && found === sentinel.identity) return undefined;
+  const message = `the root ${root} is gone: ${sentinel.path} was removed or replaced while the store was open; reopen the store`;
+  return { action: `use ${root}`, message, outcome: "none", conflict: message };
 }
 
-/** Where a path lies for the system, and for messages. */
+/** The absolute path of a path below the root. */
 export function absolute({ root }: Pick<Place, "root">, path: string): string {
   return path === "." ? root : `${root === "/" ? "" : root}/${path}`;
 }
 
-/** Whether a directory is there; a conflict if it or one that it lies in is anything else. */
+/** Whether a directory exists. Throws a conflict if it or an ancestor is not a directory. */
 export async function hasDirectory(place: Place, directory: string): Promise<boolean> {
   if (directory === ".") return true;
   if (!(await hasDirectory(place, posix.dirname(directory)))) return false;
   return isDirectory(place, directory);
 }
 
-/** The same where it lies in one that was looked at. */
+/** Like {@link hasDirectory}, for a directory whose parent was already checked. */
 export function isDirectory(place: Place, directory: string): Promise<boolean> {
-  return isThere(place, directory, "a directory");
+  return exists(place, directory, "a directory");
 }
 
-/** Whether a file is there, its directory given; a conflict if it is anything but a regular file. */
+/** Whether a file exists in an already checked directory. Throws a conflict if it is not a regular file. */
 export function hasFile(place: Place, path: string): Promise<boolean> {
-  return isThere(place, path, "a file");
+  return exists(place, path, "a file");
 }
 
-async function isThere(place: Place, path: string, expected: FoundKind): Promise<boolean> {
+async function exists(place: Place, path: string, expected: FoundKind): Promise<boolean> {
   const name = absolute(place, path);
   let found: FoundKind | undefined;
   try {
-    found = await place.operations.look(name);
+    found = await place.operations.entryKind(name);
   } catch (error) {
-    throw treeError(error, `look at ${name}`);
+    throw treeError(error, `stat ${name}`);
   }
   if (found === undefined || found === expected) return found === expected;
-  const conflict = `${name} is ${found} where ${expected} of the store belongs`;
+  const conflict = `${name} is ${found}, but the store needs ${expected} there; move it away`;
   throw new TreeError({ action: `use ${name}`, message: conflict, outcome: "none", conflict });
 }

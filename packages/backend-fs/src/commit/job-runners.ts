@@ -1,4 +1,4 @@
-/** Who does jobs: threads whose calls block nobody else, or operations on this thread. */
+/** Job runners: a pool of worker threads that use blocking calls, and an in-process alternative. */
 
 import { Worker } from "node:worker_threads";
 import { BackendError } from "@engenho/sdk";
@@ -8,7 +8,7 @@ import { inProcessReader, type ReadOne } from "../reading/in-process-reader.ts";
 import type { Listing } from "../reading/listing.ts";
 import type {
   PackedListing,
-  WorkerAnswer,
+  WorkerReply,
   WorkerPlace,
   WorkerRequest,
   WorkerValue,
@@ -18,18 +18,18 @@ import { packJobs } from "./pack-jobs.ts";
 import { type JobPlace, runJobs } from "./run-job.ts";
 
 /**
- * Each fsync waits for the disk, and the disk takes several at once: with more threads than this, two cores
- * lost more to them than the disk gave.
+ * Threads mostly wait for fsync, and a disk serves several at once. On two cores, more threads than this cost
+ * more CPU than they gained in throughput.
  */
 const maxThreads = 8;
 
-/** As many files are read in the time that it takes to begin a thread. */
+/** Reading this many files takes about as long as starting a thread. */
 const filesPerThread = 64;
 
 /**
- * Does jobs on this thread, with operations that do not block it.
+ * Runs jobs on the calling thread with the given file operations.
  *
- * @param readOne Default: as threads read.
+ * @param readOne Reads one file. Defaults to `readRegularFile`.
  */
 export function inProcessRunner(
   place: WorkerPlace,
@@ -45,21 +45,21 @@ export function inProcessRunner(
   };
   return {
     ...inProcessReader(place.root, readOne),
-    parallel: 4, // what libuv has by default
+    parallel: 4, // the default size of libuv's thread pool
     run: place.inOrder === true ? runInOrder : (jobs) => runJobs(jobPlace, jobs),
     close: () => Promise.resolve(),
   };
 }
 
 /**
- * Does jobs on threads of its own, which begin when they are first needed. Where the system gives no more, those that
- * there are do it.
+ * Runs jobs on worker threads, which start on demand. If the system refuses another thread, the existing ones
+ * share the work.
  */
 export function threadRunner(place: WorkerPlace): JobRunner {
   let threads: Thread[] = [];
   let limit = place.inOrder === true ? 1 : maxThreads;
   let isClosed = false;
-  const begin = (): Thread => {
+  const startThread = (): Thread => {
     try {
       const thread = new Thread(place);
       threads.push(thread);
@@ -68,32 +68,34 @@ export function threadRunner(place: WorkerPlace): JobRunner {
       limit = Math.max(1, threads.length);
       const [other] = threads;
       if (other !== undefined) return other;
-      throw cannotBegin(error);
+      throw cannotStart(error);
     }
   };
-  /** Those that there are. Once closed, none are begun any more: nobody would end them. */
-  const present = (): readonly Thread[] => {
+  /** The live threads. Throws after close, because a thread started then would never be stopped. */
+  const liveThreads = (): readonly Thread[] => {
     if (isClosed) throw new BackendError("closed", "the store is closed", { outcome: "none" });
     threads = threads.filter(({ hasEnded }) => !hasEnded);
     return threads;
   };
-  /** One that is free, or new; if there can be no more, a busy one. */
+  /** An idle thread, else a new one, else a busy one. */
   const next = (): Thread => {
-    const there = present();
-    const free = there.find(({ isBusy }) => !isBusy);
-    const busy = there.length < limit ? undefined : there[0];
-    return free ?? busy ?? begin();
+    const live = liveThreads();
+    const free = live.find(({ isBusy }) => !isBusy);
+    const busy = live.length < limit ? undefined : live[0];
+    return free ?? busy ?? startThread();
   };
-  /** For what is done sooner than another one begins. */
-  const idlest = (): Thread => idlestOf(present()) ?? begin();
-  /** Has a thread do something. If it ends before it has begun, nothing was done, and one that has begun does it. */
-  const ask = async <T>(thread: Thread, work: (thread: Thread) => Promise<T>): Promise<T> => {
+  /** The least busy thread, for work that takes less time than starting a new one. */
+  const leastBusy = (): Thread => leastBusyOf(liveThreads()) ?? startThread();
+  /**
+   * Runs work on a thread. If the thread fails to start, nothing has happened, so retry on a running thread.
+   */
+  const runOn = async <T>(thread: Thread, work: (thread: Thread) => Promise<T>): Promise<T> => {
     try {
       return await work(thread);
     } catch (error) {
-      // In order there is only one thread; and the bytes of an append have moved to it.
-      if (thread.hasBegun || place.inOrder === true) throw error;
-      const other = idlestOf(present().filter(({ hasBegun }) => hasBegun));
+      // An ordered runner has no other thread, and an append's buffer was already transferred to this one.
+      if (thread.hasStarted || place.inOrder === true) throw error;
+      const other = leastBusyOf(liveThreads().filter(({ hasStarted }) => hasStarted));
       if (other === undefined) throw error;
       return work(other);
     }
@@ -102,10 +104,10 @@ export function threadRunner(place: WorkerPlace): JobRunner {
     get parallel() {
       return limit;
     },
-    run: async (jobs) => ask(next(), (thread) => thread.run(jobs)),
-    list: async (directory) => ask(idlest(), (thread) => thread.list(directory)),
+    run: async (jobs) => runOn(next(), (thread) => thread.run(jobs)),
+    list: async (directory) => runOn(leastBusy(), (thread) => thread.list(directory)),
     read: async (directory, names, bytes) =>
-      ask(names.length < filesPerThread ? idlest() : next(), (thread) =>
+      runOn(names.length < filesPerThread ? leastBusy() : next(), (thread) =>
         thread.read(directory, names, bytes),
       ),
     close: async () => {
@@ -115,62 +117,62 @@ export function threadRunner(place: WorkerPlace): JobRunner {
   };
 }
 
-/** Whichever has least to do. */
-function idlestOf(threads: readonly Thread[]): Thread | undefined {
+/** The thread with the fewest pending requests. */
+function leastBusyOf(threads: readonly Thread[]): Thread | undefined {
   return threads.reduce<Thread | undefined>(
     (a, b) => (a !== undefined && a.waiting <= b.waiting ? a : b),
     undefined,
   );
 }
 
-function cannotBegin(cause: unknown): BackendError {
-  const reason = `cannot begin a thread that writes: ${(cause as Error).message}`;
+function cannotStart(cause: unknown): BackendError {
+  const reason = `cannot start a worker thread: ${(cause as Error).message}`;
   return new BackendError("unavailable", reason, { outcome: "none", cause });
 }
 
-/** Compiled, this package has no `.ts`. */
+/** The worker script is `.ts` in a checkout and `.js` in the built package. */
 const script = new URL(
   import.meta.url.endsWith(".ts") ? "./file-worker.ts" : "./file-worker.js",
   import.meta.url,
 );
 
-/** One thread, and what it was asked and has not answered, in order. */
+/** One worker thread and its queue of unanswered requests. */
 class Thread {
   readonly #worker: Worker;
-  readonly #asked: PromiseWithResolvers<WorkerValue>[] = [];
-  #hasBegun = false;
+  readonly #pending: PromiseWithResolvers<WorkerValue>[] = [];
+  #hasStarted = false;
   #end: Error | undefined;
 
   constructor(place: WorkerPlace) {
-    // Nothing that this process was started with (loaders, inspectors, NODE_OPTIONS) is for a thread of ours.
+    // Do not pass this process's loaders, inspector flags or NODE_OPTIONS to the worker.
     const name = "engenho-fs";
-    // The exception is the compile cache: from source, a thread takes three times as long to start without it.
+    // Keep the compile cache: without it, a worker takes three times as long to start from source.
     const cache = process.env["NODE_COMPILE_CACHE"];
     const env = cache === undefined ? {} : { NODE_COMPILE_CACHE: cache };
     this.#worker = new Worker(script, { workerData: place, execArgv: [], env, name });
     this.#worker.unref();
-    this.#worker.once("online", () => (this.#hasBegun = true));
-    this.#worker.on("message", (answer: WorkerAnswer) => {
-      const asked = this.#asked.shift();
-      if (this.#asked.length === 0) this.#worker.unref();
-      if ("value" in answer) asked?.resolve(answer.value);
-      else asked?.reject(Object.assign(new Error(answer.error), { code: answer.errno }));
+    this.#worker.once("online", () => (this.#hasStarted = true));
+    this.#worker.on("message", (answer: WorkerReply) => {
+      const reply = this.#pending.shift();
+      if (this.#pending.length === 0) this.#worker.unref();
+      if ("value" in answer) reply?.resolve(answer.value);
+      else reply?.reject(Object.assign(new Error(answer.error), { code: answer.errno }));
     });
     this.#worker.on("error", (error) => this.#ended(error));
-    this.#worker.on("exit", () => this.#ended(new Error("a thread that writes has ended")));
+    this.#worker.on("exit", () => this.#ended(new Error("a worker thread exited unexpectedly")));
   }
 
-  /** How many answers it owes. */
+  /** The number of unanswered requests. */
   get waiting(): number {
-    return this.#asked.length;
+    return this.#pending.length;
   }
 
   get isBusy(): boolean {
     return this.waiting > 0;
   }
 
-  get hasBegun(): boolean {
-    return this.#hasBegun;
+  get hasStarted(): boolean {
+    return this.#hasStarted;
   }
 
   get hasEnded(): boolean {
@@ -179,34 +181,34 @@ class Thread {
 
   async run(jobs: readonly Job[]): Promise<readonly JobResult[]> {
     const packed = packJobs(jobs);
-    return (await this.#ask({ jobs: packed.jobs }, packed.transfer)) as readonly JobResult[];
+    return (await this.#request({ jobs: packed.jobs }, packed.transfer)) as readonly JobResult[];
   }
 
   async list(directory: string): Promise<Listing> {
-    const listing = (await this.#ask({ list: directory })) as PackedListing;
+    const listing = (await this.#request({ list: directory })) as PackedListing;
     return { ...listing, files: listing.files === "" ? [] : listing.files.split("/") };
   }
 
   async read(directory: string, names: readonly string[], limit: number): Promise<PackedFiles> {
-    return (await this.#ask({ directory, names: names.join("/"), limit })) as PackedFiles;
+    return (await this.#request({ directory, names: names.join("/"), limit })) as PackedFiles;
   }
 
   async end(): Promise<void> {
     await this.#worker.terminate();
   }
 
-  #ask(request: WorkerRequest, transfer: ArrayBuffer[] = []): Promise<WorkerValue> {
+  #request(request: WorkerRequest, transfer: ArrayBuffer[] = []): Promise<WorkerValue> {
     if (this.#end !== undefined) return Promise.reject(this.#end);
-    const asked = Promise.withResolvers<WorkerValue>();
-    this.#asked.push(asked);
-    this.#worker.ref(); // a write under way keeps the process, an open store does not
+    const reply = Promise.withResolvers<WorkerValue>();
+    this.#pending.push(reply);
+    this.#worker.ref(); // a pending write keeps the process alive; an idle store does not
     this.#worker.postMessage(request, transfer);
-    return asked.promise;
+    return reply.promise;
   }
 
   #ended(error: Error): void {
-    // Where the system gives no thread for now, nothing was done, and a later one may begin.
-    this.#end ??= this.#hasBegun ? error : cannotBegin(error);
-    for (const asked of this.#asked.splice(0)) asked.reject(this.#end);
+    // A thread that never started has done nothing, and a later attempt may succeed: report `unavailable`.
+    this.#end ??= this.#hasStarted ? error : cannotStart(error);
+    for (const reply of this.#pending.splice(0)) reply.reject(this.#end);
   }
 }

@@ -1,16 +1,16 @@
-/** What is asked of whoever touches the disk, as data: one phase of a commit, and what came of it. */
+/** Jobs: plain data that describes one phase of a commit, so that it can be sent to a worker thread. */
 
 import type { TreeReader } from "../reading/tree-reader.ts";
 import type { TreeProblem } from "./tree-problem.ts";
 
-/** Makes directories, each durable in its parent, and looks whether files may stand where they are to. */
+/** Creates missing directories durably, and checks that nothing blocks the target paths. */
 export interface PrepareJob {
   readonly phase: "prepare";
-  /** Directories whose entry in their parent needs no fsync any more. */
+  /** Directories whose entry in their parent is already durable. */
   readonly durable: readonly string[];
-  /** For each item, the files that it will put. */
+  /** For each item, the paths of the files that it will write. */
   readonly items: readonly (readonly string[])[];
-  /** Where files are made under names of their own: nothing can be in their way. Default: nowhere. */
+  /** The directory of temporary files. Names in it are unique, so they are not checked. */
   readonly temporaries?: string;
 }
 
@@ -20,72 +20,77 @@ export interface CreateJob {
   readonly items: readonly NewFile[];
 }
 
-/** A file that was not there. */
+/** A file to create. */
 export interface NewFile {
   readonly path: string;
   readonly bytes: Uint8Array;
-  /** Its time of modification, in microseconds since 1970. Default: now. */
+  /** Its mtime in microseconds since 1970. Default: the current time. */
   readonly modified?: number;
-  /** What it is for, in messages. Default: the path. */
+  /** The final path to name in error messages. Default: `path`. */
   readonly purpose?: string;
 }
 
-/** Moves and removes files, and fsyncs every directory that was touched, once. */
+/** Renames and removes files, then fsyncs each affected directory once. */
 export interface PublishJob {
   readonly phase: "publish";
   readonly items: readonly Publication[];
 }
 
-/** Done in this order; the first problem ends it. */
+/** Renames followed by removals. The first failure stops the rest. */
 export interface Publication {
   readonly moves: readonly Move[];
-  /** Files that are not there are no problem. */
+  /** A missing file is not an error. */
   readonly removes: readonly string[];
 }
 
-/** A rename over what is there. */
+/** A rename that replaces any existing file. */
 interface Move {
   readonly from: string;
   readonly to: string;
-  /** Whether `from` is under construction: its directory is not fsynced, and it goes if it cannot be moved. */
+  /**
+   * Whether `from` is a temporary file. If so, its directory is not fsynced, and it is removed if the rename
+   * fails.
+   */
   readonly isTemporary: boolean;
 }
 
-/** Adds to the end of a file, and fsyncs it; what cannot be added whole is cut off again. */
+/** Appends to a file and fsyncs it. A partial append is truncated away. */
 export interface AppendJob {
   readonly phase: "append";
   readonly path: string;
-  /** Where the file ends. If it does not, nothing is added, and the problem is `isMisplaced`. */
+  /**
+   * The expected length of the file. If it differs, nothing is written and the problem has `isMisplaced` set.
+   */
   readonly offset: number;
-  /** One, handed over with its buffer. */
+  /** Exactly one item. Its buffer is transferred to the worker. */
   readonly items: readonly Uint8Array<ArrayBuffer>[];
 }
 
 /** One phase of a commit. */
 export type Job = PrepareJob | CreateJob | PublishJob | AppendJob;
 
-/** What came of a job. */
+/** The result of a job. */
 export interface JobResult {
-  /** For each item, what went wrong with it. */
+  /** The problem of each item, or undefined if it succeeded. */
   readonly problems: readonly (TreeProblem | undefined)[];
-  /** An fsync that failed: then nothing of the job can be vouched for. */
+  /** A failed fsync. The state of the whole job is then unknown. */
   readonly failure?: TreeProblem;
-  /** Of a preparation: the directories that are durable in their parents now. */
+  /** For a prepare job: the directories that it made durable. */
   readonly durable: readonly string[];
   /** How many fsyncs were made. */
   readonly syncs: number;
 }
 
-/** Whoever does jobs, and reads: threads of its own, or this one. */
+/** Runs jobs and reads files, either on worker threads or in process. */
 export interface JobRunner extends TreeReader {
-  /** How many jobs are worth giving it at once; fewer where the system gives no more threads. */
+  /** The useful number of concurrent jobs. It drops if the system refuses more threads. */
   readonly parallel: number;
   /**
-   * Does jobs one after another, up to the first with a failure or a problem; gives a result for each that was
-   * begun. Rejects with `unavailable` or `closed` if nobody was there to do them, and otherwise only if nobody can tell
-   * what was done.
+   * Runs jobs in order and stops at the first one with a failure or a problem. Returns a result for each job
+   * that started. Rejects with `unavailable` or `closed` if no job started; any other rejection means that
+   * the outcome is unknown.
    */
   run(jobs: readonly Job[]): Promise<readonly JobResult[]>;
-  /** Ends its threads, once no job is under way. */
+  /** Stops the worker threads. Call it only when no job is in flight. */
   close(): Promise<void>;
 }

@@ -1,8 +1,13 @@
-/** Makes jobs ready for another thread: the bytes of all their files in one buffer, which moves there; those of appends have theirs. */
+/**
+ * Prepares jobs for a worker thread by copying the contents of all new files into one transferable buffer.
+ */
 
 import type { Job } from "./job.ts";
 
-/** A view would take the whole buffer behind it along, which may be a snapshot of everything. */
+/**
+ * Posting a view would clone its whole backing buffer, which may be an entire snapshot. Appends already have
+ * a buffer of their own, which is transferred as it is.
+ */
 export function packJobs(jobs: readonly Job[]): {
   readonly jobs: readonly Job[];
   readonly transfer: ArrayBuffer[];

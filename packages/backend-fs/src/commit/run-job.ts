@@ -1,4 +1,4 @@
-/** Does jobs step by step: the same steps whether the operations block their thread or not. */
+/** Executes jobs. The same code runs with blocking and with asynchronous file operations. */
 
 import { posix } from "node:path";
 import { errnoOf, provesNotDone } from "../errno.ts";
@@ -9,7 +9,7 @@ import {
   hasDirectory,
   hasFile,
   isDirectory,
-  lostRoot,
+  checkRootReplaced,
   type Place,
 } from "./inside-root.ts";
 import type {
@@ -24,20 +24,22 @@ import type {
 } from "./job.ts";
 import { problemOf, TreeError, treeError, type TreeProblem } from "./tree-problem.ts";
 
-/** Where jobs are done, and whether what they do must survive a loss of power. */
+/** A root in which jobs run. `syncs` says whether they fsync. */
 export interface JobPlace extends Place {
   readonly syncs: boolean;
-  /** What nothing can be vouched for after: jobs fail with it from then on. */
+  /** The first fatal failure. Once set, every later job fails with it. */
   failure?: TreeProblem;
 }
 
-/** Does jobs one after another, up to the first that did not go well; gives a result for each that was begun. */
+/**
+ * Runs jobs in order and stops at the first one with a problem. Returns a result for each job that started.
+ */
 export async function runJobs(
   place: JobPlace,
   jobs: readonly Job[],
 ): Promise<readonly JobResult[]> {
   const [first] = jobs;
-  const failure = place.failure ?? (await lostRoot(place));
+  const failure = place.failure ?? (await checkRootReplaced(place));
   if (failure !== undefined && first !== undefined)
     return [{ problems: first.items.map(() => failure), failure, durable: [], syncs: 0 }];
   const results: JobResult[] = [];
@@ -50,10 +52,10 @@ export async function runJobs(
   return results;
 }
 
-/** How many files one job has open at once. */
-const filesTogether = 32;
+/** The maximum number of files that one job keeps open. */
+const maxOpenFiles = 32;
 
-/** One job under way. A failed fsync ends it; all else is one item's problem. */
+/** One running job. A failed fsync fails the whole job; any other error affects only its item. */
 class JobRun {
   readonly #place: JobPlace;
   readonly #durable: string[] = [];
@@ -85,17 +87,17 @@ class JobRun {
     temporaries,
   }: PrepareJob): Promise<(TreeProblem | undefined)[]> {
     const known = new Set(durable);
-    const looked = new Set<string>(["."]);
-    /** By parent: what its fsync makes durable. */
+    const checked = new Set<string>(["."]);
+    /** The directories that become durable when their parent is fsynced, by parent. */
     const fresh = new Map<string, string[]>();
     const makeDirectory = async (directory: string): Promise<void> => {
-      if (looked.has(directory)) return;
+      if (checked.has(directory)) return;
       const parent = posix.dirname(directory);
       await makeDirectory(parent);
-      const there = await isDirectory(this.#place, directory);
-      if (!there) await this.#makeDirectory(directory);
-      looked.add(directory);
-      if (there && known.has(directory)) return;
+      const exists = await isDirectory(this.#place, directory);
+      if (!exists) await this.#makeDirectory(directory);
+      checked.add(directory);
+      if (exists && known.has(directory)) return;
       const siblings = fresh.get(parent);
       if (siblings === undefined) fresh.set(parent, [directory]);
       else siblings.push(directory);
@@ -127,12 +129,12 @@ class JobRun {
 
   async #create({ items }: CreateJob): Promise<(TreeProblem | undefined)[]> {
     const problems: (TreeProblem | undefined)[] = [];
-    for (let at = 0; at < items.length; at += filesTogether)
-      problems.push(...(await this.#createTogether(items.slice(at, at + filesTogether))));
+    for (let at = 0; at < items.length; at += maxOpenFiles)
+      problems.push(...(await this.#createTogether(items.slice(at, at + maxOpenFiles))));
     return problems;
   }
 
-  /** Writes files, and only then waits for them: the first fsync brings all to the disk, and finds the others done. */
+  /** Writes all files before fsyncing any, so that the first fsync flushes the data of the others too. */
   async #createTogether(items: readonly NewFile[]): Promise<(TreeProblem | undefined)[]> {
     const opened = new Map<NewFile, OpenFile>();
     try {
@@ -171,7 +173,7 @@ class JobRun {
       try {
         await this.#assertEnd(file, offset);
         await operations.writeAt(file, bytes, offset).catch(async (error: unknown) => {
-          await this.#cutOff(file, offset);
+          await this.#truncate(file, offset);
           throw treeError(error, `write ${name}`);
         });
         await this.#syncData(file);
@@ -181,24 +183,29 @@ class JobRun {
     });
   }
 
-  /** Where an append before this one was refused, this one would leave a hole. */
+  /** If an earlier append failed, writing at this offset would leave a hole in the file. */
   async #assertEnd(file: OpenFile, offset: number): Promise<void> {
     const action = `write ${file.path}`;
     const length = await this.#place.operations.lengthOf(file).catch((error: unknown) => {
       throw treeError(error, action);
     });
     if (length === offset) return;
-    const conflict = `${file.path} has ${length} bytes where ${offset} belong: it was changed while it was open`;
-    const details = { message: conflict, outcome: "none", conflict, isMisplaced: true } as const;
-    throw new TreeError({ action, ...details });
+    const conflict = `${file.path} has ${length} bytes, expected ${offset}: it was modified while the store was open`;
+    throw new TreeError({
+      action,
+      message: conflict,
+      outcome: "none",
+      conflict,
+      isMisplaced: true,
+    });
   }
 
-  /** What was refused must not be read as if it had been acknowledged, not even after a loss of power. */
-  async #cutOff(file: OpenFile, length: number): Promise<void> {
+  /** Truncates a failed append durably, so that it cannot be replayed as acknowledged after a power loss. */
+  async #truncate(file: OpenFile, length: number): Promise<void> {
     try {
       await this.#place.operations.truncate(file, length);
     } catch (error) {
-      throw treeError(error, `cut off ${file.path}`, { isSync: true, outcome: "unknown" });
+      throw treeError(error, `truncate ${file.path}`, { isSync: true, outcome: "unknown" });
     }
     await this.#sync(file);
   }
@@ -238,11 +245,11 @@ class JobRun {
         await this.#touch(posix.dirname(to), touched);
         if (!isTemporary) await this.#touch(posix.dirname(from), touched);
       }
-      const there: string[] = [];
+      const exists: string[] = [];
       for (const path of removes) {
         if (!(await hasDirectory(this.#place, posix.dirname(path)))) continue;
         await this.#touch(posix.dirname(path), touched);
-        there.push(path);
+        exists.push(path);
       }
       for (const { from, to } of moves) {
         const target = this.#absolute(to);
@@ -250,7 +257,7 @@ class JobRun {
           this.#place.operations.rename(this.#absolute(from), target),
         );
       }
-      for (const path of there) {
+      for (const path of exists) {
         await act(`remove ${this.#absolute(path)}`, () => this.#removeFile(path));
       }
     } catch (error) {
@@ -260,8 +267,8 @@ class JobRun {
   }
 
   /**
-   * Opens a directory before anything is changed: after that, only what changes it and its fsync can fail. It is
-   * opened whether or not it will be fsynced, so that a symbolic link in its place is met.
+   * Opens a directory before anything is modified, so that only the modification and its fsync can fail
+   * later. It is opened even without fsync, because that detects a symbolic link in its place.
    */
   async #touch(directory: string, touched: Map<string, OpenFile>): Promise<void> {
     if (touched.has(directory)) return;
@@ -273,33 +280,35 @@ class JobRun {
     try {
       await this.#place.operations.makeDirectory(path, directoryMode);
     } catch (error) {
-      const failure = treeError(error, `make the directory ${path}`);
-      // A restore may have made it meanwhile.
-      const isThere =
+      const failure = treeError(error, `create the directory ${path}`);
+      // A concurrent restore may have created it.
+      const exists =
         failure.problem.errno === "EEXIST" && (await hasDirectory(this.#place, directory));
-      if (!isThere) throw failure;
+      if (!exists) throw failure;
     }
   }
 
-  /** Gives the new file as it is open, its bytes on their way to the disk if others are to be waited for with it. */
-  async #writeFile(item: NewFile, hasCompany: boolean): Promise<OpenFile> {
+  /**
+   * Creates and writes a file, and returns it open. In a batch, it also starts writeback before the fsync.
+   */
+  async #writeFile(item: NewFile, isBatch: boolean): Promise<OpenFile> {
     const { operations } = this.#place;
     const { path, bytes, modified } = item;
     let file: OpenFile;
     try {
       file = await operations.create(this.#absolute(path));
     } catch (error) {
-      // Else a mode that is wrong would be looked for in the other directory.
-      const way = item.purpose === undefined ? "" : ` by way of ${this.#absolute(path)}`;
+      // Name the temporary file too: a permission error here concerns its directory, not the target's.
+      const way = item.purpose === undefined ? "" : ` via ${this.#absolute(path)}`;
       throw treeError(error, `${this.#writing(item)}${way}`);
     }
     try {
-      const prompt = hasCompany && this.#place.syncs ? await this.#hasten(file) : undefined;
+      const trigger = isBatch && this.#place.syncs ? await this.#triggerWriteback(file) : undefined;
       try {
         await operations.write(file, bytes);
         if (modified !== undefined) await operations.setModified(file, modified);
       } finally {
-        if (prompt !== undefined) await operations.close(prompt).catch(() => {});
+        if (trigger !== undefined) await operations.close(trigger).catch(() => {});
       }
       return file;
     } catch (error) {
@@ -310,11 +319,11 @@ class JobRun {
   }
 
   /**
-   * ext4 gives a file its blocks when they are written to the disk, and begins with that when a file that was truncated
-   * is closed by anybody (`auto_da_alloc`). Without it, each fsync gives its file blocks and commits the filesystem's
-   * journal once more: of 64 files eight threads made 20 commits, and 4 with it. Elsewhere it does nothing.
+   * Starts writeback early on ext4, which allocates blocks when any descriptor of a truncated file is closed
+   * (`auto_da_alloc`). Otherwise each fsync allocates blocks and commits the filesystem journal again: for 64
+   * files on eight threads, this cut 20 journal commits to 4. It has no effect on other filesystems.
    */
-  async #hasten(file: OpenFile): Promise<OpenFile> {
+  async #triggerWriteback(file: OpenFile): Promise<OpenFile> {
     await this.#place.operations.truncate(file, 0);
     return await this.#place.operations.openFile(file.path);
   }
@@ -346,7 +355,7 @@ class JobRun {
     return this.#countSync("fsync", file, () => this.#place.operations.sync(file));
   }
 
-  /** Of what an append adds, its times are of no interest: it takes two thirds of the time. */
+  /** Appends do not need their timestamps flushed, and fdatasync takes two thirds of the time of fsync. */
   #syncData(file: OpenFile): Promise<void> {
     return this.#countSync("fdatasync", file, () => this.#place.operations.syncData(file));
   }
@@ -378,7 +387,7 @@ class JobRun {
   }
 }
 
-/** Takes every item in turn; those with a problem do not keep others from theirs, but a failed fsync does. */
+/** Runs `act` for each item in turn and collects the problems. Only a failed fsync stops the loop. */
 async function each<T>(
   items: readonly T[],
   act: (item: T) => Promise<void>,

@@ -1,8 +1,8 @@
-/** The operating system's operations as calls that block: for a thread that has nothing else to do. */
+/** Blocking implementations of the file operations, for worker threads. */
 
 import * as fs from "node:fs";
 import {
-  assertTaken,
+  assertModified,
   createFlags,
   directoryFlags,
   fileFlags,
@@ -14,12 +14,15 @@ import {
 } from "../file-operations.ts";
 import { fileMode } from "../modes.ts";
 
-/** An error that nobody reads costs more than the call. */
+/** Constructing an ENOENT error costs more than the system call. */
 const absentIsNoError = { throwIfNoEntry: false } as const;
 
-/** Each does its work before it returns. On a thread of its own that takes a third of the time of a thread pool. */
+/**
+ * Each call completes before it returns. On a worker thread this takes a third of the time of the
+ * asynchronous calls.
+ */
 export const syncFileOperations: FileOperations = {
-  async look(path) {
+  async entryKind(path) {
     const found = fs.lstatSync(path, absentIsNoError);
     return found && kindOf(found);
   },
@@ -56,7 +59,7 @@ export const syncFileOperations: FileOperations = {
   async setModified(file, microseconds) {
     const seconds = secondsOf(microseconds);
     fs.futimesSync(file.descriptor, seconds, seconds);
-    assertTaken(fs.fstatSync(file.descriptor, { bigint: true }), microseconds);
+    assertModified(fs.fstatSync(file.descriptor, { bigint: true }), microseconds);
   },
   async sync(file) {
     fs.fsyncSync(file.descriptor);

@@ -1,29 +1,29 @@
-/** What went wrong with a file or directory, as data: it crosses threads, where errors lose their codes. */
+/** File errors as plain data. Error objects lose their codes when they are sent between threads. */
 
 import type { BackendError } from "@engenho/sdk";
 import { errnoOf } from "../errno.ts";
 
-/** One problem. */
+/** One failed file operation. */
 export interface TreeProblem {
-  /** What could not be done, with its path: `write /srv/store/Pod/default/nginx.envelope`. */
+  /** The operation and its path, such as `write /srv/store/Pod/default/nginx.envelope`. */
   readonly action: string;
-  /** The operating system's word for why: `ENOSPC`. */
+  /** The errno name, such as `ENOSPC`. */
   readonly errno?: string;
-  /** Why, in words. */
+  /** The error message. */
   readonly message: string;
   /** Whether the tree may have been changed. */
   readonly outcome: "none" | "unknown";
-  /** An fsync: nobody can vouch for the store any more. */
+  /** Set for a failed fsync, which is fatal to the store. */
   readonly isSync?: boolean;
-  /** A file does not end where an append to it was to begin: nothing was added. */
+  /** Set if the file did not have the length that an append expected. Nothing was appended. */
   readonly isMisplaced?: boolean;
-  /** Something in the way that is not the store's: the whole sentence. */
+  /** The complete message, if a foreign file or directory is in the way. */
   readonly conflict?: string;
-  /** The runner's own error where no thread could take the work. It does not cross threads. */
+  /** The runner's error if no thread could run the job. It is never sent between threads. */
   readonly refusal?: BackendError;
 }
 
-/** A problem on its way to whoever reports it. */
+/** Carries a {@link TreeProblem} as an exception. */
 export class TreeError extends Error {
   readonly problem: TreeProblem;
 
@@ -33,7 +33,7 @@ export class TreeError extends Error {
   }
 }
 
-/** The operating system's error as a problem; one that is a problem already stands. */
+/** Wraps a system error in a `TreeError`. An existing `TreeError` is returned unchanged. */
 export function treeError(
   error: unknown,
   action: string,
@@ -45,13 +45,13 @@ export function treeError(
     action,
     message: error instanceof Error ? error.message : String(error),
     ...(errno === undefined ? {} : { errno }),
-    // Whoever may have changed something by then says so.
+    // A caller that may already have modified something overrides this in `details`.
     outcome: "none",
     ...details,
   });
 }
 
-/** The problem that was thrown; a bug of ours is thrown on. */
+/** Extracts the problem from a `TreeError`. Any other error is a bug and is rethrown. */
 export function problemOf(error: unknown): TreeProblem {
   if (error instanceof TreeError) return error.problem;
   throw error;

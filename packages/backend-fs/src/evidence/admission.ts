@@ -1,80 +1,82 @@
-/** What the store makes of the evidence: how it stands here, or why it cannot. */
+/** Decides from the probe results whether a filesystem can hold a store, and with which guarantees. */
 
 import { BackendError } from "@engenho/sdk";
 import type { PlatformEvidence, StorePathEvidence } from "./platform-evidence.ts";
 import { longestName } from "./probes.ts";
 
-/** What an acknowledged write is to survive. */
+/** What an acknowledged write must survive: a crash of the process, or a power loss. */
 export type PromisedDurability = "process" | "power-loss";
 
-/** The posture in which a store was opened. `unproven`: the disk was too full to try. */
+/** The guarantees with which a store was opened. `unproven` means that the disk was too full to probe. */
 export interface PlatformAdmission {
   /** What an acknowledged write survives. */
   readonly durability: PromisedDurability;
   /**
-   * Why it survives a loss of power: `assured` on a disk of this machine, `unverified` where that is up to
-   * what lies behind (a network, FUSE, an overlay), `not-promised` for durability `process`.
+   * Whether writes survive a power loss: `assured` on a local disk, `unverified` if that depends on the
+   * underlying storage (network, FUSE, overlay), and `not-promised` with durability `process`.
    */
   readonly persistence: "assured" | "unverified" | "not-promised";
-  /** How a file is replaced at one instant. */
+  /** How files are replaced atomically. */
   readonly replacement: "rename" | "unproven";
-  /** Why no symbolic link leads out of the root: they are refused, or there are none here. */
+  /**
+   * Why no symbolic link can lead outside the root: `O_NOFOLLOW` refuses them, or the filesystem has none.
+   */
   readonly links: "refused" | "absent" | "unproven";
 }
 
 interface Obstacle {
-  /** Ends "the filesystem …". */
+  /** Completes the sentence "the filesystem …". */
   readonly text: string;
-  readonly isThere: (path: StorePathEvidence) => boolean;
+  readonly applies: (path: StorePathEvidence) => boolean;
 }
 
 const always: readonly Obstacle[] = [
   {
-    text: "does not tell upper from lower case, so that two resources would share a file",
-    isThere: ({ letterCase }) => letterCase === "folded",
+    text: "is case-insensitive, so two resources could share a file",
+    applies: ({ letterCase }) => letterCase === "folded",
   },
   {
-    text: "does not replace a file when another is renamed over it",
-    isThere: ({ renameOver }) => renameOver === "refused",
+    text: "cannot rename a file over an existing one",
+    applies: ({ renameOver }) => renameOver === "refused",
   },
   {
-    text: "follows symbolic links where it is told not to",
-    isThere: ({ noFollow }) => noFollow === "follows-links",
+    text: "follows symbolic links despite O_NOFOLLOW",
+    applies: ({ noFollow }) => noFollow === "follows-links",
   },
   {
-    text: "does not keep the times of files to the microsecond, of which revisions are made",
-    isThere: ({ fileTimes }) => fileTimes === "coarse",
+    text: "does not store modification times with the microsecond precision that revisions need",
+    applies: ({ fileTimes }) => fileTimes === "coarse",
   },
   {
-    text: `does not take names of ${longestName} bytes`,
-    isThere: ({ nameBytes }) => nameBytes !== "unknown" && nameBytes < longestName,
+    text: `does not allow file names of ${longestName} bytes`,
+    applies: ({ nameBytes }) => nameBytes !== "unknown" && nameBytes < longestName,
   },
 ];
 
 const forPowerLoss: readonly Obstacle[] = [
   {
-    text: "lies in memory, of which a loss of power leaves nothing",
-    isThere: ({ storage }) => storage === "memory",
+    text: "is in memory and cannot survive a power loss",
+    applies: ({ storage }) => storage === "memory",
   },
-  { text: "does not sync files", isThere: ({ fileSync }) => fileSync === "refused" },
+  { text: "does not support fsync on files", applies: ({ fileSync }) => fileSync === "refused" },
   {
-    text: "does not sync directories",
-    isThere: ({ directorySync }) => directorySync === "refused",
+    text: "does not support fsync on directories",
+    applies: ({ directorySync }) => directorySync === "refused",
   },
 ];
 
-/** What keeps a store from being opened here, each ending "the filesystem …"; nothing if it can be. */
+/** The reasons why a store cannot be opened here, if any. Each completes the sentence "the filesystem …". */
 export function obstacles(
   path: StorePathEvidence,
   durability: PromisedDurability,
 ): readonly string[] {
-  const found = always.filter(({ isThere }) => isThere(path));
+  const found = always.filter(({ applies }) => applies(path));
   if (durability === "power-loss")
-    found.push(...forPowerLoss.filter(({ isThere }) => isThere(path)));
+    found.push(...forPowerLoss.filter(({ applies }) => applies(path)));
   return found.map(({ text }) => text);
 }
 
-/** The posture that follows from the evidence, obstacles aside. */
+/** The guarantees that follow from the probe results, ignoring any obstacles. */
 export function admissionOf(
   path: StorePathEvidence,
   durability: PromisedDurability,
@@ -91,9 +93,9 @@ export function admissionOf(
 }
 
 /**
- * Admits a root.
+ * Checks that a root supports the requested durability.
  *
- * @throws BackendError `unsupported` that names every obstacle, and says where `process` would do.
+ * @throws BackendError `unsupported`, listing every obstacle and suggesting `process` if that would work.
  */
 export function admit(
   root: string,
@@ -103,7 +105,9 @@ export function admit(
   const found = obstacles(storePath, durability);
   if (found.length === 0) return admissionOf(storePath, durability);
   const isProcessEnough = obstacles(storePath, "process").length === 0;
-  const advice = isProcessEnough ? '; durability "process" does without' : "";
+  const advice = isProcessEnough
+    ? `; choose another filesystem, or set durability to "process" (in an address: dir:PATH?durability=process)`
+    : "; choose another filesystem";
   const what = `the filesystem of ${root} (${storePath.filesystem}) ${found.join(", and ")}`;
   throw new BackendError("unsupported", `${what}${advice}`);
 }

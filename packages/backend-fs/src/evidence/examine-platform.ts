@@ -1,4 +1,4 @@
-/** Evidence and admission of a root, held to a profile, before anything of the store is written. */
+/** Probes a root and checks it against a profile, before the store writes anything. */
 
 import { type PlatformAdmission, type PromisedDurability, admit } from "./admission.ts";
 import { gatherEvidence } from "./gather-evidence.ts";
@@ -6,28 +6,28 @@ import type { PlatformEvidence } from "./platform-evidence.ts";
 import { compareProfiles, profileOf } from "./platform-profile.ts";
 import { type PlatformProfile, untriedFields } from "./profile-content.ts";
 
-/** What a store stands on. */
+/** What is known about the filesystem of an open store. */
 export interface PlatformFindings {
-  /** What was observed. */
+  /** The probe results. */
   readonly evidence: PlatformEvidence;
-  /** What the store made of it. */
+  /** The guarantees derived from the probe results. */
   readonly admission: PlatformAdmission;
-  /** The profile that it was held to, by its path; null if to none. */
+  /** The path of the profile that the root was checked against, or null. */
   readonly profile: string | null;
-  /** What could not be tried because the disk is full, by a profile's names; no profile is held against it. */
+  /** The profile fields that could not be probed because the disk is full. They are not compared. */
   readonly untried: readonly string[];
 }
 
-/** A profile that was read. */
+/** A profile and the path that it was read from. */
 export interface PinnedProfile {
   readonly path: string;
   readonly content: PlatformProfile;
 }
 
 /**
- * Examines a root that this process has locked.
+ * Probes a root that this process has locked.
  *
- * @throws BackendError `unsupported` where no store can be, `profile_mismatch`.
+ * @throws BackendError `unsupported` if the filesystem cannot hold a store, or `profile_mismatch`.
  */
 export async function examinePlatform(
   root: string,

@@ -1,14 +1,16 @@
-/** Filesystems by the number that statfs(2) gives: their names, and where they keep what is written. */
+/** Maps statfs(2) type numbers to filesystem names and storage classes. */
 
 import type { Storage } from "./platform-evidence.ts";
 
-/** What a type says. */
+/** The name and storage class of a filesystem type. */
 interface FilesystemType {
   readonly name: string;
   readonly storage: Storage;
 }
 
-/** From statfs(2) and linux/magic.h. overlay and FUSE pass on what others do: it depends on those. */
+/**
+ * From statfs(2) and linux/magic.h. Overlay and FUSE are `unknown` because they delegate to other storage.
+ */
 const types: ReadonlyMap<number, FilesystemType> = new Map<number, FilesystemType>([
   [0xef53, { name: "ext", storage: "disk" }],
   [0x58465342, { name: "xfs", storage: "disk" }],
@@ -41,7 +43,7 @@ export function filesystemName(type: number): string {
   return types.get(type)?.name ?? `0x${type.toString(16)}`;
 }
 
-/** Where a filesystem of this name keeps what is written. */
+/** The storage class of the filesystem with this name. */
 export function storageOf(name: string): Storage {
   return storages.get(name) ?? "unknown";
 }

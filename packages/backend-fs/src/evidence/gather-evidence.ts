@@ -1,4 +1,4 @@
-/** Finds out what a root does by doing it, in a moment and leaving no trace. */
+/** Runs the filesystem probes on a root and removes the files that they create. */
 
 import { constants } from "node:fs";
 import { open, statfs } from "node:fs/promises";
@@ -11,15 +11,15 @@ import { inProbeDirectory } from "./probe-directory.ts";
 import { letterCaseOf, probes, syncAccepted } from "./probes.ts";
 
 /**
- * The evidence of a root that this process has locked. On a full disk what cannot be tried is
- * `unknown`: a full store must still open, or nobody could make room in it.
+ * Probes a root that this process has locked. On a full disk, facts that cannot be probed are `unknown`: the
+ * store must still open, so that resources can be deleted to free space.
  *
- * @throws BackendError if the root cannot be written to or fails otherwise.
+ * @throws BackendError if the root is not writable or a probe fails unexpectedly.
  */
 export async function gatherEvidence(root: string): Promise<PlatformEvidence> {
   try {
     const filesystem = filesystemName((await statfs(root)).type);
-    // By the lock file, which is there even where the disk is full, and by a name that nobody else has.
+    // Test case folding on the lock file, which exists even on a full disk, and again on a probe file.
     const cases = [await letterCaseOf(root, lockFile)];
     const { letterCase, ...probed } = await runProbes(root);
     if (letterCase !== "unknown") cases.push(letterCase);
@@ -35,7 +35,7 @@ export async function gatherEvidence(root: string): Promise<PlatformEvidence> {
       },
     };
   } catch (error) {
-    throw fsError(error, `find out what ${root} can do`);
+    throw fsError(error, `probe the filesystem of ${root}`);
   }
 }
 

@@ -1,53 +1,53 @@
-/** What this machine and this directory were seen to do: plain data, nothing concluded from it. */
+/** The results of probing a host and a directory, as plain data without conclusions. */
 
-/** What the process stands on. */
+/** Facts about the host. */
 export interface HostEvidence {
-  /** As `process.platform` has it. */
+  /** The value of `process.platform`. */
   readonly platform: string;
-  /** A clock that never goes back and says nothing outside this process (`process.hrtime`). */
+  /** The monotonic clock (`process.hrtime`) is meaningful only within this process. */
   readonly monotonicClock: "process-local";
 }
 
-/** Where what is written ends up: what the filesystem's type says of it. `unknown`: it depends. */
+/** Where a filesystem type keeps its data. `unknown` means that the type alone does not say. */
 export type Storage = "disk" | "memory" | "network" | "unknown";
 
 /**
- * What a directory really does. Each fact but the first two was tried; `unknown` is one that could not
- * be tried because the disk is full.
+ * The observed behaviour of a directory. Every fact except the first two comes from a probe. A probe reports
+ * `unknown` if it could not run because the disk is full.
  */
 export interface StorePathEvidence {
   /** The name of the filesystem's type (`ext`, `xfs`, `tmpfs`), or its number as `0x…`. */
   readonly filesystem: string;
-  /** Where the filesystem's type says that it keeps what is written. */
+  /** The storage class implied by the filesystem type. */
   readonly storage: Storage;
-  /** Whether fsync of a file is taken. That says nothing of what survives: `storage` does. */
+  /** Whether fsync succeeds on a file. Success alone does not imply durability; see `storage`. */
   readonly fileSync: "accepted" | "refused" | "unknown";
-  /** Whether fsync of a directory is taken. */
+  /** Whether fsync succeeds on a directory. */
   readonly directorySync: "accepted" | "refused" | "unknown";
   /** Whether a file can be renamed over another one. */
   readonly renameOver: "replaces" | "refused" | "unknown";
-  /** What open with O_NOFOLLOW makes of a symbolic link; `no-links` where there are none. */
+  /** How `open` with `O_NOFOLLOW` treats a symbolic link. `no-links` if the filesystem has none. */
   readonly noFollow: "refuses-links" | "follows-links" | "no-links" | "unknown";
-  /** Whether a file can have a second name. */
+  /** Whether hard links can be created. */
   readonly hardLinks: "made" | "refused" | "unknown";
-  /** Whether reads at positions in any order give what is there. */
+  /** Whether reads at arbitrary offsets return the correct bytes. */
   readonly positionalReads: "exact" | "wrong" | "unknown";
-  /** How exactly a file's time of modification is kept: revisions are such times. */
+  /** The precision of modification times, from which revisions are derived. */
   readonly fileTimes: "microseconds" | "coarse" | "unknown";
-  /** The bytes that a name may have; more than 255 are not tried. */
+  /** The maximum length of a file name in bytes. Lengths above 255 are not probed. */
   readonly nameBytes: number | "unknown";
-  /** Whether `A` and `a` are two files. */
+  /** Whether `A` and `a` name different files. */
   readonly letterCase: "distinct" | "folded";
-  /** Whether `é` in one code point and in two are two files; `refused` where neither can be. */
+  /** Whether composed and decomposed `é` name different files. `refused` if the name is not allowed. */
   readonly unicode: "distinct" | "folded" | "refused" | "unknown";
 }
 
-/** All that was observed when a root was opened. */
+/** Everything that was probed when a root was opened. */
 export interface PlatformEvidence {
-  /** Milliseconds since 1970, by the clock on the wall. */
+  /** When the probes ran, in milliseconds since 1970. */
   readonly observedAt: number;
-  /** Of the machine and the process. */
+  /** Facts about the host. */
   readonly host: HostEvidence;
-  /** Of the directory. */
+  /** Facts about the root directory. */
   readonly storePath: StorePathEvidence;
 }

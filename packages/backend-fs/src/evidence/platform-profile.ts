@@ -1,29 +1,29 @@
-/** A profile: what a root's evidence and admission must be, as a file with a checksum of its own. */
+/** Profiles: checksummed JSON files that record the probe results and guarantees that a root must have. */
 
 import { realpath } from "node:fs/promises";
 import { crc32 } from "node:zlib";
 import { BackendError } from "@engenho/sdk";
-import { fsError, isExhaustion } from "../fs-error.ts";
+import { fsError, isResourceExhaustion } from "../fs-error.ts";
 import { readRegularFile } from "../read-regular-file.ts";
 import { admissionOf, obstacles, type PlatformAdmission } from "./admission.ts";
 import { storageOf } from "./filesystem-types.ts";
 import type { PlatformEvidence } from "./platform-evidence.ts";
 import {
   type FileContent,
-  faultOf,
+  findInvalidField,
   flat,
   toContent,
   isObject,
   fromContent,
   type PlatformProfile,
-  say,
+  formatValue,
   schemaVersion,
   untriedFields,
 } from "./profile-content.ts";
 
 const maxBytes = 64 * 1024;
 
-/** The profile that evidence and admission make. */
+/** Builds a profile from probe results and the guarantees derived from them. */
 export function profileOf(
   evidence: PlatformEvidence,
   admission: PlatformAdmission,
@@ -32,33 +32,36 @@ export function profileOf(
 }
 
 /**
- * A profile as the text of a file.
+ * Serialises a profile.
  *
- * @throws BackendError `no_space` for one with a fact that could not be tried, since the disk is full.
+ * @throws BackendError `no_space` if a fact could not be probed because the disk is full.
  */
 export function encodeProfile(profile: PlatformProfile): string {
   const content = toContent(profile);
-  const fault = faultOf(content);
+  const fault = findInvalidField(content);
   if (fault !== undefined)
-    throw new BackendError("no_space", `no profile can be made of a full disk: ${fault}`);
+    throw new BackendError(
+      "no_space",
+      `cannot create a profile on a full disk (${fault}); free some space and retry`,
+    );
   const fingerprint_crc32 = fingerprintOf(content);
   return `${JSON.stringify({ ...content, fingerprint_crc32 }, null, 2)}\n`;
 }
 
 /**
- * Reads a profile.
+ * Reads and validates a profile.
  *
- * @throws BackendError `profile_invalid` if it is missing, unreadable, of another version, damaged
- * or contradicts itself; `unavailable` if this process has no files left to open.
+ * @throws BackendError `profile_invalid` if it is missing, unreadable, corrupt, inconsistent or of another
+ * version; `unavailable` if the process is out of file descriptors or memory.
  */
 export async function readProfile(path: string): Promise<PlatformProfile> {
   let bytes: Uint8Array;
   try {
-    // It may be a symbolic link, as mounted configuration is; never a pipe that waits.
+    // Follow symbolic links, which mounted configuration often uses, but never block on a FIFO.
     ({ bytes } = await readRegularFile(await realpath(path), maxBytes));
   } catch (error) {
     const failure = fsError(error, `read the profile ${path}`);
-    if (isExhaustion(error)) throw failure;
+    if (isResourceExhaustion(error)) throw failure;
     throw new BackendError("profile_invalid", failure.reason, { cause: error });
   }
   let text: string;
@@ -69,31 +72,36 @@ export async function readProfile(path: string): Promise<PlatformProfile> {
   } catch (error) {
     throw invalid(path, "it is not JSON", error);
   }
-  const fault = fileFault(content) ?? doubledKey(text, content);
+  const fault = fileFault(content) ?? duplicateKey(text, content);
   if (fault !== undefined) throw invalid(path, fault);
   return fromContent(content as FileContent);
 }
 
-/** One field that is not as it is pinned, values as text. */
+/** A field whose current value differs from the profile. Both values are formatted for display. */
 export interface ProfileDifference {
   readonly field: string;
   readonly pinned: string;
   readonly found: string;
 }
 
-/** Every field in which two profiles differ; what was not found out differs from nothing. */
+/** Lists the fields in which two profiles differ. Fields that could not be probed are ignored. */
 export function differencesBetween(
   pinned: PlatformProfile,
   found: PlatformProfile,
 ): readonly ProfileDifference[] {
-  const [wanted, seen] = [flat(toContent(pinned)), flat(toContent(found))];
+  const wanted = flat(toContent(pinned));
+  const seen = flat(toContent(found));
   const untried = new Set(untriedFields(found));
   return Object.keys(wanted)
     .filter((field) => wanted[field] !== seen[field] && !untried.has(field))
-    .map((field) => ({ field, pinned: say(wanted[field]), found: say(seen[field]) }));
+    .map((field) => ({
+      field,
+      pinned: formatValue(wanted[field]),
+      found: formatValue(seen[field]),
+    }));
 }
 
-/** @throws BackendError `profile_mismatch` that names every field in which they differ. */
+/** @throws BackendError `profile_mismatch`, listing every field that differs. */
 export function compareProfiles(
   path: string,
   root: string,
@@ -101,12 +109,12 @@ export function compareProfiles(
   found: PlatformProfile,
 ): void {
   const differences = differencesBetween(pinned, found).map(
-    (difference) => `${difference.field} is ${difference.found}, not ${difference.pinned}`,
+    (difference) => `${difference.field} is ${difference.found}, expected ${difference.pinned}`,
   );
   if (differences.length === 0) return;
   throw new BackendError(
     "profile_mismatch",
-    `${root} is not as the profile ${path} has it: ${differences.join("; ")}`,
+    `${root} does not match the profile ${path}: ${differences.join("; ")}`,
   );
 }
 
@@ -114,42 +122,43 @@ function fileFault(content: unknown): string | undefined {
   if (!isObject(content)) return "it is not a JSON object";
   const { schema_version, fingerprint_crc32, ...rest } = content;
   if (schema_version !== schemaVersion)
-    return `it says schema_version ${say(schema_version)}; this release reads ${schemaVersion}`;
-  const fault = faultOf(rest);
+    return `its schema_version is ${formatValue(schema_version)}; this release reads ${schemaVersion}`;
+  const fault = findInvalidField(rest);
   if (fault !== undefined) return fault;
   const profile = fromContent(content as FileContent);
   if (fingerprint_crc32 !== fingerprintOf(toContent(profile)))
-    return "its fingerprint_crc32 is not that of what it says";
+    return "its fingerprint_crc32 does not match its content";
   return contradictionIn(profile);
 }
 
-/** JSON.parse takes the last of two members of one name: then the text has more than the object. */
-function doubledKey(text: string, content: unknown): string | undefined {
+/**
+ * JSON.parse keeps only the last of two duplicate keys, so compare the key counts of the text and the result.
+ */
+function duplicateKey(text: string, content: unknown): string | undefined {
   if (membersIn(text) === membersIn(JSON.stringify(content))) return undefined;
-  return "it says something twice";
+  return "it has a duplicate key";
 }
 
-/** The strings of a JSON text that a colon follows. */
+/** Counts the object keys in a JSON text. */
 function membersIn(json: string): number {
   const strings = json.matchAll(/"(?:[^"\\]|\\.)*"(?<colon>\s*:)?/g);
   return [...strings].filter(({ groups }) => groups?.["colon"] !== undefined).length;
 }
 
-/** What it says of one thing must follow from what it says of another. */
+/** Checks that the derived fields of a profile agree with its probe results. */
 function contradictionIn({ storePath, admission }: PlatformProfile): string | undefined {
   if (storePath.storage !== storageOf(storePath.filesystem))
-    return `it contradicts itself: ${storePath.filesystem} does not store in ${say(storePath.storage)}`;
+    return `it is inconsistent: the storage of ${storePath.filesystem} is not ${formatValue(storePath.storage)}`;
   const [obstacle] = obstacles(storePath, admission.durability);
-  if (obstacle !== undefined)
-    return `it contradicts itself: it admits a filesystem that ${obstacle}`;
+  if (obstacle !== undefined) return `it is inconsistent: it admits a filesystem that ${obstacle}`;
   const follows = admissionOf(storePath, admission.durability);
   const fields = Object.keys(follows) as (keyof PlatformAdmission)[];
   const field = fields.find((name) => follows[name] !== admission[name]);
   if (field === undefined) return undefined;
-  return `it contradicts itself: admission.${field} is ${say(admission[field])} where ${say(follows[field])} follows`;
+  return `it is inconsistent: admission.${field} is ${formatValue(admission[field])}, expected ${formatValue(follows[field])}`;
 }
 
-/** IEEE CRC-32 of the compact JSON, in declared order and without the fingerprint. */
+/** IEEE CRC-32 of the compact JSON, with fields in declared order and without the fingerprint. */
 function fingerprintOf(content: FileContent): number {
   return crc32(JSON.stringify(content));
 }

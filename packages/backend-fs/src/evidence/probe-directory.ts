@@ -1,14 +1,17 @@
-/** A directory in the root to try things in: gone afterwards, and what a killed process left is cleared. */
+/**
+ * A scratch directory in the root for probes. It is removed afterwards, and leftovers from a crash are
+ * cleared.
+ */
 
 import { lstat, mkdir, readdir, rmdir, unlink } from "node:fs/promises";
 import { join } from "node:path";
 import { BackendError } from "@engenho/sdk";
 import { fsError, unlessMissing } from "../fs-error.ts";
 
-/** A hidden name, which is no resource's. */
+/** Top-level names that start with a dot never hold resources. */
 const probeDirectory = ".engenho-probe";
 
-/** Names for the probes to use. Nothing else is ever removed. */
+/** The file names that probes use. Cleanup removes only these. */
 export const probeNames = {
   file: "file",
   other: "other",
@@ -26,10 +29,10 @@ const ownNames: ReadonlySet<string> = new Set(
 );
 
 /**
- * Runs probes in the directory.
+ * Runs `probe` in the scratch directory.
  *
- * @throws BackendError `conflict` if somebody else uses the name; the operating system's ENOSPC or EDQUOT
- * where the directory cannot be made for want of space.
+ * @throws BackendError `conflict` if that path holds foreign files; the system's ENOSPC or EDQUOT on a full
+ * disk.
  */
 export async function inProbeDirectory<T>(
   root: string,
@@ -67,6 +70,6 @@ function isOurs(name: string): boolean {
 function notOurs(path: string): BackendError {
   return new BackendError(
     "conflict",
-    `${path} is not the store's and stands where it would be lost`,
+    `${path} does not belong to the store but uses a path that the store clears; move it away`,
   );
 }

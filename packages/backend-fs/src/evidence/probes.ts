@@ -1,4 +1,4 @@
-/** Tries what a directory does: each probe makes what it needs and says what happened. */
+/** Filesystem probes. Each one creates the files that it needs and reports what it observed. */
 
 import { constants, fsync } from "node:fs";
 import {
@@ -22,7 +22,7 @@ import { unlessMissing } from "../fs-error.ts";
 import type { StorePathEvidence } from "./platform-evidence.ts";
 import { probeNames } from "./probe-directory.ts";
 
-/** How systems say that there is no such operation here. Anything else that fails is a failure. */
+/** The errors that mean an operation is not supported. Any other error fails the probe. */
 const refusals: ReadonlySet<string> = new Set([
   "EINVAL",
   "ENOSYS",
@@ -36,13 +36,13 @@ const refusals: ReadonlySet<string> = new Set([
   "EMLINK",
 ]);
 
-/** The longest name that Linux and its common filesystems take, and the layout uses. */
+/** The longest file name that the layout uses, and that common Linux filesystems allow. */
 export const longestName = 255;
 
-/** The facts that are found out in a directory of their own. */
+/** The facts that are probed in the scratch directory. */
 type ProbedFacts = Omit<StorePathEvidence, "filesystem" | "storage" | "directorySync">;
 
-/** Probes by the fact that they find, all in one directory, in which those before have left files. */
+/** The probe for each fact. They share one directory, so files from earlier probes may exist. */
 export const probes: {
   readonly [Fact in keyof ProbedFacts]: (
     directory: string,
@@ -58,7 +58,8 @@ export const probes: {
     }
   },
   async renameOver(directory) {
-    const [file, other] = [join(directory, probeNames.file), join(directory, probeNames.other)];
+    const file = join(directory, probeNames.file);
+    const other = join(directory, probeNames.other);
     await writeFile(file, "old");
     await writeFile(other, "new");
     if (!(await accepted(rename(other, file)))) return "refused";
@@ -68,7 +69,7 @@ export const probes: {
   async noFollow(directory) {
     const path = join(directory, probeNames.symbolicLink);
     await writeFile(join(directory, probeNames.file), "");
-    // Node's permission model takes absolute targets only.
+    // Node's permission model accepts only absolute link targets.
     if (!(await accepted(symlink(join(directory, probeNames.file), path)))) return "no-links";
     try {
       const file = await open(path, constants.O_RDONLY | constants.O_NOFOLLOW);
@@ -110,10 +111,11 @@ export const probes: {
     return Number(mtimeNs / 1_000n) === microseconds ? "microseconds" : "coarse";
   },
   async nameBytes(directory) {
-    let [fits, tooLong] = [0, longestName + 1];
-    // The longest first, which is the answer nearly always; then by halves.
+    let fits = 0;
+    let tooLong = longestName + 1;
+    // Try the longest name first, which nearly always fits. Otherwise, bisect.
     for (let length = longestName; fits + 1 < tooLong; length = (fits + tooLong) >> 1) {
-      if (await takesName(join(directory, probeNames.ofLength(length)))) fits = length;
+      if (await allowsName(join(directory, probeNames.ofLength(length)))) fits = length;
       else tooLong = length;
     }
     return fits;
@@ -132,8 +134,8 @@ export const probes: {
 };
 
 /**
- * Whether a file's name in capitals is another file's, or none's. Two names are two files only if both
- * are listed: the numbers of files do not tell, since FUSE gives each name its own.
+ * Tests case folding by looking up an existing name in upper case. If that exists, the names are distinct
+ * only if the directory lists both. Inode numbers cannot decide this, because FUSE gives each name its own.
  */
 export async function letterCaseOf(
   directory: string,
@@ -145,15 +147,17 @@ export async function letterCaseOf(
   return names.includes(name) && names.includes(other) ? "distinct" : "folded";
 }
 
-/** As the store calls it: Node's permission model lets a FileHandle's `sync` pass, and not this one. */
+/**
+ * The same fsync call that the store uses. Node's permission model blocks it but allows `FileHandle.sync`.
+ */
 const sync = promisify(fsync);
 
-/** fsync(2): whether it is taken. */
+/** Whether fsync(2) succeeds on this file. */
 export async function syncAccepted(file: FileHandle): Promise<"accepted" | "refused"> {
   return (await accepted(sync(file.fd))) ? "accepted" : "refused";
 }
 
-async function takesName(path: string): Promise<boolean> {
+async function allowsName(path: string): Promise<boolean> {
   try {
     await writeFile(path, "");
   } catch (error) {

@@ -1,23 +1,23 @@
-/** What a profile's file holds: its fields, the values that they may have, and the order of both. */
+/** The schema of a profile file: its fields, their order and their allowed values. */
 
 import type { PlatformAdmission } from "./admission.ts";
 import type { HostEvidence, StorePathEvidence } from "./platform-evidence.ts";
 import { longestName } from "./probes.ts";
 
-/** What a profile pins: all that was observed and decided but the hour. */
+/** What a profile records: all probe results and derived guarantees, without the time of the probe. */
 export interface PlatformProfile {
   readonly host: HostEvidence;
   readonly storePath: StorePathEvidence;
   readonly admission: PlatformAdmission;
 }
 
-/** The version of what follows. */
+/** The version of the profile schema. */
 export const schemaVersion = 1;
 
-/** The values that a field may have in a file: these, any text, or a number of bytes. */
+/** The allowed values of a field: one of a list, any non-empty string, or a byte count. */
 type Values = readonly string[] | "text" | "bytes";
 
-/** The sections and fields of a file, in the order in which the checksum takes them. */
+/** The sections and fields of a profile, in the order used for the checksum. */
 const sections = {
   host: { platform: "text", monotonicClock: ["process-local"] },
   storePath: {
@@ -50,13 +50,13 @@ type Section = keyof typeof sections;
 const sectionNames = Object.keys(sections) as Section[];
 
 type FileSection = Readonly<Record<string, unknown>>;
-/** The file as an object, fingerprint aside. */
+/** The parsed content of a profile file, without its fingerprint. */
 export interface FileContent {
   readonly schema_version: number;
   readonly [section: string]: unknown;
 }
 
-/** A profile with the file's names, in the file's order. */
+/** Converts a profile to the file's snake_case names and field order. */
 export function toContent(profile: PlatformProfile): FileContent {
   const content: Record<string, unknown> = {};
   for (const section of sectionNames) {
@@ -67,7 +67,7 @@ export function toContent(profile: PlatformProfile): FileContent {
   return { schema_version: schemaVersion, ...content };
 }
 
-/** The other way round, for content without a fault. */
+/** The inverse of {@link toContent}. The content must already be validated. */
 export function fromContent(content: FileContent): PlatformProfile {
   const profile: Record<string, unknown> = {};
   for (const section of sectionNames) {
@@ -78,7 +78,9 @@ export function fromContent(content: FileContent): PlatformProfile {
   return profile as unknown as PlatformProfile;
 }
 
-/** The fields of what was found that no file may hold: what could not be tried, and what follows from it. */
+/**
+ * The fields that could not be probed, and those derived from them. A profile file cannot hold their values.
+ */
 export function untriedFields(found: PlatformProfile): readonly string[] {
   const content = toContent(found);
   return sectionNames.flatMap((section) => {
@@ -90,23 +92,26 @@ export function untriedFields(found: PlatformProfile): readonly string[] {
   });
 }
 
-/** A field that is missing, too many or has another value. */
-export function faultOf(content: Readonly<Record<string, unknown>>): string | undefined {
+/** Describes the first missing, unknown or invalid field, if any. */
+export function findInvalidField(content: Readonly<Record<string, unknown>>): string | undefined {
   const known = new Set(["schema_version", ...sectionNames.map(snakeCase)]);
-  const stranger = Object.keys(content).find((key) => !known.has(key));
-  if (stranger !== undefined) return `it has ${say(stranger)}, which no profile has`;
+  const unknownSection = Object.keys(content).find((key) => !known.has(key));
+  if (unknownSection !== undefined)
+    return `it has the unknown field ${formatValue(unknownSection)}`;
   for (const section of sectionNames) {
     const name = snakeCase(section);
     const values = content[name];
-    if (!isObject(values)) return `it has no object ${name}`;
+    if (!isObject(values)) return `${name} is missing or not an object`;
     const fields: Readonly<Record<string, Values>> = sections[section];
     const names = new Map(
       Object.entries(fields).map(([field, allowed]) => [snakeCase(field), allowed]),
     );
-    const odd = Object.keys(values).find((key) => !names.has(key));
-    if (odd !== undefined) return `it has ${say(`${name}.${odd}`)}, which no profile has`;
+    const unknownField = Object.keys(values).find((key) => !names.has(key));
+    if (unknownField !== undefined)
+      return `it has the unknown field ${formatValue(`${name}.${unknownField}`)}`;
     for (const [field, allowed] of names) {
-      if (!isAllowed(values[field], allowed)) return `${name}.${field} is ${say(values[field])}`;
+      if (!isAllowed(values[field], allowed))
+        return `${name}.${field} is ${formatValue(values[field])}`;
     }
   }
   return undefined;
@@ -119,7 +124,7 @@ function isAllowed(value: unknown, allowed: Values): boolean {
   return allowed === "text" ? value !== "" : allowed.includes(value);
 }
 
-/** Every field by its path. */
+/** Flattens a profile to `section.field` keys. */
 export function flat(content: FileContent): Readonly<Record<string, unknown>> {
   const fields = sectionNames
     .map(snakeCase)
@@ -132,7 +137,7 @@ export function flat(content: FileContent): Readonly<Record<string, unknown>> {
   return Object.fromEntries(fields) as Readonly<Record<string, unknown>>;
 }
 
-/** Whether a value is an object of JSON. */
+/** Whether a value is a JSON object, not an array or null. */
 export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
@@ -141,7 +146,7 @@ function snakeCase(name: string): string {
   return name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 }
 
-/** A value as messages have it. */
-export function say(value: unknown): string {
+/** Formats a value for an error message. */
+export function formatValue(value: unknown): string {
   return value === undefined ? "missing" : JSON.stringify(value).slice(0, 80);
 }

@@ -1,34 +1,34 @@
-/** Events that wait for core to take them, numbered as they come. */
+/** A queue of change events for the SDK to consume, with increasing positions. */
 
 import type { FeedEvent, Position, StoreChange } from "@engenho/sdk";
 
-/** One queue for one reader at a time. */
+/** An event queue that supports one reader at a time. */
 export class EventQueue {
   #events: FeedEvent[] = [];
   #position: Position = 0n;
   #arrived = Promise.withResolvers<void>();
 
-  /** Tells changes, all of one moment, and gives that moment's position. */
-  tell(changes: readonly StoreChange[]): Position {
+  /** Emits changes as one event and returns its position. */
+  emit(changes: readonly StoreChange[]): Position {
     this.#position++;
     this.#push({ type: "changes", position: this.#position, changes });
     return this.#position;
   }
 
-  /** Says that everything must be loaded anew. */
-  tellGap(reason: string): void {
+  /** Emits a gap, which makes the SDK reload the store. */
+  emitGap(reason: string): void {
     this.#push({ type: "gap", reason });
   }
 
-  /** Gives a new moment to whoever reads everything now, and forgets the events before it. */
+  /** Drops all queued events and returns the position for a full reload. */
   startOver(): Position {
     this.#events = [];
     return ++this.#position;
   }
 
-  /** Everything after a position, as it comes, until a gap or the signal. */
+  /** Yields the events after a position as they arrive, until a gap or an abort. */
   async *after(from: Position, signal: AbortSignal): AsyncGenerator<FeedEvent> {
-    // Not a race with a promise of the signal's: that would keep something of every event until the signal comes.
+    // Do not race against an abort promise: that would leak a reaction for every event until the abort.
     const wake = (): void => this.#wake();
     signal.addEventListener("abort", wake);
     try {

@@ -1,4 +1,4 @@
-/** A directory that others write to as well: what they add, change and remove becomes changes of the store. */
+/** The driver for `externalWrites`: files that other programs add, change or remove become store changes. */
 
 import type {
   Driver,
@@ -17,33 +17,35 @@ import { storePath } from "../layout.ts";
 import { timeOf } from "../revision-clock.ts";
 import { EventQueue } from "./event-queue.ts";
 import { KnownFiles } from "./known-files.ts";
-import { type LookReport, TreeLooks } from "./tree-looks.ts";
+import { type ScanReport, TreeScanner } from "./tree-scanner.ts";
 
 /**
- * The driver of a root with other writers. What this handle writes is told by the same feed, when it is
- * done; `tree-looks.ts` finds what others have done.
+ * Wraps the directory driver with a change stream. The stream carries both this handle's completed writes and
+ * the external changes that the scanner finds.
  */
 export class ExternalDriver implements Driver {
   readonly maxConcurrentWrites: number;
   readonly #inner: FsDriver;
   readonly #known: KnownFiles;
   readonly #queue = new EventQueue();
-  readonly #looks: TreeLooks;
-  /** What looks cannot tell is made good by a load. */
+  readonly #scanner: TreeScanner;
+  /** Set when the scanner found a change that needs a full reload. */
   #isLost = false;
 
-  /** @param rescanMs How often everything is looked at, whatever the kernel has told. */
+  /** @param rescanMs The interval between full scans, which run regardless of inotify events. */
   constructor(inner: FsDriver, tree: DurableTree, rescanMs: number) {
     this.#inner = inner;
     this.maxConcurrentWrites = inner.maxConcurrentWrites;
     this.#known = new KnownFiles(tree.root, inner.index);
-    this.#looks = new TreeLooks(tree, this.#known, rescanMs, (report) => this.#seen(report));
+    this.#scanner = new TreeScanner(tree, this.#known, rescanMs, (report) =>
+      this.#onScanReport(report),
+    );
   }
 
   async load(): Promise<LoadedStore> {
-    // What is told from here on is younger than what is read: core takes it afterwards.
+    // Events emitted from now on are newer than this load, so the SDK applies them on top of it.
     const position = this.#queue.startOver();
-    const resume = this.#looks.hold();
+    const resume = this.#scanner.hold();
     try {
       const { store, found } = await this.#inner.loadFound();
       this.#known.replaceAll(found);
@@ -55,8 +57,8 @@ export class ExternalDriver implements Driver {
   }
 
   async changes(from: Position, signal: AbortSignal): Promise<AsyncIterable<FeedEvent>> {
-    if (this.#isLost) this.#queue.tellGap("the directory could not be read");
-    await this.#looks.begin();
+    if (this.#isLost) this.#queue.emitGap("the directory could not be read");
+    await this.#scanner.begin();
     return this.#queue.after(from, signal);
   }
 
@@ -87,10 +89,10 @@ export class ExternalDriver implements Driver {
   }
 
   async replaceAll(entries: readonly StoredEntry[]): Promise<Written> {
-    const resume = this.#looks.hold();
+    const resume = this.#scanner.hold();
     try {
       const before = this.#known.references();
-      const damaged = this.#known.damagedPlaces();
+      const damaged = this.#known.damagedPaths();
       await this.#inner.replaceAll(entries);
       this.#known.clear();
       const changes: StoreChange[] = [
@@ -102,19 +104,19 @@ export class ExternalDriver implements Driver {
         this.#known.set(storePath(entry.ref), entry.ref, stamp);
         changes.push({ type: "put", entry });
       }
-      return { position: this.#queue.tell(changes) };
+      return { position: this.#queue.emit(changes) };
     } finally {
       resume();
     }
   }
 
   async close(): Promise<void> {
-    await this.#looks.close();
+    await this.#scanner.close();
     await this.#inner.close();
   }
 
   diagnostics(): Readonly<Record<string, unknown>> {
-    return { ...this.#inner.diagnostics(), externalWrites: this.#looks.status };
+    return { ...this.#inner.diagnostics(), externalWrites: this.#scanner.status };
   }
 
   async #writing(
@@ -122,20 +124,20 @@ export class ExternalDriver implements Driver {
     write: (paths: ReadonlySet<string>) => Promise<readonly StoreChange[]>,
   ): Promise<Written> {
     const paths = new Set([storePath(ref), ...this.#inner.index.pathsOf(ref)]);
-    const written = this.#looks.writing(paths);
+    const written = this.#scanner.writing(paths);
     try {
-      return { position: this.#queue.tell(await write(paths)) };
+      return { position: this.#queue.emit(await write(paths)) };
     } finally {
       written();
     }
   }
 
-  #seen(report: LookReport): void {
-    if (report.type === "changes") this.#queue.tell(report.changes);
+  #onScanReport(report: ScanReport): void {
+    if (report.type === "changes") this.#queue.emit(report.changes);
     else {
       this.#isLost = true;
-      this.#looks.stop();
-      this.#queue.tellGap(report.reason);
+      this.#scanner.stop();
+      this.#queue.emitGap(report.reason);
     }
   }
 }

@@ -1,4 +1,4 @@
-/** What is known of the files that hold resources, and what follows when one of them is found otherwise. */
+/** Tracks the last known state of each resource file, and derives store changes from new observations. */
 
 import { join } from "node:path";
 import { referenceKey, type ResourceRef, type StoreChange } from "@engenho/sdk";
@@ -8,29 +8,29 @@ import type { FoundTree } from "../load-tree.ts";
 import { revisionOf } from "../revision-clock.ts";
 import type { StoreIndex } from "../store-index.ts";
 
-/** What tells one content of a file from the next. */
+/** The mtime and size by which a changed file is detected. */
 export interface FileStamp {
   /** In microseconds. */
   readonly modified: number;
   readonly size: number;
 }
 
-/** A file as it was found. */
-export type Sight = FileStamp &
+/** The observed content of a file. */
+export type Observation = FileStamp &
   (
     | { readonly type: "resource"; readonly ref: ResourceRef; readonly envelope: Uint8Array }
     | { readonly type: "damage"; readonly reason: string }
   );
 
 interface KnownFile extends FileStamp {
-  /** Undefined: it is damaged. */
+  /** Undefined if the file is corrupt. */
   readonly ref: ResourceRef | undefined;
 }
 
-/** The changes that follow; undefined where only loading everything can tell. */
+/** The resulting store changes, or undefined if only a full reload can determine them. */
 type Changes = readonly StoreChange[] | undefined;
 
-/** Files by path, in step with the driver's index. */
+/** The known files by path. Keeps the driver's index up to date. */
 export class KnownFiles {
   readonly #root: string;
   readonly #index: StoreIndex;
@@ -45,7 +45,7 @@ export class KnownFiles {
     return this.#files.keys();
   }
 
-  /** Takes over a whole tree, whose index is made already. */
+  /** Replaces the state with a freshly loaded tree. The index must already reflect that tree. */
   replaceAll({ files, damaged }: FoundTree): void {
     this.#files.clear();
     for (const { path, ref, modified, envelope } of files) {
@@ -54,7 +54,7 @@ export class KnownFiles {
     for (const { path } of damaged) this.#files.set(path, { ref: undefined, ...unknownStamp });
   }
 
-  /** Notes what this store wrote itself. */
+  /** Records a file that this store wrote. */
   set(path: string, ref: ResourceRef, { modified, size }: FileStamp): void {
     this.#files.set(path, { ref, modified, size });
   }
@@ -67,43 +67,47 @@ export class KnownFiles {
     this.#files.clear();
   }
 
-  /** What all files hold, damaged ones aside. */
+  /** The references of all files that are not corrupt. */
   references(): readonly ResourceRef[] {
     return [...this.#files.values()].flatMap(({ ref }) => (ref === undefined ? [] : [ref]));
   }
 
-  /** Where the damaged files are, as damage says it. */
-  damagedPlaces(): readonly string[] {
+  /** The absolute paths of corrupt files, as used in `DamagedEntry.where`. */
+  damagedPaths(): readonly string[] {
     return [...this.#files].flatMap(([path, { ref }]) =>
       ref === undefined ? [join(this.#root, path)] : [],
     );
   }
 
-  /** Forgets what a file looked like: it will be read again. */
-  doubt(path: string): void {
+  /** Forgets a file's stamp, so that the next scan reads it again. */
+  invalidate(path: string): void {
     const file = this.#files.get(path);
     if (file !== undefined) this.#files.set(path, { ref: file.ref, ...unknownStamp });
   }
 
-  /** Whether a file is as it is known. */
-  isAsKnown(path: string, { modified, size }: FileStamp): boolean {
+  /** Whether a file's stamp is unchanged. */
+  isUnchanged(path: string, { modified, size }: FileStamp): boolean {
     const file = this.#files.get(path);
     return file !== undefined && file.modified === modified && file.size === size;
   }
 
-  /** Takes over what a path was found to hold: undefined is nothing. */
-  take(path: string, sight: Sight | undefined): Changes {
+  /**
+   * Records an observation of a path and returns the resulting changes. Undefined means that the file is
+   * gone.
+   */
+  take(path: string, observation: Observation | undefined): Changes {
     const before = this.#files.get(path);
-    if (before === undefined && sight === undefined) return [];
+    if (before === undefined && observation === undefined) return [];
     this.#files.delete(path);
     this.#index.delete(path);
-    if (sight === undefined) return this.#gone(before);
-    if (sight.type === "damage") return this.#damaged(path, before, sight);
-    return this.#holds(path, before, sight);
+    if (observation === undefined) return this.#gone(before);
+    if (observation.type === "damage") return this.#damaged(path, before, observation);
+    return this.#holds(path, before, observation);
   }
 
   #gone(before: KnownFile | undefined): Changes {
-    // Of a damaged file nobody knows what was in it.
+    // Reload if the file was corrupt, since its reference is unknown, or if another file holds the same
+    // resource.
     if (before?.ref === undefined || this.#index.pathsOf(before.ref).length > 0) return undefined;
     return [{ type: "remove", ref: before.ref }];
   }
@@ -111,7 +115,7 @@ export class KnownFiles {
   #damaged(
     path: string,
     before: KnownFile | undefined,
-    { modified, size, reason }: Sight & { readonly type: "damage" },
+    { modified, size, reason }: Observation & { readonly type: "damage" },
   ): Changes {
     this.#files.set(path, { ref: undefined, modified, size });
     this.#index.setDamaged(path);
@@ -122,7 +126,7 @@ export class KnownFiles {
   #holds(
     path: string,
     before: KnownFile | undefined,
-    { ref, envelope, modified, size }: Sight & { readonly type: "resource" },
+    { ref, envelope, modified, size }: Observation & { readonly type: "resource" },
   ): Changes {
     const isElsewhere = this.#index.pathsOf(ref).length > 0;
     this.set(path, ref, { modified, size });

@@ -1,17 +1,17 @@
-/** Hears of changes in directories of a tree from the kernel (inotify), as far as it tells. */
+/** Watches the directories of a tree with inotify. Events may be incomplete. */
 
 import { type FSWatcher, watch } from "node:fs";
 import { join } from "node:path";
 
-/** Whom it tells. */
+/** The callbacks of a {@link TreeWatcher}. */
 export interface TreeListener {
-  /** Something of this name was made, changed, moved or removed. */
+  /** The entry at this path was created, modified, renamed or removed. */
   readonly onChange: (path: string) => void;
-  /** Something happened in a directory, or to it, and there is no saying what. */
-  readonly onDoubt: () => void;
+  /** Something changed, but the path is unknown. */
+  readonly onUnknownChange: () => void;
 }
 
-/** Watches single directories: the recursive watch of Node would watch every file. */
+/** Watches each directory separately, because Node's recursive mode would watch every file. */
 export class TreeWatcher {
   readonly #root: string;
   readonly #listener: TreeListener;
@@ -23,12 +23,12 @@ export class TreeWatcher {
     this.#listener = listener;
   }
 
-  /** How many directories it hears of, and why not of more. */
+  /** The number of watched directories, and the last error from a watch. */
   get status(): { readonly directories: number; readonly lastError: string | null } {
     return { directories: this.#watchers.size, lastError: this.#lastError };
   }
 
-  /** Watches these directories (the root is "") and no others. */
+  /** Watches exactly these directories. The root is "". */
   follow(directories: ReadonlySet<string>): void {
     for (const directory of this.#watchers.keys()) {
       if (!directories.has(directory)) this.#forget(directory);
@@ -43,7 +43,7 @@ export class TreeWatcher {
     return this.#watchers.has(directory);
   }
 
-  /** Watches a directory, and those below it, no more. */
+  /** Stops watching a directory and its descendants. */
   forget(directory: string): void {
     for (const each of [...this.#watchers.keys()])
       if (each === directory || each.startsWith(`${directory}/`)) this.#forget(each);
@@ -57,16 +57,16 @@ export class TreeWatcher {
     try {
       const watcher = watch(join(this.#root, directory), { persistent: false });
       watcher.on("change", (_, name) => {
-        if (typeof name !== "string") this.#listener.onDoubt();
+        if (typeof name !== "string") this.#listener.onUnknownChange();
         else this.#listener.onChange(directory === "" ? name : `${directory}/${name}`);
       });
       watcher.on("error", (error) => {
         this.#lose(directory, error);
-        this.#listener.onDoubt();
+        this.#listener.onUnknownChange();
       });
       this.#watchers.set(directory, watcher);
     } catch (error) {
-      this.#lose(directory, error); // ENOSPC: no watches left; the regular look at everything remains
+      this.#lose(directory, error); // ENOSPC means no inotify watches are left; full scans still work
     }
   }
 

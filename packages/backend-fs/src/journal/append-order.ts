@@ -1,28 +1,31 @@
-/** Which appends may be on their way to the disk together, and what has to be done between them. */
+/** Orders journal appends and the operations that must run between them. */
 
-/** Appends follow one another without waiting; what is done alone waits for all of them, and they for it. */
+/**
+ * A shared/exclusive gate: pipelined appends may overlap, and an exclusive operation runs with none in
+ * flight.
+ */
 export class AppendOrder {
-  readonly #underway = new Set<Promise<unknown>>();
+  readonly #inFlight = new Set<Promise<unknown>>();
   #alone: Promise<unknown> = Promise.resolve();
   #waiting = 0;
 
-  /** Begins an append behind those that are under way: in the order of the calls. */
+  /** Starts an append without waiting for earlier ones. Appends start in call order. */
   async follow<T>(append: () => Promise<T>): Promise<T> {
     while (this.#waiting > 0) await this.#alone;
     const result = append();
-    this.#underway.add(result);
+    this.#inFlight.add(result);
     try {
       return await result;
     } finally {
-      this.#underway.delete(result);
+      this.#inFlight.delete(result);
     }
   }
 
-  /** Does something once nothing is under way; nothing begins before it has ended. */
+  /** Runs `act` once nothing is in flight, and delays new appends until it ends. */
   alone<T>(act: () => Promise<T>): Promise<T> {
     this.#waiting++;
     const result = this.#alone
-      .then(() => Promise.allSettled(this.#underway))
+      .then(() => Promise.allSettled(this.#inFlight))
       .then(act)
       .finally(() => this.#waiting--);
     this.#alone = result.catch(() => undefined);

@@ -1,44 +1,45 @@
-/** What a journal's segments are made of: a header, and checksummed records that tell which append brought them. */
+/** The binary format of journal segments: a header followed by checksummed records. */
 
 import { randomBytes } from "node:crypto";
 import { crc32 } from "node:zlib";
 import type { Change } from "../commit/commit-batch.ts";
-import { isTreePath } from "../own-directories.ts";
+import { isTreePath } from "../internal-directories.ts";
 
 /*
- * A segment begins with its title, its mark and the CRC-32 of both. A record is a frame and a body. The frame: the
- * mark; the CRC-32 of all that follows; where in the segment the append began that brought it; the body's length. The
- * body: the length of a header; the header, which is JSON; the file's bytes. Numbers have 32 bits, the most significant
- * byte first.
+ * Segment: title, an 8-byte mark, CRC-32 of both, then records.
+ * Record:  frame, body.
+ * Frame:   the mark, CRC-32 of the rest of the record, offset at which the record's append began, body length.
+ * Body:    header length, header as JSON, file content.
+ * Numbers are 32-bit big-endian.
  *
- * An append begins only once the one before it is on the disk for good. So what cannot be read is a torn last append if
- * no later one has begun, and damage if one has. The mark is random, so that no file's bytes pass for a record.
+ * An append starts only after the previous one is durable. An unreadable record is therefore a torn write if no
+ * later append follows it, and corruption otherwise. The mark is random so that file content cannot imitate a record.
  */
 const title = Buffer.from("engenho journal 1\n");
 const markLength = 8;
 const headerLength = title.length + markLength + 4;
 const frameLength = markLength + 12;
 
-/** What a change is, before the bytes of its file. */
+/** The JSON header of a record. */
 interface Header {
-  /** Where the bytes go. Without it, there are none. */
+  /** The path to write. Absent if the change only removes files. */
   readonly put?: string;
-  /** The file's time of modification, in microseconds. */
+  /** The file's mtime in microseconds. */
   readonly modified?: number;
   readonly removes: readonly string[];
 }
 
-/** What is kept of a change. */
+/** A change, ready to be encoded. */
 export interface JournalRecord {
   /** The header as JSON. */
   readonly header: string;
-  /** Of the file. */
+  /** The file content. */
   readonly bytes: Uint8Array;
-  /** All of it, in bytes. */
+  /** The encoded size of the record in bytes. */
   readonly size: number;
 }
 
-/** A new segment: its mark, and the bytes that it begins with. */
+/** Returns the mark and the header bytes for a new segment. */
 export function beginSegment(mark: Uint8Array = randomBytes(markLength)): {
   readonly mark: Uint8Array;
   readonly header: Uint8Array;
@@ -51,7 +52,7 @@ export function beginSegment(mark: Uint8Array = randomBytes(markLength)): {
 
 const noBytes = new Uint8Array();
 
-/** A change as a record. */
+/** Builds the record for a change. */
 export function recordOf({ put, removes }: Change): JournalRecord {
   const content: Header =
     put === undefined
@@ -67,10 +68,10 @@ export function recordOf({ put, removes }: Change): JournalRecord {
 }
 
 /**
- * The bytes of one append, in a buffer of their own.
+ * Encodes one append into a new, transferable buffer.
  *
- * @param mark What tells the segment's records from everything else.
- * @param began Where in the segment the append begins.
+ * @param mark The segment's mark, which starts each record.
+ * @param began The offset of the append in the segment.
  */
 export function encodeAppend(
   records: readonly JournalRecord[],
@@ -94,27 +95,27 @@ export function encodeAppend(
   return append;
 }
 
-/** What a segment holds. */
+/** The result of decoding a segment. */
 export interface DecodedSegment {
-  /** In their order, up to what cannot be read. */
+  /** The changes in order, up to the first unreadable record. */
   readonly changes: readonly Change[];
-  /** Where that begins; undefined if there is nothing of the kind. */
+  /** The offset of the first unreadable record, if any. */
   readonly brokenAt: number | undefined;
-  /** Whether it was written last, so that nobody was told yet that it is there. */
+  /** Whether the unreadable record belongs to the last append, which may never have been acknowledged. */
   readonly isTorn: boolean;
 }
 
-/** Reads a segment. */
+/** Decodes a segment. */
 export function decodeSegment(segment: Uint8Array): DecodedSegment {
   const decoding = decodingSegment(segment);
   for (let step = decoding.next(); ; step = decoding.next()) if (step.done) return step.value;
 }
 
-/** The same, one step for each record: a segment may have hundreds of thousands. */
+/** Decodes a segment and yields after each record, because a segment may hold hundreds of thousands. */
 export function* decodingSegment(segment: Uint8Array): Generator<undefined, DecodedSegment> {
   const bytes = Buffer.from(segment.buffer, segment.byteOffset, segment.byteLength);
   const mark = readMark(bytes);
-  // Nothing is appended before the header is there for good.
+  // Nothing is appended until the header is durable, so a bad header followed by data is corruption.
   if (mark === undefined) return { changes: [], brokenAt: 0, isTorn: bytes.length <= headerLength };
   const changes: Change[] = [];
   let began = headerLength;
@@ -141,7 +142,7 @@ function readMark(bytes: Buffer): Uint8Array | undefined {
   return bytes.subarray(0, headerLength).equals(header) ? mark : undefined;
 }
 
-/** The record at a place, if a whole one is there. */
+/** Reads the record at an offset. Returns undefined if it is incomplete or fails its checksum. */
 function readRecord(
   bytes: Buffer,
   mark: Uint8Array,
@@ -157,7 +158,7 @@ function readRecord(
   return { body: bytes.subarray(at + frameLength, end), began, end };
 }
 
-/** Whether an append has begun after a place: all that is before such a one was there for good by then. */
+/** Whether another append starts after an offset, which proves that the bytes at that offset were durable. */
 function hasLaterAppend(bytes: Buffer, mark: Uint8Array, place: number): boolean {
   for (let at = bytes.indexOf(mark, place + 1); at >= 0; at = bytes.indexOf(mark, at + 1)) {
     if (at + frameLength > bytes.length) return false;

@@ -1,33 +1,33 @@
-/** Which segments a journal has on the disk, and what of them is not in its file yet. */
+/** Tracks the journal's segments and the changes that are not yet written to their files. */
 
 import type { RecordFile } from "../commit/append-records.ts";
 import type { Change } from "../commit/commit-batch.ts";
 
-/** A file of records. */
+/** One file of the journal. */
 export interface Segment extends RecordFile {
-  /** What its records begin with. */
+  /** The random bytes that start each of its records. */
   readonly mark: Uint8Array;
 }
 
-/** A segment with what it has. */
+/** A segment with its bookkeeping. */
 interface KeptSegment extends Segment {
-  /** Files of which it has a record, be they written or not: a replay would write them. */
+  /** Every path that has a record in this segment, and that a replay would therefore touch. */
   readonly paths: Set<string>;
-  /** How many files wait for a record of it. */
+  /** The number of pending changes whose record is in this segment. */
   waiting: number;
 }
 
-/** A change that is not in its file. */
+/** A change that is in the journal but not yet in its file. */
 interface PendingChange {
   readonly change: Change;
-  /** The bytes of its record. */
+  /** The size of its record in bytes. */
   readonly size: number;
   readonly segment: KeptSegment;
 }
 
 /**
- * The segments, the oldest first, and the newest change of each file that is not written. An older change of a file
- * needs no writing any more: a replay takes the newer one, whose segment goes later.
+ * The segments, oldest first, and the newest pending change of each file. Older changes to a file need not be
+ * written: a replay uses the newest one, whose segment is removed later.
  */
 export class JournalSegments {
   readonly #full: KeptSegment[] = [];
@@ -35,60 +35,62 @@ export class JournalSegments {
   readonly #pending = new Map<string, PendingChange>();
   #pendingBytes = 0;
 
-  /** The one that records go to. */
+  /** The segment that receives new records. */
   get current(): Segment | undefined {
     return this.#current;
   }
 
-  /** How many files are not written. */
+  /** The number of files with a pending change. */
   get pending(): number {
     return this.#pending.size;
   }
 
-  /** The bytes of their records. */
+  /** The total size of the pending records in bytes. */
   get pendingBytes(): number {
     return this.#pendingBytes;
   }
 
-  /** The bytes of all segments. */
+  /** The total size of all segments in bytes. */
   get bytes(): number {
     return this.#all().reduce((sum, { length }) => sum + length, 0);
   }
 
-  /** Whether there are segments that nothing is added to. */
+  /** Whether any sealed segments remain. */
   get hasFull(): boolean {
     return this.#full.length > 0;
   }
 
-  /** The oldest segment, if it is full and all of it is written. */
+  /** The oldest segment, if it is sealed and has no pending changes. */
   get spent(): Segment | undefined {
     const [oldest] = this.#full;
     return oldest?.waiting === 0 ? oldest : undefined;
   }
 
-  /** Takes a new segment for records to come. */
+  /** Makes a new segment the current one. */
   begin(segment: Segment): Segment {
     this.#current = { ...segment, paths: new Set(), waiting: 0 };
     return this.#current;
   }
 
-  /** Adds nothing more to the one that records went to. */
+  /** Seals the current segment. */
   end(): void {
     if (this.#current !== undefined) this.#full.push(this.#current);
     this.#current = undefined;
   }
 
-  /** The oldest one is gone. Never before an older one: that would bring back what this one's changes replaced. */
+  /**
+   * Drops the oldest segment. Segments must be removed in order, or a replay would restore overwritten data.
+   */
   dropOldest(): void {
     this.#full.shift();
   }
 
-  /** Whether a replay would make a change of this file. */
+  /** Whether a replay would touch this path. */
   has(path: string): boolean {
     return this.#all().some(({ paths }) => paths.has(path));
   }
 
-  /** The current segment has a record of a change, of so many bytes. */
+  /** Records that a change of `size` bytes was appended to the current segment. */
   note(change: Change, size: number): void {
     const segment = this.#current;
     if (segment === undefined) return;
@@ -102,18 +104,18 @@ export class JournalSegments {
     }
   }
 
-  /** The changes to write, one of each file. */
+  /** The pending changes, one for each file. */
   changes(): readonly Change[] {
     return [...this.#pending.values()].map(({ change }) => change);
   }
 
-  /** A change of {@link changes} is in its file. If there is a newer one by now, that one still has to be. */
+  /** Marks a change from {@link changes} as written. A newer change to the same file stays pending. */
   written(change: Change): void {
     const path = pathOf(change);
     if (this.#pending.get(path)?.change === change) this.#forget(path);
   }
 
-  /** The bytes of the records of changes of {@link changes} that are not replaced by now. */
+  /** The total record size of those changes that are still pending and not superseded. */
   bytesOf(changes: readonly Change[]): number {
     const pending = changes.map((change) => ({ change, now: this.#pending.get(pathOf(change)) }));
     return pending.reduce(

@@ -1,4 +1,6 @@
-/** Acknowledges changes by one append to a log, and writes the files behind it. */
+/**
+ * The write-ahead journal: acknowledges changes after one append, and writes their files in the background.
+ */
 
 import { posix } from "node:path";
 import { BackendError } from "@engenho/sdk";
@@ -6,38 +8,49 @@ import type { Append } from "../commit/append-records.ts";
 import type { Change, CommitResult } from "../commit/commit-batch.ts";
 import { type CommitStatistics, GroupCommit } from "../commit/group-commit.ts";
 import type { DurableTree } from "../durable-tree.ts";
-import { journalDirectory } from "../own-directories.ts";
+import { journalDirectory } from "../internal-directories.ts";
 import { AppendOrder } from "./append-order.ts";
 import { beginSegment, encodeAppend, type JournalRecord, recordOf } from "./journal-record.ts";
 import { JournalSegments, type Segment } from "./journal-segments.ts";
 import { writeFiles } from "./write-files.ts";
 
-/** Where files are written though writers have not paused, and where writers wait for that, in bytes. */
+/**
+ * The backlog in bytes at which files are written without waiting for a pause, and at which writers are
+ * blocked.
+ */
 const backlogToWrite = 32 * 1024 * 1024;
 const backlogToWait = 64 * 1024 * 1024;
-/** What a segment grows to: of one name written again and again nothing comes together, and a replay reads segments whole. */
+/**
+ * The size at which a segment is sealed. Rewriting one file builds no backlog, but a replay reads each
+ * segment whole.
+ */
 const largeSegment = 64 * 1024 * 1024;
-/** What segments take at most: one whose file cannot be written keeps all later ones. */
-const mostBytes = 256 * 1024 * 1024;
-/** One is on its way to the disk while the next is made. */
-const appendsTogether = 2;
-/** How long writers pause before their files are written, and how long at most these are behind. */
+/** The maximum total size of all segments. One unwritable file retains its segment and all later ones. */
+const maxJournalBytes = 256 * 1024 * 1024;
+/** Two appends in flight: one is written while the next is prepared. */
+const maxAppendsInFlight = 2;
+/**
+ * Files are written once writers pause for `pauseMs`, or once the oldest pending change is `behindMs` old.
+ */
 const pauseMs = 50;
 const behindMs = 5_000;
-/** How long to wait before what could not be written is tried again. */
+/** The delay before retrying files that could not be written. */
 const retryMs = 1_000;
 
-/** What the journal tells of itself. */
+/** The journal's backlog. */
 export interface JournalStatistics {
-  /** Files that are not written yet. */
+  /** The number of files not yet written. */
   readonly pending: number;
-  /** The bytes of their newest records. */
+  /** The size of their pending records in bytes. */
   readonly pendingBytes: number;
-  /** Why files cannot be written at the moment; null if they can. */
+  /** Why files currently cannot be written, or null. */
   readonly problem: string | null;
 }
 
-/** The journal of one open store. What it acknowledges is durable; the files are there after {@link drain}. */
+/**
+ * The journal of one open store. Acknowledged changes are durable; their files are current after
+ * {@link drain}.
+ */
 export class Journal {
   readonly #tree: DurableTree;
   readonly #commits: GroupCommit;
@@ -45,7 +58,7 @@ export class Journal {
   readonly #order = new AppendOrder();
   #number = 0;
   #problem: Error | undefined;
-  /** The bytes of records whose files could not be written last time. */
+  /** The record size of the changes that failed in the last flush. */
   #stuckBytes = 0;
   #writing: Promise<void> | undefined;
   #progress = Promise.withResolvers<void>();
@@ -56,10 +69,10 @@ export class Journal {
 
   constructor(tree: DurableTree) {
     this.#tree = tree;
-    this.#commits = new GroupCommit((changes) => this.#append(changes), appendsTogether);
+    this.#commits = new GroupCommit((changes) => this.#append(changes), maxAppendsInFlight);
   }
 
-  /** What was acknowledged, in how many appends. */
+  /** Counts of acknowledged changes and of appends. */
   get commits(): Omit<CommitStatistics, "syncs"> {
     const { batches, changes, largestBatch } = this.#commits.statistics;
     return { batches, changes, largestBatch };
@@ -71,25 +84,25 @@ export class Journal {
     return { pending, pendingBytes, problem };
   }
 
-  /** Resolves when the change is in the log for good, or made. No two of one file at once. */
+  /** Resolves when the change is durable. Two changes to one file must not be in flight together. */
   async commit(change: Change): Promise<void> {
     try {
-      if (this.#isFarBehind) await this.#waitForFiles();
+      if (this.#isBacklogFull) await this.#waitForFiles();
       await this.#commits.add(change);
     } catch (error) {
-      if (!this.#canGoWithout(change, error)) throw error;
+      if (!this.#canBypass(change, error)) throw error;
       await this.#tree.commit(change);
     }
   }
 
-  /** Resolves when every change acknowledged before the call is in its file, and its record gone. */
+  /** Resolves when every change acknowledged before the call is in its file and removed from the journal. */
   async drain(): Promise<void> {
     await this.#writing?.catch(() => undefined);
     await this.#write();
     this.#assertProgress();
   }
 
-  /** Writes all files, if it can; what it cannot write, or not remove, stays in the log. */
+  /** Flushes and removes the journal. Changes that cannot be written stay in it for the next open. */
   async close(): Promise<void> {
     this.#isClosed = true;
     clearTimeout(this.#timer);
@@ -101,62 +114,70 @@ export class Journal {
     }
   }
 
-  get #isFarBehind(): boolean {
+  get #isBacklogFull(): boolean {
     const { pendingBytes, bytes } = this.#segments;
-    return pendingBytes > backlogToWait || bytes > mostBytes;
+    return pendingBytes > backlogToWait || bytes > maxJournalBytes;
   }
 
-  /** Waits while files are too far behind. Throws if they are because they cannot be written. */
+  /**
+   * Applies backpressure while the backlog is too large. Throws if the cause is files that cannot be written.
+   */
   async #waitForFiles(): Promise<void> {
     const segments = this.#segments;
-    while (this.#isFarBehind) {
-      // A single file that cannot be written does not keep the others waiting, unless its segment has kept too many.
-      if (this.#stuckBytes > backlogToWrite || segments.bytes > mostBytes) this.#assertProgress();
-      // Now: the timer would let a process end that has nothing else to wait for.
+    while (this.#isBacklogFull) {
+      // One unwritable file does not fail other writers until the backlog or the journal reaches its limit.
+      if (this.#stuckBytes > backlogToWrite || segments.bytes > maxJournalBytes)
+        this.#assertProgress();
+      // Flush now: the timer is unreferenced, so the process could exit while this caller waits.
       void this.#write();
       await this.#progress.promise;
     }
   }
 
-  /** Whether a removal that the log has no room for can be made without: it makes room. Not if a replay would undo it. */
-  #canGoWithout({ put, removes }: Change, error: unknown): boolean {
+  /**
+   * Whether a delete may bypass a full journal in order to free space. It may not if a replay would undo it.
+   */
+  #canBypass({ put, removes }: Change, error: unknown): boolean {
     const isFull = BackendError.is(error, "no_space") && error.outcome === "none";
     return isFull && put === undefined && !removes.some((path) => this.#segments.has(path));
   }
 
-  /** Throws while files cannot be written: whoever needs them has done nothing yet, whatever became of those. */
+  /**
+   * Throws while files cannot be written. The outcome is `none`, because the caller has not changed anything
+   * yet.
+   */
   #assertProgress(): void {
-    this.#tree.assertSound();
+    this.#tree.assertNotFailed();
     const problem = this.#problem;
     if (problem === undefined) return;
     const { code, reason } = BackendError.from(problem);
-    const what = `the files of writes in the journal cannot be written: ${reason}`;
+    const what = `cannot flush the journal to the resource files: ${reason}`;
     throw new BackendError(code, what, { outcome: "none", cause: problem });
   }
 
   async #append(changes: readonly Change[]): Promise<CommitResult> {
-    const sent = await this.#order.follow(() => this.#appendBehind(changes));
-    return sent ?? this.#order.alone(() => this.#appendAlone(changes));
+    const sent = await this.#order.follow(() => this.#appendPipelined(changes));
+    return sent ?? this.#order.alone(() => this.#appendExclusive(changes));
   }
 
-  /** Undefined if a segment has to begin or if something is in the way: then nothing was added. */
-  async #appendBehind(changes: readonly Change[]): Promise<CommitResult | undefined> {
+  /** Returns undefined, having appended nothing, if a new segment is needed or a change is blocked. */
+  async #appendPipelined(changes: readonly Change[]): Promise<CommitResult | undefined> {
     const { current } = this.#segments;
     if (current === undefined || current.end > largeSegment) return undefined;
     const append = appendTo(current, changes);
-    const result = await this.#tree.appendBehind(append);
-    return result && this.#noted(changes, append.records, result);
+    const result = await this.#tree.appendPipelined(append);
+    return result && this.#recordAppended(changes, append.records, result);
   }
 
-  async #appendAlone(changes: readonly Change[]): Promise<CommitResult> {
+  async #appendExclusive(changes: readonly Change[]): Promise<CommitResult> {
     const segments = this.#segments;
     if (segments.current !== undefined && segments.current.length > largeSegment) segments.end();
     const segment = segments.current ?? segments.begin(await this.#createSegment());
     const append = appendTo(segment, changes);
-    return this.#noted(changes, append.records, await this.#tree.appendAlone(append));
+    return this.#recordAppended(changes, append.records, await this.#tree.appendExclusive(append));
   }
 
-  #noted(
+  #recordAppended(
     changes: readonly Change[],
     records: readonly JournalRecord[],
     result: CommitResult,
@@ -193,11 +214,11 @@ export class Journal {
     this.#timer.unref();
   }
 
-  /** Writes the files of all that is in the log now. Never rejects: a problem is kept, and tried again. */
+  /** Writes the files of all pending changes. Never rejects: it records a failure and retries later. */
   #write(): Promise<void> {
     return (this.#writing ??= this.#writeAll().finally(() => {
       this.#writing = undefined;
-      this.#advanced(); // who still has to wait begins anew
+      this.#advanced(); // wake blocked writers so that they check the backlog again
       const { pending, pendingBytes } = this.#segments;
       if (this.#problem !== undefined) this.#writeSoon(retryMs);
       else if (pending > 0) this.#writeSoon(pendingBytes > backlogToWrite ? 0 : pauseMs);
@@ -216,14 +237,15 @@ export class Journal {
   async #writePending(): Promise<void> {
     const segments = this.#segments;
     const hadFull = segments.hasFull;
-    // What comes from now on goes to a segment that stays when these are gone. Behind one that cannot go, no more pile up.
+    // Seal the current segment so that it can be removed after this flush. If a sealed one is stuck, do not
+    // add more.
     if (!hadFull) await this.#order.alone(async () => segments.end());
     const failed = await writeFiles(this.#tree, segments.changes(), (change) => {
       segments.written(change);
       this.#advanced();
     });
     this.#stuckBytes = segments.bytesOf(failed.map(({ change }) => change));
-    for (let { spent } = segments; spent !== undefined; { spent } = segments) {
+    for (let spent = segments.spent; spent !== undefined; spent = segments.spent) {
       await this.#tree.removeFiles([spent.path]);
       segments.dropOldest();
     }

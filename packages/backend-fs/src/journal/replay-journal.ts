@@ -1,4 +1,4 @@
-/** Writes the files that a journal still has, before anything of the store is served. */
+/** Replays a leftover journal into the resource files before the store serves anything. */
 
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
@@ -7,26 +7,27 @@ import type { Change } from "../commit/commit-batch.ts";
 import type { DurableTree } from "../durable-tree.ts";
 import { fsError } from "../fs-error.ts";
 import { readRegularFile } from "../read-regular-file.ts";
-import { journalDirectory } from "../own-directories.ts";
-import type { OpenProgress } from "../open-report.ts";
+import { journalDirectory } from "../internal-directories.ts";
+import type { OpenProgress } from "../open-progress.ts";
 import { type DecodedSegment, decodingSegment } from "./journal-record.ts";
 import { writeFiles } from "./write-files.ts";
 
-/** Some milliseconds' worth of small ones. */
+/** Decoding this many small records blocks the event loop for a few milliseconds. */
 const recordsPerTurn = 500;
 
-/** After how many changes progress is told. */
+/** The number of changes between progress reports. */
 const progressStep = 1_000;
 
-/** Several times what a journal lets come together, less than one buffer can hold. */
+/** Far above the largest segment that the journal writes, and below the size limit of a buffer. */
 const maxSegmentBytes = 2 ** 31;
 
 /**
- * Brings the files up to what the journal has acknowledged, and removes it. It may have been done before, in part.
+ * Writes the journal's changes to their files and removes the journal. It is safe to repeat after an
+ * interruption.
  *
- * @param onProgress Told how many changes are left: at first, and after each 1,000.
- * @throws BackendError `corrupt` if a record is damaged that was acknowledged; what keeps a file from being written,
- *   once all others are.
+ * @param onProgress Receives the number of changes left, at the start and after every 1,000.
+ * @throws BackendError `corrupt` if an acknowledged record is corrupt, or the first write error after all
+ * other files have been written.
  */
 export async function replayJournal(
   tree: DurableTree,
@@ -35,38 +36,39 @@ export async function replayJournal(
   const journal = await readJournal(tree);
   if (journal === undefined) return;
   let replaying = journal.changes.length;
-  const tell = (): void => onProgress({ found: 0, read: 0, replaying });
-  if (replaying > 0) tell();
+  const report = (): void => onProgress({ found: 0, read: 0, replaying });
+  if (replaying > 0) report();
   const failed = await writeFiles(tree, journal.changes, () => {
-    if (--replaying % progressStep === 0) tell();
+    if (--replaying % progressStep === 0) report();
   });
   for (const { error } of failed) throw unwritten(tree, error);
-  // One after the other: an earlier one that came back without a later one would bring back what that has replaced.
+  // Remove segments durably, oldest first. If an older one reappeared alone, it would restore overwritten
+  // data.
   for (const segment of journal.segments) await tree.removeFiles([segment]);
   await tree.removeDirectory(journalDirectory);
 }
 
-/** What a journal still has. */
-interface LeftJournal {
-  /** The paths of its files. */
+/** The content of a leftover journal. */
+interface LeftoverJournal {
+  /** The paths of its segments. */
   readonly segments: readonly string[];
-  /** The last change of each file of a resource. */
+  /** The latest change to each resource file. */
   readonly changes: readonly Change[];
 }
 
 /**
- * Reads the journal that was left behind; undefined if there is none.
+ * Reads a leftover journal, or returns undefined if there is none.
  *
- * @throws BackendError `corrupt` if a record is damaged that was acknowledged.
+ * @throws BackendError `corrupt` if an acknowledged record is corrupt.
  */
-export async function readJournal(tree: DurableTree): Promise<LeftJournal | undefined> {
+export async function readJournal(tree: DurableTree): Promise<LeftoverJournal | undefined> {
   if (!(await tree.hasDirectory(journalDirectory))) return undefined;
   const names = await listSegments(tree.absolute(journalDirectory));
   const latest = new Map<string, Change>();
   for (const [index, name] of names.entries()) {
     const path = join(tree.absolute(journalDirectory), name);
     const { changes, brokenAt, isTorn } = await decodeInTurns(await readSegment(path));
-    // Only the last append of all can have been cut off; before there was another segment, it was acknowledged.
+    // Only the last segment can end in a torn append: earlier segments were acknowledged in full.
     const isLast = index === names.length - 1;
     if (brokenAt !== undefined && !(isTorn && isLast)) throw damaged(tree, path, brokenAt);
     for (const change of changes) note(latest, change);
@@ -85,17 +87,16 @@ async function decodeInTurns(segment: Uint8Array): Promise<DecodedSegment> {
 }
 
 function damaged(tree: DurableTree, path: string, at: number): BackendError {
-  const what = `${path} has a damaged record at byte ${at}, which was acknowledged`;
+  const what = `${path} has a corrupt record at byte ${at} that holds an acknowledged write`;
   const advice = `move ${tree.absolute(journalDirectory)} away to open the store without its writes`;
-  const other = "restore from a snapshot into a new root";
+  const other = "restore a snapshot into a new directory";
   return new BackendError("corrupt", `${what}: ${advice}, or ${other}`);
 }
 
 function unwritten(tree: DurableTree, error: unknown): BackendError {
   const { code, outcome, reason } = BackendError.from(error);
-  const what = `writes that ${tree.absolute(journalDirectory)} has acknowledged wait for their files`;
-  const advice =
-    code === "no_space" ? "; what else lies there must make room, and an open goes on" : "";
+  const what = `cannot replay the acknowledged writes in ${tree.absolute(journalDirectory)}`;
+  const advice = code === "no_space" ? "; free space outside the store and open it again" : "";
   return new BackendError(code, `${what}: ${reason}${advice}`, { outcome, cause: error });
 }
 
@@ -104,7 +105,7 @@ function note(latest: Map<string, Change>, { put, removes }: Change): void {
   if (put !== undefined) latest.set(put.path, { put, removes: [] });
 }
 
-/** The names of the segments, the oldest first. */
+/** The names of the segments, oldest first. */
 async function listSegments(directory: string): Promise<readonly string[]> {
   try {
     return (await readdir(directory)).sort((a, b) => Number(a) - Number(b));

@@ -1,24 +1,24 @@
-/** Makes the changes that a journal has acknowledged. */
+/** Writes acknowledged journal changes to their files. */
 
 import type { Change } from "../commit/commit-batch.ts";
 import type { DurableTree } from "../durable-tree.ts";
 import { forEachLimited } from "../for-each-limited.ts";
 
-/** Some batches' worth: to ask for all of them in one turn would hold up everybody else. */
+/** A few batches' worth. Submitting every change at once would block the event loop and other writers. */
 const changesAtOnce = 1_024;
 
-/** A change that could not be made. */
+/** A change that could not be written. */
 export interface FailedChange {
   readonly change: Change;
   readonly error: unknown;
 }
 
 /**
- * Makes changes of different files, each on its own: one that cannot be made keeps no other from it. Files are removed
- * before others are written: on a full disk that makes room for them.
+ * Commits changes to distinct files independently, so that one failure does not stop the others. Removals run
+ * first, because they free space on a full disk.
  *
- * @param onWritten Told of each that is made for good.
- * @returns The others, once nothing is under way any more.
+ * @param onWritten Called for each change once it is durable.
+ * @returns The failed changes, after all changes have finished.
  */
 export async function writeFiles(
   tree: DurableTree,

@@ -1,56 +1,61 @@
-/** The content of many files in one piece, for another thread: each message costs more than what is in it. */
+/**
+ * Packs many files into one message between threads, because a message costs more than a small file's
+ * content.
+ */
 
 import { crc32 } from "node:zlib";
 
-/** Why a file could not be read, as data. */
+/** A read error as plain data. */
 export interface ReadProblem {
-  /** The operating system's word: `EACCES`. */
+  /** The errno name, such as `EACCES`. */
   readonly errno?: string | undefined;
-  /** Ours, where it is no error of the operating system. */
+  /** The `BackendError` code, if this is not a system error. */
   readonly code?: "conflict" | "too_large";
   readonly message: string;
 }
 
-/** The operating system's error as a problem. */
+/** Converts a system error to a {@link ReadProblem}. */
 export function readProblem(error: unknown): ReadProblem {
   const { code, message } = error as NodeJS.ErrnoException;
   return { errno: code, message };
 }
 
-/** What was read of the first of some files: of all, or of as many as make one message. */
+/**
+ * The result of a read request: all of the requested files, or as many of the first ones as fit in a message.
+ */
 export interface PackedFiles {
-  /** The content of all, one behind the other. */
+  /** The concatenated file contents. */
   readonly bytes: ArrayBuffer;
-  /** For each, its length, its time of modification in microseconds, its CRC-32. */
+  /** Three numbers for each file: its length, its mtime in microseconds and its CRC-32. */
   readonly facts: Float64Array<ArrayBuffer>;
-  /** What went wrong, by the file's number; it has a length of 0. */
+  /** The read errors by file index. A failed file has length 0. */
   readonly problems: ReadonlyMap<number, ReadProblem>;
 }
 
-/** One file of many. */
+/** One file from a pack. */
 export interface UnpackedFile {
-  /** A view of what all came in. */
+  /** A view into the pack's shared buffer. */
   readonly bytes: Uint8Array;
   readonly modified: number;
   readonly checksum: number;
   readonly problem: ReadProblem | undefined;
 }
 
-const factsOfOne = 3;
+const factsPerFile = 3;
 
-/** The bytes that make one message: no more than a reader can have waiting from each thread. */
-const enough = 1024 * 1024;
+/** The size at which a pack is full. It bounds the memory waiting in each thread's message queue. */
+const maxPackBytes = 1024 * 1024;
 
-/** A pack that is being filled. */
+/** Builds a {@link PackedFiles}. */
 export class FilePack {
   #bytes = new Uint8Array(64 * 1024);
   #length = 0;
   readonly #facts: number[] = [];
   readonly #problems = new Map<number, ReadProblem>();
 
-  /** Whether what is left should come in another one. */
+  /** Whether the remaining files should go into another pack. */
   get isFull(): boolean {
-    return this.#length >= enough;
+    return this.#length >= maxPackBytes;
   }
 
   /** Adds a file; the bytes are copied. */
@@ -68,7 +73,7 @@ export class FilePack {
 
   /** Adds a file that could not be read. */
   addProblem(problem: ReadProblem): void {
-    this.#problems.set(this.#facts.length / factsOfOne, problem);
+    this.#problems.set(this.#facts.length / factsPerFile, problem);
     this.#facts.push(0, 0, 0);
   }
 
@@ -81,11 +86,11 @@ export class FilePack {
   }
 }
 
-/** The files of a pack, in the order in which they were asked for. */
+/** Unpacks the files, in request order. */
 export function unpackFiles({ bytes, facts, problems }: PackedFiles): readonly UnpackedFile[] {
   const files: UnpackedFile[] = [];
   let at = 0;
-  for (let fact = 0; fact < facts.length; fact += factsOfOne) {
+  for (let fact = 0; fact < facts.length; fact += factsPerFile) {
     const length = facts[fact] ?? 0;
     files.push({
       bytes: new Uint8Array(bytes, at, length),

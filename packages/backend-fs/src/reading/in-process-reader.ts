@@ -1,4 +1,4 @@
-/** Reads a tree on this thread, with calls that do not block it. */
+/** Reads a tree on the calling thread with asynchronous calls. */
 
 import { readdir } from "node:fs/promises";
 import { BackendError } from "@engenho/sdk";

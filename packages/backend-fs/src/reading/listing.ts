@@ -1,8 +1,8 @@
-/** What a directory has, as data: it crosses threads. */
+/** A directory listing as plain data that can be sent between threads. */
 
 import type { Dirent } from "node:fs";
 
-/** The names in a directory by what they stand for, in no order. */
+/** The names in a directory, grouped by entry type and unsorted. */
 export interface Listing {
   readonly directories: readonly string[];
   readonly files: readonly string[];
@@ -10,7 +10,7 @@ export interface Listing {
   readonly others: readonly string[];
 }
 
-/** Sorts out what `readdir` gives with types. */
+/** Groups the result of `readdir` by entry type. */
 export function listingOf(entries: readonly Dirent[]): Listing {
   const directories: string[] = [];
   const files: string[] = [];

@@ -1,17 +1,17 @@
-/** Reads many files one after another, with calls that block: for a thread that has nothing else to do. */
+/** Reads many files with blocking calls, for worker threads. */
 
 import * as fs from "node:fs";
 import { fileFlags, modifiedOf } from "../file-operations.ts";
 import { FilePack, type PackedFiles, readProblem } from "./file-pack.ts";
 
-/** Most files are smaller, and need no buffer of their own. */
+/** A reusable buffer, large enough for most files. */
 const scratch = new Uint8Array(64 * 1024);
 
 /**
- * Reads regular files of a directory, as `readRegularFile` does one.
+ * Reads regular files from one directory, with the same checks as `readRegularFile`.
  *
- * @param directory Absolute.
- * @param limit The most bytes that each may have.
+ * @param directory An absolute path.
+ * @param limit The maximum size of each file in bytes.
  */
 export function readFiles(directory: string, names: readonly string[], limit: number): PackedFiles {
   const pack = new FilePack();
@@ -41,14 +41,14 @@ function readInto(pack: FilePack, descriptor: number, path: string, limit: numbe
   pack.addProblem({ code: "too_large", message });
 }
 
-/** All that is in a file, which may have changed since it had this size; undefined if it is more than the limit. */
+/** Reads a whole file, which may have changed since `size` was taken. Returns undefined above the limit. */
 function readWhole(descriptor: number, size: number, limit: number): Uint8Array | undefined {
   let buffer = size < scratch.length ? scratch : new Uint8Array(size + 1);
   for (let at = 0; ;) {
     const read = fs.readSync(descriptor, buffer, at, buffer.length - at, at);
     at += read;
     if (at > limit) return undefined;
-    // Less than was asked for, and as much as there should be, is the end.
+    // A short read that reaches the expected size is the end of the file, which saves a final system call.
     if (read === 0 || (at === size && at < buffer.length)) return buffer.subarray(0, at);
     if (at < buffer.length) continue;
     const larger = new Uint8Array(2 * buffer.length);

@@ -1,16 +1,16 @@
-/** Who reads a tree: threads of its own, or this one. Paths are relative to its root, with `/`; "." is the root. */
+/** The interface for reading a tree. Paths are relative to the root and use `/`; "." is the root. */
 
 import type { PackedFiles } from "./file-pack.ts";
 import type { Listing } from "./listing.ts";
 
-/** Reads what lies below a root. Both reject with `unavailable` or `closed` if nobody was there to do it. */
+/** Reads below a root. Both methods reject with `unavailable` or `closed` if no thread can run them. */
 export interface TreeReader {
-  /** What a directory has. Rejects with the operating system's error. */
+  /** Lists a directory. Rejects with the system error. */
   list(directory: string): Promise<Listing>;
   /**
-   * What is in the first of these files of a directory: in all, or in as many as make one message.
+   * Reads files from a directory: all of them, or as many of the first ones as fit in one message.
    *
-   * @param limit The most bytes that each may have.
+   * @param limit The maximum size of each file in bytes.
    */
   read(directory: string, names: readonly string[], limit: number): Promise<PackedFiles>;
 }

@@ -1,11 +1,11 @@
 /**
- * Protocol buffers, as far as etcd's messages need them: a message is a table of fields, and its type follows from the
- * table. Fields that the table does not have are skipped, as the format wants it for messages of later versions.
+ * A minimal Protocol Buffers codec for etcd's messages. A message is defined by a table of fields, from which
+ * its type is inferred. Unknown fields are skipped, for compatibility with later etcd versions.
  */
 
 import { BinaryReader, BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
 
-/** How a value is written behind the tag of its field. */
+/** Encodes and decodes a value that follows a field's tag. */
 interface Kind<T> {
   readonly wireType: WireType;
   write(writer: BinaryWriter, value: T): void;
@@ -15,24 +15,24 @@ interface Kind<T> {
 /** One field of a message. */
 interface Field<T> {
   readonly number: number;
-  /** What a message without it has; it is not written then. */
+  /** The default value, which is omitted when encoding. */
   readonly empty: T;
   write(writer: BinaryWriter, value: T): void;
-  /** Given what was read of it before. */
+  /** `before` is the field's value so far, to which a repeated field appends. */
   read(reader: BinaryReader, before: T): T;
 }
 
-/** A message to be written: what is left out is empty. */
+/** A message to encode. Omitted fields have their default value. */
 export type Draft<T> = T extends Uint8Array | bigint | boolean | number | string | undefined
   ? T
   : T extends readonly (infer E)[]
     ? readonly Draft<E>[]
     : { readonly [Name in keyof T]?: Draft<T[Name]> };
 
-/** A type of message: {@link message} makes one. */
+/** A message type, created by {@link message}. */
 export interface Message<T> extends Kind<Draft<T>> {
   encode(value: Draft<T>): Uint8Array;
-  /** Throws an Error for bytes that are no such message. */
+  /** Throws an Error if the bytes are not a valid message. */
   decode(bytes: Uint8Array): T;
 }
 
@@ -48,7 +48,7 @@ export const bool: Kind<boolean> = {
   read: (reader) => reader.bool(),
 };
 
-/** An enumeration, by its numbers. */
+/** An enum, represented by its numeric value. */
 export const enumeration: Kind<number> = {
   wireType: WireType.Varint,
   write: (writer, value) => void writer.int32(value),
@@ -61,14 +61,14 @@ export const text: Kind<string> = {
   read: (reader) => reader.string(),
 };
 
-/** Read as a copy, so that a small value does not keep the whole answer that it came in. */
+/** Decoded as a copy, so that a small value does not keep the whole response in memory. */
 export const bytes: Kind<Uint8Array> = {
   wireType: WireType.LengthDelimited,
   write: (writer, value) => void writer.bytes(value),
   read: (reader) => reader.bytes().slice(),
 };
 
-/** The same, given in pieces: who has them need not join them before they are written behind each other. */
+/** Bytes given as several chunks, which saves concatenating them before encoding. */
 export const bytesInPieces: Kind<readonly Uint8Array[]> = {
   wireType: WireType.LengthDelimited,
   write(writer, pieces) {
@@ -88,7 +88,7 @@ export function field<T>(number: number, kind: Kind<T>, empty: T): Field<T> {
   };
 }
 
-/** A field with one message or none. */
+/** A field with an optional nested message. */
 export function nested<T>(number: number, type: Message<T>): Field<T | undefined> {
   return {
     number,
@@ -98,7 +98,7 @@ export function nested<T>(number: number, type: Message<T>): Field<T | undefined
   };
 }
 
-/** A field with any number of messages. */
+/** A repeated message field. */
 export function repeated<T>(number: number, type: Message<T>): Field<readonly T[]> {
   return listOf<T>(number, {
     wireType: type.wireType,
@@ -107,7 +107,7 @@ export function repeated<T>(number: number, type: Message<T>): Field<readonly T[
   });
 }
 
-/** A field with any number of texts. */
+/** A repeated string field. */
 export function repeatedText(number: number): Field<readonly string[]> {
   return listOf(number, text);
 }
@@ -128,10 +128,10 @@ function listOf<T>(number: number, kind: Kind<T>): Field<readonly T[]> {
   };
 }
 
-/** One for all messages: it keeps its memory, which a large one would have to make many times as it grows. */
+/** One writer for all messages, so that its buffer is reused instead of growing again for each large one. */
 const encoder = new BinaryWriter();
 
-/** Makes a type of message of its fields by name. */
+/** Defines a message type from its fields. */
 export function message<T extends object>(fields: {
   readonly [Name in keyof T]: Field<T[Name]>;
 }): Message<T> {
@@ -164,7 +164,7 @@ export function message<T extends object>(fields: {
       try {
         return writeFields(encoder, value).finish();
       } catch (error) {
-        encoder.finish(); // Nothing of this message may stand before the next one.
+        encoder.finish(); // discard the partial message
         throw error;
       }
     },

@@ -1,4 +1,6 @@
-/** Waits for a connection, before a call that must be known not to have been sent without one. */
+/**
+ * Waits for a connection before a write is sent, so that a connection failure proves that it was not sent.
+ */
 
 import { type ChannelInterface, connectivityState, status } from "@grpc/grpc-js";
 import type { Clock } from "@engenho/sdk";
@@ -8,10 +10,10 @@ import { serviceError } from "./unary-call.ts";
 const { READY, IDLE, CONNECTING } = connectivityState;
 
 /**
- * Resolves when there is a connection, and where a call would fail at once, which says why.
+ * Resolves when the channel is connected or has failed. After a failure, the call itself reports the reason.
  *
- * @param deadline By the clock.
- * @throws ServiceError `UNAVAILABLE` if there is still neither when the time is up.
+ * @param deadline A time on `clock`.
+ * @throws ServiceError `UNAVAILABLE` if the channel is still connecting at the deadline.
  */
 export function connected(
   channel: ChannelInterface,
@@ -23,14 +25,14 @@ export function connected(
     const tooLate = (): void =>
       reject(serviceError(status.UNAVAILABLE, "No connection established in time"));
     const limit = deadlineAt(clock, deadline, tooLate);
-    const look = (error?: Error): void => {
+    const poll = (error?: Error): void => {
       if (error !== undefined) return tooLate();
       const state = channel.getConnectivityState(true);
       if (state === IDLE || state === CONNECTING)
-        return channel.watchConnectivityState(state, limit.forGrpc, look);
+        return channel.watchConnectivityState(state, limit.forGrpc, poll);
       limit.clear();
       resolve();
     };
-    look();
+    poll();
   });
 }

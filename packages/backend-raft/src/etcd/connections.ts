@@ -1,49 +1,55 @@
 /**
- * The sockets of a client's channels. A closed channel says goodbye and waits for the member to hang up, and cannot be
- * asked when that was; who closes a handle is to be rid of its sockets then.
+ * Tracks the sockets of a client's channels. Closing a gRPC channel waits for the server to hang up and gives
+ * no completion signal, but closing a store must release its sockets at once.
  */
 
-/* oxlint-disable eslint/no-underscore-dangle -- grpc-js's name for what makes credentials of one's own */
+/* oxlint-disable eslint/no-underscore-dangle -- the name of grpc-js's hook for custom credentials */
 
 import { channel } from "node:diagnostics_channel";
 import type { Socket } from "node:net";
+import { BackendError } from "@engenho/sdk";
 import type { ChannelCredentials } from "@grpc/grpc-js";
 
-/** Where Node tells of each socket that this process makes. */
+/** The diagnostics channel on which Node publishes every new client socket. */
 const clientSockets = channel("net.client.socket");
 
-/** A socket that is about to be made. */
+/** A socket that grpc-js is about to create. */
 interface Expected {
   readonly port: number;
   readonly take: (socket: Socket) => void;
 }
 
-/** Of all handles: one listener a socket is enough, however many handles connect at once. */
+/** Shared by all handles, so that each socket gets one listener however many handles are connecting. */
 const expected = new Set<Expected>();
-/** How many of them have their turn of the event loop yet: one that has found its socket too. */
+/** The number of expectations, fulfilled or not, whose event loop turn has not ended. */
 let listening = 0;
 
-function lookAt(message: unknown): void {
+function onClientSocket(message: unknown): void {
   const { socket } = message as { readonly socket: Socket };
   socket.once("connectionAttempt", (_, to: number) => {
     const found = [...expected].find(({ port }) => port === to);
     if (found === undefined) return;
     expected.delete(found);
-    // Not within the attempt, which needs the socket.
+    // Defer this: the connection attempt is still using the socket.
     queueMicrotask(() => found.take(socket));
   });
 }
 
-/** The credentials of channels, and every socket that is made with them. */
+/** Wraps channel credentials and tracks every socket that is opened with them. */
 export class Connections {
   readonly credentials: ChannelCredentials;
-  /** Each with the `host:port` that it was made for. */
+  /** The connected sockets, each with its `host:port`. */
   readonly #sockets = new Map<Socket, string>();
   readonly #connecting = new Set<Socket>();
   #isClosed = false;
 
-  /** The credentials are changed: nobody else may use them. */
+  /**
+   * Modifies `credentials`, so they must not be shared.
+   *
+   * @throws BackendError `unsupported` if the installed grpc-js lacks the private hook that this class wraps.
+   */
   constructor(credentials: ChannelCredentials) {
+    assertConnectorHook(credentials);
     this.credentials = credentials;
     const create = credentials._createSecureConnector.bind(credentials);
     credentials._createSecureConnector = (target, ...parameters) => {
@@ -64,30 +70,31 @@ export class Connections {
     };
   }
 
-  /** How many bytes have come over the open sockets to this `host:port`. */
+  /** The number of bytes received on the open sockets to this `host:port`. */
   bytesFrom(target: string): number {
     let bytes = 0;
     for (const [socket, to] of this.#sockets) if (to === target) bytes += socket.bytesRead;
     return bytes;
   }
 
-  /** Closes every socket, also one that is connecting, and each that is connected later. */
+  /** Destroys all sockets, including those still connecting and any that connect later. */
   async close(): Promise<void> {
     this.#isClosed = true;
     await Promise.all([...this.#sockets.keys(), ...this.#connecting].map(end));
   }
 
   /**
-   * A socket is about to be made, which nobody else shows before it is connected: where no answer comes, it would keep the
-   * process from ending for minutes. Another handle's to the same port may be taken for it, and is let go when connected.
+   * Captures the socket that grpc-js creates next. grpc-js exposes it only once connected, and an unanswered
+   * connection attempt would keep the process alive for minutes. Another handle's socket to the same port may
+   * be captured by mistake; it is released when it connects.
    */
   #expect(port: number): void {
     const own: Expected = { port, take: (socket) => this.#await(socket) };
     expected.add(own);
-    if (listening++ === 0) clientSockets.subscribe(lookAt);
+    if (listening++ === 0) clientSockets.subscribe(onClientSocket);
     setImmediate(() => {
       expected.delete(own);
-      if (--listening === 0) clientSockets.unsubscribe(lookAt);
+      if (--listening === 0) clientSockets.unsubscribe(onClientSocket);
     });
   }
 
@@ -106,9 +113,22 @@ export class Connections {
   }
 }
 
+/**
+ * `_createSecureConnector` is not part of grpc-js's public API. If a release removed it, sockets would go
+ * untracked: `close` would leave them open, and a member sending a large watch response would look stalled.
+ */
+function assertConnectorHook(credentials: ChannelCredentials): void {
+  if (typeof credentials._createSecureConnector === "function") return;
+  throw new BackendError(
+    "unsupported",
+    "the installed @grpc/grpc-js has no ChannelCredentials._createSecureConnector, which the etcd backend needs; install @grpc/grpc-js 1.14 or update @engenho/backend-raft",
+    { outcome: "none", retryable: false },
+  );
+}
+
 async function end(socket: Socket): Promise<void> {
   const closed = new Promise((resolve) => socket.once("close", resolve));
-  // It may break in this very moment, which is of no interest any more.
+  // Ignore errors from a socket that is being destroyed.
   socket.on("error", () => {});
   socket.destroy();
   await closed;

@@ -1,21 +1,21 @@
-/** Deadlines for grpc-js, which knows the real time alone. */
+/** Converts deadlines on an injectable clock for grpc-js, which uses only real time. */
 
 import { type Clock, systemClock } from "@engenho/sdk";
 
-/** When a call or a wait is to end. */
+/** The deadline of a call or a wait. */
 export interface Deadline {
-  /** For grpc-js, which also tells it to the member. */
+  /** The deadline to pass to grpc-js, which forwards it to the server. */
   readonly forGrpc: number;
-  /** To be called once it has ended, in time or not. */
+  /** Releases the timer. Call it when the operation ends, in time or not. */
   readonly clear: () => void;
 }
 
 /**
- * The deadline at this moment of the clock. By another clock than the real one, a test's, grpc-js has none: `passed` is
- * called when the moment has come.
+ * Creates a deadline at a time on `clock`. With a test clock, grpc-js gets no deadline, and `passed` is
+ * called when the time is reached.
  */
-export function deadlineAt(clock: Clock, moment: number, passed: () => void): Deadline {
-  const left = moment - clock.now();
+export function deadlineAt(clock: Clock, time: number, passed: () => void): Deadline {
+  const left = time - clock.now();
   if (clock === systemClock) return { forGrpc: Date.now() + left, clear: () => {} };
   const timer = clock.setTimeout(passed, left);
   return { forGrpc: Infinity, clear: () => clock.clearTimeout(timer) };

@@ -1,4 +1,4 @@
-/** Talks to a cluster: to one member at a time, and to the next one when that fails. */
+/** An etcd client that uses one member at a time and fails over to the next. */
 
 import { X509Certificate } from "node:crypto";
 import {
@@ -14,7 +14,13 @@ import { type Clock, systemClock } from "@engenho/sdk";
 import { connected } from "./connected.ts";
 import { Connections } from "./connections.ts";
 import type { Draft } from "./codec.ts";
-import { isServiceError, isStaleToken, isUnreached, isVague, meaningOf } from "./etcd-error.ts";
+import {
+  isServiceError,
+  isStaleToken,
+  isUnreachable,
+  isConnectTimeout,
+  classify,
+} from "./etcd-error.ts";
 import {
   authenticateCall,
   type Call,
@@ -35,94 +41,95 @@ import {
 export interface EtcdClientOptions {
   /** `http://host:port` or `https://host:port` of each member. */
   readonly endpoints: readonly string[];
-  /** For `https` endpoints, in PEM. Default: the certificate authorities of Node. */
+  /** PEM data for `https` endpoints. Default: Node's certificate authorities. */
   readonly tls?: {
-    /** Who vouches for the members. */
+    /** The certificate authority that signed the members' certificates. */
     readonly ca?: string | Uint8Array;
-    /** Who we are, if the members ask. */
+    /** The client certificate, if members require one. */
     readonly cert?: string | Uint8Array;
     readonly key?: string | Uint8Array;
   };
-  /** A user of etcd's. */
+  /** The credentials of an etcd user. */
   readonly auth?: { readonly username: string; readonly password: string };
-  /** How long one verb waits for the cluster, in milliseconds. */
+  /** How long one operation waits for the cluster, in milliseconds. */
   readonly timeoutMs: number;
-  /** For tests: what all time is measured by. Default: the real time. */
+  /** The clock for all timeouts, which tests replace. Default: real time. */
   readonly clock?: Clock;
 }
 
-/** A member that does not answer a question for this long is left for another. */
+/** The time limit for one attempt on one member, after which the next member is tried. */
 const ATTEMPT_MS = 1_500;
-/** Between two attempts. */
+/** The pause between attempts. */
 const PAUSE_MS = 50;
-/** How much of a verb's time is for the question what became of a write that nobody answered. */
-export const questionShare: number = 1 / 3;
+/** The fraction of an operation's timeout reserved for finding out whether an unanswered write happened. */
+export const outcomeCheckShare: number = 1 / 3;
 
-/** How much of the time that an order has left is for getting a token for it. */
+/** The fraction of a write's remaining time that may be spent on authentication. */
 const tokenShare = 1 / 2;
 
-/** About what HTTP/2 adds to an answer, in bytes: three frames, with headers and trailers. */
+/** The approximate HTTP/2 overhead of a response in bytes: three frames, including headers and trailers. */
 const FRAMING_BYTES = 64;
 
 const channelOptions = {
   "grpc.max_receive_message_length": -1,
-  // With HTTP/2's 64 KiB, a body of 1 MiB takes some 30 round trips, and as many turns of the event loop: more than a member has.
-  // With much more than etcd's largest value, the answer to a ping would wait too long behind what is on its way.
+  // With HTTP/2's default 64 KiB window, a 1 MiB body needs about 30 round trips, which can exceed
+  // ATTEMPT_MS. A window much larger than etcd's largest value would delay ping replies behind queued data.
   "grpc-node.flow_control_window": 2 * 2 ** 20,
-  // Proxies of the environment's variables are for the web: a member may be on the loopback address.
+  // Ignore HTTP_PROXY and similar variables: they are meant for web traffic, and a member may be on loopback.
   "grpc.enable_http_proxy": 0,
-  // Nor may a TXT record of the host's decide how members are asked, and be waited for.
+  // Do not wait for DNS TXT records or let them configure the client.
   "grpc.service_config_disable_resolution": 1,
-  // Sockets of our own, which end with this client.
+  // Do not share sockets with other clients, so that they close with this one.
   "grpc.use_local_subchannel_pool": 1,
-  // A member that comes back under its name may have another address, as in a StatefulSet; grpc-js would ask after 30 s.
+  // A restarted member may have a new address, as in a StatefulSet. By default grpc-js resolves only every 30
+  // s.
   "grpc.dns_min_time_between_resolutions_ms": 1_000,
   "grpc.initial_reconnect_backoff_ms": 50,
   "grpc.max_reconnect_backoff_ms": 1_000,
-  // Not more often than etcd allows (its `--grpc-keepalive-min-time` is 5 s).
+  // Stay above etcd's `--grpc-keepalive-min-time` of 5 s.
   "grpc.keepalive_time_ms": 10_000,
   "grpc.keepalive_timeout_ms": 3_000,
 };
 
-/** The calls of one handle. Errors are those of grpc-js: only the caller knows what a failed call means for it. */
+/** The etcd client of one handle. It throws raw gRPC errors, because only the caller knows their outcome. */
 export class EtcdClient {
-  /** The time of everything that is asked here. */
+  /** The clock for all timeouts. */
   readonly clock: Clock;
   readonly #options: EtcdClientOptions;
-  /** By endpoint. */
+  /** The gRPC clients by endpoint. */
   readonly #clients = new Map<string, Client>();
-  /** What stands before every call. */
+  /** The metadata of calls without authentication. */
   readonly #plain = withLeader();
   readonly #insecure = new Connections(credentials.createInsecure());
-  /** Made for the first `https` endpoint: reading the authorities of a machine holds the event loop for 30 ms. */
+  /** Created for the first `https` endpoint, because loading the system's authorities blocks for 30 ms. */
   #secure: Connections | undefined;
   #endpoint = "";
-  /** The same with a token, where etcd asks for one. */
+  /** The metadata of authenticated calls, including the token. */
   #withToken: Promise<Metadata> | undefined;
   #isClosed = false;
-  /** By endpoint: the bytes of whole answers to calls. */
-  readonly #answered = new Map<string, number>();
-  /** Those under way. */
+  /** The bytes of completed unary responses, by endpoint. */
+  readonly #responseBytes = new Map<string, number>();
+  /** The calls in flight. */
   readonly #calls = new Set<UnaryCall<unknown>>();
 
   constructor(options: EtcdClientOptions) {
     this.#options = options;
     this.clock = options.clock ?? systemClock;
-    this.reach(options.endpoints);
+    this.setEndpoints(options.endpoints);
   }
 
-  /** The endpoint that is asked now. */
+  /** The endpoint currently in use. */
   get endpoint(): string {
     return this.#endpoint;
   }
 
-  /** All that are asked in turn. */
+  /** All endpoints, in failover order. */
   get endpoints(): readonly string[] {
     return [...this.#clients.keys()];
   }
 
-  /** Asks these from now on. The one that is asked now still is, if it is among them. */
-  reach(endpoints: readonly string[]): void {
+  /** Replaces the endpoints. The current endpoint stays in use if it is among them. */
+  setEndpoints(endpoints: readonly string[]): void {
     if (this.#isClosed) return;
     for (const [endpoint, client] of this.#clients) {
       if (endpoints.includes(endpoint)) continue;
@@ -136,46 +143,46 @@ export class EtcdClient {
   }
 
   /**
-   * Asks a question, or orders what may happen twice: of one member after another until one answers or the time is up.
-   * Rejects with why a member refused rather than with the end of the time, which may have come upon any attempt.
+   * Makes an idempotent call, trying one member after another until one responds or the time is up. On a
+   * timeout it rejects with a member's earlier refusal, if any, because that is more informative.
    *
-   * @param share How much of a verb's time this call may take, from 0 to 1.
+   * @param share The fraction of `timeoutMs` that this call may use, from 0 to 1.
    */
-  async ask<Request, Response>(
+  async retryingCall<Request, Response>(
     call: Call<Request, Response>,
     request: Draft<Request>,
     share = 1,
   ): Promise<Response> {
     let refusal: unknown;
     const mayTryAgain = (error: unknown): boolean => {
-      // What somebody must mend is said, whatever else was wrong.
-      if (isRefusal(error) && !isOfOneMember(refusal)) refusal = error;
-      return isPassing(error);
+      // Prefer an error that the user must fix, such as a TLS failure, over later refusals.
+      if (isRefusal(error) && !isMemberSpecific(refusal)) refusal = error;
+      return isTransient(error);
     };
     try {
-      return await this.#until(share, mayTryAgain, (deadline) =>
-        this.#once(call, request, Math.min(deadline, this.clock.now() + ATTEMPT_MS)),
+      return await this.#retry(share, mayTryAgain, (deadline) =>
+        this.#attempt(call, request, Math.min(deadline, this.clock.now() + ATTEMPT_MS)),
       );
     } catch (error) {
-      throw isPassing(error) ? (refusal ?? error) : error;
+      throw isTransient(error) ? (refusal ?? error) : error;
     }
   }
 
   /**
-   * Orders what must not happen twice: another member is asked only where nothing can have happened, be it that no
-   * connection comes about. Leaves some of the verb's time for the question what became of it.
+   * Makes a call that must not be repeated. It retries only when the request provably had no effect, for
+   * example without a connection. It leaves part of the timeout for finding out the outcome.
    */
-  order<Request, Response>(
+  callAtMostOnce<Request, Response>(
     call: Call<Request, Response>,
     request: Draft<Request>,
   ): Promise<Response> {
-    const mayTryAgain = (error: unknown): boolean => isPassing(error) && isRefusal(error);
-    return this.#until(1 - questionShare, mayTryAgain, (deadline) =>
-      this.#once(call, request, deadline, { isOrder: true }),
+    const mayTryAgain = (error: unknown): boolean => isTransient(error) && isRefusal(error);
+    return this.#retry(1 - outcomeCheckShare, mayTryAgain, (deadline) =>
+      this.#attempt(call, request, deadline, { isAtMostOnce: true }),
     );
   }
 
-  /** A stream of watches on one member. */
+  /** Opens a watch stream on the current member. */
   async watch(): Promise<ClientDuplexStream<Draft<WatchRequest>, WatchResponse>> {
     const { path, request, response } = watchCall;
     const metadata = await this.#metadata(this.clock.now() + this.#options.timeoutMs);
@@ -187,21 +194,21 @@ export class EtcdClient {
     );
   }
 
-  /** Grows by the bytes that this member sends to watches, whole messages or not, and not by calls that it has answered. */
+  /** The approximate bytes received from a member on watch streams, including incomplete messages. */
   streamedBytes(endpoint: string): number {
     const { connections, target } = this.#route(endpoint);
-    return connections.bytesFrom(target) - (this.#answered.get(endpoint) ?? 0);
+    return connections.bytesFrom(target) - (this.#responseBytes.get(endpoint) ?? 0);
   }
 
-  /** Asks another member from now on; `endpoint` is the one that failed. */
-  leave(endpoint: string): void {
-    if (endpoint !== this.#endpoint) return; // Somebody else has left it already.
+  /** Fails over to the next member. `endpoint` is the one that failed. */
+  failOver(endpoint: string): void {
+    if (endpoint !== this.#endpoint) return; // another call has already failed over
     const { endpoints } = this;
     this.#endpoint = endpoints[(endpoints.indexOf(endpoint) + 1) % endpoints.length] ?? "";
   }
 
-  /** Asks this member again from now on, which was left, if it answers as one of a quorum; else changes nothing. */
-  async comeBackTo(endpoint: string): Promise<void> {
+  /** Switches back to a member if it responds and is part of a quorum. */
+  async switchBackTo(endpoint: string): Promise<void> {
     if (endpoint === this.#endpoint) return;
     const deadline = this.clock.now() + Math.min(ATTEMPT_MS, this.#options.timeoutMs);
     const metadata = await this.#metadata(deadline);
@@ -209,12 +216,12 @@ export class EtcdClient {
     if (this.#clients.has(endpoint)) this.#endpoint = endpoint;
   }
 
-  /** Asks for another one before the next call. */
+  /** Discards the auth token, so that the next call authenticates again. */
   forgetToken(): void {
     this.#withToken = undefined;
   }
 
-  /** Ends every call that is under way, and resolves when every connection is closed. */
+  /** Cancels all calls in flight, and resolves when every connection is closed. */
   async close(): Promise<void> {
     this.#isClosed = true;
     for (const call of this.#calls) call.cancel();
@@ -222,13 +229,13 @@ export class EtcdClient {
     await Promise.all([this.#insecure.close(), this.#secure?.close()]);
   }
 
-  async #until<Response>(
+  async #retry<Response>(
     share: number,
     mayTryAgain: (error: unknown) => boolean,
     attempt: (deadline: number) => Promise<Response>,
   ): Promise<Response> {
     const deadline = this.clock.now() + share * this.#options.timeoutMs;
-    /** What was found out of each member last, the latest at the end. */
+    /** The last error of each member, most recent last. */
     const found = new Map<string, unknown>();
     for (;;) {
       const { endpoint } = this;
@@ -236,15 +243,16 @@ export class EtcdClient {
       try {
         return await attempt(deadline);
       } catch (caught) {
-        // The end of the time may come upon an attempt that has just begun, and tells nothing then.
-        if (!isVague(caught) || !isCutShort) {
+        // An attempt cut short by the overall deadline says nothing about the member.
+        if (!isConnectTimeout(caught) || !isCutShort) {
           found.delete(endpoint);
           found.set(endpoint, caught);
         }
-        // What a member said tells more than that another is not there.
+        // An error that a member returned is more informative than an unreachable member.
         const all = [...found.values()];
-        const telling = all.findLast(isAnswer) ?? all.findLast((each) => !isVague(each));
-        const error = isUnreached(caught) ? (telling ?? caught) : caught;
+        const informative =
+          all.findLast(isFromMember) ?? all.findLast((each) => !isConnectTimeout(each));
+        const error = isUnreachable(caught) ? (informative ?? caught) : caught;
         if (!mayTryAgain(error) || this.clock.now() + PAUSE_MS >= deadline || this.#isClosed)
           throw error;
       }
@@ -252,26 +260,26 @@ export class EtcdClient {
     }
   }
 
-  async #once<Request, Response>(
+  async #attempt<Request, Response>(
     call: Call<Request, Response>,
     request: Draft<Request>,
     deadline: number,
-    { isOrder = false }: { readonly isOrder?: boolean } = {},
+    { isAtMostOnce = false }: { readonly isAtMostOnce?: boolean } = {},
   ): Promise<Response> {
     const { endpoint } = this;
     try {
-      // Where an order has no token, another member must be left some time.
-      const share = isOrder ? tokenShare : 1;
+      // If authentication for a write times out, leave time to try another member.
+      const share = isAtMostOnce ? tokenShare : 1;
       const now = this.clock.now();
       const metadata = await this.#metadata(now + share * (deadline - now));
-      if (isOrder) {
+      if (isAtMostOnce) {
         const soon = Math.min(deadline, this.clock.now() + ATTEMPT_MS);
         await connected(this.#channel(endpoint), this.clock, soon);
       }
       return await this.#send(endpoint, call, request, { metadata, deadline });
     } catch (error) {
       if (isServiceError(error) && isStaleToken(error.details)) this.forgetToken();
-      else if (isPassing(error)) this.leave(endpoint);
+      else if (isTransient(error)) this.failOver(endpoint);
       if (isServiceError(error)) Object.assign(error, { endpoints: this.endpoints });
       throw error;
     }
@@ -286,8 +294,11 @@ export class EtcdClient {
     const sent = startCall(this.#channel(endpoint), call, request, {
       ...context,
       clock: this.clock,
-      onAnswer: (bytes) =>
-        this.#answered.set(endpoint, (this.#answered.get(endpoint) ?? 0) + bytes + FRAMING_BYTES),
+      onResponse: (bytes) =>
+        this.#responseBytes.set(
+          endpoint,
+          (this.#responseBytes.get(endpoint) ?? 0) + bytes + FRAMING_BYTES,
+        ),
     });
     this.#calls.add(sent);
     try {
@@ -324,7 +335,7 @@ export class EtcdClient {
       return metadata;
     } catch (error) {
       if (!isServiceError(error) || isRefusal(error)) throw error;
-      // Whatever became of this, what needs the token was not sent.
+      // Whatever happened to the authentication call, the request that needs the token was not sent.
       throw serviceError(status.UNAVAILABLE, `No token: ${error.details}`);
     }
   }
@@ -348,22 +359,25 @@ export class EtcdClient {
     return this.#client(endpoint).getChannel();
   }
 
-  /** Throws a ServiceError for one that was left out since the call has begun, which the next one answers then. */
+  /** Throws a retryable ServiceError if the endpoint was removed after the call started. */
   #client(endpoint: string): Client {
     const client = this.#clients.get(endpoint);
     if (client !== undefined) return client;
-    throw serviceError(status.UNAVAILABLE, "No connection established: it is no member any more");
+    throw serviceError(
+      status.UNAVAILABLE,
+      "No connection established: the endpoint is no longer a member",
+    );
   }
 }
 
-/** A member that has lost its leader refuses, rather than to answer from what it has. */
+/** Metadata that makes a member without a leader reject the call instead of serving stale data. */
 function withLeader(): Metadata {
   const metadata = new Metadata();
   metadata.set("hasleader", "true");
   return metadata;
 }
 
-/** @throws TypeError for what is no certificate, and a key of another one. */
+/** @throws TypeError for invalid PEM data, or a key that does not match the certificate. */
 export function tlsCredentials(tls: EtcdClientOptions["tls"] = {}): ChannelCredentials {
   try {
     const [ca = null, key = null, cert = null] = [tls.ca, tls.key, tls.cert].map((pem) =>
@@ -377,26 +391,26 @@ export function tlsCredentials(tls: EtcdClientOptions["tls"] = {}): ChannelCrede
   }
 }
 
-/** Node takes what is no certificate for an authority that vouches for nobody. */
+/** Validates `ca`. Node accepts any bytes there, and then trusts no server. */
 function parseAuthority(ca: Buffer): X509Certificate {
   if (!ca.includes("-----BEGIN ")) throw new Error("there is no certificate in ca");
   return new X509Certificate(ca);
 }
 
-/** Whether another member, or the same one later, may do better. */
-function isPassing(error: unknown): boolean {
-  return (isServiceError(error) && meaningOf(error).retryable === true) || isOfOneMember(error);
+/** Whether a retry, or another member, may succeed. */
+function isTransient(error: unknown): boolean {
+  return (isServiceError(error) && classify(error).retryable === true) || isMemberSpecific(error);
 }
 
-function isOfOneMember(error: unknown): boolean {
-  return isServiceError(error) && meaningOf(error).isOfOneMember === true;
+function isMemberSpecific(error: unknown): boolean {
+  return isServiceError(error) && classify(error).isMemberSpecific === true;
 }
 
-/** Whether a member has said it. */
-function isAnswer(error: unknown): boolean {
-  return isServiceError(error) && !isUnreached(error);
+/** Whether the error came from a member and not from a failed connection. */
+function isFromMember(error: unknown): boolean {
+  return isServiceError(error) && !isUnreachable(error);
 }
 
 function isRefusal(error: unknown): boolean {
-  return isServiceError(error) && meaningOf(error).isRefusal;
+  return isServiceError(error) && classify(error).isRefusal;
 }

@@ -1,179 +1,217 @@
-/** What went wrong in a call to etcd, as an error that a person can act on. */
+/** Converts gRPC errors from etcd to `BackendError`. etcd identifies most errors only by their text. */
 
 import { type ServiceError, status } from "@grpc/grpc-js";
 import { BackendError, type ErrorCode } from "@engenho/sdk";
 
-/** What an error of etcd means. */
-interface Meaning {
+/** The classification of an etcd error. */
+interface Classification {
   readonly code: ErrorCode;
-  /** For people; what etcd says itself is the cause's. */
+  /** The message for the user. etcd's own text is in the error's cause. */
   readonly reason: string;
-  /** Whether nothing can have happened: etcd refuses this before it proposes anything. */
+  /** Whether the call provably had no effect, because etcd rejects it before proposing it to Raft. */
   readonly isRefusal: boolean;
   readonly retryable?: boolean;
-  /** Whether another member may do better, while a retry with this one is of no use. */
-  readonly isOfOneMember?: boolean;
-  /** Whether people are told what grpc-js says, too: it may be no etcd that is there. */
+  /** Whether another member may succeed, although retrying this one will not. */
+  readonly isMemberSpecific?: boolean;
+  /** Whether to include grpc-js's text in the message, because the server may not be etcd at all. */
   readonly isQuoted?: boolean;
-  /** Where no connection has come about: why, by what grpc-js says. */
+  /** For connection failures: extracts the cause from grpc-js's text. */
   readonly why?: (details: string) => string;
 }
 
-/** An error of a call, and where it was tried. */
+/** A gRPC error with the endpoints that were tried. */
 export interface FailedCall extends ServiceError {
   readonly endpoints?: readonly string[];
 }
 
-const refusal = (code: ErrorCode, reason: string, retryable = false): Meaning => ({
+const refusal = (code: ErrorCode, reason: string, retryable = false): Classification => ({
   code,
   reason,
   isRefusal: true,
   retryable,
 });
-const doubt = (code: ErrorCode, reason: string): Meaning => ({
+const indeterminate = (code: ErrorCode, reason: string): Classification => ({
   code,
   reason,
   isRefusal: false,
   retryable: true,
 });
 
-/** A connection that TLS has not let come about. */
-const untrusted = (code: ErrorCode, reason: string): Meaning => ({
+/** A failed TLS handshake. */
+const untrusted = (code: ErrorCode, reason: string): Classification => ({
   ...refusal(code, reason),
-  isOfOneMember: true,
+  isMemberSpecific: true,
 });
 
 const staleToken = /invalid auth token|revision of auth store is old/;
-const notInTime = "no connection came about in time";
-const full = "etcd's database is full (alarm NOSPACE)";
-const unreachable: Meaning = {
+const notInTime = "the connection attempt timed out";
+const full =
+  "etcd's database is full (alarm NOSPACE): compact it, defragment it and disarm the alarm";
+const unreachable: Classification = {
   ...refusal("unavailable", "no etcd member can be reached", true),
   why: lastError,
 };
 
-/** By what etcd says (its `rpctypes`, by content), the first that fits. */
-const byText: readonly (readonly [RegExp, Meaning])[] = [
+/** Classification by error text (etcd's `rpctypes` and grpc-js's messages). The first match applies. */
+const byText: readonly (readonly [RegExp, Classification])[] = [
   [
     /^No connection established.*alert (?:certificate|bad certificate|unknown ca)/,
     untrusted(
       "permission_denied",
-      "etcd asks for a certificate that its authority vouches for: `tls.cert` and `tls.key`",
+      "etcd requires a client certificate signed by its certificate authority: set `tls.cert` and `tls.key` (for an address: ETCDCTL_CERT and ETCDCTL_KEY)",
     ),
   ],
   [
     /^No connection established.*(?:verify|self.signed|altnames|certificate has expired)/,
     untrusted(
       "unavailable",
-      "TLS: the certificate that etcd shows is not one of `tls.ca` for this host",
+      "TLS: etcd's certificate is not trusted or not valid for this host: check `tls.ca` (for an address: ETCDCTL_CACERT)",
     ),
   ],
   [/^No connection established/, unreachable],
-  // So grpc-js says that it has no address to connect to.
+  // From grpc-js: the host name did not resolve.
   [
     /^(?:Name resolution failed|Failed to parse DNS address)/,
     { ...unreachable, why: (details) => `${details.split(/ (?:dns:)?/).at(-1)} does not resolve` },
   ],
-  // So grpc-js says that a call had no connection yet.
+  // From grpc-js: the deadline passed before there was a connection.
   [/^Deadline exceeded (?!.*previous attempts).*waiting for/i, unreachable],
-  // So we say that nothing was sent for want of a token.
-  [/^No token/, refusal("unavailable", "no etcd member says whether it knows the user", true)],
-  // So grpc-js says that we have ended it ourselves.
-  [/^Cancelled on client/, doubt("unavailable", "the etcd member did not go on answering")],
-  // So grpc-js says that a stream has ended without a status, as it may when a member goes.
+  // From our client: authentication did not complete, so the request was not sent.
+  [
+    /^No token/,
+    refusal("unavailable", "no etcd member responded to the authentication request", true),
+  ],
+  // From grpc-js: we cancelled the call ourselves.
+  [/^Cancelled on client/, indeterminate("unavailable", "the etcd member stopped responding")],
+  // From grpc-js: the stream ended without a status, which can happen when a member exits.
   [
     /^(?:Received RST_STREAM|Received HTTP status code 200|Write error|Bandwidth exhausted)/,
-    { ...doubt("unavailable", "the call has ended without etcd's answer"), isQuoted: true },
+    {
+      ...indeterminate("unavailable", "the call ended without a response from etcd"),
+      isQuoted: true,
+    },
   ],
   [/no leader/, refusal("unavailable", "the etcd cluster has no leader: no quorum", true)],
-  // Said by a member whose raft has no leader, or is handing over: it has not taken the write.
+  // The member has no leader or is transferring leadership, and did not accept the write.
   [/^raft proposal dropped/, refusal("unavailable", "the etcd cluster has no leader yet", true)],
-  [/too many requests/, refusal("unavailable", "etcd has too much to do", true)],
-  // The second one is of gRPC, which looks at it first.
+  [/too many requests/, refusal("unavailable", "etcd is overloaded: too many requests", true)],
+  // The second pattern is from gRPC, which checks the size before etcd does.
   [
     /request is too large|received message larger than max/,
-    refusal("too_large", "the resource is larger than etcd takes (`--max-request-bytes`)"),
+    refusal("too_large", "the resource exceeds etcd's request size limit (`--max-request-bytes`)"),
   ],
-  [/too many operations/, refusal("too_large", "the transaction is larger than etcd takes")],
-  // The write that fills it is refused when it has happened.
-  [/database space exceeded/, { ...doubt("no_space", full), retryable: false }],
+  [
+    /too many operations/,
+    refusal("too_large", "the transaction exceeds etcd's operation limit (`--max-txn-ops`)"),
+  ],
+  // The write that fills the database is applied and still reported as an error, so its outcome is unknown.
+  [/database space exceeded/, { ...indeterminate("no_space", full), retryable: false }],
   [
     /corrupt cluster/,
     refusal(
       "unavailable",
-      "etcd takes no writes, since its members differ (alarm CORRUPT): replace the corrupt member, then disarm the alarm",
+      "etcd rejects writes because its members' data differ (alarm CORRUPT): replace the corrupt member, then disarm the alarm",
     ),
   ],
-  [staleToken, refusal("permission_denied", "etcd's token is stale", true)],
-  [/authentication failed/, refusal("permission_denied", "etcd refuses this user or password")],
-  [/user name is empty/, refusal("permission_denied", "etcd wants a user: give `auth`")],
+  [staleToken, refusal("permission_denied", "etcd's auth token has expired", true)],
+  [
+    /authentication failed/,
+    refusal("permission_denied", "etcd rejected the user name or password"),
+  ],
+  [
+    /user name is empty/,
+    refusal(
+      "permission_denied",
+      "etcd requires a user: set `auth` (for an address: ETCDCTL_USER and ETCDCTL_PASSWORD)",
+    ),
+  ],
   [
     /authentication is not enabled/,
-    refusal("permission_denied", "etcd's authentication is not enabled: leave `auth` out"),
+    refusal(
+      "permission_denied",
+      "etcd's authentication is not enabled: remove `auth` (for an address: unset ETCDCTL_USER)",
+    ),
   ],
-  [/not supported for learner/, refusal("unavailable", "the etcd member is a learner yet", true)],
-  [/permission denied/, refusal("permission_denied", "etcd does not let this user at the prefix")],
+  [/not supported for learner/, refusal("unavailable", "the etcd member is still a learner", true)],
+  [
+    /permission denied/,
+    refusal(
+      "permission_denied",
+      "the etcd user has no access to the prefix: grant its role readwrite on it",
+    ),
+  ],
 ];
 
-const byStatus: Readonly<Partial<Record<status, Meaning>>> = {
-  [status.DEADLINE_EXCEEDED]: doubt("timeout", "etcd did not answer in time"),
-  [status.UNAVAILABLE]: doubt(
+const byStatus: Readonly<Partial<Record<status, Classification>>> = {
+  [status.DEADLINE_EXCEEDED]: indeterminate("timeout", "etcd did not respond in time"),
+  [status.UNAVAILABLE]: indeterminate(
     "unavailable",
     "the connection to etcd was lost, or it has no quorum",
   ),
-  // We cancel no such call: the member has, as it lost its leader.
-  [status.CANCELLED]: doubt("unavailable", "etcd has given the call up: it lost its leader"),
-  [status.UNAUTHENTICATED]: refusal("permission_denied", "etcd does not know who this is", true),
-  [status.PERMISSION_DENIED]: refusal("permission_denied", "etcd does not let this user do it"),
+  // We did not cancel this call. A member does so when it loses its leader.
+  [status.CANCELLED]: indeterminate(
+    "unavailable",
+    "etcd cancelled the call because it lost its leader",
+  ),
+  [status.UNAUTHENTICATED]: refusal(
+    "permission_denied",
+    "etcd did not accept the credentials",
+    true,
+  ),
+  [status.PERMISSION_DENIED]: refusal(
+    "permission_denied",
+    "the etcd user is not allowed to do this",
+  ),
 };
 
-/** Whether an error came from a call. */
+/** Whether an error is a gRPC error. */
 export function isServiceError(error: unknown): error is FailedCall {
   return error instanceof Error && "details" in error && "code" in error;
 }
 
-/** What an error of a call means. */
-export function meaningOf({ code, details }: ServiceError): Meaning {
+/** Classifies a gRPC error. */
+export function classify({ code, details }: ServiceError): Classification {
   return (
     inText(details) ??
     byStatus[code] ?? { code: "internal", reason: `etcd: ${details}`, isRefusal: false }
   );
 }
 
-/** Whether no connection came about, so that only who was to listen tells why. */
-export function isUnreached(error: unknown): boolean {
-  return isServiceError(error) && meaningOf(error).why !== undefined;
+/** Whether the call failed because no connection could be established. */
+export function isUnreachable(error: unknown): boolean {
+  return isServiceError(error) && classify(error).why !== undefined;
 }
 
-/** Whether it says of a connection no more than that it did not come about in time. */
-export function isVague(error: unknown): boolean {
-  return isServiceError(error) && meaningOf(error).why?.(error.details) === notInTime;
+/** Whether the connection attempt timed out without a more specific cause. */
+export function isConnectTimeout(error: unknown): boolean {
+  return isServiceError(error) && classify(error).why?.(error.details) === notInTime;
 }
 
-/** Whether etcd has refused a request for its size, whatever was in it. */
+/** Whether etcd rejected a request because of its size. */
 export function isTooLarge(error: unknown): boolean {
-  return isServiceError(error) && meaningOf(error).code === "too_large";
+  return isServiceError(error) && classify(error).code === "too_large";
 }
 
-/** Whether etcd does not know the token any more: it has been restarted, its users have changed, or time is up. */
+/** Whether the auth token is no longer valid, after an etcd restart, a change of users, or expiry. */
 export function isStaleToken(details: string): boolean {
   return staleToken.test(details);
 }
 
-/** The error of a watch that etcd has ended. */
+/** The error for a watch that etcd cancelled. */
 export function endedWatch(details: string): BackendError {
-  const ended = doubt("unavailable", `etcd has ended the watch: ${details}`);
+  const ended = indeterminate("unavailable", `etcd cancelled the watch: ${details}`);
   const { code, reason, retryable = false } = inText(details) ?? ended;
   return new BackendError(code, reason, { outcome: "none", retryable });
 }
 
-function inText(details: string): Meaning | undefined {
+function inText(details: string): Classification | undefined {
   return byText.find(([pattern]) => pattern.test(details))?.[1];
 }
 
-/** The error for a caller whose call may have had an effect, unless etcd is known to have refused it. */
+/** Converts a gRPC error. The outcome is `unknown` unless etcd provably rejected the call. */
 export function etcdError(error: unknown): unknown {
   if (!isServiceError(error)) return error;
-  const { code, reason: what, isRefusal, retryable = false, isQuoted, why } = meaningOf(error);
+  const { code, reason: what, isRefusal, retryable = false, isQuoted, why } = classify(error);
   const { endpoints = [], details } = error;
   const where = endpoints.length === 0 ? "" : ` at ${endpoints.join(", ")}`;
   const quoted = isQuoted === true ? `${what}: ${inOneLine(details)}` : what;
@@ -182,11 +220,11 @@ export function etcdError(error: unknown): unknown {
   return new BackendError(code, reason, { outcome, retryable, cause: error });
 }
 
-/** Why no connection came about, in one line and without the time, which grpc-js adds. */
+/** Extracts the cause of a connection failure from grpc-js's text, as one line without the timestamp. */
 function lastError(details: string): string {
-  const said = /Last error: (.*?)(?: \(\d{4}-\d\d-[^)]*\))?\. Resolution note/s.exec(details)?.[1];
-  if (said === undefined || said === "null") return notInTime;
-  return inOneLine(said);
+  const cause = /Last error: (.*?)(?: \(\d{4}-\d\d-[^)]*\))?\. Resolution note/s.exec(details)?.[1];
+  if (cause === undefined || cause === "null") return notInTime;
+  return inOneLine(cause);
 }
 
 function inOneLine(text: string): string {

@@ -1,5 +1,5 @@
 /**
- * etcd's messages, as far as this backend says and hears them. Field numbers and meanings are those of etcd's
+ * The subset of etcd's messages that this backend uses. Field numbers and meanings are those of etcd's
  * `api/etcdserverpb/rpc.proto` and `api/mvccpb/kv.proto` (3.4 to 3.6).
  */
 
@@ -20,7 +20,7 @@ import {
 
 const none: Uint8Array = new Uint8Array();
 
-/** Stands in every answer: who answers, and the cluster's newest revision then. */
+/** The header of every response: the responding member and the cluster's current revision. */
 interface Header {
   readonly memberId: bigint;
   readonly revision: bigint;
@@ -30,7 +30,7 @@ const header: Message<Header> = message({
   revision: field(3, int64, 0n),
 });
 
-/** A key and what it holds. */
+/** A key with its value and revisions. */
 export interface KeyValue {
   readonly key: Uint8Array;
   readonly createRevision: bigint;
@@ -44,7 +44,7 @@ const keyValue: Message<KeyValue> = message({
   value: field(5, bytes, none),
 });
 
-/** Keys from one up to before another; one key without `rangeEnd`. */
+/** The keys in `[key, rangeEnd)`, or the single key if `rangeEnd` is empty. */
 interface KeyRange {
   readonly key: Uint8Array;
   readonly rangeEnd: Uint8Array;
@@ -52,9 +52,9 @@ interface KeyRange {
 const keyRange = { key: field(1, bytes, none), rangeEnd: field(2, bytes, none) };
 
 interface RangeRequest extends KeyRange {
-  /** 0: all. */
+  /** 0 means no limit. */
   readonly limit: bigint;
-  /** 0: the newest. */
+  /** 0 means the latest revision. */
   readonly revision: bigint;
   readonly keysOnly: boolean;
   readonly countOnly: boolean;
@@ -70,7 +70,7 @@ const rangeRequest: Message<RangeRequest> = message({
 interface RangeResponse {
   readonly header: Header | undefined;
   readonly kvs: readonly KeyValue[];
-  /** Whether `limit` has left some out. */
+  /** Whether `limit` cut the result short. */
   readonly more: boolean;
 }
 const rangeResponse: Message<RangeResponse> = message({
@@ -89,10 +89,12 @@ const putRequest: Message<PutRequest> = message({
 });
 const deleteRangeRequest: Message<KeyRange> = message(keyRange);
 
-/** What a condition looks at. Its comparison is always equality, which is 0 and not written. */
+/**
+ * The revision that a condition tests. The operator is always equality, the default, so it is not encoded.
+ */
 export const compareTarget = { created: 1, modified: 2 } as const;
 
-/** A condition: the revision in which a key was created (0: there is none) or changed last. */
+/** A condition on a key's create revision (0 if the key does not exist) or mod revision. */
 export interface Compare {
   readonly target: number;
   readonly key: Uint8Array;
@@ -106,7 +108,7 @@ const compare: Message<Compare> = message({
   modRevision: field(6, int64, 0n),
 });
 
-/** One of these. */
+/** One operation. Exactly one field is set. */
 export interface RequestOperation {
   readonly put: PutRequest | undefined;
   readonly deleteRange: KeyRange | undefined;
@@ -116,7 +118,7 @@ const requestOperation: Message<RequestOperation> = message({
   deleteRange: nested(3, deleteRangeRequest),
 });
 
-/** Operations under conditions. */
+/** A transaction: operations that run if all conditions hold. */
 export interface TxnRequest {
   readonly compare: readonly Compare[];
   readonly success: readonly RequestOperation[];
@@ -126,7 +128,7 @@ const txnRequest: Message<TxnRequest> = message({
   success: repeated(2, requestOperation),
 });
 
-/** What became of a transaction. What became of each of its operations nobody asks: they write, and all have happened or none. */
+/** The result of a transaction. Per-operation responses are not decoded, because we only send writes. */
 export interface TxnResponse {
   readonly header: Header | undefined;
   /** Whether the conditions held. */
@@ -137,7 +139,7 @@ const txnResponse: Message<TxnResponse> = message({
   succeeded: field(2, bool, false),
 });
 
-/** Transactions within one: all or none of them is answered, and each has its own conditions. */
+/** A transaction that contains nested transactions, each with its own conditions. */
 interface GroupRequest {
   readonly success: readonly { readonly txn: TxnRequest | undefined }[];
   readonly failure: readonly RequestOperation[];
@@ -164,10 +166,10 @@ const watchCreateRequest: Message<WatchCreateRequest> = message({
   startRevision: field(3, int64, 0n),
 });
 
-/** Said on a stream of watches: one of these. */
+/** A request on a watch stream. Exactly one field is set. */
 export interface WatchRequest {
   readonly create: WatchCreateRequest | undefined;
-  /** Asks how far the watches have come. */
+  /** Requests a progress notification. */
   readonly progress: object | undefined;
 }
 const watchRequest: Message<WatchRequest> = message({
@@ -178,7 +180,7 @@ const watchRequest: Message<WatchRequest> = message({
 /** The value of an event's `type` for a deletion; 0 is a put. */
 export const deletion = 1;
 
-/** One key that was changed; of a deletion, `kv` has only the key and `modRevision`. */
+/** A change to one key. For a deletion, `kv` has only the key and `modRevision`. */
 export interface WatchedEvent {
   readonly type: number;
   readonly kv: KeyValue | undefined;
@@ -188,12 +190,14 @@ const watchedEvent: Message<WatchedEvent> = message({
   kv: nested(2, keyValue),
 });
 
-/** Heard on a stream of watches. Without events it may be progress: everything up to its revision was told. */
+/**
+ * A response on a watch stream. A progress notification has no events: all up to its revision were delivered.
+ */
 export interface WatchResponse {
   readonly header: Header | undefined;
   readonly created: boolean;
   readonly canceled: boolean;
-  /** Not 0: the watch was to begin below this, where nothing is kept any more. */
+  /** If not 0, the start revision was compacted, and this is the oldest revision available. */
   readonly compactRevision: bigint;
   readonly cancelReason: string;
   readonly events: readonly WatchedEvent[];
@@ -221,14 +225,14 @@ interface AuthenticateResponse {
 const authenticateResponse: Message<AuthenticateResponse> = message({ token: field(2, text, "") });
 
 interface MemberListRequest {
-  /** Whether a quorum must vouch for it. */
+  /** Whether the list must be confirmed by a quorum. */
   readonly linearizable: boolean;
 }
 const memberListRequest: Message<MemberListRequest> = message({
   linearizable: field(1, bool, false),
 });
 
-/** A member of the cluster; one that has not been there yet has no name and no client URLs. */
+/** A cluster member. One that has never started has no name and no client URLs. */
 interface ClusterMember {
   readonly id: bigint;
   readonly name: string;
@@ -249,13 +253,13 @@ const memberListResponse: Message<MemberListResponse> = message({
   members: repeated(2, clusterMember),
 });
 
-/** How a member is. */
+/** The status of a member. */
 interface StatusResponse {
   readonly version: string;
 }
 const statusResponse: Message<StatusResponse> = message({ version: field(2, text, "") });
 
-/** One call of etcd's: where it is, what it takes, what it gives. */
+/** An etcd RPC: its path, request type and response type. */
 export interface Call<Request, Response> {
   readonly path: string;
   readonly request: Message<Request>;

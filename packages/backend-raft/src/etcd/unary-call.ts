@@ -1,6 +1,6 @@
 /**
- * One question and its answer. What a `Client` of grpc-js does beside that for each call (the stack of its caller, an emitter
- * of events, interceptors) takes longer than all that we do, and nobody here wants it.
+ * A unary call on a raw channel. grpc-js's `Client` adds a stack capture, an event emitter and interceptors
+ * to each call, which cost more than all of our own work.
  */
 
 import {
@@ -15,30 +15,34 @@ import type { Draft } from "./codec.ts";
 import { deadlineAt } from "./deadline.ts";
 import type { Call } from "./messages.ts";
 
-/** What goes with a question. */
+/** The metadata and deadline of a call. */
 export interface CallContext {
   readonly metadata: Metadata;
   readonly clock: Clock;
-  /** By that clock. */
+  /** A time on `clock`. */
   readonly deadline: number;
-  /** Is told the size of the answer when that is whole. */
-  readonly onAnswer?: (bytes: number) => void;
+  /** Called with the size of the response once it is complete. */
+  readonly onResponse?: (bytes: number) => void;
 }
 
-/** A call under way. */
+/** A call in flight. */
 export interface UnaryCall<Response> {
   /** Rejects with a ServiceError. */
   readonly answer: Promise<Response>;
-  /** Ends it, with status `CANCELLED`. */
+  /** Cancels the call with status `CANCELLED`. */
   cancel(): void;
 }
 
-/** @throws Error where the channel is closed, or the request is none. */
+/**
+ * Starts a call.
+ *
+ * @throws Error if the channel is closed or the request cannot be encoded.
+ */
 export function startCall<Request, Response>(
   channel: ChannelInterface,
   { path, request: type, response }: Call<Request, Response>,
   request: Draft<Request>,
-  { metadata, clock, deadline, onAnswer }: CallContext,
+  { metadata, clock, deadline, onResponse }: CallContext,
 ): UnaryCall<Response> {
   const message = asBuffer(type.encode(request));
   const limit = deadlineAt(clock, deadline, () => {
@@ -53,7 +57,7 @@ export function startCall<Request, Response>(
     call.start(metadata, {
       onReceiveMetadata() {},
       onReceiveMessage(encoded: Buffer) {
-        onAnswer?.(encoded.length);
+        onResponse?.(encoded.length);
         try {
           found = response.decode(encoded);
         } catch (error) {
@@ -65,8 +69,8 @@ export function startCall<Request, Response>(
         if (code !== status.OK) reject(serviceError(code, details, trailers));
         else if (found !== undefined) resolve(found);
         else {
-          const why = failure?.message ?? "it has none";
-          reject(serviceError(status.INTERNAL, `the answer of ${path} cannot be read: ${why}`));
+          const why = failure?.message ?? "the response is empty";
+          reject(serviceError(status.INTERNAL, `cannot decode the response of ${path}: ${why}`));
         }
       },
     });
@@ -77,7 +81,7 @@ export function startCall<Request, Response>(
   return { answer, cancel: () => call.cancelWithStatus(status.CANCELLED, "Cancelled on client") };
 }
 
-/** An error as grpc-js makes them. */
+/** Creates an error in the shape that grpc-js uses. */
 export function serviceError(
   code: status,
   details: string,
@@ -87,7 +91,7 @@ export function serviceError(
   return Object.assign(error, { code, details, metadata });
 }
 
-/** The same memory. */
+/** A Buffer view of the same memory. */
 export function asBuffer({ buffer, byteOffset, byteLength }: Uint8Array): Buffer {
   return Buffer.from(buffer, byteOffset, byteLength);
 }

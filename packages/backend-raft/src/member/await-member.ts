@@ -1,22 +1,22 @@
-/** Waits for a member that was started to be one of a quorum. */
+/** Waits for a newly started member to join a quorum. */
 
 import { BackendError } from "@engenho/sdk";
 import { EtcdClient, type EtcdClientOptions } from "../etcd/etcd-client.ts";
-import { etcdError, isUnreached } from "../etcd/etcd-error.ts";
+import { etcdError, isUnreachable } from "../etcd/etcd-error.ts";
 import { memberListCall } from "../etcd/messages.ts";
 import type { Member } from "./member.ts";
-import { unheardPeers } from "./unheard-peers.ts";
+import { unreachablePeers } from "./unreachable-peers.ts";
 
-/** One that ends this often before it is there won't do better. */
-const MOST_ENDS = 5;
-/** How long one question waits, in milliseconds. */
-const QUESTION_MS = 1_000;
+/** Give up on a member that exits this many times in a row before it is ready. */
+const MAX_EXITS = 5;
+/** The timeout of one readiness check, in milliseconds. */
+const CHECK_TIMEOUT_MS = 1_000;
 
 /**
- * Resolves when it is.
+ * Resolves when the member is part of a quorum.
  *
- * @throws BackendError `unavailable` if it is not there in time, ends again and again, or another one answers in its
- * place; `permission_denied`.
+ * @throws BackendError `unavailable` if it is not ready in time, keeps exiting, or another etcd is using its
+ * address; `permission_denied`.
  */
 export async function awaitMember(
   member: Member,
@@ -24,15 +24,20 @@ export async function awaitMember(
   options: Pick<EtcdClientOptions, "tls" | "auth"> & { readonly startTimeoutMs: number },
 ): Promise<void> {
   const { clientUrl } = member.status;
-  const client = new EtcdClient({ ...options, endpoints: [clientUrl], timeoutMs: QUESTION_MS });
+  const client = new EtcdClient({
+    ...options,
+    endpoints: [clientUrl],
+    timeoutMs: CHECK_TIMEOUT_MS,
+  });
   const deadline = performance.now() + options.startTimeoutMs;
   try {
     for (;;) {
       try {
-        return await askMember(client, member);
+        return await checkReady(client, member);
       } catch (error) {
         const failure = BackendError.from(etcdError(error));
-        const mayPass = failure.retryable && member.endsInARow < MOST_ENDS && !member.isHopeless;
+        const mayPass =
+          failure.retryable && member.consecutiveExits < MAX_EXITS && !member.hasFatalError;
         if (!mayPass || performance.now() > deadline) throw await describe(failure, member, peers);
       }
     }
@@ -41,23 +46,23 @@ export async function awaitMember(
   }
 }
 
-/** A quorum vouches for the list, and the header says who answers. */
-async function askMember(client: EtcdClient, member: Member): Promise<void> {
+/** A linearizable member list needs a quorum, and its header identifies the member that responded. */
+async function checkReady(client: EtcdClient, member: Member): Promise<void> {
   const { nodeId, clientUrl } = member.status;
-  const { header, members } = await client.ask(memberListCall, { linearizable: true });
+  const { header, members } = await client.retryingCall(memberListCall, { linearizable: true });
   if (members.find(({ id }) => id === header?.memberId)?.name === nodeId) return;
-  const reason = `another etcd answers at ${clientUrl}`;
+  const reason = `another etcd is listening at ${clientUrl}; stop it or change clientUrl`;
   throw new BackendError("unavailable", reason, { outcome: "none" });
 }
 
-/** Why it is not there, as far as it, its log and its peers tell. */
+/** Explains why the member is not ready, from its exits, its log and its peers. */
 async function describe(
   failure: BackendError,
   member: Member,
   peers: Readonly<Record<string, string>>,
 ): Promise<unknown> {
   if (!failure.retryable) return failure;
-  const retryable = !member.isHopeless;
+  const retryable = !member.hasFatalError;
   const why = member.trouble ?? (await whyNotYet(failure, member, peers));
   return new BackendError("unavailable", why, { outcome: "none", retryable, cause: failure });
 }
@@ -69,14 +74,15 @@ async function whyNotYet(
 ): Promise<string> {
   const { nodeId, logFile } = member.status;
   const { [nodeId]: _, ...others } = peers;
-  const unheard = await unheardPeers(others);
-  const where = unheard.map(([id, url]) => `peer ${id} (${url})`).join(", ");
-  // That it does not listen for clients yet tells nothing: it begins when it is one of a quorum.
-  const whys = [
-    ...(where === "" ? [] : [`nobody listens at ${where}`]),
-    ...(isUnreached(failure.cause) && where !== "" ? [] : [failure.reason]),
+  const unreachable = await unreachablePeers(others);
+  const where = unreachable.map(([id, url]) => `peer ${id} (${url})`).join(", ");
+  // etcd serves clients only once it has a quorum, so an unreachable member adds nothing if peers are
+  // missing.
+  const reasons = [
+    ...(where === "" ? [] : [`cannot connect to ${where}`]),
+    ...(isUnreachable(failure.cause) && where !== "" ? [] : [failure.reason]),
   ];
-  const complaint = await member.complaint();
-  const said = complaint === undefined ? "" : `, which says: ${complaint}`;
-  return `node ${nodeId} is not one of a quorum yet (${whys.join("; ")}); its log is ${logFile}${said}`;
+  const loggedError = await member.loggedError();
+  const said = loggedError === undefined ? "" : `, which says: ${loggedError}`;
+  return `node ${nodeId} has not joined a quorum (${reasons.join("; ")}); its log is ${logFile}${said}`;
 }

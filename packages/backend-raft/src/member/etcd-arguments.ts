@@ -1,4 +1,4 @@
-/** What a member is started with. */
+/** Builds the command line of an etcd member. */
 
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -8,12 +8,12 @@ import { bindable } from "./member-urls.ts";
 import { dataDirectory } from "./plan-member.ts";
 
 /**
- * Nothing of ours depends on old revisions for longer than a handle is cut off, and a database that is never compacted
- * fills up.
+ * How long etcd keeps old revisions. Only a disconnected handle needs them, and a database that is never
+ * compacted fills up.
  */
 const HISTORY = "1h";
 
-/** Its arguments. What stands in files (TLS) is written. */
+/** Returns etcd's arguments, and writes the TLS files that they refer to. */
 export async function etcdArguments(
   logDir: string,
   { nodeId, peers, clientUrl }: MemberRecord,
@@ -22,18 +22,23 @@ export async function etcdArguments(
   const peerUrl = peers[nodeId] ?? "";
   const cluster = Object.entries(peers).map(([id, url]) => `${id}=${url}`);
   return [
-    ...["--name", nodeId, "--data-dir", dataDirectory(logDir)],
-    ...["--listen-peer-urls", bindable(peerUrl), "--initial-advertise-peer-urls", peerUrl],
-    ...["--listen-client-urls", bindable(clientUrl), "--advertise-client-urls", clientUrl],
-    ...["--initial-cluster", cluster.join(",")],
-    ...["--logger", "zap", "--log-outputs", "stderr"],
-    ...["--auto-compaction-mode", "periodic", "--auto-compaction-retention", HISTORY],
+    `--name=${nodeId}`,
+    `--data-dir=${dataDirectory(logDir)}`,
+    `--listen-peer-urls=${bindable(peerUrl)}`,
+    `--initial-advertise-peer-urls=${peerUrl}`,
+    `--listen-client-urls=${bindable(clientUrl)}`,
+    `--advertise-client-urls=${clientUrl}`,
+    `--initial-cluster=${cluster.join(",")}`,
+    "--logger=zap",
+    "--log-outputs=stderr",
+    "--auto-compaction-mode=periodic",
+    `--auto-compaction-retention=${HISTORY}`,
     ...(tls === undefined ? [] : await tlsArguments(logDir, tls)),
     ...flags,
   ];
 }
 
-/** Members and clients alike must show a certificate of the same authority. */
+/** Requires both peers and clients to present a certificate from the same authority. */
 async function tlsArguments(
   logDir: string,
   tls: NonNullable<RaftMemberOptions["tls"]>,
@@ -45,13 +50,13 @@ async function tlsArguments(
     await writeFile(path, pem, { mode: 0o600 });
     return path;
   };
-  const [ca, cert, key] = [
-    await put("ca", tls.ca),
-    await put("cert", tls.cert),
-    await put("key", tls.key),
-  ];
+  const ca = await put("ca", tls.ca);
+  const cert = await put("cert", tls.cert);
+  const key = await put("key", tls.key);
   return ["", "peer-"].flatMap((side) => [
-    ...[`--${side}cert-file`, cert, `--${side}key-file`, key],
-    ...[`--${side}trusted-ca-file`, ca, `--${side}client-cert-auth`],
+    `--${side}cert-file=${cert}`,
+    `--${side}key-file=${key}`,
+    `--${side}trusted-ca-file=${ca}`,
+    `--${side}client-cert-auth`,
   ]);
 }

@@ -1,38 +1,40 @@
-/** Finds the program that members are, and looks whether it is new enough. */
+/** Checks that the etcd executable runs and is recent enough. */
 
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { BackendError } from "@engenho/sdk";
 import { warnOfOldEtcd } from "../old-etcd.ts";
-import { shown } from "../shown.ts";
+import { describeValue } from "../describe-value.ts";
 
 const advice =
-  "install etcd (https://etcd.io/docs/latest/install/) on PATH, or give its path as `etcd`";
+  "install etcd (https://etcd.io/docs/latest/install/) on PATH, or set the `etcd` option to its path";
 
-/** @throws TypeError for what no version can be compared with: any etcd would be new enough. */
+/** @throws TypeError for a malformed version, which would otherwise let any etcd pass. */
 export function checkVersion(minimumVersion: unknown): void {
   if (typeof minimumVersion === "string" && /^\d+(\.\d+){0,2}$/.test(minimumVersion)) return;
-  throw new TypeError(`minimumVersion must look like "3.5.13", not ${shown(minimumVersion)}`);
+  throw new TypeError(
+    `minimumVersion must look like "3.5.13", not ${describeValue(minimumVersion)}`,
+  );
 }
 
 /**
- * @throws BackendError `unavailable` where there is none, `unsupported` for one that is too old; outcome `none`, and not
- * retryable.
+ * @throws BackendError `unavailable` if the executable is missing or is not etcd, or `unsupported` if it is
+ * too old. Neither is retryable.
  */
 export async function checkProgram(path: string, minimumVersion: string): Promise<void> {
   const version = await versionOf(path);
-  if (version === undefined) throw refusal("unavailable", `${path} is no etcd: ${advice}`);
+  if (version === undefined) throw refusal("unavailable", `${path} is not etcd: ${advice}`);
   if (!isOlder(version, minimumVersion)) {
     warnOfOldEtcd(version);
     return;
   }
   throw refusal(
     "unsupported",
-    `${path} is etcd ${version}, older than ${minimumVersion}: take a newer one, or lower \`minimumVersion\``,
+    `${path} is etcd ${version}, older than ${minimumVersion}: upgrade it, or lower \`minimumVersion\``,
   );
 }
 
-/** etcd's own variables, which would be arguments that nobody sees here, are left out. */
+/** The environment without `ETCD_*` variables, which etcd would treat as hidden extra flags. */
 export function etcdEnvironment(): NodeJS.ProcessEnv {
   const all = Object.entries(process.env);
   return Object.fromEntries(all.filter(([name]) => !name.startsWith("ETCD_")));
@@ -53,9 +55,10 @@ function refusal(code: "unavailable" | "unsupported", reason: string, cause?: un
   return new BackendError(code, reason, { outcome: "none", retryable: false, cause });
 }
 
-/** By the numbers; `3.6.0-rc.1` counts as `3.6.0`. */
+/** Compares version numbers. `3.6.0-rc.1` counts as `3.6.0`. */
 function isOlder(version: string, minimum: string): boolean {
-  const [ours, theirs] = [numbersOf(version), numbersOf(minimum)];
+  const ours = numbersOf(version);
+  const theirs = numbersOf(minimum);
   const place = theirs.findIndex((number, index) => number !== (ours[index] ?? 0));
   return place !== -1 && (ours[place] ?? 0) < (theirs[place] ?? 0);
 }

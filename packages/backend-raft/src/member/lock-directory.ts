@@ -1,4 +1,4 @@
-/** One process per log directory: a kernel lock on a file in it, gone with the process however it ends. */
+/** One process per log directory: a kernel lock that is released however the process ends. */
 
 import { close, constants, open } from "node:fs";
 import { join } from "node:path";
@@ -9,12 +9,13 @@ import { tryLock } from "fs-native-extensions";
 const flags = constants.O_RDWR | constants.O_CREAT | constants.O_NOFOLLOW;
 
 /**
- * Locks a directory for this handle alone, and gives what unlocks it.
+ * Locks a directory exclusively and returns a function that unlocks it.
  *
- * @throws BackendError `locked` if another handle has it, of this process or another one. Error, the system's.
+ * @throws BackendError `locked` if any other handle holds the lock, or the system error.
  */
 export async function lockDirectory(directory: string): Promise<() => Promise<void>> {
-  // A bare descriptor: garbage collection closes a FileHandle, and the lock with it. Children don't inherit it.
+  // Use a raw descriptor: garbage collection would close a FileHandle and release its lock. Children do not
+  // inherit it.
   const descriptor = await promisify(open)(join(directory, "_lock"), flags, 0o600);
   const unlock = (): Promise<void> => promisify(close)(descriptor);
   let isLocked = false;

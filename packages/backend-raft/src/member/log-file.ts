@@ -1,14 +1,14 @@
-/** etcd's log, in a file: the newest lines, and what it complains of. */
+/** Reads and rotates etcd's log file. */
 
 import { copyFile, open, stat, truncate } from "node:fs/promises";
 import { readLogLine } from "./log-line.ts";
 
-/** No more than this is read of it. */
+/** The maximum number of bytes read from the end of the log. */
 const TAIL_BYTES = 64 * 1024;
-/** A larger one is put aside when a member starts. */
-const MOST_BYTES = 16 * 1024 * 1024;
+/** A log of this size is rotated when the member starts. */
+const MAX_BYTES = 16 * 1024 * 1024;
 
-/** A log that etcd adds to. */
+/** The log file that etcd appends to. */
 export class LogFile {
   readonly path: string;
 
@@ -16,16 +16,16 @@ export class LogFile {
     this.path = path;
   }
 
-  /** Puts a long log aside as `<path>.1`, in place of the one before. Returns where the next line will be. */
+  /** Rotates a large log to `<path>.1`, replacing the previous one. Returns the offset of the next line. */
   async begin(): Promise<number> {
     const size = await this.#size();
-    if (size < MOST_BYTES) return size;
+    if (size < MAX_BYTES) return size;
     await copyFile(this.path, `${this.path}.1`);
     await truncate(this.path);
     return 0;
   }
 
-  /** The newest lines that begin at or after a byte. */
+  /** The last lines that start at or after a byte offset. */
   async tail(from = 0): Promise<readonly string[]> {
     const size = await this.#size();
     const start = Math.max(from, size - TAIL_BYTES);
@@ -34,15 +34,15 @@ export class LogFile {
     try {
       const { bytesRead, buffer } = await file.read(Buffer.alloc(size - start), 0, null, start);
       const lines = buffer.toString("utf8", 0, bytesRead).split("\n");
-      if (start > from) lines.shift(); // It may be half a line.
+      if (start > from) lines.shift(); // the first line may be incomplete
       return lines.filter((line) => line !== "");
     } finally {
       await file.close();
     }
   }
 
-  /** What tells most of what is wrong since a byte, and of that the last, in one line; undefined if nothing does. */
-  async complaint(from: number): Promise<string | undefined> {
+  /** The most severe error message after a byte offset, the latest one if there are several. */
+  async loggedError(from: number): Promise<string | undefined> {
     const lines = (await this.tail(from)).map(readLogLine);
     const most = Math.max(...lines.map(({ rank }) => rank));
     return most < 0 ? undefined : lines.findLast(({ rank }) => rank === most)?.message;

@@ -1,21 +1,21 @@
-/** What a line of etcd's log is worth to who asks why a member is not there. */
+/** Ranks etcd's log lines by how well they explain a member's failure. */
 
-/** A line, read. */
+/** A parsed log line. */
 export interface LogLine {
-  /** The higher, the more it tells; below 0 where it tells nothing of what is wrong. */
+  /** Higher ranks are more informative. A negative rank means that the line reports no problem. */
   readonly rank: number;
-  /** For people. */
+  /** The text to show to the user. */
   readonly message: string;
 }
 
 const levels = ["warn", "error", "dpanic", "panic", "fatal"];
 
-/** What says by itself why a member cannot be there, at whatever level etcd says it. */
+/** Messages that explain a failure by themselves, at whatever level etcd logs them. */
 const reasons =
   /the member has been permanently removed from the cluster|request sent was ignored.* cluster ID mismatch/;
 
-/** What etcd says of every start and of every end, and of others that have just gone. */
-const commonplaces = [
+/** Warnings that etcd logs on every start or shutdown, or when a peer leaves. */
+const routineWarnings = [
   /^simple token is not cryptographically signed/,
   /^Running http and grpc server on single port/,
   /^(?:Failed to detect|failed to update).*missing term information/s,
@@ -23,32 +23,32 @@ const commonplaces = [
   /^(?:lost|closed) TCP streaming connection/,
 ];
 
-/** What one says that has not even begun, or has broken down. */
+/** Plain-text lines from invalid flags and from panics. */
 const plain = /^(?:flag |bad flag |invalid (?:boolean )?(?:value|flag) |panic:|fatal error:)/;
 
-/** A line that is no JSON comes of what etcd says before it has a logger, or of its shell. */
+/** Parses a log line. Lines that are not JSON come from the shell, or from etcd before its logger starts. */
 export function readLogLine(line: string): LogLine {
   try {
     const { level, msg, error } = JSON.parse(line) as Readonly<Record<string, unknown>>;
     const message = [msg, error].filter((part) => typeof part === "string").join(": ");
     const [reason] = reasons.exec(message) ?? [];
     if (reason !== undefined) return { rank: levels.length + 1, message: reason };
-    const isCommon = commonplaces.some((pattern) => pattern.test(message));
+    const isCommon = routineWarnings.some((pattern) => pattern.test(message));
     return { rank: isCommon ? -1 : levels.indexOf(String(level)), message };
   } catch {
     return { rank: plain.test(line) ? levels.length : -1, message: line };
   }
 }
 
-/** What to do where it is of no use to start a member again, by what it has complained of. */
-export function adviceFor(complaint: string | undefined): string | undefined {
-  return advice.find(([pattern]) => complaint !== undefined && pattern.test(complaint))?.[1];
+/** Returns advice if the logged error is one that a restart cannot fix. */
+export function adviceFor(loggedError: string | undefined): string | undefined {
+  return advice.find(([pattern]) => loggedError !== undefined && pattern.test(loggedError))?.[1];
 }
 
 const advice: readonly (readonly [RegExp, string])[] = [
   [
     /permanently removed from the cluster/,
-    "it comes back as a new member only: `etcdctl member add`, and an empty `logDir`",
+    "it can rejoin only as a new member: run `etcdctl member add` and use an empty `logDir`",
   ],
-  [/^failed to verify flags|^(?:flag|bad flag|invalid)\b.* -/, "look at `flags`"],
+  [/^failed to verify flags|^(?:flag|bad flag|invalid)\b.* -/, "check `flags`"],
 ];

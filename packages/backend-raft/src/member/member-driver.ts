@@ -1,4 +1,7 @@
-/** A driver whose cluster has a member of ours: its errors say what is wrong with that, and it ends with the store. */
+/**
+ * The driver for a store with a local member. It adds the member's state to errors, and stops the member on
+ * close.
+ */
 
 import {
   BackendError,
@@ -14,13 +17,13 @@ import {
 import type { RaftDriver } from "../raft-driver.ts";
 import type { Member } from "./member.ts";
 
-/** Passes everything on. */
+/** Delegates every operation to the etcd driver. */
 export class MemberDriver implements Driver {
   readonly #inner: RaftDriver;
   readonly #member: Member;
   readonly #end: () => Promise<void>;
 
-  /** @param end Stops the member, and frees what it had. */
+  /** @param end Stops the member and releases its directory. */
   constructor(inner: RaftDriver, member: Member, end: () => Promise<void>) {
     this.#inner = inner;
     this.#member = member;
@@ -84,7 +87,7 @@ async function* explainedEvents(
   }
 }
 
-/** An error of a cluster that can't be reached, with what our member has to do with it. */
+/** Appends the local member's problem, if it has one, to an `unavailable` or `timeout` error. */
 function explain(error: unknown, { trouble }: Pick<Member, "trouble">): unknown {
   if (trouble === undefined || !BackendError.is(error)) return error;
   if (error.code !== "unavailable" && error.code !== "timeout") return error;

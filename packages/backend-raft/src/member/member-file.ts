@@ -1,25 +1,25 @@
-/** `member.json`: what a node must know to boot again. */
+/** Reads and writes `member.json`, which holds what a node needs in order to restart. */
 
 import { readFile, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { BackendError } from "@engenho/sdk";
 
-/** A node as its log directory knows it. */
+/** The content of `member.json`. */
 export interface MemberRecord {
   readonly nodeId: string;
-  /** Every founder's peer URL by its id, this node's too. */
+  /** The peer URL of every founding node, including this one, by id. */
   readonly peers: Readonly<Record<string, string>>;
   readonly clientUrl: string;
-  /** Whether it was one of a quorum once: then its log must be there. */
+  /** Whether the node has ever joined a quorum. If it has, its Raft log must exist. */
   readonly joined: boolean;
 }
 
 const FORMAT = 1;
 
 /**
- * Undefined where there is none.
+ * Reads `member.json`, or returns undefined if it does not exist.
  *
- * @throws BackendError `corrupt` for a file that is not what {@link writeMember} writes.
+ * @throws BackendError `corrupt` if the file is invalid.
  */
 export async function readMember(directory: string): Promise<MemberRecord | undefined> {
   const path = join(directory, "member.json");
@@ -34,10 +34,10 @@ export async function readMember(directory: string): Promise<MemberRecord | unde
     if (format === FORMAT && typeof peers[nodeId] === "string" && typeof clientUrl === "string")
       return record;
   } catch {}
-  throw new BackendError("corrupt", `${path} is not a file of this backend's`);
+  throw new BackendError("corrupt", `${path} is corrupt or was not written by this backend`);
 }
 
-/** Replaces it whole. */
+/** Replaces `member.json` atomically. */
 export async function writeMember(directory: string, record: MemberRecord): Promise<void> {
   const path = join(directory, "member.json");
   const text = JSON.stringify({ format: FORMAT, ...record }, null, 2);

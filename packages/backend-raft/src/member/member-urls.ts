@@ -1,52 +1,52 @@
-/** Where members listen: what may be said, and what is safe. */
+/** Validates members' ids and URLs, and refuses plain HTTP on a network by default. */
 
 import { isIP } from "node:net";
-import { shown } from "../shown.ts";
+import { describeValue } from "../describe-value.ts";
 
 const idPattern = /^[\w.-]{1,64}$/;
 const urlPattern = /^https?:\/\/[^/?#@]+\/?$/;
 
-/** What of the options says where members listen. */
+/** The options that decide which URL schemes are allowed. */
 export interface UrlPolicy {
   readonly hasTls: boolean;
   readonly insecure: boolean;
 }
 
-/** @throws TypeError for an id that can't be. */
+/** @throws TypeError for an invalid id. */
 export function checkNodeId(nodeId: unknown): string {
   const id = typeof nodeId === "number" ? String(nodeId) : nodeId;
   if (typeof id === "string" && idPattern.test(id)) return id;
   throw new TypeError(
-    `nodeId must be letters, digits, "_", "." and "-", 64 at most, not ${shown(nodeId)}`,
+    `nodeId must consist of at most 64 letters, digits, "_", "." and "-", not ${describeValue(nodeId)}`,
   );
 }
 
-/** @throws TypeError for what can't be, and for `http` off the loopback address that nobody has asked for. */
+/** @throws TypeError for an invalid URL, and for `http` on a non-loopback address without `insecure`. */
 export function checkUrl(name: string, url: unknown, policy: UrlPolicy): string {
   const parsed = typeof url === "string" && urlPattern.test(url) ? URL.parse(url) : null;
   if (parsed === null || parsed.port === "")
-    throw new TypeError(`${name} must look like https://host:2380, not ${shown(url)}`);
+    throw new TypeError(`${name} must look like https://host:2380, not ${describeValue(url)}`);
   const isSecure = parsed.protocol === "https:";
   if (isSecure && !policy.hasTls)
-    throw new TypeError(`${name} (${parsed.origin}) is https, which needs \`tls\``);
+    throw new TypeError(`${name} (${parsed.origin}) uses https, which requires the \`tls\` option`);
   if (!isSecure && policy.hasTls)
-    throw new TypeError(`${name} (${parsed.origin}) must be https, since there is \`tls\``);
+    throw new TypeError(`${name} (${parsed.origin}) must use https when \`tls\` is set`);
   if (!isSecure && !policy.insecure && !isLoopback(parsed.hostname)) {
     throw new TypeError(
-      `${name} (${parsed.origin}) is http off the loopback address, where anybody could change the store: use https with \`tls\`, or say \`insecure: true\``,
+      `${name} (${parsed.origin}) uses http on a non-loopback address, so anyone on the network could modify the store: use https with \`tls\`, or set \`insecure: true\``,
     );
   }
   return parsed.origin;
 }
 
-/** Where it listens for clients if nobody says: as for its peers, one port lower, which is 2379 for 2380. */
-export function clientUrlBeside(peerUrl: string): string {
+/** The default client URL: the peer URL with a port one lower, such as 2379 for 2380. */
+export function defaultClientUrl(peerUrl: string): string {
   const url = new URL(peerUrl);
   url.port = String(Number(url.port) - 1);
   return url.origin;
 }
 
-/** What etcd can bind: an address, not a name; a name's address may be another one inside. */
+/** The URL to listen on. etcd cannot bind a host name, which may also resolve differently in a container. */
 export function bindable(url: string): string {
   const { protocol, hostname, port } = new URL(url);
   const isAddress = hostname === "localhost" || isIP(hostname.replace(/^\[|\]$/g, "")) !== 0;

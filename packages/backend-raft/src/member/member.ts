@@ -1,33 +1,34 @@
-/** This node's etcd: started, started again when it ends, and stopped. */
+/** Starts this node's etcd process, restarts it when it exits, and stops it. */
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { etcdEnvironment } from "./etcd-program.ts";
-import { type KeptProcess, startKept } from "./keeper.ts";
+import { type SupervisedProcess, startSupervised } from "./supervisor.ts";
 import type { LogFile } from "./log-file.ts";
 import { adviceFor } from "./log-line.ts";
 
-/** How a node's etcd is. */
+/** The status of this node's etcd process. */
 export interface RaftMemberStatus {
   /** This node's id. */
   readonly nodeId: string;
-  /** Where it listens for clients. */
+  /** The URL on which it listens for clients. */
   readonly clientUrl: string;
-  /** What etcd says goes here. */
+  /** The path of etcd's log file. */
   readonly logFile: string;
-  /** `restarting`: it has ended by itself and begins again, after ever longer pauses. */
+  /** `restarting` means that etcd exited unexpectedly and will be started again after a backoff. */
   readonly state: "running" | "restarting" | "stopped";
-  /** Its process; null if there is none. */
+  /** The process id, or null if etcd is not running. */
   readonly pid: number | null;
-  /** How often it has ended by itself since the store was opened. */
+  /** The number of unexpected exits since the store was opened. */
   readonly restarts: number;
-  /** How it ended last, and what it complained of; null if it has not. */
+  /** The exit status and logged error of the last unexpected exit, or null if there was none. */
   readonly lastEnd: string | null;
 }
 
-/** After the first end, and at most; each pause is twice the one before. */
-const [FIRST_PAUSE_MS, LONGEST_PAUSE_MS] = [100, 10_000];
-/** One that has run for this long begins with the shortest pause again. */
-const SOUND_MS = 10_000;
+/** The restart backoff starts short and doubles up to the maximum. */
+const FIRST_PAUSE_MS = 100;
+const LONGEST_PAUSE_MS = 10_000;
+/** The backoff resets once etcd has run for this long. */
+const STABLE_MS = 10_000;
 
 /** A member that is kept running until it is stopped. */
 export class Member {
@@ -35,14 +36,14 @@ export class Member {
   readonly #command: readonly string[];
   readonly #log: LogFile;
   readonly #stopping = new AbortController();
-  #process: KeptProcess | undefined;
+  #process: SupervisedProcess | undefined;
   #beganAt = 0;
   #logBegan = 0;
   #restarts = 0;
-  #endsInARow = 0;
+  #consecutiveExits = 0;
   #lastEnd: string | null = null;
   #advice: string | undefined;
-  #life: Promise<void> | undefined;
+  #loop: Promise<void> | undefined;
 
   constructor(
     node: Pick<RaftMemberStatus, "nodeId" | "clientUrl">,
@@ -55,14 +56,14 @@ export class Member {
   }
 
   start(): void {
-    this.#life ??= this.#live();
+    this.#loop ??= this.#keepRunning();
   }
 
-  /** Resolves when its process has ended. Idempotent. */
+  /** Stops etcd and resolves when it has exited. Idempotent. */
   async stop(): Promise<void> {
     this.#stopping.abort();
     await this.#process?.stop();
-    await this.#life;
+    await this.#loop;
   }
 
   get status(): RaftMemberStatus {
@@ -76,65 +77,68 @@ export class Member {
     };
   }
 
-  /** How often it has ended, each time before it had run for long. */
-  get endsInARow(): number {
-    return this.#isSound() ? 0 : this.#endsInARow;
+  /** The number of consecutive exits without a stable run in between. */
+  get consecutiveExits(): number {
+    return this.#isStable() ? 0 : this.#consecutiveExits;
   }
 
-  /** Whether it has ended in a way that another start does not mend. */
-  get isHopeless(): boolean {
-    return this.endsInARow > 0 && this.#advice !== undefined;
+  /** Whether etcd exited with an error that a restart cannot fix. */
+  get hasFatalError(): boolean {
+    return this.consecutiveExits > 0 && this.#advice !== undefined;
   }
 
-  /** Why it may not be there, in one line; undefined while it runs as it should. */
+  /** Describes recent exits in one line. Undefined while etcd runs normally. */
   get trouble(): string | undefined {
-    if (this.endsInARow === 0) return undefined;
-    const times = this.#endsInARow === 1 ? "" : ` ${this.#endsInARow} times in a row`;
+    if (this.consecutiveExits === 0) return undefined;
+    const times = this.#consecutiveExits === 1 ? "" : ` ${this.#consecutiveExits} times in a row`;
     const advice = this.#advice === undefined ? "" : `: ${this.#advice}`;
-    return `this node's etcd has ended${times} (${this.#lastEnd})${advice}; its log is ${this.#log.path}`;
+    return `this node's etcd exited${times} (${this.#lastEnd})${advice}; its log is ${this.#log.path}`;
   }
 
-  /** What the process that runs, or the last one, has said of what is wrong. */
-  complaint(): Promise<string | undefined> {
-    return this.#log.complaint(this.#logBegan);
+  /** The most relevant error logged by the current or last process. */
+  loggedError(): Promise<string | undefined> {
+    return this.#log.loggedError(this.#logBegan);
   }
 
-  async #live(): Promise<void> {
+  async #keepRunning(): Promise<void> {
     const { signal } = this.#stopping;
     while (!signal.aborted) {
       const end = await this.#runOnce();
       if (signal.aborted) return;
       this.#lastEnd = end;
       this.#restarts++;
-      this.#endsInARow = this.#isSound() ? 1 : this.#endsInARow + 1;
+      this.#consecutiveExits = this.#isStable() ? 1 : this.#consecutiveExits + 1;
       this.#beganAt = 0;
-      const pause = Math.min(FIRST_PAUSE_MS * 2 ** (this.#endsInARow - 1), LONGEST_PAUSE_MS);
+      const pause = Math.min(FIRST_PAUSE_MS * 2 ** (this.#consecutiveExits - 1), LONGEST_PAUSE_MS);
       await sleep(pause, undefined, { signal }).catch(() => {});
     }
   }
 
-  /** Resolves with how it ended. */
+  /** Runs etcd once and resolves with a description of its exit. */
   async #runOnce(): Promise<string> {
     try {
       this.#logBegan = await this.#log.begin();
       const logFile = this.#log.path;
-      this.#process = await startKept(this.#command, { environment: etcdEnvironment(), logFile });
+      this.#process = await startSupervised(this.#command, {
+        environment: etcdEnvironment(),
+        logFile,
+      });
       this.#beganAt = performance.now();
       if (this.#stopping.signal.aborted) await this.#process.stop();
       const end = await this.#process.ended;
       this.#process = undefined;
-      // A signal comes from outside: nothing that it had said before tells of it.
-      const complaint = end.startsWith("SIG") ? undefined : await this.complaint();
-      this.#advice = adviceFor(complaint);
-      return complaint === undefined ? end : `${end}: ${complaint}`;
+      // A signal comes from outside, so the log does not explain it.
+      const loggedError = end.startsWith("SIG") ? undefined : await this.loggedError();
+      this.#advice = adviceFor(loggedError);
+      return loggedError === undefined ? end : `${end}: ${loggedError}`;
     } catch (error) {
       this.#advice = undefined;
       return error instanceof Error ? error.message : String(error);
     }
   }
 
-  #isSound(): boolean {
-    return this.#beganAt > 0 && performance.now() - this.#beganAt > SOUND_MS;
+  #isStable(): boolean {
+    return this.#beganAt > 0 && performance.now() - this.#beganAt > STABLE_MS;
   }
 
   #state(): RaftMemberStatus["state"] {

@@ -1,29 +1,29 @@
-/** Decides how a node boots: from its options the first time, from its log directory later. */
+/** Decides how a node starts: from its options the first time, and from its log directory afterwards. */
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { BackendError } from "@engenho/sdk";
 import type { RaftMemberOptions } from "../raft-options.ts";
 import { type MemberRecord, readMember } from "./member-file.ts";
-import { checkNodeId, checkUrl, clientUrlBeside } from "./member-urls.ts";
+import { checkNodeId, checkUrl, defaultClientUrl } from "./member-urls.ts";
 
-/** What the options say of this node, checked. */
-export interface MemberWishes {
+/** The validated options of this node. */
+export interface MemberSettings {
   readonly nodeId: string;
   readonly peers: Readonly<Record<string, string>> | undefined;
   readonly clientUrl: string | undefined;
-  /** Checks a URL that the options don't say. */
+  /** Validates a URL that comes from `member.json` against the current options. */
   readonly check: (name: string, url: string) => string;
 }
 
-/** @throws TypeError for what can't be, and for what is not safe. */
-export function checkWishes(options: RaftMemberOptions): MemberWishes {
+/** @throws TypeError for invalid or insecure options. */
+export function checkMemberOptions(options: RaftMemberOptions): MemberSettings {
   const { nodeId, peers, clientUrl, tls, insecure = false } = options;
   const policy = { hasTls: tls !== undefined, insecure };
   const check = (name: string, url: string): string => checkUrl(name, url, policy);
   const id = checkNodeId(nodeId);
   if (peers !== undefined && !Object.hasOwn(peers, id))
-    throw new TypeError(`peers must have this node too: ${id}`);
+    throw new TypeError(`peers must include this node: ${id}`);
   const checked = Object.entries(peers ?? {}).map(
     ([peer, url]) => [checkNodeId(peer), check(`the URL of peer ${peer}`, url)] as const,
   );
@@ -41,44 +41,51 @@ export function dataDirectory(logDir: string): string {
 }
 
 /**
- * @throws BackendError `conflict` for the directory of another node, and for other peers than those of a first boot that has
- * not come to its end; `corrupt` for one that has lost its log. TypeError where the first boot has no peers, and where the
- * options don't go with what the directory knows.
+ * Returns the configuration to start with.
+ *
+ * @throws BackendError `conflict` if the directory belongs to another node or to an unfinished first start
+ * with other peers; `corrupt` if its Raft log is missing.
+ * @throws TypeError if a first start has no peers, or the options do not fit the stored URLs.
  */
-export async function planMember(logDir: string, wishes: MemberWishes): Promise<MemberRecord> {
-  const { nodeId, peers, clientUrl, check } = wishes;
+export async function planMember(logDir: string, settings: MemberSettings): Promise<MemberRecord> {
+  const { nodeId, peers, clientUrl, check } = settings;
   const known = await readMember(logDir);
   if (known !== undefined && known.nodeId !== nodeId)
     throw new BackendError("conflict", `${logDir} is the log directory of node ${known.nodeId}`);
   const hasLog = existsSync(join(dataDirectory(logDir), "member", "wal"));
   if (known?.joined === true && !hasLog) {
-    const advice = "remove the member from the cluster, and add it anew with an empty one";
-    throw new BackendError("corrupt", `${logDir} has lost the log of node ${nodeId}: ${advice}`);
+    const advice = "remove the member from the cluster, then add it again with an empty logDir";
+    throw new BackendError(
+      "corrupt",
+      `${logDir} has lost the Raft log of node ${nodeId}: ${advice}`,
+    );
   }
   if (known !== undefined && hasLog) {
     if (!known.joined && peers !== undefined) checkPeers(logDir, known.peers, peers);
     for (const [peer, url] of Object.entries(known.peers)) check(`the URL of peer ${peer}`, url);
     return { ...known, clientUrl: check("clientUrl", clientUrl ?? known.clientUrl) };
   }
-  if (peers === undefined) throw new TypeError(`peers must be given: ${logDir} has no cluster yet`);
-  const own = clientUrl ?? clientUrlBeside(peers[nodeId] ?? "");
+  if (peers === undefined)
+    throw new TypeError(`peers is required on the first start: ${logDir} has no cluster yet`);
+  const own = clientUrl ?? defaultClientUrl(peers[nodeId] ?? "");
   return { nodeId, peers, clientUrl: own, joined: false };
 }
 
 /**
- * A cluster is its founders' URLs to etcd: with others, this node would never find the rest. Its log stays nevertheless. That
- * it has joined is written after it was one of a quorum, so that a node which was ended in between may have voted, and have
- * made writes durable that others count on.
+ * etcd derives the cluster id from the founding peers, so with different ones this node would never find the
+ * others. We still must not delete its data: `joined` is recorded only after the node joins a quorum, so a
+ * node that crashed in between may have voted and acknowledged writes.
  */
 function checkPeers(
   logDir: string,
   known: MemberRecord["peers"],
-  asked: MemberRecord["peers"],
+  requested: MemberRecord["peers"],
 ): void {
-  const [theirs, ours] = [known, asked].map(describePeers);
+  const theirs = describePeers(known);
+  const ours = describePeers(requested);
   if (theirs === ours) return;
-  const reason = `${logDir} is of a cluster of ${theirs}, and peers are ${ours}`;
-  const advice = `leave peers as they were to go on with it; if no store was ever opened with those on any node, remove ${dataDirectory(logDir)}, and it begins with the new ones`;
+  const reason = `${logDir} was initialised with peers ${theirs}, but peers is now ${ours}`;
+  const advice = `use the original peers, or, if no node ever opened a store with them, remove ${dataDirectory(logDir)} to start again with the new ones`;
   throw new BackendError("conflict", `${reason}: ${advice}`, { outcome: "none" });
 }
 

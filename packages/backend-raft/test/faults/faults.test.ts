@@ -1,4 +1,7 @@
-/** Clients and watches on a real cluster, in one trouble after another: each once; `npm run soak` goes on for ten minutes. */
+/**
+ * Runs clients and watches on a real cluster through each fault once. `npm run soak` continues for ten
+ * minutes.
+ */
 
 import { etcd, serverForTests } from "@engenho/testbed";
 import { expect, test } from "vitest";
@@ -10,7 +13,7 @@ const isCi = process.env["CI"] === "true";
 const mostHeapGrowth = 20e6;
 
 test.skipIf(server === undefined)(
-  "what clients and watches are told is true in every trouble",
+  "clients and watches observe a consistent history under every fault",
   { timeout: 480_000 },
   async () => {
     if (server === undefined) return;

@@ -1,14 +1,14 @@
-/** What happens to a cluster while clients work on it. Each fault ends with what it broke mended. */
+/** The faults injected while clients work. Each one repairs what it broke before it ends. */
 
 import { setTimeout as sleep } from "node:timers/promises";
 import type { EtcdCluster } from "@engenho/testbed";
 import type { Clients, Fault } from "@engenho/testbed/faults";
 import { gateway } from "../support.ts";
 
-/** What faults are done to. */
+/** The cluster that faults are injected into. */
 interface RaftSystem {
   readonly cluster: EtcdCluster;
-  /** The member that a handle follows for its watches. */
+  /** The member that a handle's watch is connected to. */
   watchedEndpoint(): unknown;
 }
 
@@ -16,18 +16,18 @@ type Scene = RaftSystem & Clients;
 
 /** A fault. */
 interface RaftFault extends Fault<RaftSystem> {
-  /** Whether it takes a network of its own. */
+  /** Whether it needs network namespaces. */
   readonly needsNetwork?: boolean;
 }
 
 /** How long a member stalls or is cut off, in milliseconds. */
 const STALL_MS = 5_000;
-/** So many writes show that a cluster works. */
+/** The number of writes that shows that the cluster works. */
 const SOME = 50;
-/** So much fits into a database, which faults fill; what clients write in a run is far less. */
+/** The database quota, which one fault fills. Clients write far less in a run. */
 const QUOTA_BYTES = 64 * 1024 * 1024;
 
-/** What members are started with. */
+/** The members' command-line flags. */
 export const clusterFlags: readonly string[] = ["--quota-backend-bytes", String(QUOTA_BYTES)];
 
 export const faults: readonly RaftFault[] = [
@@ -85,7 +85,8 @@ export const faults: readonly RaftFault[] = [
       const follower = await watchedFollower(scene);
       const { endpoint } = await scene.cluster.leader();
       follower.pause();
-      // While its watches wait for it: where they are opened then, they find what they missed forgotten, but for the newest.
+      // Compact while its watches are stalled, so that the revisions they missed are gone when they
+      // reconnect.
       for (let i = 0; i < 2; i++) await gateway(endpoint, "kv/put", { key: filler, value: "" });
       await compact(endpoint);
       await sleep(STALL_MS);
@@ -123,7 +124,7 @@ async function someFollower({ cluster, random }: Scene) {
   return random.pick([one, ...others]);
 }
 
-/** A follower that serves watches: the member that does hands its leadership over if it has it. */
+/** Returns the member that serves watches, after making it a follower if it is the leader. */
 async function watchedFollower({ cluster, watchedEndpoint }: Scene) {
   const { members } = cluster;
   const endpoint = watchedEndpoint();
@@ -140,7 +141,7 @@ async function watchedFollower({ cluster, watchedEndpoint }: Scene) {
   return watched;
 }
 
-/** Ends every alarm. */
+/** Disarms every alarm. */
 async function disarm(endpoint: string): Promise<void> {
   for (;;) {
     const { alarms = [] } = (await gateway(endpoint, "maintenance/alarm", { action: "GET" })) as {
@@ -152,7 +153,7 @@ async function disarm(endpoint: string): Promise<void> {
   }
 }
 
-/** Forgets every revision but the newest. */
+/** Compacts all revisions except the latest. */
 async function compact(endpoint: string): Promise<void> {
   const answer = (await gateway(endpoint, "kv/range", { key: filler })) as {
     readonly header: { readonly revision: string };
@@ -160,7 +161,7 @@ async function compact(endpoint: string): Promise<void> {
   await gateway(endpoint, "kv/compaction", { revision: answer.header.revision, physical: true });
 }
 
-/** Writes beside all stores until etcd takes no more. */
+/** Writes outside all stores until etcd's database is full. */
 async function fill(cluster: EtcdCluster): Promise<void> {
   const value = Buffer.alloc(1024 * 1024, "x").toString("base64");
   for (let i = 0; i < (2 * QUOTA_BYTES) / value.length; i++) {

@@ -1,4 +1,4 @@
-/** Every fault that the machine allows, on a cluster of three with handles on each member. */
+/** Runs every fault that the machine supports on a three-member cluster, with handles on each member. */
 
 import type { StoreBackend } from "@engenho/sdk";
 import { type FoundServer, networkProblem, startEtcd } from "@engenho/testbed";
@@ -6,20 +6,20 @@ import { type RoundsPlan, type RoundsResult, runRounds } from "@engenho/testbed/
 import { createRaftBackend } from "../../src/index.ts";
 import { clusterFlags, faults } from "./faults.ts";
 
-/** What to run. */
+/** The options of a fault run. */
 export interface FaultsPlan extends RoundsPlan {
   readonly server: FoundServer;
   /** Only faults with this in their name. */
   readonly only?: string | undefined;
 }
 
-/** What became of it. */
+/** The result of a fault run. */
 export interface FaultsResult extends RoundsResult {
-  /** Why faults were left out, in one line. */
+  /** Why some faults were skipped, in one line. */
   readonly leftOut: string | undefined;
 }
 
-/** On each member there are handles whose first choice it is. */
+/** Each member is the first endpoint of some handles. */
 const HANDLES = 4;
 
 export async function runFaults({ server, only, ...plan }: FaultsPlan): Promise<FaultsResult> {

@@ -1,6 +1,6 @@
 /**
- * `npm run faults -- raft`: a store on a cluster of three in one trouble after another, and the judgement of what its clients
- * and watches were told.
+ * `npm run faults -- raft`: injects one fault after another into a three-member cluster, and checks the results
+ * that clients and watches observed.
  *
  *     npm run faults -- raft --minutes 10
  *     npm run faults -- raft --seed 42 --only "leader"

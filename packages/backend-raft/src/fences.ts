@@ -1,25 +1,26 @@
 /**
- * Recalls writes that nobody answered: a member that was stalled may carry them out late. Where what they expect can come
- * about again (no such key, the same pointer), that would undo what was acknowledged since. So their condition names a key
- * that is not there, and putting it recalls them: from then on the condition does not hold.
+ * Fences unanswered writes, which a stalled member may apply late. That is dangerous when the write's
+ * condition can become true again (the key is absent, or the pointer is unchanged), because it could undo
+ * acknowledged writes. Such a write therefore also requires its fence key to be absent, and creating that key
+ * cancels it for good.
  */
 
 import { BackendError } from "@engenho/sdk";
 import type { Draft } from "./etcd/codec.ts";
-import { type EtcdClient, questionShare } from "./etcd/etcd-client.ts";
+import { type EtcdClient, outcomeCheckShare } from "./etcd/etcd-client.ts";
 import { etcdError } from "./etcd/etcd-error.ts";
 import { type Compare, compareTarget, txnCall } from "./etcd/messages.ts";
 import type { Layout } from "./layout.ts";
 import type { OperationId } from "./stored-value.ts";
 
-/** What must not be written before a recall has succeeded: one key, or anything at all. */
-export type RecallScope = Uint8Array | "everything";
+/** What must not be written until a fence is in place: one key, or the whole store. */
+export type FenceScope = Uint8Array | "everything";
 
-/** The recalls of one handle. */
-export class Recalls {
+/** The fences of one handle. */
+export class Fences {
   readonly #client: EtcdClient;
   readonly #layout: Layout;
-  /** What is to be recalled still, by scope. */
+  /** The writes whose fence could not be created yet, by scope. */
   readonly #pending = new Map<string, OperationId[]>();
 
   constructor(client: EtcdClient, layout: Layout) {
@@ -27,19 +28,19 @@ export class Recalls {
     this.#layout = layout;
   }
 
-  /** The condition of a write that can be recalled. */
+  /** The condition that lets a write be fenced later. */
   condition(operation: OperationId): Draft<Compare> {
-    const key = this.#layout.recalled(operation);
+    const key = this.#layout.fenceKey(operation);
     return { target: compareTarget.created, key, createRevision: 0n };
   }
 
   /**
-   * Gives whether it is sure that the write does not happen any more, if it has not. If nobody answers, {@link settle} tries
-   * again.
+   * Fences a write, and returns whether that succeeded. If so, the write can no longer happen. If not,
+   * {@link settle} tries again.
    */
-  async recall(operation: OperationId, scope: RecallScope): Promise<boolean> {
+  async fence(operation: OperationId, scope: FenceScope): Promise<boolean> {
     try {
-      await this.#put(operation, questionShare / 2);
+      await this.#put(operation, outcomeCheckShare / 2);
       return true;
     } catch {
       const name = nameOf(scope);
@@ -49,10 +50,9 @@ export class Recalls {
   }
 
   /**
-   * Resolves once nothing can come late to where somebody is about to write.
+   * Creates the pending fences that a write to `key`, or a restore, must wait for.
    *
-   * @throws BackendError `unavailable`, or what a retry does not help against (`no_space` where a full database takes no
-   * recall), with outcome `none`.
+   * @throws BackendError with outcome `none`: `unavailable`, or a permanent error such as `no_space`.
    */
   async settle(key?: Uint8Array): Promise<void> {
     if (this.#pending.size === 0) return;
@@ -63,7 +63,7 @@ export class Recalls {
         await Promise.all(operations.map((operation) => this.#put(operation)));
       } catch (cause) {
         const { code, reason, retryable } = BackendError.from(etcdError(cause));
-        const what = `an earlier write that etcd has not answered may come yet, and cannot be recalled now: ${reason}`;
+        const what = `an earlier write got no response and may still be applied, and it cannot be cancelled now: ${reason}`;
         throw new BackendError(retryable ? "unavailable" : code, what, {
           outcome: "none",
           retryable,
@@ -74,17 +74,20 @@ export class Recalls {
     }
   }
 
-  /** Another generation counts: what was sent for resources of older ones finds that, whenever it comes. */
+  /**
+   * Drops pending fences for resources after a restore. Late writes to an old generation fail their condition
+   * anyway.
+   */
   forgetResources(): void {
     for (const name of this.#pending.keys()) if (name !== "everything") this.#pending.delete(name);
   }
 
   async #put(operation: OperationId, share?: number): Promise<void> {
-    const put = { key: this.#layout.recalled(operation), value: [] };
-    await this.#client.ask(txnCall, { success: [{ put }] }, share);
+    const put = { key: this.#layout.fenceKey(operation), value: [] };
+    await this.#client.retryingCall(txnCall, { success: [{ put }] }, share);
   }
 }
 
-function nameOf(scope: RecallScope): string {
+function nameOf(scope: FenceScope): string {
   return scope === "everything" ? scope : Buffer.from(scope).toString("hex");
 }

@@ -1,14 +1,14 @@
-/** The directories of a root that are the store's own, and what a path among its resources looks like. */
+/** The store's internal directories, and validation of resource paths. */
 
 import { envelopeExtension } from "./layout.ts";
 
-/** Holds files under construction; emptied when the root is opened. */
+/** Holds temporary files. It is cleared when the store is opened. */
 export const temporaryDirectory = "_tmp";
 
-/** Holds a restore under way: `{number}` the new files, `intent.json` once it is decided. */
+/** Holds a restore in progress: numbered staged files, and `intent.json` once the restore is committed. */
 export const restoreDirectory = "_restore";
 
-/** Holds the segments of the journal, `1`, `2` and so on; gone once all files are written. */
+/** Holds the journal segments `1`, `2` and so on. It is removed on close if all files were written. */
 export const journalDirectory = "_journal";
 
 const ownDirectories: ReadonlySet<string> = new Set([
@@ -17,7 +17,7 @@ const ownDirectories: ReadonlySet<string> = new Set([
   journalDirectory,
 ]);
 
-/** Whether a path that was read from somewhere stays inside the tree and among its resources. */
+/** Whether a path read from a journal or restore intent is a resource path inside the root. */
 export function isTreePath(path: unknown): path is string {
   if (typeof path !== "string" || path.includes("\0") || !path.endsWith(envelopeExtension))
     return false;

@@ -1,4 +1,4 @@
-/** Writes a file at one instant: what is seen under its name is whole, whenever the process ends. */
+/** Writes a file atomically: a crash never leaves a partial file under the final name. */
 
 import { link, open, rename, rm } from "node:fs/promises";
 import { dirname } from "node:path";
@@ -7,20 +7,25 @@ import { errnoOf } from "../errno.ts";
 import { fsError } from "../fs-error.ts";
 
 /**
- * Writes beside the path, and gives the file its name once it is synced. A process that is killed may leave
- * `{path}.{number}.tmp`.
+ * Writes a temporary file, fsyncs it, then gives it the final name. A crash may leave `{path}.{pid}.tmp`
+ * behind.
  *
- * @param replaces Whether a file that is there is replaced.
- * @throws BackendError `conflict` if something is there, `permission_denied`, `no_space`.
+ * @param replaces Whether to replace an existing file.
+ * @throws BackendError `conflict` if the path exists and `replaces` is false, `permission_denied` or
+ * `no_space`.
  */
-export async function writeWhole(path: string, text: string, replaces: boolean): Promise<void> {
+export async function writeAtomically(
+  path: string,
+  text: string,
+  replaces: boolean,
+): Promise<void> {
   const temporary = `${path}.${process.pid}.tmp`;
   try {
     const file = await open(temporary, "wx", 0o644);
     try {
       await file.writeFile(text);
       await file.sync();
-      if (!replaces) await claim(temporary, path);
+      if (!replaces) await linkWithoutReplacing(temporary, path);
       else await rename(temporary, path);
     } finally {
       await file.close();
@@ -34,15 +39,15 @@ export async function writeWhole(path: string, text: string, replaces: boolean):
     }
   } catch (error) {
     if (errnoOf(error) !== "EEXIST") throw fsError(error, `write ${path}`);
-    throw new BackendError("conflict", `${path} is there already; --force replaces it`);
+    throw new BackendError("conflict", `${path} already exists; use --force to replace it`);
   }
 }
 
-/** How systems say that a filesystem has no links: FAT and its kin. */
+/** The errors with which filesystems such as FAT report that they have no hard links. */
 const noLinks: ReadonlySet<string> = new Set(["EPERM", "ENOSYS", "ENOTSUP", "EOPNOTSUPP"]);
 
-/** Gives a file its name where nothing has it: EEXIST otherwise. A rename would replace whatever is there. */
-async function claim(temporary: string, path: string): Promise<void> {
+/** Gives a file its final name, failing with EEXIST if that name is taken. A plain rename would overwrite. */
+async function linkWithoutReplacing(temporary: string, path: string): Promise<void> {
   try {
     await link(temporary, path);
   } catch (error) {

@@ -1,4 +1,4 @@
-/** Makes files durable that somebody else has written: what is asked for while others are on their way makes the next batch. */
+/** Fsyncs files that this store did not write. Requests that arrive during one batch form the next batch. */
 
 import { posix } from "node:path";
 import type { DurableTree } from "../durable-tree.ts";
@@ -11,8 +11,8 @@ interface Waiting {
 
 const filesAtOnce = 16;
 
-/** The queue before the fsyncs of one tree. */
-export class Confirmations {
+/** The queue of pending fsyncs for one tree. */
+export class FsyncQueue {
   readonly #tree: DurableTree;
   #waiting: Waiting[] = [];
   #isWorking = false;
@@ -21,7 +21,7 @@ export class Confirmations {
     this.#tree = tree;
   }
 
-  /** Resolves when a file, and every name on the way to it, survives a loss of power. */
+  /** Resolves when the file and all directory entries leading to it are durable. */
   add(path: string): Promise<void> {
     const done = Promise.withResolvers<void>();
     this.#waiting.push({ path, done });
@@ -58,7 +58,7 @@ export class Confirmations {
   }
 }
 
-/** The directories that hold a name on the way to one of the files, the root included. */
+/** All ancestor directories of the files, including the root. */
 function directoriesAbove(files: readonly Waiting[]): ReadonlySet<string> {
   const directories = new Set<string>();
   for (const { path } of files) {

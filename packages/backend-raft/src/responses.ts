@@ -1,19 +1,19 @@
-/** What etcd answers, and what it means where it does not. */
+/** Helpers for etcd's responses and errors. */
 
 import { BackendError, type Position } from "@engenho/sdk";
 import { etcdError } from "./etcd/etcd-error.ts";
 
-/** The cluster's revision when it answered. */
+/** The cluster revision in a response header. */
 export function revisionIn({
   header,
 }: {
   readonly header: { readonly revision: bigint } | undefined;
 }): Position {
-  if (header === undefined) throw new BackendError("internal", "etcd's answer has no header");
+  if (header === undefined) throw new BackendError("internal", "etcd's response has no header");
   return header.revision;
 }
 
-/** Rejects with a `BackendError`. */
+/** Converts a gRPC rejection to a `BackendError`. */
 export async function translated<T>(answer: Promise<T>): Promise<T> {
   try {
     return await answer;
@@ -22,7 +22,9 @@ export async function translated<T>(answer: Promise<T>): Promise<T> {
   }
 }
 
-/** For what nobody sees before the flip. */
+/**
+ * Converts a rejection to a `BackendError` with outcome `none`, for calls that cannot change visible state.
+ */
 export async function withoutEffect<T>(answer: Promise<T>): Promise<T> {
   try {
     return await answer;

@@ -1,41 +1,44 @@
-/** Looks at files when something may have happened to them, and says what has, never behind a write of ours. */
+/**
+ * Scans files that may have changed and reports the changes. Results that raced with our own writes are
+ * discarded.
+ */
 
 import { lstat } from "node:fs/promises";
 import type { StoreChange } from "@engenho/sdk";
 import type { DurableTree } from "../durable-tree.ts";
 import { forEachLimited } from "../for-each-limited.ts";
 import { mayBeResource, pathIn, walkTree } from "../load-tree.ts";
-import type { KnownFiles, Sight } from "./known-files.ts";
-import { lookAtFile } from "./look-at-file.ts";
+import type { KnownFiles, Observation } from "./known-files.ts";
+import { inspectFile } from "./inspect-file.ts";
 import { TreeWatcher } from "./tree-watcher.ts";
 
-/** Changes come in bursts: a look waits this long for more, in milliseconds. */
-const gatherMs = 20;
-/** What cannot be read may be half written: it is damaged once it has stayed as it is for this long. */
+/** Changes come in bursts, so a scan waits this many milliseconds for more. */
+const debounceMs = 20;
+/** An unreadable file may be half written. It counts as corrupt after staying unchanged for this long. */
 const settleMs = 200;
-const looksAtOnce = 16;
+const filesAtOnce = 16;
 
-/** What a look has shown; `lost`: only loading everything can tell. */
-export type LookReport =
+/** The result of a scan. `lost` means that the store must be reloaded. */
+export type ScanReport =
   | { readonly type: "changes"; readonly changes: readonly StoreChange[] }
   | { readonly type: "lost"; readonly reason: string };
 
-/** Looks one after another, each at all that is to be looked at. */
-export class TreeLooks {
+/** Runs one scan at a time, each covering all dirty paths. */
+export class TreeScanner {
   readonly #tree: DurableTree;
   readonly #known: KnownFiles;
   readonly #rescanMs: number;
-  readonly #report: (report: LookReport) => void;
+  readonly #report: (report: ScanReport) => void;
   readonly #watcher: TreeWatcher;
-  /** Paths to look at. */
+  /** Paths that the next scan checks. */
   readonly #dirty = new Set<string>();
-  /** Own writes under way, by path. */
+  /** The number of this store's writes in flight, by path. */
   readonly #busy = new Map<string, number>();
-  /** What was written while somebody looked: what was seen of it is void. */
+  /** Paths that this store wrote during the current scan. Their scan results are stale. */
   readonly #written = new Set<string>();
-  /** Paths at which damage was seen, and its stamp. */
+  /** The stamps of unreadable files that may still be half written, by path. */
   readonly #suspects = new Map<string, string>();
-  /** Looks made under an earlier number are void. */
+  /** Incremented to invalidate the scan in progress. */
   #epoch = 0;
   #holds = 0;
   #isStopped = true;
@@ -43,22 +46,22 @@ export class TreeLooks {
   #rescans = 0;
   #lastError: string | null = null;
   #work: Promise<void> = Promise.resolve();
-  #lookTimer: ReturnType<typeof setTimeout> | undefined;
+  #scanTimer: ReturnType<typeof setTimeout> | undefined;
   #rescanTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
     tree: DurableTree,
     known: KnownFiles,
     rescanMs: number,
-    report: (report: LookReport) => void,
+    report: (report: ScanReport) => void,
   ) {
     this.#tree = tree;
     this.#known = known;
     this.#rescanMs = rescanMs;
     this.#report = report;
     this.#watcher = new TreeWatcher(tree.root, {
-      onChange: (path) => void this.#hear(path),
-      onDoubt: () => this.#soon(true),
+      onChange: (path) => void this.#onPathChanged(path),
+      onUnknownChange: () => this.#schedule(true),
     });
   }
 
@@ -72,20 +75,20 @@ export class TreeLooks {
     };
   }
 
-  /** Watches the tree, and looks at everything once: what happened since it was read is found. */
+  /** Starts watching and scans the whole tree once, to catch changes made since it was loaded. */
   async begin(): Promise<void> {
     this.#isStopped = false;
     this.#rescanIsDue = true;
     await this.#next();
   }
 
-  /** Looks no more until it begins again. */
+  /** Stops scanning until the next start. */
   stop(): void {
     this.#isStopped = true;
     this.#epoch++;
-    clearTimeout(this.#lookTimer);
+    clearTimeout(this.#scanTimer);
     clearTimeout(this.#rescanTimer);
-    this.#lookTimer = undefined;
+    this.#scanTimer = undefined;
   }
 
   async close(): Promise<void> {
@@ -94,21 +97,21 @@ export class TreeLooks {
     this.#watcher.close();
   }
 
-  /** Makes no look, and voids the present one, until the function that it returns is called. */
+  /** Pauses scanning and invalidates the current scan. Returns a function that resumes it. */
   hold(): () => void {
     if (this.#holds++ === 0) this.#written.clear();
     this.#epoch++;
     return () => {
       for (const path of this.#written) {
-        this.#known.doubt(path);
+        this.#known.invalidate(path);
         this.#dirty.add(path);
       }
       this.#holds--;
-      this.#soon(true);
+      this.#schedule(true);
     };
   }
 
-  /** Says that these paths are written by this store, until the function that it returns is called. */
+  /** Marks paths as being written by this store. Returns a function to call when the write ends. */
   writing(paths: ReadonlySet<string>): () => void {
     for (const path of paths) {
       this.#busy.set(path, (this.#busy.get(path) ?? 0) + 1);
@@ -122,18 +125,18 @@ export class TreeLooks {
         this.#written.add(path);
         this.#dirty.add(path);
       }
-      this.#soon();
+      this.#schedule();
     };
   }
 
-  async #hear(path: string): Promise<void> {
+  async #onPathChanged(path: string): Promise<void> {
     if (this.#watcher.has(path)) {
-      this.#watcher.forget(path); // another one may have its name now
-      this.#soon(true);
+      this.#watcher.forget(path); // a different directory may have this name now
+      this.#schedule(true);
     } else if (mayBeResource(path)) {
       this.#dirty.add(path);
-      this.#soon();
-    } else if (await this.#isDirectory(path)) this.#soon(true);
+      this.#schedule();
+    } else if (await this.#isDirectory(path)) this.#schedule(true);
   }
 
   async #isDirectory(path: string): Promise<boolean> {
@@ -141,21 +144,21 @@ export class TreeLooks {
     return found?.isDirectory() === true;
   }
 
-  #soon(withRescan = false): void {
+  #schedule(withRescan = false): void {
     this.#rescanIsDue ||= withRescan;
     if (this.#isStopped || this.#holds > 0) return;
-    this.#lookTimer ??= setTimeout(() => void this.#next(), gatherMs).unref();
+    this.#scanTimer ??= setTimeout(() => void this.#next(), debounceMs).unref();
   }
 
   #next(): Promise<void> {
-    clearTimeout(this.#lookTimer);
-    this.#lookTimer = undefined;
-    this.#work = this.#work.then(() => this.#look());
+    clearTimeout(this.#scanTimer);
+    this.#scanTimer = undefined;
+    this.#work = this.#work.then(() => this.#scan());
     return this.#work;
   }
 
-  /** Never rejects: what goes wrong is tried again. */
-  async #look(): Promise<void> {
+  /** Never rejects: paths that fail stay dirty for the next scan. */
+  async #scan(): Promise<void> {
     if (this.#isStopped || this.#holds > 0) return;
     const epoch = this.#epoch;
     this.#written.clear();
@@ -164,14 +167,14 @@ export class TreeLooks {
       if (this.#rescanIsDue) await this.#rescan();
       paths = [...this.#dirty].filter((path) => !this.#busy.has(path));
       for (const path of paths) this.#dirty.delete(path);
-      const sights = new Map<string, Sight | undefined>();
-      await forEachLimited(paths, looksAtOnce, async (path) => {
-        const seen = await lookAtFile(this.#tree, path, (stamp) =>
-          this.#known.isAsKnown(path, stamp),
+      const observations = new Map<string, Observation | undefined>();
+      await forEachLimited(paths, filesAtOnce, async (path) => {
+        const seen = await inspectFile(this.#tree, path, (stamp) =>
+          this.#known.isUnchanged(path, stamp),
         );
-        if (seen !== "as-known") sights.set(path, seen);
+        if (seen !== "unchanged") observations.set(path, seen);
       });
-      if (epoch === this.#epoch) this.#judge(sights);
+      if (epoch === this.#epoch) this.#applyObservations(observations);
       else for (const path of paths) this.#dirty.add(path);
     } catch (error) {
       this.#lastError = error instanceof Error ? error.message : String(error);
@@ -179,17 +182,17 @@ export class TreeLooks {
     }
   }
 
-  /** In one go, so that nothing comes between what is known and what is told. */
-  #judge(sights: ReadonlyMap<string, Sight | undefined>): void {
+  /** Synchronous, so that no write can run between updating the known files and reporting the changes. */
+  #applyObservations(observations: ReadonlyMap<string, Observation | undefined>): void {
     const changes: StoreChange[] = [];
-    for (const [path, sight] of sights) {
+    for (const [path, observation] of observations) {
       if (this.#written.has(path)) {
         this.#dirty.add(path);
-        this.#soon();
-      } else if (this.#hasSettled(path, sight)) {
-        const follows = this.#known.take(path, sight);
+        this.#schedule();
+      } else if (this.#hasSettled(path, observation)) {
+        const follows = this.#known.take(path, observation);
         if (follows === undefined) {
-          const reason = `${this.#tree.absolute(path)} was changed in a way that concerns other files`;
+          const reason = `an external change to ${this.#tree.absolute(path)} affects other files`;
           return this.#report({ type: "lost", reason });
         }
         changes.push(...follows);
@@ -198,17 +201,17 @@ export class TreeLooks {
     if (changes.length > 0) this.#report({ type: "changes", changes });
   }
 
-  #hasSettled(path: string, sight: Sight | undefined): boolean {
-    if (sight?.type !== "damage") {
+  #hasSettled(path: string, observation: Observation | undefined): boolean {
+    if (observation?.type !== "damage") {
       this.#suspects.delete(path);
       return true;
     }
-    const stamp = `${sight.modified} ${sight.size}`;
+    const stamp = `${observation.modified} ${observation.size}`;
     if (this.#suspects.get(path) === stamp) return true;
     this.#suspects.set(path, stamp);
     setTimeout(() => {
       this.#dirty.add(path);
-      this.#soon();
+      this.#schedule();
     }, settleMs).unref();
     return false;
   }
@@ -216,10 +219,11 @@ export class TreeLooks {
   async #rescan(): Promise<void> {
     this.#rescanIsDue = false;
     clearTimeout(this.#rescanTimer);
-    this.#rescanTimer = setTimeout(() => this.#soon(true), this.#rescanMs).unref();
+    this.#rescanTimer = setTimeout(() => this.#schedule(true), this.#rescanMs).unref();
     let known = -1;
     let walk = await walkTree(this.#tree.root, this.#tree.reader);
-    // What is made in a directory before it is watched would not be heard of.
+    // Files created in a directory before it is watched cause no event, so list again until no new directory
+    // appears.
     while (known < walk.directories.length) {
       known = walk.directories.length;
       this.#watcher.follow(new Set(["", ...walk.directories]));

@@ -1,4 +1,6 @@
-/** What an open would finish or clear away, and whether it could: looked at, and left as it is. */
+/**
+ * Checks, without changing anything, whether the next open could recover an interrupted restore or journal.
+ */
 
 import { access, constants, realpath } from "node:fs/promises";
 import { disk } from "../disk.ts";
@@ -10,14 +12,14 @@ import { readJournal } from "../journal/replay-journal.ts";
 import { readIntent, refusedRestore } from "../restore-intent.ts";
 import type { Findings } from "./findings.ts";
 
-/** Why the next open of a store would be refused, as far as that lies in its own directories. */
-export async function unfinishedFindings(
+/** Finds problems in `_tmp`, `_restore` and `_journal` that would make the next open fail. */
+export async function recoveryFindings(
   root: string,
 ): Promise<Pick<Findings, "problems" | "unknown">> {
   const tree = new DurableTree(await realpath(root), disk, false);
   const problems: string[] = [];
   const unknown: string[] = [];
-  const looks = [
+  const checks = [
     () => refuseForeignContents(tree, true),
     async () => {
       const intent = await readIntent(tree);
@@ -27,12 +29,12 @@ export async function unfinishedFindings(
     },
     () => readJournal(tree),
   ];
-  for (const look of looks) {
+  for (const check of checks) {
     try {
-      await look();
+      await check();
     } catch (error) {
-      const { code, reason, cause } = fsError(error, `look into ${root}`);
-      // Somebody who has the store open has finished it meanwhile.
+      const { code, reason, cause } = fsError(error, `inspect ${root}`);
+      // The process that has the store open finished this work in the meantime.
       if (errnoOf(cause) === "ENOENT") continue;
       const isUnknown = code === "permission_denied" || code === "unavailable";
       (isUnknown ? unknown : problems).push(reason);
@@ -41,7 +43,7 @@ export async function unfinishedFindings(
   return { problems, unknown };
 }
 
-/** Whoever may not write to the root is not the one who opens the store: what is refused to them says nothing. */
+/** A user without write access is not the store's owner, so their permission errors predict nothing. */
 function mayWrite(root: string): Promise<boolean> {
   return access(root, constants.W_OK).then(
     () => true,

@@ -1,12 +1,12 @@
-/** Programs that end with this process, and when they are asked to. */
+/** Supervised programs exit on request and with this process. */
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { startKept } from "../src/member/keeper.ts";
+import { startSupervised } from "../src/member/supervisor.ts";
 import { expectGone, makeDirectory } from "./member-support.ts";
 
-/** Of a process: its parent, and its children. */
+/** The parent and the children of a process. */
 function familyOf(pid: number): { readonly parent: number; readonly children: readonly number[] } {
   const [, rest = ""] = readFileSync(`/proc/${pid}/stat`, "utf8").split(") ");
   const children = readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8").trim();
@@ -16,13 +16,14 @@ function familyOf(pid: number): { readonly parent: number; readonly children: re
   };
 }
 
-test("a program is ended though nobody reads any more that it is to end", async () => {
+test("a program is killed even if the subshell that reads stop requests is gone", async () => {
   const logFile = join(makeDirectory(), "log");
-  const kept = await startKept(["/bin/sleep", "1000"], { environment: process.env, logFile });
+  const kept = await startSupervised(["/bin/sleep", "1000"], { environment: process.env, logFile });
   onTestFinished(() => kept.stop());
   const { pid = 0 } = kept;
-  const keeper = familyOf(pid).parent;
-  const readers = (): readonly number[] => familyOf(keeper).children.filter((each) => each !== pid);
+  const supervisor = familyOf(pid).parent;
+  const readers = (): readonly number[] =>
+    familyOf(supervisor).children.filter((each) => each !== pid);
   await expect.poll(readers).toHaveLength(1);
   for (const reader of readers()) process.kill(reader, "SIGKILL");
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
