@@ -1,60 +1,64 @@
-/** What a suite is made of: cases as data, each a subject beside its floor and its peers. */
+/**
+ * The types of a benchmark suite. Each case compares a subject with a floor (its baseline) and with peers.
+ */
 
-/** `full` for figures that count, `small` for a look, `tiny` to see that it runs. */
+/** `full` for published figures, `small` for a quick estimate, `tiny` for a smoke test. */
 export type Size = "full" | "small" | "tiny";
 
 /** One comparison. */
 export interface BenchCase {
   readonly name: string;
   /**
-   * What is measured of one run: a rate (operations in a second; more is better), the seconds that it
-   * takes, or the memory in bytes that it leaves behind, in a process of its own.
+   * What one run measures: operations per second, elapsed seconds, or the bytes retained in a separate
+   * process.
    */
   readonly measures: "rate" | "seconds" | "memory";
-  /** Of a rate: what is counted. `applies/s`. */
+  /** The unit of a rate, such as `applies/s`. */
   readonly unit?: string;
-  /** How many operations are one run. */
+  /** The number of operations in one run. */
   readonly operations: Readonly<Record<Size, number>>;
-  /** How many rounds, where the usual number would take too long: the default is `defaultRounds`. */
+  /** The number of rounds, for cases where `defaultRounds` would take too long. */
   readonly rounds?: Readonly<Record<Size, number>>;
-  /** Whether no run is wasted on warming up: one is long enough by itself. */
+  /** Skips the warm-up rounds, for runs that are long enough to warm themselves up. */
   readonly isWarm?: boolean;
   readonly subject: Contestant;
-  /** What the subject cannot be faster than, or is to be compared with: the bar's other side. */
+  /**
+   * The baseline: the minimum work that the subject must do, or its reference. The target is relative to it.
+   */
   readonly floor?: Contestant;
-  /** Others who do something like it; each says what. */
+  /** Other implementations of similar work. Each has a note on how it differs. */
   readonly peers?: readonly Contestant[];
   readonly bar?: Bar;
 }
 
-/** What is hoped for: of the ratio subject/floor, or without a floor of the subject's figure. */
+/** A target for the ratio subject/floor, or for the subject's own figure if there is no floor. */
 export type Bar = { readonly atLeast: number } | { readonly atMost: number };
 
 /** One row of a case. */
 export interface Contestant {
   readonly name: string;
-  /** What it does and does not do, in a sentence. */
+  /** Completes a sentence that starts with the name and says what it does. No final full stop. */
   readonly note?: string;
-  /** Makes everything ready that is not measured. */
+  /** Does the setup, which is not measured. */
   open(operations: number, size: Size): Trial | Promise<Trial>;
 }
 
-/** A contestant that is ready. */
+/** A contestant that has been set up. */
 export interface Trial {
-  /** Before each run, not measured: what this round works on. Both sides of a round get the same number. */
+  /** Prepares a run and is not measured. All contestants of a round get the same round number. */
   before?(round: number): unknown;
-  /** Does the case's operations; only this is measured. */
+  /** Performs the case's operations. Only this is measured. */
   run(): unknown;
-  /** After each run, not measured: waits for what goes on behind it, which would disturb whoever is next. */
+  /** Waits for background work that would disturb the next contestant. It is not measured. */
   after?(): unknown;
-  /** Where it is not the time of `run` that counts: what the last run came to, in the case's unit. */
+  /** The result of the last run in the case's unit, if that is not its elapsed time. */
   figure?(): number;
-  /** Of a memory case, instead of measuring: the bytes. */
+  /** For a memory case: a fixed size to report instead of measuring. */
   readonly bytes?: number;
   close?(): unknown;
 }
 
-/** A file in `suites/`: its name is the suite's, its export `cases` this. */
+/** A file in `suites/`. The file name is the suite's name, and it exports `cases`. */
 export interface Suite {
   readonly name: string;
   readonly cases: readonly BenchCase[];

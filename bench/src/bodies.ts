@@ -1,4 +1,4 @@
-/** What is written: envelopes of 256 bytes, each with a name of its own. */
+/** Test data: envelopes of 256 bytes with unique names. */
 
 import { encodeEnvelope, type ResourceRef } from "@engenho/sdk";
 
@@ -12,15 +12,15 @@ export interface Body {
 let next = 0;
 
 /**
- * Bodies that nobody was given before, each a microsecond's work: some cases make them while they are measured.
+ * Returns new bodies. Each takes about a microsecond, because some cases create them while being measured.
  *
- * @param namespace Where they are: another one is another directory.
+ * @param namespace Their namespace. On the directory backend, a new namespace is a new directory.
  */
 export function freshBodies(count: number, namespace = "default"): readonly Body[] {
   return Array.from({ length: count }, () => body(next++, namespace));
 }
 
-/** A body, and where its number stands in it. */
+/** A body, and the offsets at which its number appears. */
 interface Template {
   readonly bytes: Uint8Array;
   readonly places: readonly number[];

@@ -1,6 +1,6 @@
-/** Clients at once, none of which has more than one call under way. */
+/** Runs concurrent clients, each with one call in flight. */
 
-/** Has so many clients call, each with the next item when its last call is answered. */
+/** Calls `call` for every item, with `clients` calls in flight at a time. */
 export async function callAll<T>(
   items: Iterable<T>,
   clients: number,

@@ -1,4 +1,4 @@
-/** How long after the beginning of a write a watch hears of it: two watches, which hear of the same writes. */
+/** Measures the time from the start of a write to its watch event, on two watches of the same writes. */
 
 import type { BenchCase, Contestant, Trial } from "./bench-case.ts";
 
@@ -8,20 +8,20 @@ interface Latencies {
   readonly plain: readonly number[];
 }
 
-/** Both watches, and what writes for both. */
+/** Both watches and their shared writer. */
 export interface Watched {
   measure(round: number): Promise<Latencies>;
   close(): Promise<void>;
 }
 
-/** What is compared. */
+/** The two watches to compare. */
 export interface LatencyPlan {
-  /** The backend's watch, and the plain one. */
+  /** The names of the backend's watch and of the plain one. */
   readonly names: { readonly subject: string; readonly floor: string };
   readonly open: (operations: number) => Promise<Watched>;
 }
 
-/** A case for each percentile, given as a part of one, with its bar. */
+/** One case for each percentile, given as a fraction with its target. */
 export function latencyCases(
   plan: LatencyPlan,
   bars: readonly (readonly [part: number, atMost: number])[],
@@ -36,13 +36,13 @@ export function latencyCases(
   }));
 }
 
-/** The value that so large a part of all is not above. */
+/** The percentile of the values. `part` is a fraction between 0 and 1. */
 function percentile(values: readonly number[], part: number): number {
   const sorted = values.toSorted((a, b) => a - b);
   return sorted[Math.ceil(part * sorted.length) - 1] ?? Number.NaN;
 }
 
-/** Two contestants that measure together: whoever comes first in a round does the writes for both. */
+/** Two contestants that share a measurement. The first one to run in a round does the writes for both. */
 function contestants(
   { names, open: openWatched }: LatencyPlan,
   part: number,

@@ -1,4 +1,4 @@
-/** What a run ran on; nothing that names a person or a machine. */
+/** Describes the hardware of a run, without anything that identifies a person or a host. */
 
 import { availableParallelism, cpus, release, totalmem, type } from "node:os";
 
@@ -11,7 +11,7 @@ export interface Machine {
   readonly node: string;
 }
 
-/** The present machine. */
+/** The current machine. */
 export function currentMachine(): Machine {
   return {
     cpu: cpus()[0]?.model.trim() ?? "unknown",

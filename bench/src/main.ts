@@ -21,22 +21,22 @@ const { values, positionals } = parseArgs({
 });
 const size: Size = values.tiny ? "tiny" : values.small ? "small" : "full";
 const known = suiteNames();
-const fault = usageFault();
-if (fault === undefined) await run(positionals.length === 0 ? known : positionals);
+const problem = usageProblem();
+if (problem === undefined) await run(positionals.length === 0 ? known : positionals);
 else {
-  console.error(fault);
+  console.error(problem);
   process.exitCode = 2;
 }
 
-/** Why nothing is run, in one line. */
-function usageFault(): string | undefined {
+/** Describes what is wrong with the arguments, if anything. */
+function usageProblem(): string | undefined {
   const unknown = positionals.find((name) => !known.includes(name));
   if (unknown !== undefined) {
-    return `There is no suite "${unknown}". Suites: ${known.join(", ")}.`;
+    return `Unknown suite "${unknown}". Suites: ${known.join(", ")}.`;
   }
   const isPart = size !== "full" || values.only !== undefined;
   if (!values.write || !isPart) return undefined;
-  return "--write takes the place of a suite's results in docs/benchmarks.md: run it on whole suites, in full size.";
+  return "--write replaces a suite's results in docs/benchmarks.md, so it cannot be combined with --only, --small or --tiny.";
 }
 
 async function run(names: readonly string[]): Promise<void> {
@@ -75,7 +75,7 @@ async function run(names: readonly string[]): Promise<void> {
   }
 }
 
-/** The results of the cases whose name has the text of `--only` in it: all by default. */
+/** Runs the cases whose name contains the text of `--only`, or all of them. */
 async function runSuite(name: string): Promise<readonly CaseResult[]> {
   const { cases } = await loadSuite(name);
   const results: CaseResult[] = [];

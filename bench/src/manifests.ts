@@ -1,6 +1,6 @@
-/** Manifests as many as wanted, no two alike: 1 KB of YAML each, made from a number. */
+/** Generates distinct YAML manifests of 1 KB from a number. */
 
-/** How many bytes each has. */
+/** The size of each manifest in bytes. */
 export const manifestBytes = 1024;
 
 export interface Manifest {
@@ -11,7 +11,7 @@ export interface Manifest {
 
 const encoder = new TextEncoder();
 
-/** The Deployment of this number; nearly every value in it differs from that of any other number. */
+/** The Deployment for this number. Nearly all its values differ from those of any other number. */
 export function manifest(number: number): Manifest {
   const name = `web-${number.toString().padStart(9, "0")}`;
   const namespace = `shop-${number % 10}`;
@@ -54,14 +54,14 @@ metadata:
   return { ref: { kind: "Deployment", name, namespace }, text, bytes: encoder.encode(text) };
 }
 
-/** Words of exactly this length in all, which is a plain scalar. */
+/** A plain YAML scalar of exactly this length. */
 function padding(length: number, word: () => string): string {
   let text = word();
   while (text.length < length) text += ` ${word()}`;
   return text.slice(0, length).replace(/ $/, "x");
 }
 
-/** An endless series of words, for each seed another (a multiplicative generator). */
+/** An endless sequence of words from a seeded multiplicative generator. */
 function wordsFrom(seed: number): () => string {
   let state = 1 + ((seed * 69_621) % 2_147_483_646);
   return () => {

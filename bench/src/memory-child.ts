@@ -1,4 +1,4 @@
-/** The process of one memory measurement: prints the sample as JSON. */
+/** The child process of a memory measurement. It prints its sample as JSON. */
 
 import type { Trial } from "./bench-case.ts";
 import { loadSuite } from "./load-suites.ts";
@@ -28,9 +28,9 @@ async function measure(trial: Trial): Promise<MemorySample> {
 }
 
 /**
- * After what is garbage has gone: buffers are freed by a thread of their own, some time after. The last
- * collection is the one that V8 does before it runs out of memory: it lets go of the young generation,
- * whose size (130 MB where there is much memory) says nothing of what is kept.
+ * Memory usage after garbage collection. It waits because buffers are freed later, on another thread. The
+ * final last-resort collection also releases V8's young generation, which can be 130 MB regardless of what is
+ * retained.
  */
 async function settledMemory(): Promise<NodeJS.MemoryUsage> {
   if (globalThis.gc === undefined) throw new Error("start it with --expose-gc");

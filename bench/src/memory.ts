@@ -1,10 +1,10 @@
-/** Measures what a run leaves in memory, in a process that does nothing else. */
+/** Measures the memory that a run retains, in a separate process. */
 
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import type { Size } from "./bench-case.ts";
 
-/** Which contestant of which case a process is for. */
+/** Identifies the contestant that a child process measures. */
 export interface MemoryTask {
   readonly suite: string;
   readonly case: string;
@@ -12,15 +12,15 @@ export interface MemoryTask {
   readonly size: Size;
 }
 
-/** How much more there is after the run and a garbage collection than before it, in bytes. */
+/** The growth in bytes from before the run to after it, each taken after garbage collection. */
 export interface MemorySample {
-  /** Of the process, as the system sees it. */
+  /** The resident set size of the process. */
   readonly figure: number;
-  /** Of V8: its heap and the array buffers, which lie outside it. */
+  /** V8's heap plus the array buffers outside it. */
   readonly heap: number;
 }
 
-/** Runs one contestant in a process of its own. */
+/** Runs one contestant in a separate process. */
 export async function measureMemory(task: MemoryTask): Promise<MemorySample> {
   const { stdout } = await promisify(execFile)(process.execPath, [
     "--expose-gc",

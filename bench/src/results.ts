@@ -1,4 +1,4 @@
-/** What a run of the bench came to: the shape of reports/bench.json. */
+/** The schema of reports/bench.json. */
 
 import type { Bar, BenchCase, Size } from "./bench-case.ts";
 import type { Machine } from "./machine.ts";
@@ -8,7 +8,7 @@ export interface BenchReport {
   readonly schema: "engenho.bench/v1";
   readonly date: string;
   readonly size: Size;
-  /** What repeats it. */
+  /** The command that repeats the run. */
   readonly command: string;
   readonly machine: Machine;
   readonly suites: readonly SuiteResult[];
@@ -22,13 +22,13 @@ export interface SuiteResult {
 export interface CaseResult extends Pick<BenchCase, "name" | "measures"> {
   /** `applies/s`, `s`, `bytes`. */
   readonly unit: string;
-  /** How many are one run. */
+  /** The number of operations in one run. */
   readonly operations: number;
   readonly rounds: number;
   /** The subject first, then its floor if it has one, then its peers. */
   readonly rows: readonly Row[];
   readonly bar: Bar | null;
-  /** Null without a bar. */
+  /** Whether the target was met, or null if there is none. */
   readonly isMet: boolean | null;
 }
 
@@ -39,11 +39,11 @@ export interface Row {
   readonly figure: Spread;
   /** The subject's figure divided by this row's, round by round; null on the subject's own row. */
   readonly ratio: Spread | null;
-  /** Of a memory case: how much of the figure is V8's heap and its array buffers. */
+  /** For a memory case: the part of the figure that is V8's heap and array buffers. */
   readonly heap: Spread | null;
 }
 
-/** Whether a figure reaches a bar. */
+/** Whether a figure meets a target. */
 export function isMet(bar: Bar, figure: number): boolean {
   return "atLeast" in bar ? figure >= bar.atLeast : figure <= bar.atMost;
 }

@@ -1,24 +1,26 @@
-/** Runs one case: subject, floor and peers take turns, so that the machine's noise hits them all. */
+/**
+ * Runs one case. The subject, floor and peers take turns, so that noise on the machine affects them equally.
+ */
 
 import type { BenchCase, Contestant, Size, Trial } from "./bench-case.ts";
 import { measureMemory } from "./memory.ts";
 import { type CaseResult, isMet, type Row } from "./results.ts";
 import { type Spread, spreadOf } from "./statistics.ts";
 
-/** Odd, so that the median is a round that was. */
+/** Odd numbers, so that the median is an actual round. */
 const defaultRounds: Readonly<Record<Size, number>> = { full: 7, small: 5, tiny: 1 };
 
 /** One measurement of one contestant. */
 interface Sample {
   readonly figure: number;
-  /** Of memory: the part that V8 has. */
+  /** For memory: the part that belongs to V8. */
   readonly heap?: number;
 }
 
 /** Measures one contestant once, in this round. */
 type Measure = (round: number) => Promise<Sample>;
 
-/** A contestant and what its rounds gave. */
+/** A contestant and its samples. */
 interface Entrant {
   readonly role: Row["role"];
   readonly contestant: Contestant;
@@ -26,8 +28,8 @@ interface Entrant {
 }
 
 /**
- * Opens everybody, lets each warm up, and then gives each a turn in every round, in an order that
- * changes with the round. Rejects with whatever a contestant throws.
+ * Opens and warms up all contestants, then runs each once in every round, in rotating order. Rejects with any
+ * error that a contestant throws.
  */
 export async function runCase(
   suite: string,
@@ -51,7 +53,7 @@ export async function runCase(
     await measureInProcess(benchCase, entrants, size, rounds);
   }
   const rows = rowsOf(entrants);
-  const judged = rows.find(({ role }) => role === "floor")?.ratio ?? rows[0]?.figure;
+  const targeted = rows.find(({ role }) => role === "floor")?.ratio ?? rows[0]?.figure;
   return {
     name,
     measures,
@@ -60,7 +62,7 @@ export async function runCase(
     rounds,
     rows,
     bar: bar ?? null,
-    isMet: bar === undefined || judged === undefined ? null : isMet(bar, judged.median),
+    isMet: bar === undefined || targeted === undefined ? null : isMet(bar, targeted.median),
   };
 }
 
@@ -88,7 +90,7 @@ async function measureInProcess(
       if (trial.figure !== undefined) return { figure: trial.figure() };
       return { figure: measures === "rate" ? operations[size] / seconds : seconds };
     });
-    // Rounds that do not count: code gets optimised, memory gets its size. A process warms up by itself.
+    // Unmeasured rounds let V8 optimise the code and size its heap. Cases in seconds skip them.
     const warmUp = measures === "seconds" || isWarm === true || size === "tiny" ? [] : [-2, -1];
     for (const round of warmUp) for (const turn of turns) await turn(round);
     await takeTurns(turns, entrants, rounds);
@@ -112,8 +114,8 @@ async function takeTurns(
 }
 
 /**
- * The seconds of one run. The young garbage of whoever was before is collected first, and not all of it:
- * a full collection throws optimised code away too, and parsing YAML then takes three times as long.
+ * Times one run in seconds. It first collects the previous contestant's young garbage. A full collection
+ * would also discard optimised code, which makes YAML parsing three times slower.
  */
 async function timed(trial: Trial, round: number): Promise<number> {
   await trial.before?.(round);
@@ -141,7 +143,7 @@ function rowsOf(entrants: readonly Entrant[]): readonly Row[] {
   });
 }
 
-/** Of the pairs that stand in one round, rather than of the medians: what slowed one slowed the other. */
+/** Computes the ratio round by round, not from the medians, because noise in one round affects both sides. */
 function ratiosOf(subject: readonly Sample[], other: readonly Sample[]): Spread {
   return spreadOf(subject.map(({ figure }, i) => figure / (other[i]?.figure ?? Number.NaN)));
 }

@@ -1,4 +1,4 @@
-/** What several rounds come to. */
+/** Summary statistics of several rounds. */
 
 export interface Spread {
   readonly median: number;
@@ -6,7 +6,7 @@ export interface Spread {
   readonly max: number;
 }
 
-/** The middle and the ends of at least one number; of an even count, the mean of the two in the middle. */
+/** The median, minimum and maximum of at least one number. */
 export function spreadOf(numbers: readonly number[]): Spread {
   const sorted = numbers.toSorted((a, b) => a - b);
   const at = (index: number): number => sorted[index] ?? Number.NaN;

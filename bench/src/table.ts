@@ -1,12 +1,20 @@
-/** The results as rows of text: for the terminal, and for docs/benchmarks.md. */
+/** Formats results as tables for the terminal and for docs/benchmarks.md. */
 
 import type { Bar } from "./bench-case.ts";
 import type { CaseResult, Row, SuiteResult } from "./results.ts";
 import type { Spread } from "./statistics.ts";
 
-const headings = ["case", "a run", "who", "median", "min – max", "subject ÷ this", "bar"];
+const headings = [
+  "case",
+  "operations",
+  "implementation",
+  "median",
+  "min – max",
+  "subject ÷ this",
+  "target",
+];
 
-/** Where each stands, in the terminal: what is a figure leans right. */
+/** The indexes of the numeric columns, which are right-aligned. */
 const right: ReadonlySet<number> = new Set([1, 3, 4, 5]);
 
 /** A suite as aligned lines, headings first. */
@@ -25,7 +33,7 @@ export function terminalTable(suite: SuiteResult): readonly string[] {
   );
 }
 
-/** A suite as a Markdown table, with what the peers do and do not do below it. */
+/** A suite as a Markdown table, followed by the contestants' notes. */
 export function markdownTable(suite: SuiteResult): readonly string[] {
   const lines = [headings, headings.map((_, column) => (right.has(column) ? "--:" : "---"))];
   const notes = new Map(
@@ -40,16 +48,16 @@ export function markdownTable(suite: SuiteResult): readonly string[] {
   ];
 }
 
-/** How many bars there are, and how many are met. */
+/** Says how many targets were met. */
 export function barsLine(suites: readonly SuiteResult[]): string {
-  const judged = suites.flatMap(({ cases }) => cases).filter(({ isMet }) => isMet !== null);
-  const met = judged.filter(({ isMet }) => isMet === true).length;
-  return `${met} of ${judged.length} bars met`;
+  const targeted = suites.flatMap(({ cases }) => cases).filter(({ isMet }) => isMet !== null);
+  const met = targeted.filter(({ isMet }) => isMet === true).length;
+  return `${met} of ${targeted.length} targets met`;
 }
 
-/** A case's rows; its name stands on the first, its bar where the figure that it is about stands. */
+/** The rows of a case. Its name is on the first row, and its target on the row that the target refers to. */
 function rowsOfCase(result: CaseResult): readonly string[][] {
-  const judged = result.rows.find(({ role }) => role === "floor") ?? result.rows[0];
+  const targeted = result.rows.find(({ role }) => role === "floor") ?? result.rows[0];
   return result.rows.flatMap((row, index) => [
     [
       index === 0 ? result.name : "",
@@ -58,7 +66,7 @@ function rowsOfCase(result: CaseResult): readonly string[][] {
       `${figure(row.figure.median, result)} ${shortUnit(result)}`,
       range(row.figure, (value) => figure(value, result)),
       row.ratio === null ? "" : `${ratio(row.ratio.median)} (${range(row.ratio, ratio)})`,
-      row === judged && result.bar !== null
+      row === targeted && result.bar !== null
         ? `${barText(result.bar, row)} ${result.isMet === true ? "met" : "MISSED"}`
         : "",
     ],
@@ -68,7 +76,7 @@ function rowsOfCase(result: CaseResult): readonly string[][] {
           [
             "",
             "",
-            "  of it V8's heap and buffers",
+            "  of which V8 heap and buffers",
             `${figure(row.heap.median, result)} MB`,
             range(row.heap, (value) => figure(value, result)),
             "",

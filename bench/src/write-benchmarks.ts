@@ -1,9 +1,9 @@
-/** Puts results into docs/benchmarks.md: a section for each suite, between marks that stand there for it. */
+/** Writes results into docs/benchmarks.md, between each suite's marker comments. */
 
 import type { BenchReport, SuiteResult } from "./results.ts";
 import { barsLine, markdownTable } from "./table.ts";
 
-/** The document with these suites' results in place of those that it has of them. Throws if it has no place for one. */
+/** Replaces these suites' results in the document. Throws if a suite has no markers. */
 export function withResults(document: string, report: BenchReport): string {
   return report.suites.reduce((written, suite) => withSuite(written, suite, report), document);
 }
@@ -14,7 +14,9 @@ function withSuite(document: string, suite: SuiteResult, report: BenchReport): s
   const from = document.indexOf(begin);
   const to = document.indexOf(end);
   if (from === -1 || to < from) {
-    throw new Error(`docs/benchmarks.md has no place for the results of ${suite.name}: ${begin}`);
+    throw new Error(
+      `docs/benchmarks.md has no markers for the results of ${suite.name}: add ${begin} and ${end}`,
+    );
   }
   const section = [howMeasured(suite, report), "", ...markdownTable(suite)].join("\n");
   return `${document.slice(0, from + begin.length)}\n\n${section}\n\n${document.slice(to)}`;

@@ -1,4 +1,7 @@
-/** The filesystem backend: durable writes beside the disk's own speed and durable peers, reads beside memory. */
+/**
+ * The directory backend: durable writes against a C loop and other databases, and reads against the memory
+ * backend.
+ */
 
 import type { BenchCase } from "../src/bench-case.ts";
 import { readCases } from "./fs/reads.ts";

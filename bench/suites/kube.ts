@@ -1,4 +1,4 @@
-/** The Kubernetes backend on a kube-apiserver on this machine, beside the same requests without it. */
+/** The Kubernetes backend on a local kube-apiserver, compared with the same requests sent directly. */
 
 import type { BenchCase } from "../src/bench-case.ts";
 import { readCases } from "./kube/reads.ts";

@@ -1,4 +1,4 @@
-/** The etcd backend on three members on this machine, beside what `@grpc/grpc-js` by itself does with the same cluster. */
+/** The etcd backend on three local members, compared with plain `@grpc/grpc-js` on the same cluster. */
 
 import type { BenchCase } from "../src/bench-case.ts";
 import { hasEtcd } from "./raft/cluster.ts";

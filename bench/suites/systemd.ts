@@ -1,4 +1,7 @@
-/** The systemd backend on a systemd in namespaces, beside a file and a call to systemd for each unit. */
+/**
+ * The systemd backend on a systemd in namespaces, compared with writing unit files and calling systemd
+ * directly.
+ */
 
 import { randomUUID } from "node:crypto";
 import { rmSync } from "node:fs";
@@ -14,14 +17,14 @@ import { callAll } from "../src/call-all.ts";
 const problem = await systemdProblem({ podman: true });
 if (problem !== undefined) console.warn(`SKIPPED systemd: ${problem}`);
 
-/** Started when the first case needs it; it ends with this process. */
+/** Started when the first case needs it. It exits with this process. */
 let started: Promise<SystemdMachine> | undefined;
 const machine = (): Promise<SystemdMachine> => (started ??= startSystemd());
 
 const content = { ExecStart: "/bin/sleep infinity" };
 const unitText = `[Service]\nExecStart=${content.ExecStart}\n[Install]\nWantedBy=multi-user.target\n`;
 
-/** Names that no unit had before. */
+/** Returns unused unit names. */
 const freshNames = (count: number): readonly string[] =>
   Array.from({ length: count }, () => `bench-${randomUUID()}`);
 
@@ -54,7 +57,7 @@ function applying(clients: number): Contestant {
 
 const starting: Contestant = {
   name: "a durable file and StartUnit",
-  note: "Neither enables the unit nor looks at it before.",
+  note: "does not enable the unit or check it first",
   open: async (operations) => {
     const { root } = await machine();
     const bus = dbus.createClient({ socket: join(root, "run/dbus/system_bus_socket") });
@@ -81,7 +84,7 @@ const starting: Contestant = {
 
 const systemctl: Contestant = {
   name: "systemctl start",
-  note: "All units in one call; their files are there already.",
+  note: "starts all units in one call, with their files already written",
   open: async (operations) => {
     const systemd = await machine();
     let names: readonly string[] = [];
@@ -97,10 +100,10 @@ const systemctl: Contestant = {
   },
 };
 
-/** Both containers of the pod are web servers, so that a client sees when each is back. */
+/** Both containers of the pod are web servers, so that a client can tell when each is back. */
 const reviving: Contestant = {
   name: "supervised backend",
-  note: "From kill -9 of a container, the two in turns, until its port answers again. 0.5 s of it is RestartSec.",
+  note: "is timed from kill -9 of a container until its port responds again; 0.5 s of that is RestartSec",
   open: async () => {
     const host = await startSystemd({ podman: true });
     const store = await createSupervisedBackend({ root: host.root });
@@ -129,7 +132,8 @@ const reviving: Contestant = {
       if (code !== 0) throw new Error(complaint);
       return output.trim();
     };
-    let [port, pid] = [8080, ""];
+    let port = 8080;
+    let pid = "";
     const answered = () => `until busybox wget -qO/dev/null 127.0.0.1:${port}; do sleep 0.02; done`;
     return {
       async before() {
@@ -148,7 +152,7 @@ function unitFile(root: string, name: string): string {
   return join(root, "etc/systemd/system", `${name}.service`);
 }
 
-/** What runs and lies there makes the next round slower. */
+/** Stops and removes units, because leftovers would slow the next round. */
 async function stop(names: readonly string[]): Promise<void> {
   const systemd = await machine();
   await systemd.run("systemctl", "disable", "--now", "--quiet", ...names);
@@ -181,7 +185,7 @@ export const cases: readonly BenchCase[] =
           bar: { atMost: 1.3 },
         },
         {
-          name: "a killed container of a pod is back",
+          name: "restart of a killed container in a pod",
           measures: "seconds",
           operations: { full: 1, small: 1, tiny: 1 },
           rounds,

@@ -1,4 +1,4 @@
-/** The bench itself: a suite runs and gives every figure, and what is reported is what was measured. */
+/** Tests the benchmark runner: suites run, and the report matches what was measured. */
 
 import { execFile } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -16,7 +16,7 @@ import { runCase } from "../src/run-case.ts";
 import { type Spread, spreadOf } from "../src/statistics.ts";
 import { withResults } from "../src/write-benchmarks.ts";
 
-/** Runs the command in a directory of its own, which gets the report. */
+/** Runs the command in a temporary directory, which receives the report. */
 async function bench(...args: readonly string[]) {
   const directory = mkdtempSync(join(tmpdir(), "engenho-bench-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
@@ -28,19 +28,19 @@ async function bench(...args: readonly string[]) {
 }
 
 test.each([
-  [["--write", "--only", "get"], "--write takes the place of a suite's results"],
-  [["--write", "--small"], "--write takes the place of a suite's results"],
+  [["--write", "--only", "get"], "--write replaces a suite's results"],
+  [["--write", "--small"], "--write replaces a suite's results"],
   [["sdk", "--tiny", "--only", "no such case"], 'No case has "no such case" in its name.'],
-  [["nonsense"], 'There is no suite "nonsense".'],
+  [["nonsense"], 'Unknown suite "nonsense".'],
 ])("%j runs nothing and says why", async (args, why) => {
   const refusal: unknown = await bench(...args).catch((error: unknown) => error);
   expect(refusal).toMatchObject({ code: 2, stderr: expect.stringContaining(why) });
 });
 
-/** The SDK's suite has every kind of figure. Those that start servers for case after case are left to the soak. */
+/** The SDK suite covers every kind of figure. Suites that start servers run only in the soak. */
 const names = process.env["SOAK"] === "true" ? suiteNames() : ["sdk", "fs"];
 
-/** A suite without the server that it needs has said so, and has no cases. */
+/** A suite whose server is missing has no cases. */
 const suites = (await Promise.all(names.map(loadSuite))).filter((one) => one.cases.length > 0);
 
 test.each(suites)("$name runs and gives every figure", async ({ name, cases: all }) => {
@@ -56,7 +56,7 @@ test.each(suites)("$name runs and gives every figure", async ({ name, cases: all
     expect(result.isMet === null, result.name).toBe(bar === undefined);
     for (const { name: who } of result.rows) expect(stdout).toContain(who);
     const incomplete = result.rows.filter(({ figure, ratio }) =>
-      // So little memory may not show, and then there is no ratio to it.
+      // Tiny runs may show no memory growth, and then have no ratio.
       result.measures === "memory"
         ? typeof figure.median !== "number"
         : !isComplete(figure) || !isComplete(ratio ?? figure),
@@ -65,7 +65,7 @@ test.each(suites)("$name runs and gives every figure", async ({ name, cases: all
   }
 });
 
-test("a suite without the server that it needs says so, and is left out", async () => {
+test("a suite whose server is missing reports that and is skipped", async () => {
   vi.stubEnv(etcd.variable, "/no/such/etcd");
   vi.stubEnv("CI", "");
   onTestFinished(() => void vi.unstubAllEnvs());
@@ -80,25 +80,26 @@ function isComplete({ min, median, max }: Spread): boolean {
   return 0 < min && min <= median && median <= max && max < Infinity;
 }
 
-test("a suite that is not there is refused", async () => {
+test("an unknown suite is refused", async () => {
   await expect(bench("no-such-suite")).rejects.toMatchObject({ code: 2 });
 });
 
 const ten = { full: 10, small: 10, tiny: 10 };
 
-test("contestants take turns, in an order that changes, after rounds that do not count", async () => {
+test("contestants take turns in rotating order after the warm-up rounds", async () => {
   const turns: string[] = [];
   const noting = (name: string): Contestant => ({
     name,
     open: () => ({ before: (round) => turns.push(`${name}${round}`), run: () => {} }),
   });
-  const [subject, floor] = [noting("a"), noting("b")];
+  const subject = noting("a");
+  const floor = noting("b");
   await runCase("none", { name: "x", measures: "rate", operations: ten, subject, floor }, "small");
   const warmUp = "a-2 b-2 a-1 b-1";
   expect(turns.join(" ")).toBe(`${warmUp} a0 b0 b1 a1 a2 b2 b3 a3 a4 b4`);
 });
 
-test("a ratio compares rates with the floor, and the bar judges it", async () => {
+test("the ratio compares rates with the floor, and the target applies to it", async () => {
   let clock = 0;
   const now = vi.spyOn(performance, "now").mockImplementation(() => clock);
   onTestFinished(() => now.mockRestore());
@@ -106,7 +107,8 @@ test("a ratio compares rates with the floor, and the bar judges it", async () =>
     name,
     open: () => ({ run: () => void (clock += milliseconds) }),
   });
-  const [subject, floor] = [lasting("slow", 40), lasting("fast", 4)];
+  const subject = lasting("slow", 40);
+  const floor = lasting("fast", 4);
   const measured: BenchCase = { name: "x", measures: "rate", operations: ten, subject, floor };
   const missed = await runCase("none", { ...measured, bar: { atLeast: 0.2 } }, "tiny");
   expect(missed.isMet).toBe(false);
@@ -118,7 +120,7 @@ test("a ratio compares rates with the floor, and the bar judges it", async () =>
   expect(met.isMet).toBe(true);
 });
 
-test("a contestant that fails fails the case, and everybody is closed", async () => {
+test("a failing contestant fails the case, and all contestants are closed", async () => {
   let closed = 0;
   const good: Contestant = { name: "good", open: () => ({ run: () => {}, close: () => closed++ }) };
   const bad: Contestant = {
@@ -136,7 +138,7 @@ test("a contestant that fails fails the case, and everybody is closed", async ()
   expect(closed).toBe(2);
 });
 
-test("a spread is the middle and the ends", () => {
+test("a spread is the median, minimum and maximum", () => {
   expect(spreadOf([5, 1, 3])).toEqual({ median: 3, min: 1, max: 5 });
   expect(spreadOf([4, 1, 2, 3])).toEqual({ median: 2.5, min: 1, max: 4 });
 });
@@ -151,7 +153,7 @@ test("manifests have 1 KB each and no two are alike", () => {
   expect(texts.size).toBe(3_000);
 });
 
-test("results go between the marks of their suite in docs/benchmarks.md, whatever stands there", () => {
+test("results replace the text between their suite's markers in docs/benchmarks.md", () => {
   const document = readFileSync(join(import.meta.dirname, "../../docs/benchmarks.md"), "utf8");
   const report: BenchReport = {
     schema: "engenho.bench/v1",
@@ -166,5 +168,5 @@ test("results go between the marks of their suite in docs/benchmarks.md, whateve
   const one = { ...report, suites: report.suites.slice(0, 1) };
   expect(withResults(document, one).split("2001-02-03")).toHaveLength(2);
   expect(withResults(written, report)).toBe(written);
-  expect(() => withResults("no marks", one)).toThrow("no place");
+  expect(() => withResults("no marks", one)).toThrow("no markers");
 });

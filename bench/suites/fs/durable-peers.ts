@@ -1,11 +1,11 @@
-/** Others that keep keys and values on a disk, in the settings in which a write survives a loss of power. */
+/** Other key-value stores on disk, configured so that writes survive a power loss. */
 
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { ClassicLevel } from "classic-level";
 import { open } from "lmdb";
 
-/** What the cases ask of a peer. */
+/** The interface that the cases need from a peer. */
 interface DurableStore {
   set(key: string, value: Uint8Array): Promise<unknown>;
   close(): Promise<unknown>;
@@ -20,7 +20,7 @@ export interface DurablePeer {
 export const durablePeers: readonly DurablePeer[] = [
   {
     name: "node:sqlite, WAL, synchronous=FULL",
-    note: "one transaction a write, safe from power loss; the call holds the event loop until the disk has it, so writers never share an fsync",
+    note: "runs one transaction for each write and blocks the event loop until it is durable, so writers never share an fsync",
     openStore: async (directory) => {
       const database = new DatabaseSync(join(directory, "store.sqlite"));
       database.exec("PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL");
@@ -34,7 +34,7 @@ export const durablePeers: readonly DurablePeer[] = [
   },
   {
     name: "classic-level, sync: true",
-    note: "one append to LevelDB's log and one fsync a batch, safe from power loss; no file for each resource, no revisions",
+    note: "appends to LevelDB's log with one fsync for each batch; it has no per-resource files and no revisions",
     openStore: async (directory) => {
       const level = new ClassicLevel<string, Uint8Array>(join(directory, "level"), {
         valueEncoding: "view",
@@ -48,7 +48,7 @@ export const durablePeers: readonly DurablePeer[] = [
   },
   {
     name: "lmdb, overlappingSync: false",
-    note: "transactions on a thread of its own, many writes in one, safe from power loss; one file mapped into memory",
+    note: "batches many writes into one transaction on its own thread, in one memory-mapped file",
     openStore: async (directory) => {
       const store = open<Uint8Array, string>({
         path: join(directory, "lmdb"),

@@ -1,4 +1,4 @@
-/** Reads beside the same in memory, and how long a full store takes to open. */
+/** Reads compared with the memory backend, and the time to open a full store. */
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -34,8 +34,12 @@ function reading(
   };
 }
 
-/** The same read of a store on disk, and of one in memory. */
-function besideMemory(name: string, operations: BenchCase["operations"], read: Read): BenchCase {
+/** A case that runs the same read on a directory store and on an in-memory store. */
+function comparedWithMemory(
+  name: string,
+  operations: BenchCase["operations"],
+  read: Read,
+): BenchCase {
   return {
     name,
     measures: "rate",
@@ -51,7 +55,7 @@ function besideMemory(name: string, operations: BenchCase["operations"], read: R
   };
 }
 
-/** One directory of files for both sides of the case, made when it is first needed. */
+/** One filled root shared by the subject and the floor, created on first use. */
 let full: Promise<string> | undefined;
 
 async function fullRoot(count: number): Promise<string> {
@@ -66,10 +70,10 @@ async function fullRoot(count: number): Promise<string> {
 }
 
 export const readCases: readonly BenchCase[] = [
-  besideMemory("get, native", { full: 200_000, small: 20_000, tiny: 10 }, (store, bodies) =>
+  comparedWithMemory("get, native", { full: 200_000, small: 20_000, tiny: 10 }, (store, bodies) =>
     store.get((bodies[0] as Body).ref, "native"),
   ),
-  besideMemory(`list ${held}, native`, { full: 1_500, small: 30, tiny: 1 }, (store) =>
+  comparedWithMemory(`list ${held}, native`, { full: 1_500, small: 30, tiny: 1 }, (store) =>
     store.list("Pod", undefined, "native"),
   ),
   {
@@ -85,7 +89,8 @@ export const readCases: readonly BenchCase[] = [
         return {
           run: async () => {
             store = await createFsBackend({ root });
-            if (store.resourceCount() !== operations) throw new Error("not all are there");
+            if (store.resourceCount() !== operations)
+              throw new Error("the store did not load every resource");
           },
           before: () => store?.close(),
           close: () => store?.close(),
@@ -104,7 +109,7 @@ export const readCases: readonly BenchCase[] = [
               decodeEnvelope(readFileSync(join(entry.parentPath, entry.name)));
               count++;
             }
-            if (count !== operations) throw new Error("not all are there");
+            if (count !== operations) throw new Error("not every file was read");
           },
         };
       },

@@ -1,9 +1,9 @@
-/** What the journal does when nobody pauses: the worst seconds of a minute. */
+/** The journal under sustained load: the slowest five seconds of a minute. */
 
 import type { BenchCase } from "../../src/bench-case.ts";
 import { type Time, writingFor } from "./writing-for.ts";
 
-/** Parts of five seconds of a minute. */
+/** One minute, in intervals of five seconds. */
 const minute: Time = {
   seconds: { full: 60, small: 6, tiny: 1 },
   parts: { full: 12, small: 3, tiny: 1 },

@@ -1,5 +1,5 @@
-/* The floor of durable writes: open, write, fsync, rename, fsync of the directory, on as many threads as asked for.
-   write-loop DIRECTORY THREADS WRITES prints the writes in a second. DIRECTORY/d must be there, and empty. */
+/* The floor of durable writes: open, write, fsync, rename and fsync of the directory, on several threads.
+   `write-loop DIRECTORY THREADS WRITES` prints the writes per second. DIRECTORY/d must exist and be empty. */
 #define _GNU_SOURCE
 #include <fcntl.h>
 #include <pthread.h>

@@ -8,12 +8,12 @@ import { promisify } from "node:util";
 import type { Contestant } from "../../src/bench-case.ts";
 import { makeDirectory } from "./directories.ts";
 
-/** Beside what is installed: a process that is killed would leave a temporary directory. */
+/** Build in node_modules/.cache, because a killed process would leak a temporary directory. */
 const built = fileURLToPath(new URL("../../node_modules/.cache/", import.meta.url));
 
 const program = compile();
 
-/** The loop on as many threads; undefined, and said aloud, where there is no compiler. */
+/** The loop on this many threads, or undefined if it could not be compiled. */
 export function writeLoop(threads: number): Contestant | undefined {
   if (program === undefined) return undefined;
   return {
@@ -39,7 +39,7 @@ export function writeLoop(threads: number): Contestant | undefined {
 function compile(): string | undefined {
   const source = fileURLToPath(new URL("write-loop.c", import.meta.url));
   const target = join(built, "write-loop");
-  // Another run may be using the one that is there.
+  // Build under another name and rename, because a concurrent run may be executing the program.
   const fresh = `${target}-${process.pid}`;
   try {
     mkdirSync(built, { recursive: true });
@@ -48,7 +48,7 @@ function compile(): string | undefined {
     return target;
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
-    console.error(`fs: there is no floor of durable writes: cc cannot compile it: ${reason}`);
+    console.error(`fs: durable writes have no floor, because cc could not compile it: ${reason}`);
     return undefined;
   }
 }

@@ -1,4 +1,4 @@
-/** Durable writes, by one writer and by many: files, the journal, and what else keeps bytes on this disk. */
+/** Durable writes by one writer and by many: files, the journal, and other databases on the same disk. */
 
 import { join } from "node:path";
 import { monitorEventLoopDelay } from "node:perf_hooks";
@@ -14,7 +14,10 @@ import { type Time, writingFor } from "./writing-for.ts";
 
 type Options = Omit<FsBackendOptions, "root">;
 
-/** Applies each round's bodies in a directory that is new to a store that is not: threads take a while to get fast. */
+/**
+ * Applies each round's bodies in a new namespace. The store stays open, because cold worker threads need a
+ * third more CPU.
+ */
 function applying(name: string, writers: number, options: Options = {}): Contestant {
   return {
     name,
@@ -52,22 +55,22 @@ function peersWriting(writers: number): readonly Contestant[] {
   }));
 }
 
-/** A case beside the loop in C, where that can be compiled; without it there is nothing to hold the bar to. */
-function besideLoop(writers: number, atLeast: number, each: BenchCase): BenchCase {
+/** Adds the C loop as the floor and a target relative to it, if the loop could be compiled. */
+function comparedWithLoop(writers: number, atLeast: number, each: BenchCase): BenchCase {
   const floor = writeLoop(writers);
   return floor === undefined ? each : { ...each, floor, bar: { atLeast } };
 }
 
 const fileMode = "filesystem backend";
 const journalMode = "filesystem backend, journal: true";
-/** As long as the files of a journal's writes are not waited for. */
+/** Short enough that writers never wait for the journal to be flushed. */
 const burst: Time = {
   seconds: { full: 2, small: 1, tiny: 0.1 },
   parts: { full: 1, small: 1, tiny: 1 },
 };
 const rounds = { full: 5, small: 3, tiny: 1 };
 
-/** The longest that others wait for the event loop while many write, 99 times of 100. */
+/** The 99th percentile of event loop delay during concurrent writes. */
 function loopDelay(writers: number): Contestant {
   const applied = applying(fileMode, writers);
   return {
@@ -90,7 +93,7 @@ function loopDelay(writers: number): Contestant {
 }
 
 export const writeCases: readonly BenchCase[] = [
-  besideLoop(1, 0.6, {
+  comparedWithLoop(1, 0.6, {
     name: "applies that survive power loss, 1 writer",
     measures: "rate",
     unit: "applies/s",
@@ -99,7 +102,9 @@ export const writeCases: readonly BenchCase[] = [
     subject: applying(fileMode, 1),
     peers: [applying(journalMode, 1, { journal: true }), ...peersWriting(1)],
   }),
-  besideLoop(64, 1.1, {
+  // CPU limits this case. A C program that batches as the backend does needs 140 µs for each write, nearly all
+  // in the kernel. Node needs about 200 on its workers and 70 on the main thread, which fills two cores at 0.8.
+  comparedWithLoop(64, 1.1, {
     name: "applies that survive power loss, 64 writers",
     measures: "rate",
     unit: "applies/s",

@@ -1,4 +1,4 @@
-/** Writers that go on for so long, whatever they come to. */
+/** Writers that run for a fixed time. */
 
 import { join } from "node:path";
 import { createFsBackend, type FsBackendOptions } from "@engenho/backend-fs";
@@ -8,7 +8,7 @@ import { callAll } from "../../src/call-all.ts";
 import { makeDirectory } from "./directories.ts";
 import { whenFilesAreWritten } from "./when-files-are-written.ts";
 
-/** How long, and in how many parts. */
+/** The duration, and the number of intervals that it is divided into. */
 export interface Time {
   readonly seconds: Readonly<Record<Size, number>>;
   readonly parts: Readonly<Record<Size, number>>;
@@ -17,9 +17,9 @@ export interface Time {
 const writers = 64;
 
 /**
- * 64 writers without a pause, each round in a directory that is new.
+ * 64 continuous writers, in a new namespace for each round.
  *
- * @param of Makes the round's figure of the rates of its parts.
+ * @param of Computes the round's figure from the rates of its intervals.
  */
 export function writingFor(
   name: string,

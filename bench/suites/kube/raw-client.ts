@@ -1,4 +1,4 @@
-/** What `node:http2` does by itself with the same server: one connection, and nothing looked at but the status. */
+/** A minimal `node:http2` client: one connection, and only the status is checked. */
 
 import { once } from "node:events";
 import { type ClientHttp2Stream, connect } from "node:http2";
@@ -20,23 +20,25 @@ export async function openRawClient(): Promise<RawClient> {
   const session = connect(endpoint, { ca });
   await once(session, "connect");
   const headers = { authorization: `Bearer ${token}`, accept: "application/json" };
-  const ask = (method: string, place: string, body?: Uint8Array): Promise<void> =>
+  const send = (method: string, place: string, body?: Uint8Array): Promise<void> =>
     new Promise((resolve, reject) => {
       const type = { "content-type": "application/apply-patch+yaml" };
       const stream = session.request({
-        ...{ ":method": method, ":path": place, ...headers },
+        ":method": method,
+        ":path": place,
+        ...headers,
         ...(body === undefined ? {} : type),
       });
       let status = 0;
-      stream.on("response", (answer) => (status = answer[":status"] ?? 0));
+      stream.on("response", (response) => (status = response[":status"] ?? 0));
       stream.on("data", () => {});
       stream.on("error", reject);
       stream.on("end", () => (status < 300 ? resolve() : reject(new Error(`status ${status}`))));
       stream.end(body);
     });
   return {
-    apply: (name, body) => ask("PATCH", `${path}/${name}?fieldManager=bench&force=true`, body),
-    get: (name) => ask("GET", `${path}/${name}`),
+    apply: (name, body) => send("PATCH", `${path}/${name}?fieldManager=bench&force=true`, body),
+    get: (name) => send("GET", `${path}/${name}`),
     async watch(store) {
       const query = `watch=1&labelSelector=engenho.dev/store=${store}`;
       const stream = session.request({ ":path": `${path}?${query}`, ...headers });

@@ -1,4 +1,4 @@
-/** Reads that ask the server and reads that do not, beside plain ones of the same objects. */
+/** Linearizable and cached reads, compared with plain GET requests for the same objects. */
 
 import type { KubeBackendOptions } from "@engenho/backend-kube";
 import type { BenchCase, Contestant } from "../../src/bench-case.ts";

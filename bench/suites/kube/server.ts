@@ -10,22 +10,23 @@ import {
   startControlPlane,
 } from "@engenho/testbed";
 
-const [store, server] = [await serverForTests(etcd), await serverForTests(kubeApiserver)];
+const store = await serverForTests(etcd);
+const server = await serverForTests(kubeApiserver);
 
-/** Whether there is one to measure on; where there is none, that has been said. */
+/** Whether the servers are available. If not, `serverForTests` has printed why. */
 export const hasServer: boolean = store !== undefined && server !== undefined;
 
 let started: Promise<ControlPlane> | undefined;
 let next = 0;
 
-/** It ends with this process. */
+/** The shared control plane, which exits with this process. */
 export async function controlPlane(): Promise<ControlPlane> {
   if (store === undefined || server === undefined) throw new Error("there is no kube-apiserver");
   started ??= startControlPlane({ server, etcd: store });
   return started;
 }
 
-/** A store that no other case has. */
+/** Opens a new store for one case. */
 export async function openStore(options: KubeBackendOptions = {}): Promise<StoreBackend> {
   const { endpoint, token: bearerToken, ca } = await controlPlane();
   const access = { endpoint, bearerToken, tls: { ca }, kinds: ["ConfigMap"] };

@@ -1,4 +1,4 @@
-/** How long after the beginning of an apply its event is read, beside a plain watch that hears of the same writes. */
+/** The latency from an apply to its event, compared with a plain watch of the same writes. */
 
 import type { BenchCase } from "../../src/bench-case.ts";
 import { byRound } from "../../src/fixtures.ts";
@@ -8,11 +8,10 @@ import { freshManifests, openStore } from "./server.ts";
 
 async function openWatched(operations: number): Promise<Watched> {
   const name = crypto.randomUUID();
-  const [store, client] = [await openStore({ store: name }), await openRawClient()];
-  const [watch, plain] = [
-    await store.watch("ConfigMap", undefined, "json"),
-    await client.watch(name),
-  ];
+  const store = await openStore({ store: name });
+  const client = await openRawClient();
+  const watch = await store.watch("ConfigMap", undefined, "json");
+  const plain = await client.watch(name);
   const heard = { backend: (): void => {}, plain: (): void => {} };
   const following = (async () => {
     for await (const { type } of watch) if (type === "added") heard.backend();

@@ -1,4 +1,4 @@
-/** Applies, by one client and by many, beside server-side applies of the same manifests over one connection. */
+/** Applies by one client and by many, compared with plain server-side applies over one connection. */
 
 import { encodeEnvelope } from "@engenho/sdk";
 import type { BenchCase, Contestant } from "../../src/bench-case.ts";
@@ -36,13 +36,14 @@ function patching(clients: number): Contestant {
   };
 }
 
-/** The server's share of what a store costs. */
+/** Measures the server's share of a store's overhead. */
 function patchingMarked(clients: number): Contestant {
   return {
     name: "node:http2: with marks and a watch",
-    note: "Sends a label and annotations as large as the store's, and receives each event without reading it.",
+    note: "sends a label and annotations as large as the store's, and receives each event without parsing it",
     open: async (operations) => {
-      const [client, store] = [await openRawClient(), crypto.randomUUID()];
+      const client = await openRawClient();
+      const store = crypto.randomUUID();
       (await client.watch(store)).resume();
       let manifests: readonly Manifest[] = [];
       return {

@@ -4,23 +4,23 @@ import { etcd, type EtcdCluster, serverForTests, startEtcd } from "@engenho/test
 
 const server = await serverForTests(etcd);
 
-/** Whether there is an etcd to measure on; where there is none, that has been said. */
+/** Whether etcd is available. If not, `serverForTests` has printed why. */
 export const hasEtcd: boolean = server !== undefined;
 
-/** In bytes: nothing is compacted away while it is measured, and etcd's default is 2 GB. */
+/** The database quota in bytes. Nothing is compacted during a run, and etcd's default is only 2 GiB. */
 const quota = 8 * 1024 ** 3;
 
 let started: Promise<EtcdCluster> | undefined;
 let stores = 0;
 
-/** Where the members are. They end with this process. */
+/** The members' endpoints. The members exit with this process. */
 export async function endpoints(): Promise<readonly string[]> {
   if (server === undefined) throw new Error("there is no etcd");
   started ??= startEtcd({ server, size: 3, flags: ["--quota-backend-bytes", String(quota)] });
   return (await started).endpoints;
 }
 
-/** A prefix that no other store has, always of the same length. */
+/** A unique prefix of constant length. */
 export function freshPrefix(): string {
   return `bench-${String(stores++).padStart(4, "0")}`;
 }

@@ -1,7 +1,7 @@
 /**
- * How long nobody's write is acknowledged when the leader is killed, beside plain clients in the same rounds. Each round also
- * holds what was acknowledged against what is there, and what clients and a watch of the backend were told against each other;
- * what is wrong ends the bench.
+ * Measures how long writes stall when the leader is killed, compared with plain clients in the same rounds.
+ * Each round also checks that no acknowledged write was lost and that the history is linearizable; a
+ * violation fails the run.
  */
 
 import { createRaftBackend } from "@engenho/backend-raft";
@@ -17,18 +17,18 @@ import { byRound } from "../../src/fixtures.ts";
 import { freshPrefix } from "./cluster.ts";
 import { PlainClient } from "./plain-client.ts";
 
-/** Of each kind: several, so that one call that hangs is not all. */
+/** The writers in each party. There are several, so that one hung call does not stall the party. */
 const CLIENTS = 8;
-/** Writes that each kind must have acknowledged before the kill, and after it. */
+/** The number of writes that each party must complete before the kill, and again after it. */
 const ENOUGH = 50;
 const kind = "ConfigMap";
-/** How long a call of a plain client may take, in milliseconds; the backend's is 5 s by itself. */
+/** The deadlines of plain clients in milliseconds. The backend's default is 5 s. */
 const plainDeadlines = { plain: 5_000, impatient: 1_000 };
 
 /** Seconds without an acknowledged write. */
 type Gaps = Readonly<Record<"backend" | keyof typeof plainDeadlines, number>>;
 
-/** When writes were acknowledged. */
+/** Counts acknowledged writes and tracks the longest gap between two of them. */
 class Acknowledgements {
   count = 0;
   longest = 0;
@@ -42,7 +42,7 @@ class Acknowledgements {
   }
 }
 
-/** What writes until it is over, and then says whether anything is wrong. */
+/** A group of writers that runs until it is stopped, and then checks its results. */
 interface Party {
   readonly acknowledged: Acknowledgements;
   write(isOver: () => boolean): Promise<void>;
@@ -57,7 +57,8 @@ async function openBackend(endpoints: readonly string[]): Promise<Party> {
   const events: ObservedEvent[] = [];
   const watch = await store.watch(kind, undefined, "yaml");
   const refOf = (id: number) => ({ kind, namespace: "default", name: `w${id}` });
-  let [final, isComplete]: [string | undefined, () => void] = [undefined, () => {}];
+  let final: string | undefined;
+  let isComplete = (): void => {};
   const follow = async (): Promise<void> => {
     for await (const event of watch) {
       events.push(recorder.observe(store, event));
@@ -123,22 +124,21 @@ function openPlain(endpoints: readonly string[], deadlineMs: number): Party {
   };
 }
 
-/** Kills the leader under everybody's writes, and starts it again. */
+/** Kills the leader while all parties write, then restarts it. */
 async function loseLeader(cluster: EtcdCluster, round: number): Promise<Gaps> {
   const { length } = cluster.endpoints;
-  // Some begin at the leader and some at a follower: everybody alike.
+  // Rotate the first endpoint, so that some rounds start at the leader and some at a follower.
   const first = (round + length) % length;
   const endpoints = [...cluster.endpoints.slice(first), ...cluster.endpoints.slice(0, first)];
   const backend = await openBackend(endpoints);
-  const [plain, impatient] = [
-    openPlain(endpoints, plainDeadlines.plain),
-    openPlain(endpoints, plainDeadlines.impatient),
-  ];
+  const plain = openPlain(endpoints, plainDeadlines.plain);
+  const impatient = openPlain(endpoints, plainDeadlines.impatient);
   const parties = [backend, plain, impatient];
   let isOver = false;
   /**
-   * Once they are set, who has enough writes no more: what the fast write while the slow wait for their deadlines, the killed member
-   * would have to catch up with, and one that is more than 5,000 writes behind takes minutes ("too many requests").
+   * After the kill, each party stops at its goal. Otherwise fast parties would keep writing while slow ones
+   * wait for their deadlines, and a member more than 5,000 writes behind takes minutes to catch up ("too many
+   * requests").
    */
   let lastGoals: readonly number[] = [];
   const writing = parties.map((party, i) =>
@@ -173,12 +173,13 @@ async function loseLeader(cluster: EtcdCluster, round: number): Promise<Gaps> {
   };
 }
 
-/** A cluster of their own, for the other cases need theirs whole. */
+/** A separate cluster, because the other cases need theirs intact. */
 const cluster = shared(async () => startEtcd({ server: await findServer(etcd), size: 3 }));
 const roundOf = byRound((): { gaps?: Promise<Gaps> } => ({}));
 
 function shared(start: () => Promise<EtcdCluster>) {
-  let [started, users]: [Promise<EtcdCluster> | undefined, number] = [undefined, 0];
+  let started: Promise<EtcdCluster> | undefined;
+  let users = 0;
   return {
     open: (): Promise<EtcdCluster> => {
       users++;
@@ -192,14 +193,15 @@ function shared(start: () => Promise<EtcdCluster>) {
   };
 }
 
-/** Whoever comes first in a round has the leader killed for all. */
+/** The first contestant to run in a round kills the leader for all of them. */
 function contestant(of: keyof Gaps, name: string, note: string): Contestant {
   return {
     name,
     note,
     open: async (): Promise<Trial> => {
       const members = await cluster.open();
-      let [round, figure] = [0, Number.NaN];
+      let round = 0;
+      let figure = Number.NaN;
       return {
         before: (present) => void (round = present),
         run: async () => {
@@ -222,18 +224,18 @@ export const leaderLoss: BenchCase = {
   subject: contestant(
     "backend",
     "etcd-raft backend, 8 writers",
-    "loses no acknowledged write, and what its clients and its watch are told is checked in each round",
+    "is checked in each round for lost writes and for a linearizable history",
   ),
   floor: contestant(
     "plain",
     "grpc-js, 8 writers, deadlines of 5 s",
-    "is one channel to all members, with grpc-js's own choice among them, and writes anew what fails",
+    "uses one channel to all members, lets grpc-js choose among them, and retries failed writes",
   ),
   peers: [
     contestant(
       "impatient",
       "grpc-js, 8 writers, deadlines of 1 s",
-      "is the same, and gives calls up that the backend would wait for",
+      "does the same, but abandons calls that the backend would wait for",
     ),
   ],
   bar: { atMost: 1.3 },

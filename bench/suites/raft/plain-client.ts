@@ -1,10 +1,10 @@
-/** What grpc-js by itself does with several members: one channel, and calls that are made anew when they fail. */
+/** Plain grpc-js failover: one channel to several members, with retries. */
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { Client, credentials } from "@grpc/grpc-js";
 import { fieldOf, put, range } from "./raw-messages.ts";
 
-/** After a call that has failed, in milliseconds. */
+/** The pause after a failed call, in milliseconds. */
 const PAUSE_MS = 10;
 
 /** Puts and gets, with a deadline each. */
@@ -25,20 +25,20 @@ export class PlainClient {
 
   /** Whether it was acknowledged. */
   async put(key: string, value: string): Promise<boolean> {
-    const answer = await this.#call("Put", put(key, new TextEncoder().encode(value)));
-    if (answer === undefined) await sleep(PAUSE_MS);
-    return answer !== undefined;
+    const response = await this.#call("Put", put(key, new TextEncoder().encode(value)));
+    if (response === undefined) await sleep(PAUSE_MS);
+    return response !== undefined;
   }
 
-  /** What the key holds; waits until somebody says so. */
+  /** Reads a key, retrying until a member responds. */
   async get(key: string): Promise<string> {
     for (;;) {
-      const answer = await this.#call("Range", range(key));
-      if (answer === undefined) {
+      const response = await this.#call("Range", range(key));
+      if (response === undefined) {
         await sleep(PAUSE_MS);
         continue;
       }
-      const found = fieldOf(answer, 2)?.bytes() ?? new Uint8Array();
+      const found = fieldOf(response, 2)?.bytes() ?? new Uint8Array();
       return new TextDecoder().decode(fieldOf(found, 5)?.bytes());
     }
   }
@@ -55,7 +55,7 @@ export class PlainClient {
         (bytes: Buffer) => bytes,
         request,
         { deadline: Date.now() + this.#deadlineMs },
-        (_, answer) => resolve(answer),
+        (_, response) => resolve(response),
       );
     });
   }

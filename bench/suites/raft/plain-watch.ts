@@ -1,24 +1,26 @@
-/** A plain watch on a thread of its own: neither it nor the backend's waits for what the other one does with an event. */
+/** A plain watch on its own thread, so that it and the backend's watch do not delay each other. */
 
 import { once } from "node:events";
 import { isMainThread, parentPort, Worker, workerData } from "node:worker_threads";
 import { RawEtcd } from "./raw-etcd.ts";
 
-/** What is watched: keys from one up to before another. */
+/** The endpoint and the key range `[key, end)` to watch. */
 interface Watched {
   readonly endpoint: string;
   readonly key: string;
   readonly end: string;
 }
 
-/** A watch that writes down when events come. */
+/** A watch that records when its events arrive. */
 export interface PlainWatch {
-  /** When the next so many events came, in order: times of `process.hrtime.bigint()`, which all threads share. */
+  /**
+   * The arrival times of the next `count` events, from `process.hrtime.bigint()`, which all threads share.
+   */
   heard(count: number): Promise<readonly bigint[]>;
   close(): Promise<unknown>;
 }
 
-/** Resolves when the watch has begun. */
+/** Resolves when the watch has started. */
 export async function openPlainWatch(watched: Watched): Promise<PlainWatch> {
   const worker = new Worker(new URL(import.meta.url), { workerData: watched });
   await once(worker, "message");

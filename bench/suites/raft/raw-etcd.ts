@@ -1,6 +1,6 @@
 /**
- * The floor: what `@grpc/grpc-js` does by itself, with its own defaults. Requests are bytes that were made before, and of an
- * answer no more is read than whether it is the one that was hoped for.
+ * The floor: plain `@grpc/grpc-js` with its defaults. Requests are encoded in advance, and responses are
+ * decoded only enough to check for success.
  */
 
 import { Client, credentials } from "@grpc/grpc-js";
@@ -23,19 +23,19 @@ export class RawEtcd {
     this.#client = new Client(new URL(endpoint).host, credentials.createInsecure());
   }
 
-  /** Does a transaction, which must succeed. */
+  /** Runs a transaction, which must succeed. */
   async transact(request: Uint8Array): Promise<void> {
     if (fieldOf(await this.#call("Txn", request), 2) === undefined)
       throw new Error("a condition of the transaction does not hold");
   }
 
-  /** Reads what must be there. */
+  /** Reads a key, which must exist. */
   async read(request: Uint8Array): Promise<void> {
     if (fieldOf(await this.#call("Range", request), 2) === undefined)
       throw new Error("there is no such key");
   }
 
-  /** Writes a key that is as it was until it is written again: what stands for a store's pointer. */
+  /** Writes a key that stands in for a store's pointer, and returns its revision. */
   async guard(key: string): Promise<Guard> {
     await this.#call("Put", put(key, new TextEncoder().encode(crypto.randomUUID())));
     const found = fieldOf(await this.#call("Range", range(key)), 2)?.bytes();
@@ -44,23 +44,25 @@ export class RawEtcd {
     return { key, revision: BigInt(revision) };
   }
 
-  /** Removes all keys from one up to before another. */
+  /** Deletes the keys in `[key, end)`. */
   async remove(key: string, end: string): Promise<void> {
     await this.#call("DeleteRange", deleteRange(key, end));
   }
 
-  /** Resolves when a watch of such keys has begun, which tells of each answer how many events are in it. */
-  async watch(key: string, end: string, tell: (events: number) => void): Promise<void> {
+  /**
+   * Starts a watch that reports the number of events in each response, and resolves once it is established.
+   */
+  async watch(key: string, end: string, onEvents: (events: number) => void): Promise<void> {
     const stream = this.#client.makeBidiStreamRequest<Uint8Array, Buffer>(
       "/etcdserverpb.Watch/Watch",
       asBuffer,
-      asItIs,
+      identity,
     );
     const begun = new Promise<void>((resolve) => {
-      stream.on("data", (answer: Buffer) => {
-        const events = countOf(answer, 11);
+      stream.on("data", (response: Buffer) => {
+        const events = countOf(response, 11);
         if (events === 0) resolve();
-        else tell(events);
+        else onEvents(events);
       });
     });
     stream.write(watchCreate(key, end));
@@ -76,11 +78,11 @@ export class RawEtcd {
       this.#client.makeUnaryRequest<Uint8Array, Buffer>(
         `/etcdserverpb.KV/${name}`,
         asBuffer,
-        asItIs,
+        identity,
         request,
-        (error, answer) => {
-          if (answer === undefined) reject(error ?? new Error("no answer"));
-          else resolve(answer);
+        (error, response) => {
+          if (response === undefined) reject(error ?? new Error("no answer"));
+          else resolve(response);
         },
       );
     });
@@ -91,6 +93,6 @@ function asBuffer({ buffer, byteOffset, length }: Uint8Array): Buffer {
   return Buffer.from(buffer, byteOffset, length);
 }
 
-function asItIs(answer: Buffer): Buffer {
-  return answer;
+function identity(response: Buffer): Buffer {
+  return response;
 }

@@ -1,4 +1,4 @@
-/** etcd's messages as bytes, as the backend would send them, made without its code. */
+/** Encodes the requests that the backend would send, without using its code. */
 
 import { BinaryReader, BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
 
@@ -8,10 +8,10 @@ type Fields = readonly (readonly [
   value: Uint8Array | string | bigint | readonly Uint8Array[],
 ])[];
 
-/** What a store writes beside the envelope: the layout's version and the write's name. */
+/** The bytes that a store writes before the envelope: a version and the write id. */
 const headerBytes = 17;
 
-/** A key that must still be as it was changed in this revision. */
+/** A key that must still have this mod revision. */
 export interface Guard {
   readonly key: string;
   readonly revision: bigint;
@@ -30,7 +30,7 @@ export function range(key: string): Uint8Array {
   return message([[1, key]]);
 }
 
-/** A deletion of all keys from one up to before another. */
+/** A deletion of the keys in `[key, end)`. */
 export function deleteRange(key: string, end: string): Uint8Array {
   return message([
     [1, key],
@@ -38,12 +38,12 @@ export function deleteRange(key: string, end: string): Uint8Array {
   ]);
 }
 
-/** A watch of the same. */
+/** A watch of the keys in `[key, end)`. */
 export function watchCreate(key: string, end: string): Uint8Array {
   return message([[1, deleteRange(key, end)]]);
 }
 
-/** Puts, if the guard holds and none of the keys is there that are to be absent. */
+/** A transaction that puts keys if the guard holds and the keys in `absent` do not exist. */
 export function guardedPuts(
   guard: Guard,
   puts: readonly { readonly key: string; readonly value: Uint8Array }[],
@@ -65,7 +65,7 @@ export function guardedPuts(
   ]);
 }
 
-/** What a key of a store holds: the envelope, and before it as many bytes as the store needs for itself. */
+/** A value of the size that a store writes: a header followed by the envelope. */
 export function storedValue(envelope: Uint8Array): Uint8Array {
   const value = new Uint8Array(headerBytes + envelope.length);
   crypto.getRandomValues(value.subarray(0, headerBytes));

@@ -1,24 +1,24 @@
-/** Keys and a guard like a store's, written and read without the backend. */
+/** Writes and reads keys like a store's, without the backend. */
 
 import type { LoadedEntry, ResourceRef } from "@engenho/sdk";
 import { endpoints, freshPrefix } from "./cluster.ts";
 import { RawEtcd } from "./raw-etcd.ts";
 import { guardedPuts, range, storedValue } from "./raw-messages.ts";
 
-/** What a floor is made of. */
+/** The operations that the floors use. */
 export interface RawStore {
   readonly etcd: RawEtcd;
-  /** The transaction that writes an entry whose key is not there yet. */
+  /** The transaction that creates an entry. */
   creation(entry: LoadedEntry): Uint8Array;
-  /** The transaction that writes entries, be they there or not. */
+  /** The transaction that creates or replaces entries. */
   puts(entries: readonly LoadedEntry[]): Uint8Array;
-  /** The read of one. */
+  /** The request that reads one entry. */
   reading(ref: ResourceRef): Uint8Array;
   /** Removes all entries. */
   clear(): Promise<void>;
 }
 
-/** A store on the member that the backend asks too: the first one. */
+/** Connects to the first member, which the backend uses too. */
 export async function openRawStore(): Promise<RawStore> {
   const [endpoint = ""] = await endpoints();
   const etcd = new RawEtcd(endpoint);
@@ -34,7 +34,7 @@ export async function openRawStore(): Promise<RawStore> {
   return {
     etcd,
     creation: (entry) => {
-      // As the backend does, which can recall a creation by the second key.
+      // The second key is the fence that the backend also checks on a creation.
       const absent = [keyOf(entry.ref), `${prefix}/:recalled/${crypto.randomUUID()}`];
       return guardedPuts(guard, [keyAndValue(entry)], absent);
     },

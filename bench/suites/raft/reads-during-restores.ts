@@ -1,4 +1,6 @@
-/** What another handle reads while a store is restored: all of the old one, or all of the new one. */
+/**
+ * Reads from another handle during restores. Each must see the complete old store or the complete new one.
+ */
 
 import { createRaftBackend } from "@engenho/backend-raft";
 import { encodeEnvelope, encodeSnapshot, type LoadedEntry, type StoreBackend } from "@engenho/sdk";
@@ -7,11 +9,13 @@ import { envelopeOf, freshManifests } from "../../src/fixtures.ts";
 import { endpoints, freshPrefix } from "./cluster.ts";
 
 const restored: Readonly<Record<Size, number>> = { full: 20_000, small: 2_000, tiny: 200 };
-/** How many resources each read sees, which bear the number of their store: more than etcd takes in one transaction. */
+/**
+ * The number of resources in each list, tagged with their store's number. It exceeds one etcd transaction.
+ */
 const marks = 256;
 const kind = "Mark";
 
-/** Stores with a number: there are as many resources more in them. */
+/** Numbered snapshots. Snapshot `n` has `n` extra resources. */
 class NumberedStores {
   readonly #size: Size;
   readonly #others: readonly LoadedEntry[];
@@ -29,7 +33,7 @@ class NumberedStores {
     return encodeSnapshot([...marked, ...this.#others]);
   }
 
-  /** Reads, and throws for anything that is neither of these two stores whole, or older than what was seen before. */
+  /** Lists the marks, and throws unless they are exactly those of store `before` or store `after`. */
   async read(store: StoreBackend, before: number, after: number): Promise<number> {
     const { items } = await store.list(kind, undefined, "json");
     const [number = Number.NaN, ...more] = new Set(items.map(({ body }) => numberIn(body)));
@@ -38,7 +42,7 @@ class NumberedStores {
     for (const each of [number, total]) {
       if (isWhole && (each === before || each === after)) continue;
       throw new Error(
-        `a read saw no whole store: ${items.length} marks of ${[number, ...more].join(", ")}`,
+        `a read saw a partial store: ${items.length} marks of ${[number, ...more].join(", ")}`,
       );
     }
     return number;
@@ -64,17 +68,19 @@ export const readsDuringRestores: BenchCase = {
   rounds: { full: 1, small: 1, tiny: 1 },
   isWarm: true,
   subject: {
-    name: "etcd-raft backend, another handle than the one that restores",
+    name: "etcd-raft backend, on a second handle",
     open: async (operations, size) => {
       const options = { endpoints: await endpoints(), prefix: freshPrefix() };
-      const [writer, reader] = [await createRaftBackend(options), await createRaftBackend(options)];
+      const writer = await createRaftBackend(options);
+      const reader = await createRaftBackend(options);
       const stores = new NumberedStores(size);
       let number = 0;
       await writer.restore(stores.snapshot(number));
       let figure = 0;
       return {
         run: async () => {
-          let [reads, seconds] = [0, 0];
+          let reads = 0;
+          let seconds = 0;
           while (reads < operations) {
             const snapshot = stores.snapshot(number + 1);
             let isOver = false;
@@ -85,7 +91,7 @@ export const readsDuringRestores: BenchCase = {
             await restoring;
             seconds += (performance.now() - begun) / 1000;
             number++;
-            // The restore is acknowledged: nobody sees the old store any more.
+            // The restore is acknowledged, so no read may see the old store now.
             await stores.read(reader, number, number);
           }
           figure = reads / seconds;

@@ -1,4 +1,4 @@
-/** Reads that ask the cluster, beside plain ones of the same key, and reads that do not. */
+/** Linearizable reads compared with plain range requests, and reads from memory. */
 
 import { createRaftBackend, type RaftBackendOptions } from "@engenho/backend-raft";
 import type { BenchCase, Contestant } from "../../src/bench-case.ts";
@@ -9,7 +9,7 @@ import { openRawStore } from "./raw-store.ts";
 
 const held = 1_000;
 
-/** As many reads of the one after the other. */
+/** Yields `count` items, cycling through the list. */
 function* inTurn<T>(items: readonly T[], count: number): Generator<T, void> {
   for (let i = 0; i < count; i++) yield items[i % items.length] as T;
 }

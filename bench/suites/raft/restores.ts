@@ -1,4 +1,4 @@
-/** Restores, beside the same values written in plain transactions. */
+/** Restores, compared with writing the same values in plain transactions. */
 
 import { createRaftBackend } from "@engenho/backend-raft";
 import { encodeSnapshot, type LoadedEntry } from "@engenho/sdk";
@@ -8,10 +8,11 @@ import { byRound, envelopeOf, freshManifests } from "../../src/fixtures.ts";
 import { endpoints, freshPrefix } from "./cluster.ts";
 import { openRawStore } from "./raw-store.ts";
 
-/** As the backend does: how many keys etcd takes in one transaction, and how many of these are under way at once. */
-const [keysAtOnce, transactionsAtOnce] = [128, 4];
+/** The backend's batch size and concurrency. */
+const keysAtOnce = 128;
+const transactionsAtOnce = 4;
 
-/** What a round writes, the same for both. */
+/** The entries of a round, shared by both contestants. */
 let count = 0;
 const entriesInRound = byRound(() => freshEntries(count));
 
@@ -20,7 +21,7 @@ function freshEntries(number: number): readonly LoadedEntry[] {
 }
 
 const restoring: Contestant = {
-  name: "etcd-raft backend, as full before",
+  name: "etcd-raft backend, replacing a full store",
   open: async (operations) => {
     count = operations;
     const store = await createRaftBackend({

@@ -1,4 +1,4 @@
-/** How long after the beginning of an apply its event is read, beside a plain watch that hears of the same writes. */
+/** The latency from an apply to its event, compared with a plain watch of the same writes. */
 
 import { createRaftBackend } from "@engenho/backend-raft";
 import type { BenchCase } from "../../src/bench-case.ts";
@@ -21,7 +21,8 @@ async function openWatched(operations: number): Promise<Watched> {
   };
   const following = follow();
   const measure = byRound(async () => {
-    const [began, ended]: [bigint[], bigint[]] = [[], []];
+    const began: bigint[] = [];
+    const ended: bigint[] = [];
     for (const { bytes } of freshBodies(operations)) {
       const hearing = new Promise<void>((resolve) => {
         heard = () => {

@@ -1,4 +1,4 @@
-/** Applies, by one client and by many, beside the same transactions without the backend. */
+/** Applies by one client and by many, compared with the same transactions sent directly. */
 
 import { createRaftBackend } from "@engenho/backend-raft";
 import type { BenchCase, Contestant } from "../../src/bench-case.ts";
@@ -57,7 +57,7 @@ function writing(clients: number, atLeast: number, operations: BenchCase["operat
 }
 
 export const writeCases: readonly BenchCase[] = [
-  // Rounds of 1,000, which are over in a second or two, came to 0.72 to 1.10 times the floor.
+  // Use long rounds: with 1,000 applies, the ratio to the floor varied from 0.72 to 1.10.
   writing(1, 0.9, { full: 5_000, small: 100, tiny: 5 }),
   writing(64, 0.85, { full: 6_400, small: 640, tiny: 64 }),
 ];

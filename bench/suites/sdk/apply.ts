@@ -1,4 +1,4 @@
-/** Writes: what an apply costs beside the parsing that it cannot do without. */
+/** The cost of an apply, compared with the parsing that it needs. */
 
 import {
   createInMemoryBackend,
@@ -15,7 +15,7 @@ import type { Manifest } from "../../src/manifests.ts";
 import { cborOptions } from "./cbor-options.ts";
 import { keyOf, type KeyValueStore, peersThat } from "./peers.ts";
 
-/** Which manifests a round is about; every contestant of one case gets the same. */
+/** Returns a round's manifests, which are the same for every contestant of a case. */
 type Given = (operations: number, round: number) => readonly Manifest[];
 
 function given(): Given {
@@ -27,7 +27,7 @@ function given(): Given {
   };
 }
 
-/** Applies each round's manifests to a store that is empty. */
+/** Applies each round's manifests to an empty store. */
 function applying(
   manifests: Given,
   format: ResourceFormat,
@@ -54,7 +54,7 @@ function applying(
   };
 }
 
-/** Does something with each of a round's bodies, one after another. */
+/** Calls `read` on each of a round's bodies in turn. */
 function reading<T>(
   name: string,
   manifests: Given,
@@ -81,7 +81,10 @@ const jsonTextOf = ({ text }: Manifest): string => JSON.stringify(parse(text));
 const jsonOf = (manifest: Manifest): Uint8Array => new TextEncoder().encode(jsonTextOf(manifest));
 const decoder = new Decoder(cborOptions);
 
-const [yamlBodies, moreYamlBodies, jsonBodies, nativeBodies] = [given(), given(), given(), given()];
+const yamlBodies = given();
+const moreYamlBodies = given();
+const jsonBodies = given();
+const nativeBodies = given();
 
 export const applyCases: readonly BenchCase[] = [
   {
@@ -112,7 +115,7 @@ export const applyCases: readonly BenchCase[] = [
     bar: { atLeast: 10 },
   },
   {
-    name: "apply YAML, 1 KB, beside a fast parser",
+    name: "apply YAML, 1 KB, against a fast parser",
     measures: "rate",
     unit: "applies/s",
     operations: { full: 5_000, small: 500, tiny: 5 },
@@ -121,7 +124,7 @@ export const applyCases: readonly BenchCase[] = [
     bar: { atLeast: 1 },
   },
   {
-    name: "apply JSON of the same",
+    name: "apply the same as JSON",
     measures: "rate",
     unit: "applies/s",
     operations: { full: 2_000, small: 300, tiny: 5 },

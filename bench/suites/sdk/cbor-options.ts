@@ -1,4 +1,4 @@
-/** How the SDK uses cbor-x (`codec/cbor-writer.ts`): a floor that worked otherwise would be no floor. */
+/** The options that the SDK passes to cbor-x. The floors must use the same ones to be comparable. */
 
 export const cborOptions = {
   useRecords: false,

@@ -1,4 +1,4 @@
-/** How long a verb on a large store keeps other work waiting. */
+/** How long an operation on a large store blocks the event loop. */
 
 import { setImmediate } from "node:timers/promises";
 import { createInMemoryBackend, encodeSnapshot, type StoreBackend } from "@engenho/sdk";
@@ -20,11 +20,11 @@ const verbs: Readonly<Record<string, Task>> = {
 
 const copy: Contestant = {
   ...contestant("a copy of the snapshot", async (_, snapshot) => snapshot.slice()),
-  note: "is what a restore must make before it returns, since its caller may overwrite the bytes",
+  note: "is what a restore must make before it returns, unless it is called with `copy: false`",
 };
 
 export const loopCases: readonly BenchCase[] = Object.entries(verbs).map(([verb, task]) => ({
-  name: `longest hold of the event loop: ${verb}, 1 KB each`,
+  name: `longest event loop stall: ${verb}, 1 KB each`,
   measures: "seconds",
   operations: { full: 100_000, small: 2_000, tiny: 10 },
   subject: contestant("in-memory backend", task),

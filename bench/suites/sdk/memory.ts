@@ -1,4 +1,4 @@
-/** What a full store takes, beside the bytes that it is full of. */
+/** The memory of a full store, compared with the size of its payloads. */
 
 import { createInMemoryBackend } from "@engenho/sdk";
 import type { BenchCase, Contestant } from "../../src/bench-case.ts";
@@ -13,7 +13,7 @@ const payload: Contestant = {
   open: (operations) => ({ bytes: operations * manifestBytes, run: () => {} }),
 };
 
-/** How many go through a store that is closed again, before anything is measured. */
+/** The number of applies to a throwaway store before the measurement. */
 const warmUp = 2_000;
 
 export const memoryCases: readonly BenchCase[] = [
@@ -43,7 +43,7 @@ export const memoryCases: readonly BenchCase[] = [
     peers: [
       {
         name: "a Map of the bytes",
-        note: "what a program keeps by itself: no copy of its own, no envelope, no revision",
+        note: "is what a program would keep by itself: no copy, no envelope and no revision",
         open: (operations) => {
           const map = new Map<string, Uint8Array>();
           return {

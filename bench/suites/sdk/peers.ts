@@ -1,4 +1,4 @@
-/** Stores of keys and values that others use for the same bytes: what each does, and what it does not. */
+/** In-memory key-value stores to compare with, each with a note on what it leaves out. */
 
 import { Keyv } from "keyv";
 import { MemoryLevel } from "memory-level";
@@ -6,11 +6,11 @@ import { createStorage } from "unstorage";
 import memoryDriver from "unstorage/drivers/memory";
 import type { Contestant, Trial } from "../../src/bench-case.ts";
 
-/** What the cases ask of a peer. */
+/** The interface that the cases need from a peer. */
 export interface KeyValueStore {
   set(key: string, value: Uint8Array): Promise<unknown>;
   get(key: string): Promise<unknown>;
-  /** Reads every value; tells how many there are. */
+  /** Reads every value and returns their number. */
   readAll(): Promise<number>;
   delete(key: string): Promise<unknown>;
   close(): Promise<unknown>;
@@ -25,7 +25,7 @@ interface Peer {
 const peers: readonly Peer[] = [
   {
     name: "unstorage, memory driver",
-    note: "keeps the caller's own object in a Map: no copy, no parsing, no revisions, no order, no events of a kind",
+    note: "keeps the caller's object in a Map, without copying, parsing, revisions, ordering or watches by kind",
     makeStore: () => {
       const storage = createStorage({ driver: memoryDriver() });
       return {
@@ -43,7 +43,7 @@ const peers: readonly Peer[] = [
   },
   {
     name: "keyv",
-    note: "keeps JSON text in a Map, the bytes as base64: a copy of its own, but no parsing, no revisions, no order, no watch",
+    note: "keeps a JSON copy with base64 bytes in a Map, without parsing, revisions, ordering or watches",
     makeStore: () => {
       const keyv = new Keyv<Uint8Array>();
       return {
@@ -61,7 +61,7 @@ const peers: readonly Peer[] = [
   },
   {
     name: "memory-level",
-    note: "keeps the caller's own bytes in a sorted tree, with iterators over a fixed view: no copy, no parsing, no revisions, no watch",
+    note: "keeps the caller's bytes in a sorted tree with snapshot iterators, without copying, parsing, revisions or watches",
     makeStore: () => {
       const level = new MemoryLevel<string, Uint8Array>({
         valueEncoding: "view",
@@ -82,7 +82,7 @@ const peers: readonly Peer[] = [
   },
 ];
 
-/** A row for each peer: the same case, done with its store. */
+/** One contestant for each peer, running the same case on its store. */
 export function peersThat(
   open: (makeStore: () => KeyValueStore, operations: number) => Trial | Promise<Trial>,
 ): readonly Contestant[] {
@@ -93,7 +93,7 @@ export function peersThat(
   }));
 }
 
-/** A key that a store of keys and values can have: unstorage gives slashes and NUL a meaning. */
+/** A key that every peer accepts. unstorage treats slashes and NUL specially. */
 export function keyOf({
   kind,
   namespace,

@@ -14,7 +14,7 @@ function getting(format: ResourceFormat): Contestant {
       let store: StoreBackend | undefined;
       let held = freshManifests(operations);
       return {
-        // New ones each time: nothing that was rendered before is of use.
+        // Use new resources each time, so that the translation cache cannot help.
         before: async () => {
           held = freshManifests(operations);
           await store?.close();
@@ -50,7 +50,7 @@ function listing(format: ResourceFormat): Contestant {
   };
 }
 
-/** What a user does without a backend: parses each and prints it as JSON. */
+/** The manual alternative to a backend: parse each manifest and print it as JSON. */
 const translatingByHand: Contestant = {
   name: "JSON.stringify(parse(text), null, 2)",
   open: (operations) => {

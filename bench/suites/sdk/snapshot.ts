@@ -1,4 +1,4 @@
-/** Whole stores: snapshot, restore, and opening what a driver has kept. */
+/** Operations on whole stores: snapshot, restore and open. */
 
 import {
   createBackend,
@@ -26,18 +26,18 @@ function freshEntries(count: number): LoadedEntry[] {
   return Array.from(freshStream(count), entryOf);
 }
 
-/** What a snapshot says of one, as cbor-x takes it: keys in the wire format's order. */
+/** A snapshot entry as input for cbor-x, with keys in the wire format's order. */
 function wireEntry({ ref: { kind, name, namespace }, envelope }: LoadedEntry): unknown {
   return [{ kind, name, namespace: namespace ?? null }, envelope];
 }
 
-/** The snapshot that a round restores, the same for everybody. */
+/** The snapshot that a round restores, shared by all contestants. */
 let restoredCount = 0;
 const restoredInRound = byRound(() => encodeSnapshot(freshEntries(restoredCount)));
 
 /**
- * What is restored and decoded before each run. So much garbage is left by the run before that all of it
- * has to go, and the optimised code goes with it.
+ * A snapshot for warming up before each run. The previous run's garbage needs a full collection, which also
+ * discards optimised code.
  */
 function smallSnapshot(): Uint8Array {
   return encodeSnapshot(freshEntries(1_000));
@@ -56,7 +56,7 @@ export const snapshotCases: readonly BenchCase[] = [
         await store.restore(encodeSnapshot(freshEntries(operations)));
         let last: ResourceRef | undefined;
         return {
-          // One comes and one goes: what was written last time is of no use.
+          // Add one resource and remove another, so that the previous snapshot cannot be reused.
           before: async () => {
             const [one] = freshManifests(1);
             if (one !== undefined) await store.apply("native", envelopeOf(one));
@@ -88,7 +88,7 @@ export const snapshotCases: readonly BenchCase[] = [
     unit: "resources/s",
     operations: resources,
     subject: {
-      name: "in-memory backend, empty before",
+      name: "in-memory backend, into an empty store",
       open: (operations) => {
         restoredCount = operations;
         let store: StoreBackend | undefined;

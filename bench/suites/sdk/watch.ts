@@ -1,4 +1,4 @@
-/** Watches: one change to many readers, and the replay that each begins with. */
+/** Watches: fan-out of one change to many readers, and the initial replay. */
 
 import {
   createInMemoryBackend,
@@ -11,12 +11,12 @@ import type { BenchCase, Contestant, Size } from "../../src/bench-case.ts";
 import { envelopeOf, freshManifests, freshStream, storeOf } from "../../src/fixtures.ts";
 import type { Manifest } from "../../src/manifests.ts";
 
-/** How many watch at once. */
+/** The number of concurrent watches. */
 const readers: Readonly<Record<Size, number>> = { full: 1_000, small: 1_000, tiny: 10 };
 
 /**
- * Applies YAML, or envelopes of it, to a store that many watch, and goes on when each of them has read
- * the event. The rate counts events read, with a body of the reader's own in each.
+ * Applies manifests to a store with many watches, and waits until all have read each event. The rate counts
+ * events read, each with its own copy of the body.
  */
 function watched(applied: "yaml" | "native", format: ResourceFormat): Contestant {
   return {
@@ -60,14 +60,14 @@ function watched(applied: "yaml" | "native", format: ResourceFormat): Contestant
   };
 }
 
-/** As a server that has run for a while: the code that parses is optimised. */
+/** Warms up the parser, as in a server that has been running for a while. */
 async function parseOften(times: number): Promise<void> {
   const other = await createInMemoryBackend();
   for (const { bytes } of freshStream(times)) await other.apply("yaml", bytes);
   await other.close();
 }
 
-/** What is least: each listener is called with the event, and a copy of the body. */
+/** The floor: call each listener with the event and a copy of the body. */
 function calledBack(bodyOf: (manifest: Manifest) => Uint8Array): Contestant {
   return {
     name: "plain callbacks with a copied body",
@@ -103,7 +103,7 @@ const events = { full: 20_000, small: 2_000, tiny: 20 };
 
 export const watchCases: readonly BenchCase[] = [
   {
-    // The envelope has to be read and no YAML parsed: what telling the watches takes is what is seen.
+    // Applying envelopes needs no YAML parsing, so this case measures the fan-out alone.
     name: "one apply to 1,000 watches",
     measures: "rate",
     unit: "events/s",
