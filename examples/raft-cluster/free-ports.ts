@@ -1,12 +1,12 @@
-/** Ports of the loopback address for nodes. */
+/** Finds free loopback ports for the nodes. */
 
 import { randomInt } from "node:crypto";
 import { once } from "node:events";
 import { createServer } from "node:net";
 
 /**
- * Different ports that were free a moment ago, as was the one below each. They are below those that systems give to outgoing
- * connections, so that none of these takes the port of a node that is down.
+ * Returns distinct ports that were just free, as was the port below each. They are below the ephemeral range,
+ * so that no outgoing connection takes the port of a node that is down.
  */
 export async function freePorts(count: number): Promise<readonly number[]> {
   const ports = new Set<number>();

@@ -1,4 +1,4 @@
-/** Three nodes of one cluster, one of which is killed: `npm start`, or `npm start -- /path/to/etcd`. */
+/** Runs three nodes and kills one of them: `npm start`, or `npm start -- /path/to/etcd`. */
 
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -9,7 +9,7 @@ import { type NodeProcess, startNode } from "./node-process.ts";
 const [etcd = "etcd"] = process.argv.slice(2);
 const directory = await mkdtemp(join(tmpdir(), "engenho-raft-cluster-"));
 const ports = await freePorts(3);
-// On three hosts these would be https://10.0.0.1:2380 and so on, the same on each host.
+// On three hosts, these would be https://10.0.0.1:2380 and so on, with the same list on each host.
 const peers = Object.fromEntries(ports.map((port, i) => [i + 1, `http://127.0.0.1:${port}`]));
 const running: NodeProcess[] = [];
 
@@ -21,26 +21,26 @@ function start(nodeId: number): NodeProcess {
 }
 
 try {
-  const [one, two, three] = [start(1), start(2), start(3)];
-  await Promise.all(running.map((node) => node.says("up")));
+  const one = start(1);
+  const two = start(2);
+  const three = start(3);
+  await Promise.all(running.map((node) => node.waitFor("up")));
   console.log("three nodes are up");
 
-  one.order({ apply: "hello" });
-  await two.says("sees hello");
-  console.log("node 1 has applied hello, and node 2 sees it");
+  one.request({ apply: "hello" });
+  await two.waitFor("sees hello");
+  console.log('node 1 applied "hello", and node 2 saw it');
 
   await three.kill();
-  two.order({ apply: "still here" });
-  await one.says("sees still here");
-  console.log(
-    "node 3 is killed, and the others go on: node 2 has applied still here, node 1 sees it",
-  );
+  two.request({ apply: "still here" });
+  await one.waitFor("sees still here");
+  console.log('node 3 was killed; node 2 applied "still here", and node 1 saw it');
 
-  await start(3).says("sees still here");
-  console.log("node 3 has booted again, from its directory, and sees what it missed");
+  await start(3).waitFor("sees still here");
+  console.log("node 3 restarted from its directory and caught up");
 } finally {
-  // One after the other, so that each finds another one to lead in its place.
+  // Stop them one at a time, so that a leader can hand over to a node that is still running.
   for (const node of running) await node.end();
   await rm(directory, { recursive: true });
 }
-console.log("all nodes have ended");
+console.log("all nodes have stopped");

@@ -1,23 +1,23 @@
-/** A node in a process of its own. */
+/** Runs a node in a child process. */
 
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";
 import type { RaftMemberOptions } from "@engenho/backend-raft";
 
-/** What a node is told to do. */
-export interface Order {
+/** A request to a node. */
+export interface NodeRequest {
   readonly apply: string;
 }
 
-/** A node that was started. */
+/** A running node. */
 export interface NodeProcess {
-  order(order: Order): void;
-  /** Resolves when the node has said this; throws an Error if it ends before. */
-  says(line: string): Promise<void>;
-  /** Ends it with SIGKILL, which leaves it no time to clear up. */
+  request(request: NodeRequest): void;
+  /** Resolves when the node has sent this line. Throws if the node exits first. */
+  waitFor(line: string): Promise<void>;
+  /** Kills the node with SIGKILL, so that it cannot clean up. */
   kill(): Promise<void>;
-  /** Lets it close its store, and resolves when it has ended. */
+  /** Asks the node to close its store, and resolves when it has exited. */
   end(): Promise<void>;
 }
 
@@ -25,15 +25,15 @@ const file = fileURLToPath(new URL("./node.ts", import.meta.url));
 
 export function startNode(options: RaftMemberOptions): NodeProcess {
   const child = fork(file, [JSON.stringify(options)]);
-  const said = new Set<string>();
-  child.on("message", (line: string) => void said.add(line));
+  const received = new Set<string>();
+  child.on("message", (line: string) => void received.add(line));
   const ended = once(child, "exit");
   const isOver = (): boolean => child.exitCode !== null || child.signalCode !== null;
   return {
-    order: (order) => void child.send(order),
-    async says(line) {
-      while (!said.delete(line)) {
-        if (isOver()) throw new Error(`node ${options.nodeId} has ended`);
+    request: (request) => void child.send(request),
+    async waitFor(line) {
+      while (!received.delete(line)) {
+        if (isOver()) throw new Error(`node ${options.nodeId} exited unexpectedly`);
         await Promise.race([once(child, "message"), ended]);
       }
     },

@@ -1,29 +1,32 @@
 /**
- * One node: `node.ts <options as JSON>`. Runs its member, applies what it is told to, tells what its watch sees, and ends with
- * the process that started it.
+ * One node: `node.ts <options as JSON>`. It runs an etcd member, applies what its parent requests, reports
+ * what its watch sees, and exits with its parent.
  */
 
 import { createRaftBackend, type RaftMemberOptions } from "@engenho/backend-raft";
 import { BackendError } from "@engenho/sdk";
-import type { Order } from "./node-process.ts";
+import type { NodeRequest } from "./node-process.ts";
 
 const options = JSON.parse(process.argv[2] ?? "") as RaftMemberOptions;
-const tell = (line: string): void => void process.send?.(line);
+const report = (line: string): void => void process.send?.(line);
 
 const giveUp = (): void => process.exit(1);
 process.once("disconnect", giveUp);
 const store = await createRaftBackend(options);
 process.off("disconnect", giveUp).once("disconnect", () => void store.close());
 
-process.on("message", (order: Order) => void apply(order.apply));
+process.on("message", (request: NodeRequest) => void apply(request.apply));
 for await (const event of await store.watch("ConfigMap", undefined, "json")) {
-  if (event.type === "bookmark") tell("up");
+  if (event.type === "bookmark") report("up");
   if (event.type !== "added" && event.type !== "modified") continue;
   const { data } = JSON.parse(new TextDecoder().decode(event.resource.body));
-  tell(`sees ${data.text}`);
+  report(`sees ${data.text}`);
 }
 
-/** Again where the cluster is without a leader for a moment: what was applied already is then unchanged. */
+/**
+ * Retries while the cluster has no leader. That is safe, because applying the same manifest twice changes
+ * nothing.
+ */
 async function apply(text: string): Promise<void> {
   const metadata = { name: "greeting" };
   const manifest = { apiVersion: "v1", kind: "ConfigMap", metadata, data: { text } };

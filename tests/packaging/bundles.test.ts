@@ -33,12 +33,9 @@ test("the SDK runs as it is", async () => {
   expect(await runBundled(program)).toBe("1\n");
 });
 
-test("backend-raft runs with the banner of its README", async () => {
-  const readme = await readFile(
-    join(import.meta.dirname, "../../packages/backend-raft/README.md"),
-    "utf8",
-  );
-  const [, banner] = /^`(import \{ createRequire .*)`$/m.exec(readme) ?? [];
+test("backend-raft runs with the banner from its page", async () => {
+  const page = await readFile(join(import.meta.dirname, "../../docs/backends/etcd.md"), "utf8");
+  const [, banner] = /^(import \{ createRequire .*)$/m.exec(page) ?? [];
   const program = `
     import { createRaftBackend } from "@engenho/backend-raft";
     await createRaftBackend({ endpoints: [] }).catch((error) => console.log(error.message));`;

@@ -1,4 +1,4 @@
-/** The example does what its README shows, and leaves nothing. */
+/** The example runs to completion and cleans up after itself. */
 
 import { execFile } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
@@ -11,7 +11,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 const server = await serverForTests(etcd);
 const cwd = join(import.meta.dirname, "..");
 
-/** Runs the example with a temporary directory of its own. */
+/** Runs the example with its own temporary directory. */
 async function run(program: string) {
   const directory = mkdtempSync(join(tmpdir(), "engenho-example-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
@@ -23,7 +23,7 @@ async function run(program: string) {
   return { directory, ...result };
 }
 
-/** The command lines of all processes that name a directory. */
+/** The command lines of all processes that mention a directory. */
 function processesIn(directory: string): readonly string[] {
   const pids = readdirSync("/proc").filter((name) => /^\d+$/.test(name));
   return pids.map(commandLine).filter((command) => command.includes(directory));
@@ -33,21 +33,25 @@ function commandLine(pid: string): string {
   try {
     return readFileSync(`/proc/${pid}/cmdline`, "latin1");
   } catch {
-    return ""; // Gone meanwhile.
+    return ""; // the process has exited
   }
 }
 
 describe("the cluster of three", { timeout: 120_000 }, () => {
-  test.skipIf(server === undefined)("goes on without one, and leaves nothing", async () => {
+  test.skipIf(server === undefined)("survives the loss of a node and cleans up", async () => {
     const { stdout, stderr, directory } = await run(server?.path ?? "");
-    const readme = readFileSync(join(cwd, "README.md"), "utf8");
-    const [, shown] = /^```text\n(.+?)^```$/ms.exec(readme) ?? [];
-    expect(stdout, stderr).toBe(shown);
+    expect(stdout.trimEnd().split("\n"), stderr).toEqual([
+      "three nodes are up",
+      'node 1 applied "hello", and node 2 saw it',
+      'node 3 was killed; node 2 applied "still here", and node 1 saw it',
+      "node 3 restarted from its directory and caught up",
+      "all nodes have stopped",
+    ]);
     expect(readdirSync(directory)).toEqual([]);
     expect(processesIn(directory)).toEqual([]);
   });
 
-  test("says how to get an etcd where there is none, and leaves nothing", async () => {
+  test("explains how to install etcd if it is missing, and cleans up", async () => {
     const { directory, ...failure } = await run("/no/such/etcd");
     expect(failure).toMatchObject({ code: 1, stdout: "" });
     expect(failure.stderr).toContain("https://etcd.io/docs/latest/install/");

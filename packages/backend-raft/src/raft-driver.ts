@@ -258,6 +258,7 @@ export class RaftDriver implements Driver {
     const isOurs = grows || expected !== "absent";
     const before = isOurs ? position - 1n : position;
     this.#checkHistory({ position, before }, known, "unknown");
+    // With `previous`, the SDK can show the write at once instead of waiting for its watch event.
     return { position, previous: isOurs && answer.isAlone ? position - 1n : undefined };
   }
 

@@ -2,6 +2,8 @@
  * Batches concurrent writes. While the maximum number of transactions is in flight, new writes wait and are
  * then sent together. Each is a nested transaction with its own conditions, so they succeed or fail
  * independently.
+ *
+ * A transaction costs the cluster about the same whether it holds one write or sixty.
  */
 
 import { nextTick } from "node:process";

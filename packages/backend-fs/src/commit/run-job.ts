@@ -160,6 +160,10 @@ class JobRun {
     }
   }
 
+  /**
+   * Each append extends the file. Preallocating it with zeros was 1.3 times as fast for one writer, but a reader
+   * could then see a record before its predecessor, and the zeros would take space on a full disk.
+   */
   #append({ path, offset, items }: AppendJob): Promise<(TreeProblem | undefined)[]> {
     const { operations } = this.#place;
     const name = this.#absolute(path);
