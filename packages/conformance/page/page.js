@@ -54,10 +54,10 @@ function narrow() {
   const column = subject.value === "" ? undefined : Number(subject.value);
   let count = 0;
   for (const { row, profile: own, text, statuses } of rows) {
-    const judged = column === undefined ? statuses : statuses.slice(column, column + 1);
+    const shown = column === undefined ? statuses : statuses.slice(column, column + 1);
     const isWanted =
       (profile.value === "" || own === profile.value) &&
-      (status.value === "" || judged.includes(status.value)) &&
+      (status.value === "" || shown.includes(status.value)) &&
       words.every((word) => text.includes(word));
     row.hidden = !isWanted;
     if (isWanted) count += 1;

@@ -1,4 +1,4 @@
-/** The SDK's own backend under judgement: what every other one is compared with. */
+/** The subject for the SDK's in-memory backend. */
 
 import { createInMemoryBackend } from "@engenho/sdk";
 import { samplesFrom } from "../src/runner/samples-from.ts";

@@ -10,7 +10,7 @@ const manifest = (name: string): Uint8Array =>
   );
 const limit = { timeoutMs: 1_000 };
 
-/** What is said of a check of a backend with these parts. */
+/** The failure message of a check against a backend with these members. */
 async function messageOf(
   parts: Parameters<typeof fakeBackend>[0],
   check: Parameters<typeof requirement>[1],
@@ -19,7 +19,7 @@ async function messageOf(
   return (await judge([requirement("T-1", check)], subject, limit)).requirements[0]?.message;
 }
 
-describe("a check whose time is up", () => {
+describe("a check that times out", () => {
   test("names the call that hangs, and does not blame the close that waits for it", async () => {
     let pending: Promise<unknown> = Promise.resolve();
     const apply = (): Promise<never> => {
@@ -36,10 +36,10 @@ describe("a check whose time is up", () => {
     );
   });
 
-  test("says how far it came, and nothing of what the closing of its stores made of it", async () => {
+  test("reports its progress, and not the errors caused by closing its stores", async () => {
     let closes = 0;
     const { promise: closed, reject: end } = Promise.withResolvers<never>();
-    // The first is that of the first look at the subject.
+    // The first close comes from reading the subject's capabilities.
     const close = async (): Promise<void> => {
       if (++closes === 2) end(new Error("the backend is closed"));
     };
@@ -55,7 +55,7 @@ describe("a check whose time is up", () => {
   });
 });
 
-test("a close that waits for a call says for which", async () => {
+test("a close that waits for a call names that call", async () => {
   const message = await messageOf({ list: never, close: never }, ({ backend }) => {
     backend.list("ConfigMap", undefined, "json").catch(() => {});
   });
@@ -65,7 +65,7 @@ test("a close that waits for a call says for which", async () => {
   );
 });
 
-test("a backend that is observed is the same: promises, errors, frozen or not", async () => {
+test("observing a backend changes neither its promises nor its errors, even if it is frozen", async () => {
   const backend = Object.freeze(await createInMemoryBackend());
   const observed = new CallLog().observe(backend);
   expect(observed.capabilities).toBe(backend.capabilities);

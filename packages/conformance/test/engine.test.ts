@@ -29,7 +29,7 @@ describe("isolation", () => {
     await judge([requirement("T-1", () => {}), another, failing], subject);
 
     const directories = contexts.map(({ directory }) => directory);
-    // One for the first look, one for each requirement, one more for openAnother.
+    // One to read the capabilities, one per requirement, and one for openAnother.
     expect(new Set(directories).size).toBe(5);
     expect(contents).toEqual([[], [], [], [], []]);
     expect(directories.filter((directory) => existsSync(directory))).toEqual([]);
@@ -74,7 +74,7 @@ describe("isolation", () => {
   });
 
   test.each(["reopen", "openAgain", "crash", "fail"] as const)(
-    "%s skips where the subject cannot",
+    "%s skips if the subject lacks the hook",
     async (way) => {
       const report = await judgeOne(async (context) => void (await context[way]()));
       expect(report).toMatchObject({
@@ -133,7 +133,7 @@ describe("limits", () => {
     await closed;
   });
 
-  test("a check that goes on after its time is up opens no store, and leaves no directory", async () => {
+  test("a check that continues after its timeout opens no store, and leaves no directory", async () => {
     const place = await mkdtemp(join(tmpdir(), "engine-test-"));
     vi.stubEnv("TMPDIR", place);
     const { promise: over, resolve: end } = Promise.withResolvers<void>();
@@ -167,7 +167,7 @@ describe("limits", () => {
 });
 
 describe("seeds", () => {
-  test("a requirement's seed follows from the run's seed and its id, whatever runs beside it", async () => {
+  test("a requirement's seed follows from the run's seed and its id, whatever else runs", async () => {
     const seedOf = async (filter: string | undefined, concurrency: number) => {
       const seeds = new Map<string, number>();
       const list = ["T-1", "T-2", "T-3"].map((id) =>
@@ -181,7 +181,7 @@ describe("seeds", () => {
     expect(await seedOf("T-2", 1)).toBe(seed);
   });
 
-  test("seeds are integers that every generator takes, and differ from id to id", () => {
+  test("seeds are integers that every generator accepts, and differ from id to id", () => {
     fc.assert(
       fc.property(fc.integer(), fc.string(), (seed, id) => {
         const derived = deriveSeed(seed, id);
@@ -194,9 +194,10 @@ describe("seeds", () => {
 });
 
 describe("order and events", () => {
-  test("several requirements run at once, and results stand in the order of the suite", async () => {
+  test("several requirements run at once, and results are in suite order", async () => {
     const gates = [0, 1, 2].map(() => Promise.withResolvers<void>());
-    // Each waits for the next one to have ended: they pass only side by side, and end backwards.
+    // Each waits for the next to finish, so they pass only if run concurrently, and finish in
+    // reverse.
     const list = gates.map(({ resolve }, index) =>
       requirement(`T-${index}`, async () => {
         await gates[index + 1]?.promise;
@@ -223,7 +224,7 @@ describe("order and events", () => {
     });
   });
 
-  test("never more at once than asked for", async () => {
+  test("the concurrency limit is respected", async () => {
     let running = 0;
     let most = 0;
     const { promise: full, resolve: noteFull } = Promise.withResolvers<void>();

@@ -6,7 +6,7 @@ import { errorLine } from "../src/runner/error-line.ts";
 
 const noPrototype = Object.assign(Object.create(null), { a: 1 }) as { a: number };
 
-/** What running this throws. */
+/** Returns what the function throws. */
 function thrownBy(work: () => void): unknown {
   try {
     work();
@@ -79,13 +79,13 @@ describe("one line", () => {
     );
   });
 
-  test("a counterexample without its lack of a prototype", () => {
+  test("a counterexample omits null prototypes", () => {
     const property = fc.property(fc.record({ a: fc.constant(1) }), () => assert.fail("never"));
     const thrown = thrownBy(() => fc.assert(property, { seed: 42, examples: [[noPrototype]] }));
     expect(errorLine(thrown)).toContain('counterexample [{"a":1}]');
   });
 
-  test("a counterexample with a schedule, which goes on for lines", async () => {
+  test("a counterexample with a schedule omits the schedule's lines", async () => {
     const property = fc.asyncProperty(fc.nat(), fc.scheduler(), async (_, scheduler) => {
       void scheduler.schedule(Promise.resolve());
       await scheduler.waitIdle();

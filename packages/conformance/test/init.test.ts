@@ -208,7 +208,7 @@ const namedOnly = [
   "failureSignal",
 ] as const;
 
-test("the scaffolded driver has, and explains, every method of a Driver, or names it", () => {
+test("the scaffolded driver implements or mentions every member of Driver", () => {
   // The compiler refuses this list once a Driver has a member that is not in it.
   const members: Record<Exclude<keyof Driver, (typeof namedOnly)[number]>, true> = {
     load: true,
@@ -231,7 +231,7 @@ test("the scaffolded driver has, and explains, every method of a Driver, or name
   for (const member of namedOnly) expect(source).toContain(`\`${member}\``);
 });
 
-test("its tools have the versions that this repository is tested with", () => {
+test("the template's tools have the versions that this repository is tested with", () => {
   const workspace = readFileSync(new URL("../../../pnpm-workspace.yaml", import.meta.url), "utf8");
   for (const [tool, version] of Object.entries(toolVersions))
     expect(workspace).toMatch(

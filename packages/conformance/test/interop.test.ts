@@ -1,4 +1,4 @@
-/** The matrix: what it finds between backends of which one loses something, and what it leaves out. */
+/** The interop matrix: the losses that it finds, and what it leaves out. */
 
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { readFileSync } from "node:fs";
@@ -28,7 +28,7 @@ import { runCommand } from "./support/run-command.ts";
 
 const sound: Subject = { name: "sound", open: () => createInMemoryBackend() };
 
-/** An in-memory backend with some parts of its own. */
+/** An in-memory backend with some members replaced. */
 function subjectWith(
   name: string,
   parts: (inner: StoreBackend) => Partial<StoreBackend>,
@@ -44,7 +44,7 @@ function subjectWith(
   };
 }
 
-/** Restores what `change` makes of each entry. */
+/** A backend whose restore passes each entry through `change`. */
 function restoring(change: (entry: SnapshotEntry) => SnapshotEntry) {
   return (inner: StoreBackend): Partial<StoreBackend> => ({
     restore: (bytes) => inner.restore(encodeSnapshot(decodeSnapshot(bytes).map(change))),
@@ -84,7 +84,7 @@ test("backends that lose nothing are identical, each with itself and with what R
   expect(cells[4]?.resources).toBe(130);
 });
 
-describe("what is lost is found, where it is lost", () => {
+describe("a loss is reported at the step where it happens", () => {
   test("a payload without its last byte", async () => {
     const cut = restoring(({ ref, envelope }) => {
       const { payload, ...rest } = decodeEnvelope(envelope);
@@ -100,7 +100,7 @@ describe("what is lost is found, where it is lost", () => {
       back: "different",
     });
     expect(there.problems[0]).toMatch(/^content, there: .*: the bytes differ from byte \d+ on/);
-    // Nothing goes into it here but at home again.
+    // In this cell the lossy backend restores only on the trip back.
     expect(between(cells, "cuts", "sound").aspects).toMatchObject({
       references: "same",
       content: "same",
@@ -119,7 +119,7 @@ describe("what is lost is found, where it is lost", () => {
     expect(there.problems[0]).toMatch(/^references, there: lists: item 0 of the list should be/);
   });
 
-  test("a snapshot in an order of its own", async () => {
+  test("a snapshot in the wrong order", async () => {
     const disorderly = subjectWith("disorderly", (inner) => ({
       snapshot: async () => {
         const [first, ...others] = decodeSnapshot(await inner.snapshot());
@@ -134,7 +134,7 @@ describe("what is lost is found, where it is lost", () => {
     expect(there.aspects).toMatchObject({ content: "same", snapshot: "different", back: "same" });
   });
 
-  test("a backend that refuses, with what it says", async () => {
+  test("a backend that refuses, with its message", async () => {
     const refusing = subjectWith("refusing", () => ({
       restore: () => Promise.reject(new BackendError("corrupt", "not one of mine")),
     }));
@@ -145,7 +145,7 @@ describe("what is lost is found, where it is lost", () => {
     });
   });
 
-  test("a backend that never ends", async () => {
+  test("a backend that hangs", async () => {
     const hanging = subjectWith("hanging", () => ({ restore: () => new Promise(() => {}) }));
     const cellOn = async (slowness: string | undefined) => {
       const options = { timeoutMs: 500, measureSlowness: () => slowness };
@@ -160,7 +160,7 @@ describe("what is lost is found, where it is lost", () => {
     });
   });
 
-  test("an error that nobody caught", async () => {
+  test("an uncaught error", async () => {
     const dropping = subjectWith("dropping", (inner) => ({
       restore: async (bytes) => {
         void Promise.reject(new Error("dropped"));
@@ -168,12 +168,12 @@ describe("what is lost is found, where it is lost", () => {
       },
     }));
     const report = await runInterop([dropping], { seed: 1, full: false });
-    expect(report.errors).toContain("nobody caught: dropped");
+    expect(report.errors).toContain("uncaught error: dropped");
     expect(isInteroperable(report)).toBe(false);
   });
 });
 
-describe("what is claimed decides what is compared", () => {
+describe("capabilities decide what is compared", () => {
   const live = (body: Uint8Array): Uint8Array => {
     const text = decoder.decode(body);
     return text.includes('"live":')
@@ -204,7 +204,7 @@ describe("what is claimed decides what is compared", () => {
     expect(between(cells, "adds", "sound")).toMatchObject({ problems: [] });
     expect(between(cells, "sound", "adds").aspects.snapshot).toBeUndefined();
     expect(between(cells, "sound", "adds").leftOut).toContainEqual({
-      why: "adds takes no native",
+      why: "adds does not accept native",
       count: expect.any(Number),
     });
   });
@@ -221,7 +221,7 @@ describe("what is claimed decides what is compared", () => {
     expect(between(await cellsOf(sound, subject), "sound", "loses").result).toBe("differs");
   });
 
-  test("what is not claimed is impossible, and no difference", async () => {
+  test("an unsupported operation is impossible, not a difference", async () => {
     const none = subjectWith("none", () => ({}), { snapshot: "none", restore: "none" });
     const report = await runInterop([sound, none], { seed: 1, full: false });
     expect(isInteroperable(report)).toBe(true);
@@ -233,10 +233,12 @@ describe("what is claimed decides what is compared", () => {
       "rust sound identical",
       "rust none impossible",
     ]);
-    expect(between(report.cells, "sound", "none").problems).toEqual(["none restores none"]);
+    expect(between(report.cells, "sound", "none").problems).toEqual([
+      "none cannot restore snapshots",
+    ]);
   });
 
-  test("one that restores nothing can still be left", async () => {
+  test("a backend that cannot restore can still be a source", async () => {
     const source = subjectWith("source", () => ({}), { restore: "none" });
     const there = between(await cellsOf(sound, source), "source", "sound");
     expect(there).toMatchObject({ result: "identical", problems: [] });
@@ -250,14 +252,18 @@ describe("what is claimed decides what is compared", () => {
   };
   test.each<[string, Partial<Capabilities>, string | undefined]>([
     ["any kind", {}, undefined],
-    ["a format", { formats: ["yaml"] }, "takes no json"],
-    ["a size", { maxBodyBytes: 9 }, "takes no bodies as large"],
-    ["a kind", { kinds: [{ kind: "Pod" }] }, "holds no kind Job"],
-    ["a kind of its own format", { kinds: [{ kind: "Job", formats: ["hcl"] }] }, "takes no json"],
+    ["a format", { formats: ["yaml"] }, "does not accept json"],
+    ["a size", { maxBodyBytes: 9 }, "does not accept bodies this large"],
+    ["a kind", { kinds: [{ kind: "Pod" }] }, "does not store the kind Job"],
+    [
+      "a kind of its own format",
+      { kinds: [{ kind: "Job", formats: ["hcl"] }] },
+      "does not accept json",
+    ],
     [
       "a kind of its own size",
       { kinds: [{ kind: "Job", maxBodyBytes: 9 }] },
-      "takes no bodies as large",
+      "does not accept bodies this large",
     ],
     ["a scope", { kinds: [{ kind: "Job", scope: "cluster" }] }, "holds Job without namespaces"],
     ["names", { kinds: [{ kind: "Job", names: "b|aa" }] }, "takes Job under other names only"],
@@ -269,7 +275,7 @@ describe("what is claimed decides what is compared", () => {
 
   test.each<[Omit<KindDomain, "kind">, string | undefined]>([
     [{ scope: "namespaced" }, "holds Job in namespaces only"],
-    [{ defaultNamespace: "default" }, "gives Job a namespace of its own"],
+    [{ defaultNamespace: "default" }, "gives Job a default namespace"],
     [{}, undefined],
   ])("no namespace, and %j", async (domain, reason) => {
     const { capabilities } = await createInMemoryBackend();

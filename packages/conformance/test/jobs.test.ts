@@ -1,4 +1,7 @@
-/** Jobs in HCL: who is judged by them, and what the suite writes. */
+/**
+ * Jobs in HCL: which backends the requirements apply to, and the manifests that the suite
+ * generates.
+ */
 
 import { createInMemoryBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
@@ -6,7 +9,7 @@ import { suiteManifest } from "../src/fixtures/suite-manifest.ts";
 import { requirements } from "../src/requirements/index.ts";
 import { judge } from "./support/fake-backend.ts";
 
-test("a backend without hcl is not judged by what is about jobs", async () => {
+test("the job requirements do not apply to a backend without hcl", async () => {
   const filter = "/^CORE-0(02|38|39|69)$/";
   const without = () => createInMemoryBackend({ capabilities: { formats: ["yaml", "json"] } });
   const report = await judge(requirements, { name: "without", open: without }, { filter });

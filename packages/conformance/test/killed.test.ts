@@ -1,4 +1,6 @@
-/** Processes that are killed: what they acknowledged is known, and what they leave behind is judged. */
+/**
+ * Kill tests: the suite knows which writes a killed process acknowledged, and checks what it left.
+ */
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -25,23 +27,23 @@ import { fakeSubject, judge, judgeOne } from "./support/fake-backend.ts";
 
 const killed = requirements.filter(({ id }) => ["DUR-001", "DUR-002"].includes(id));
 
-/** Each check starts several processes, for which a busy machine needs its time. */
+/** Each check starts several processes, which is slow on a busy machine. */
 const unhurried = { timeoutMs: 100_000 };
 
-test("a sound store passes without a crash()", async () => {
+test("a correct store passes without a crash()", async () => {
   const { requirements: judged } = await judge(killed, sound, unhurried);
   expect(judged.map(({ status, message }) => message ?? status)).toEqual(["passed", "passed"]);
 });
 
-test("a store that writes later is found, by what was acknowledged and is not there", async () => {
+test("a store that writes later fails, because acknowledged writes are missing", async () => {
   await expectFailure(killed, "DUR-001", /what writer \d has left after 1 ends/, writesLater);
 });
 
-test("a store that the dead keep locked is found", async () => {
+test("a store that stays locked after its process dies fails", async () => {
   await expectFailure(killed, "DUR-002", /another process has it/, locksByFile);
 });
 
-test("the calls that were acknowledged before the end are counted, client by client", async () => {
+test("the calls that were acknowledged before the kill are counted per client", async () => {
   const report = await judgeOne(async (context) => {
     const { format, body, ref } = podOf("a");
     const create = { verb: "apply", format, body } as const;
@@ -61,11 +63,11 @@ test("the calls that were acknowledged before the end are counted, client by cli
   expect(report.message).toBeUndefined();
 });
 
-test("a process that hangs is gone when the requirement's time is up", async () => {
+test("a process that hangs is killed when the requirement times out", async () => {
   const place = await mkdtemp(join(tmpdir(), "hangs-"));
   const note = join(place, "pid");
   vi.stubEnv("HANGS_NOTE", note);
-  // Its time is up once it hangs, however long a process takes to start.
+  // Time out only after the child hangs, however long it takes to start.
   vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
   try {
     const judging = judgeOne(async (context) => {
@@ -86,7 +88,7 @@ test("a process that hangs is gone when the requirement's time is up", async () 
   }
 });
 
-test("a process whose parent is gone ends itself", async () => {
+test("a process whose parent is gone exits", async () => {
   const place = await mkdtemp(join(tmpdir(), "hangs-"));
   try {
     const child = fileURLToPath(new URL("../src/runner/kill/child.ts", import.meta.url));
@@ -107,7 +109,7 @@ test("a process whose parent is gone ends itself", async () => {
   }
 });
 
-test("names of writers begin with a letter, which some systems ask for", async () => {
+test("names of writers begin with a letter, as some systems require", async () => {
   const choosy = wrapSubject(durableMemory(), (backend) =>
     delegate(backend, {
       apply: async (...args) => {
@@ -127,7 +129,7 @@ function podOf(name: string) {
   return { ref, format: "json", body: new TextEncoder().encode(text) };
 }
 
-describe("what stands in the way is said", () => {
+describe("a child process that cannot run reports why", () => {
   const never = {
     clients: [[{ verb: "apply", ...podOf("a") } as const]],
     acknowledged: 2,
@@ -153,7 +155,7 @@ describe("what stands in the way is said", () => {
 });
 
 describe("steps", () => {
-  test("of every opening are heard, and those of a survivor too", async () => {
+  test("are reported for every open, including that of a crash image", async () => {
     const names = new Map<string, string>();
     const steps: string[] = [];
     const open: Subject["open"] = async ({ directory, step }) => {
@@ -172,13 +174,13 @@ describe("steps", () => {
     expect(steps).toEqual(["first", "survivor"]);
   });
 
-  test("may be none while a store is made", async () => {
+  test("may be absent while a store is created", async () => {
     const silent: Subject = { ...sound, crash: (_, survivor) => sound.open(survivor), steps: true };
     const { requirements: judged } = await judge(requirements, silent, { filter: "DUR-009" });
     expect(judged).toMatchObject([{ status: "passed" }]);
   });
 
-  test("that a subject says it has and does not are a failure", async () => {
+  test("that a subject declares but never reports are a failure", async () => {
     const liar: Subject = { ...sound, crash: (_, survivor) => sound.open(survivor), steps: true };
     await expectFailure(
       requirements,

@@ -12,7 +12,7 @@ import { afterEach, describe, expect, test } from "vitest";
 import type { StoreContext } from "../src/runner/subject.ts";
 import { fakeBackend, fakeSubject, judge, judgeOne, requirement } from "./support/fake-backend.ts";
 
-/** Makes something in a store's directory and resolves to what closes it. */
+/** Creates a handle in a store's directory, and returns a function that closes it. */
 type Maker = (directory: string) => Promise<() => unknown>;
 
 const makers: Readonly<Record<string, { readonly what: string; readonly make: Maker }>> = {
@@ -128,7 +128,7 @@ describe.each(Object.entries(makers))("%s", (_, { what, make }) => {
   // A descriptor says which file it is, not who opened it.
   const place = what.startsWith("the open file") ? undefined : /leaks\.test\.ts:\d+:\d+/;
 
-  test("closed with the backend is no leak", async () => {
+  test("closed with the backend is not a leak", async () => {
     const report = await judgeOne(() => {}, subjectOver(make, true));
     expect(report).toMatchObject({ status: "passed" });
   });
@@ -157,9 +157,10 @@ describe("attribution", () => {
 });
 
 describe("no false alarms", () => {
-  test("Node's own timers are nobody's leak", async () => {
+  test("Node's own timers are not leaks", async () => {
     const report = await judgeOne(async () => {
-      // Neither can be cleared: the first is no handle of the author's, the second is Node's cached date.
+      // A backend cannot clear either: Node owns the first timer, and the second refreshes its
+      // cached date.
       AbortSignal.timeout(60_000);
       const server = createHttpServer((_, response) => response.end("ok")).listen(0, "127.0.0.1");
       await once(server, "listening");
@@ -172,7 +173,7 @@ describe("no false alarms", () => {
     expect(report).toMatchObject({ status: "passed" });
   });
 
-  test("fast-check's time limits are nobody's leak", async () => {
+  test("fast-check's time limits are not leaks", async () => {
     const report = await judgeOne(async () => {
       const property = fc.asyncProperty(fc.nat(), async () => {
         await new Promise((resolve) => setImmediate(resolve));
@@ -182,7 +183,7 @@ describe("no false alarms", () => {
     expect(report).toMatchObject({ status: "passed" });
   });
 
-  test("files that were closed, renamed and removed are no leak", async () => {
+  test("files that were closed, renamed and removed are not leaks", async () => {
     const report = await judgeOne(
       () => {},
       fakeSubject({

@@ -1,11 +1,11 @@
-/** Subjects that cannot fail owe nothing after a failure. */
+/** Requirements about failed stores apply only to subjects with a `fail` hook. */
 
 import { expect, test } from "vitest";
 import { requirements } from "../src/requirements/index.ts";
 import { durableMemory } from "./support/durable-memory.ts";
 import { judge } from "./support/fake-backend.ts";
 
-test("a subject that cannot fail is not judged by what follows a failure, and is conformant", async () => {
+test("a subject without fail() is conformant, and the failure requirements do not apply", async () => {
   const subject = durableMemory();
   expect(subject.fail).toBeUndefined();
   const asked = requirements.filter(

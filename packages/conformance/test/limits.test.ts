@@ -1,4 +1,6 @@
-/** A check is given up for want of progress, never for the time that it takes; and not held against a backend on a slow machine. */
+/**
+ * A check times out only for lack of progress, and on an overloaded machine that is inconclusive.
+ */
 
 import {
   createInMemoryBackend,
@@ -23,7 +25,7 @@ const never = (): Promise<never> => new Promise(() => {});
 const later = (milliseconds: number): Promise<void> =>
   new Promise((resolve) => setTimeout(resolve, milliseconds));
 
-/** Three times as long as stores may be idle, in parts of a third of it. */
+/** Runs for three times the timeout, in steps of a third of it. */
 const timeoutMs = 600;
 const part = timeoutMs / 3;
 const parts = 9;
@@ -58,10 +60,10 @@ describe("a check may take any time while", () => {
     expect(report).toMatchObject({ status: "passed" });
   });
 
-  test("stores open, and tell of steps", async () => {
+  test("stores open, and report steps", async () => {
     let opened = 0;
     const open: Subject["open"] = async ({ step }) => {
-      // The first look at a subject and the first store of the check are open at once.
+      // The store that reads the capabilities and the check's first store open without delay.
       const isSlow = ++opened > 2;
       for (let i = 0; isSlow && i < parts; i++) {
         await later(part);
@@ -78,8 +80,8 @@ describe("a check may take any time while", () => {
   });
 });
 
-describe("a check is given up where", () => {
-  test("a call hangs beside clients who read until it ends", async () => {
+describe("a check times out if", () => {
+  test("a call hangs while other clients keep reading", async () => {
     const get = async (): Promise<never> => later(1) as Promise<never>;
     const report = await judgeOne(
       async ({ backend }) => {
@@ -108,7 +110,7 @@ describe("a check is given up where", () => {
         await recorder.drain("a watch");
       },
       backendWith({ watch }),
-      // On a slow machine too: it is no matter of time.
+      // This fails on an overloaded machine too, because it does not depend on time.
       { timeoutMs, measureSlowness: () => "a slow machine" },
     );
     expect(report).toMatchObject({
@@ -134,7 +136,7 @@ describe("on a slow machine", () => {
       () => eventually(followsOthers, async () => assertEqual(1, 2, "a list")),
       "a list: expected 2, got 1",
     ],
-  ])("%s: not judged, with what was measured", async (_, check, message) => {
+  ])("%s: inconclusive, with the measured slowdown", async (_, check, message) => {
     const patient = { ...options, timeoutMs: check === never ? 60 : 10_000 };
     const report = await judgeOne(check, undefined, patient);
     expect(report).toMatchObject({
@@ -144,7 +146,7 @@ describe("on a slow machine", () => {
     });
   });
 
-  test("a close that does not end is not judged, and what is wrong besides is a failure", async () => {
+  test("a close that hangs is inconclusive, but any other problem is still a failure", async () => {
     let closes = 0;
     const close = (): Promise<void> => (++closes % 2 === 1 ? Promise.resolve() : never());
     const subject = backendWith({ close });
@@ -158,7 +160,7 @@ describe("on a slow machine", () => {
     expect(report.message).toMatch(/^a count: expected 2, got 1; close\(\) did not settle/);
   });
 
-  test("the verdict is open, unless something has failed", async () => {
+  test("the verdict is inconclusive, unless something has failed", async () => {
     const hanging = requirement("T-2", never);
     const run = (...others: readonly (() => void)[]) =>
       runSuite(
@@ -178,7 +180,7 @@ describe("on a slow machine", () => {
     expect([isConformant(failed), isUndecided(failed)]).toEqual([false, false]);
   });
 
-  test("a SHOULD that is not judged leaves nothing open", async () => {
+  test("an inconclusive SHOULD does not affect the verdict", async () => {
     const { profiles } = await judge(
       [requirement("T-1", () => {}), requirement("T-2", never, { level: "SHOULD" })],
       fakeSubject(),

@@ -1,4 +1,4 @@
-/** Whatever subjects are called and failures say, a report is that text and nothing else: read by parsers of others. */
+/** Names and messages must stay plain text in every report. Independent parsers check that. */
 
 import fc from "fast-check";
 import { XmlDocument } from "libxml2-wasm";
@@ -19,7 +19,7 @@ const plain = sampleReport(
 );
 const [subject] = plain.subjects as [SubjectReport];
 
-/** The same report with these texts wherever a subject or a failure speaks. */
+/** A report with these texts as its subject names and messages. */
 function told(name: string, message: string, module: string): Report {
   const requirements = subject.requirements.map((each) => ({
     ...each,
@@ -54,7 +54,7 @@ test("JUnit is well-formed XML 1.0 with the texts in their places", () => {
   );
 });
 
-test("Markdown has the texts as code, and makes nothing of them", () => {
+test("Markdown has the texts as code, without interpreting them", () => {
   const html = (report: Report) =>
     micromark(renderMarkdown(report), {
       extensions: [gfm()],
@@ -70,7 +70,7 @@ test("Markdown has the texts as code, and makes nothing of them", () => {
       const written = html(told(name, message, module));
       expect(tags(written)).toEqual(benign);
       const seen = codes(written);
-      // The verdict, the table, the heading, and the reason of what is known.
+      // It appears in the verdict, the table, the heading and the known failure's reason.
       expect(seen.filter((each) => each === visible(name)).length).toBeGreaterThanOrEqual(4);
       expect(seen.filter((each) => each === visible(message)).length).toBeGreaterThanOrEqual(4);
     }),
@@ -84,7 +84,7 @@ test("equal reports make equal files", () => {
   expect(renderMarkdown(structuredClone(report))).toBe(renderMarkdown(report));
 });
 
-test("what cannot be seen is shown as JavaScript writes it", () => {
+test("invisible characters are shown as JavaScript escapes", () => {
   expect(visible("a\0\u{1b}[1m\u{d800}\u{202e}\u{ffff} é\t\n")).toBe(
     "a\\u{0}\\u{1b}[1m\\u{d800}\\u{202e}\\u{ffff} é\t\n",
   );

@@ -11,7 +11,7 @@ import { sampleReport } from "./support/sample-report.ts";
 const statuses = ["failed", "skipped", "known-failure", "passed", undefined] as const;
 const report = short(sampleReport(["one"], 5, (place) => statuses[place]));
 
-/** With texts that fit on a line here, all of one profile. */
+/** A report with short texts and one profile. */
 function short(sample: Report): Report {
   const brief = <R extends Pick<RequirementReport, "id" | "profile" | "title">>(
     each: R,
@@ -50,7 +50,7 @@ function lines(text: string | undefined): readonly string[] | undefined {
   return text?.trimEnd().split("\n");
 }
 
-test("JUnit: a suite for each subject and profile, and only what decides is a failure", () => {
+test("JUnit: a suite for each subject and profile, and only results that affect the verdict are failures", () => {
   const { "conformance.xml": xml } = renderReport(report, "junit");
   const properties = [
     "    <properties>",
@@ -95,7 +95,7 @@ test.each([
     { level: "SHOULD", unexpectedPass: true },
     "<failure",
   ],
-] as const)("JUnit: %s that fails is as red as it makes the command", (_, parts, element) => {
+] as const)("JUnit: %s that fails agrees with the exit status", (_, parts, element) => {
   const [subject] = report.subjects as [SubjectReport];
   const [failed] = subject.requirements as [RequirementReport];
   const only = {
@@ -105,7 +105,7 @@ test.each([
   expect(renderReport(only, "junit")["conformance.xml"]).toContain(`${element} `);
 });
 
-test("Markdown: the verdict, the table, and what did not pass with what repeats it", () => {
+test("Markdown: the verdict, the table, and each failure with its command", () => {
   const { "conformance.md": markdown } = renderReport(report, "markdown");
   expect(lines(markdown)).toEqual([
     "# Conformance",
@@ -174,7 +174,7 @@ test("every format has its files, equal for equal reports, and no other has them
   }
 });
 
-test("only the formats that are wanted are written, the page first, and no draft is left", async () => {
+test("only the formats that are wanted are written, the page first, and no temporary file is left", async () => {
   const directory = await mkdtemp(join(tmpdir(), "report-formats-"));
   onTestFinished(() => rm(directory, { recursive: true }));
   const paths = await writeReports(report, directory, ["json", "html"]);

@@ -1,4 +1,4 @@
-/** The page as its readers have it: from a file, in a real browser, by keyboard, in both themes. */
+/** Tests the HTML report in a real browser: from a file, by keyboard, in both themes. */
 
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -23,7 +23,7 @@ const [first = "", , , , linked = ""] = report.requirements.map(({ id }) => id);
 const viewport = { width: 1280, height: 900 };
 
 let browser: Browser;
-/** For pages that need no options: a context costs the browser more than a test does. */
+/** Shared by pages that need no options, because a new context costs more than a test. */
 let usual: BrowserContext;
 let directory: string;
 
@@ -42,12 +42,12 @@ afterAll(async () => {
 
 const statuses = ["failed", "skipped", "known-failure", "passed", undefined] as const;
 
-/** Whatever a result can be is on the page, for every subject. */
+/** A report with every possible result for every subject. */
 function eachStatus(requirement: number, subject: number) {
   return statuses[(requirement + subject) % statuses.length];
 }
 
-/** The page of a report, opened from a file; errors of it, and requests beyond the file, fail the test. */
+/** Opens a report from a file. Script errors and network requests fail the test. */
 async function open(shown: Report = report, options?: BrowserContextOptions): Promise<Page> {
   const file = join(directory, "conformance.html");
   await writeFile(file, renderHtml(shown));
@@ -70,7 +70,7 @@ async function open(shown: Report = report, options?: BrowserContextOptions): Pr
   return page;
 }
 
-/** The ids of the rows that are there to be seen. */
+/** The ids of the visible rows. */
 async function rowIds(page: Page): Promise<readonly string[]> {
   const ids = await page
     .locator("tbody tr[id]:visible")
@@ -82,7 +82,7 @@ function matches(page: Page): Promise<string | null> {
   return page.locator("#matches").textContent();
 }
 
-/** The ids of those for whom something came out so, in the order of the report. */
+/** The ids of the requirements with this outcome, in report order. */
 function withStatus(status: string, subject?: string): readonly string[] {
   const judged = report.subjects.filter(({ name }) => subject === undefined || name === subject);
   return report.requirements
@@ -150,7 +150,7 @@ describe.skipIf(noBrowser !== undefined)(
       expect(await page.locator("tr.group:visible").allTextContents()).toEqual(["watch"]);
     });
 
-    test("a cell of the first table leads to what it is about", async () => {
+    test("a cell of the first table filters the requirements", async () => {
       const page = await open();
       await page
         .getByRole("row", { name: /^nomad/ })
@@ -198,7 +198,7 @@ describe.skipIf(noBrowser !== undefined)(
       );
     });
 
-    test("a link to a requirement shows it open, whatever is narrowed", async () => {
+    test("a link to a requirement shows it open, despite any filter", async () => {
       const page = await open();
       await page.getByRole("searchbox").fill("no such words");
       await page.evaluate((id) => {
@@ -208,7 +208,7 @@ describe.skipIf(noBrowser !== undefined)(
       expect(await matches(page)).toBe("150 requirements");
     });
 
-    test("the theme follows the system until somebody turns it, and is kept", async () => {
+    test("the theme follows the system until the user switches it, and is remembered", async () => {
       const ground = (page: Page) =>
         page.evaluate(() => getComputedStyle(document.body).backgroundColor);
       const page = await open(report, { colorScheme: "dark" });
@@ -230,7 +230,7 @@ describe.skipIf(noBrowser !== undefined)(
       expect(await page.locator(`[id="${first}"] summary`).isVisible()).toBe(true);
     });
 
-    test("on paper what has more to say is open, in light colours, and closed again afterwards", async () => {
+    test("printing expands the rows with details, uses light colours, and collapses them afterwards", async () => {
       const page = await open(report, { colorScheme: "dark" });
       const closed = () => page.locator("details:not([open]):has(dl, table)").count();
       const before = await closed();
@@ -246,7 +246,7 @@ describe.skipIf(noBrowser !== undefined)(
       expect(await closed()).toBe(before);
     });
 
-    // The whole of it once, with every detail open; axe's rules look at what can be seen.
+    // Expand every row first, because axe checks only what is visible.
     describe.each(["light", "dark"] as const)("in a %s theme", (colorScheme) => {
       test.each([1280, 360])("axe finds nothing at a width of %i", async (width) => {
         const page = await open(sampleReport(subjects, 10, eachStatus), {
@@ -268,7 +268,7 @@ describe.skipIf(noBrowser !== undefined)(
       });
     });
 
-    test("whatever subjects are called and failures say is text", async () => {
+    test("names and messages stay plain text", async () => {
       const told = (texts: readonly string[]): Report => ({
         ...sampleReport(texts, 10, () => "failed"),
         subjects: sampleReport(texts, 10, () => "failed").subjects.map((each, index) => ({
@@ -298,7 +298,7 @@ describe.skipIf(noBrowser !== undefined)(
       expect(await elements(page)).toBe(await elements(plain));
     });
 
-    test("its policy lets nothing in and nothing out", async () => {
+    test("the content security policy blocks scripts and requests", async () => {
       const page = await open();
       const said: string[] = [];
       page.removeAllListeners("console");
@@ -327,7 +327,7 @@ describe.skipIf(noBrowser !== undefined)(
   },
 );
 
-test("six subjects and 150 requirements are less than 300 KB, even if every one fails for everybody", () => {
+test("six subjects and 150 requirements are less than 300 KB, even if every one fails for every subject", () => {
   const size = (shown: Report) => Buffer.byteLength(renderHtml(shown));
   expect(size(report)).toBeLessThan(200_000);
   expect(size(sampleReport(subjects, 150, () => "failed"))).toBeLessThan(300_000);

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { fakeBackend, fakeSubject, judge, requirement } from "./support/fake-backend.ts";
 
-/** Ways for an error to be caught by nobody. */
+/** Ways to produce an uncaught error. */
 const ways: Readonly<Record<string, (error: Error) => void>> = {
   "a rejected promise": (dropped) => void Promise.reject(dropped),
   "an async function": (error) =>
@@ -30,7 +30,7 @@ const turns = (count: number) =>
   });
 
 describe.each(Object.entries(ways))("%s", (_, drop) => {
-  test("fails the requirement that dropped it, and no other beside it", async () => {
+  test("fails the requirement that dropped it, and no concurrent one", async () => {
     const both = Promise.withResolvers<void>();
     const bystander = (id: string) => requirement(id, () => both.promise);
     const dropping = requirement("T-2", async () => {
@@ -45,7 +45,7 @@ describe.each(Object.entries(ways))("%s", (_, drop) => {
   });
 });
 
-describe("what no requirement can be blamed for", () => {
+describe("an error outside any requirement", () => {
   test("is an error of the subject: dropped after the requirement had ended", async () => {
     const { promise: late, reject } = Promise.withResolvers<never>();
     const first = requirement("T-1", () => {
@@ -88,7 +88,7 @@ describe("the process's own listeners", () => {
     heard.length = 0;
   });
 
-  test("hear nothing of what is reported, and are back when the run is over", async () => {
+  test("are not called during the run, and are restored afterwards", async () => {
     const before = process.listeners("unhandledRejection");
     await judge([requirement("T-1", () => void Promise.reject(new Error("dropped")))]);
     expect(heard).toEqual([]);

@@ -1,13 +1,15 @@
-/** A stub is judged like any backend: it is not conformant, and each failure says that it is a stub. */
+/**
+ * A stub is tested like any backend. It is not conformant, and each failure says that it is a stub.
+ */
 
 import { raftStub } from "@engenho/sdk/stub";
 import { expect, test } from "vitest";
 import { defineSubject, isConformant, requirements, runSuite } from "../src/index.ts";
 
-/** What a backend can promise that does nothing: how it closes, refuses and fails. */
+/** The requirements that a backend without verbs can meet: how it closes, refuses and fails. */
 const kept = ["003", "005", "006", "007", "011", "091", "092"].map((id) => `CORE-${id}`);
 
-test("a stub fails core and concurrency by its name, keeps what needs no verb, and is not judged by what it does not claim", async () => {
+test("a stub fails core and concurrency with its name in the message, passes what needs no verb, and is not tested on undeclared capabilities", async () => {
   const subject = defineSubject({ name: "stub", open: async () => raftStub() });
   const report = await runSuite([subject], requirements, { seed: 1, full: false });
   expect(isConformant(report)).toBe(false);
@@ -23,5 +25,5 @@ test("a stub fails core and concurrency by its name, keeps what needs no verb, a
   const otherwise = failures.filter(
     ({ message }) => !/etcd-raft: \w+: this is a stub/.test(message ?? ""),
   );
-  expect(otherwise.map(({ id }) => id)).toEqual(["CORE-010"]); // it claims no verbs and no formats
+  expect(otherwise.map(({ id }) => id)).toEqual(["CORE-010"]); // it declares no verbs and no formats
 });

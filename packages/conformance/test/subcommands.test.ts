@@ -1,4 +1,4 @@
-/** What the command says of its own requirements. */
+/** The subcommands that describe requirements. */
 
 import { describe, expect, test } from "vitest";
 import { explainLines } from "../src/cli/explain/explain-lines.ts";
@@ -36,7 +36,7 @@ describe("explain", () => {
     expect(flowing(stdout)).toContain("applies where `verbs` has `watch`, ");
   });
 
-  test("an id that there is not suggests the nearest, and nothing else is printed", async () => {
+  test("an unknown id suggests the nearest, and nothing else is printed", async () => {
     const { status, stdout, stderr } = await runHere(["explain", "WATCH-007", "WATCH-077"]);
     expect(stdout).toBe("");
     expect(stderr).toBe(
@@ -127,7 +127,7 @@ test("each subcommand is in the help, and has its own", async () => {
   }
 });
 
-test("lines are broken between words, and behind their indent", () => {
+test("text wraps between words and keeps its indent", () => {
   expect(wrap("one two three four", 9, "  ")).toEqual(["  one two", "  three", "  four"]);
   expect(wrap("longerthanwide a", 6, "")).toEqual(["longerthanwide", "a"]);
 });

@@ -19,7 +19,7 @@ const skipping = (id: string, parts?: Partial<Requirement>) =>
   requirement(id, (context) => context.skip("cannot be seen from here"), parts);
 const listing = (id: string) => fakeSubject({ knownFailures: { [id]: "the author knows" } });
 
-/** Of the present major version, whichever that is. */
+/** A later minor version of the current major version. */
 const newcomer = { since: `${kitVersion().split(".")[0]}.99.0` };
 
 describe("the result of a profile", () => {
@@ -39,7 +39,7 @@ describe("the result of a profile", () => {
     expect(isConformant(report)).toBe(result === "conformant");
   });
 
-  test("each profile is judged by its own requirements", async () => {
+  test("each profile gets its result from its own requirements", async () => {
     const { profiles } = await judge([passing("T-1"), failing("T-2", { profile: "watch" })]);
     expect(profiles).toEqual({
       core: {
@@ -63,7 +63,7 @@ describe("the result of a profile", () => {
 });
 
 describe("a provisional requirement", () => {
-  test("is counted, and says what it is", async () => {
+  test("is counted and marked", async () => {
     const judged = await judge([
       passing("T-1"),
       failing("T-2", newcomer),
@@ -136,7 +136,7 @@ describe("known failures", () => {
     expect(judged.profiles.core?.result).toBe("not-conformant");
   });
 
-  test("one that was not selected is none", async () => {
+  test("one that was not selected is not an error", async () => {
     const judged = await judge([passing("T-1"), failing("T-2")], listing("T-2"), { filter: "T-1" });
     expect(judged.errors).toEqual([]);
     expect(judged.profiles.core?.result).toBe("conformant");
@@ -154,13 +154,13 @@ describe("skips", () => {
       try {
         context.skip("cannot be seen from here");
       } catch {
-        // Too eager a check.
+        // A check that swallows every error.
       }
     });
     expect(report.status).toBe("skipped");
   });
 
-  test("hide no failure that came with them", async () => {
+  test("do not hide a failure in the same check", async () => {
     const report = await judgeOne(async (context) => {
       void Promise.reject(new Error("dropped"));
       context.skip("cannot be seen from here");

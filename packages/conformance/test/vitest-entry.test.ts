@@ -34,7 +34,7 @@ function runVitest(reportPath: string): Promise<string> {
   ];
   const env = { ...process.env, NO_COLOR: "1" };
   return new Promise((resolve) => {
-    // It is meant to fail: what it says is looked at below.
+    // The run is meant to fail. The tests below inspect its output.
     execFile(process.execPath, args, { env }, (_error, stdout, stderr) => resolve(stdout + stderr));
   });
 }

@@ -1,30 +1,34 @@
-/** Says by a backend's claims whether it holds a resource. */
+/** Decides from a backend's capabilities whether it can store a resource. */
 
 import type { Capabilities, KindDomain } from "@engenho/sdk";
 import type { Manifest } from "../fixtures/fixtures.ts";
-import { domainOf, takesName } from "../fixtures/kind-claims.ts";
+import { domainOf, takesClusterScope, takesName } from "../fixtures/kind-claims.ts";
 
-/** Why it does not, to follow the backend's name: "holds no kind Job"; undefined if it does. */
-export function refusal(
-  { kinds, formats, maxBodyBytes }: Capabilities,
-  manifest: Manifest,
-): string | undefined {
+/**
+ * Returns the reason that it cannot, phrased to follow the backend's name, or undefined if it can.
+ */
+export function refusal(capabilities: Capabilities, manifest: Manifest): string | undefined {
+  const { kinds, formats, maxBodyBytes } = capabilities;
   const domain = domainOf(kinds, manifest.ref.kind);
-  if (kinds !== "any" && domain === undefined) return `holds no kind ${manifest.ref.kind}`;
-  if (!(domain?.formats ?? formats).includes(manifest.format)) return `takes no ${manifest.format}`;
+  if (kinds !== "any" && domain === undefined)
+    return `does not store the kind ${manifest.ref.kind}`;
+  if (!(domain?.formats ?? formats).includes(manifest.format))
+    return `does not accept ${manifest.format}`;
   if (manifest.body.length > (domain?.maxBodyBytes ?? maxBodyBytes))
-    return "takes no bodies as large";
-  return domain === undefined ? undefined : outsideDomain(domain, manifest);
+    return "does not accept bodies this large";
+  const reason = domain === undefined ? undefined : outsideDomain(domain, manifest);
+  const { kind, namespace } = manifest.ref;
+  // The backend would store it under a different reference than the other backend does.
+  const getsNamespace = namespace === undefined && !takesClusterScope(capabilities, kind);
+  return reason ?? (getsNamespace ? `gives ${kind} a default namespace` : undefined);
 }
 
-function outsideDomain(domain: KindDomain, { ref }: Manifest) {
-  const { scope, defaultNamespace } = domain;
+function outsideDomain(domain: KindDomain, { ref }: Manifest): string | undefined {
+  const { scope } = domain;
   const { kind } = ref;
-  if (scope === "cluster" && ref.namespace !== undefined) return `holds ${kind} without namespaces`;
-  if (ref.namespace === undefined) {
-    if (scope === "namespaced") return `holds ${kind} in namespaces only`;
-    // It would be stored, and be another resource than elsewhere.
-    if (defaultNamespace !== undefined) return `gives ${kind} a namespace of its own`;
-  }
-  return takesName(domain, ref.name) ? undefined : `takes ${kind} under other names only`;
+  if (scope === "cluster" && ref.namespace !== undefined)
+    return `stores ${kind} without namespaces`;
+  if (scope === "namespaced" && ref.namespace === undefined)
+    return `stores ${kind} in namespaces only`;
+  return takesName(domain, ref.name) ? undefined : `restricts the names of ${kind}`;
 }

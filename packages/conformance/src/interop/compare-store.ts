@@ -13,7 +13,7 @@ import { errorLine } from "../runner/error-line.ts";
 import type { Manifest } from "../fixtures/fixtures.ts";
 import { assertKept } from "../checkers/kept-fields.ts";
 
-/** What is wrong with the references: nothing, or one line. */
+/** Compares the stored references. Returns one line if they differ. */
 export async function referenceProblems(
   backend: StoreBackend,
   expected: readonly { readonly ref: ResourceRef }[],
@@ -36,7 +36,9 @@ function inOrder(refs: readonly ResourceRef[]): readonly string[] {
   return refs.toSorted(compareReferences).map(formatReference);
 }
 
-/** What is wrong with what the resources say, a line for each; `isExact` for the kinds whose bytes must be the same. */
+/**
+ * Compares the bodies, one line per difference. `isExact` selects the kinds compared byte for byte.
+ */
 export async function contentProblems(
   backend: StoreBackend,
   expected: readonly Manifest[],
@@ -47,7 +49,7 @@ export async function contentProblems(
     try {
       const read = await backend.get(ref, format);
       if (isExact(ref.kind)) assertBytes(read.body, body, what);
-      // What no fields can be read from is compared where its bytes are promised only.
+      // Otherwise compare the fields. A body without readable fields is not compared.
       else
         assertKept(
           { ...backend.capabilities, kinds: "any", fidelity: "semantic" },
@@ -63,7 +65,10 @@ export async function contentProblems(
   return (await Promise.all(problems)).flat();
 }
 
-/** A snapshot's entries as manifests: envelopes, or what they hold where a backend reads no envelopes. */
+/**
+ * Turns snapshot entries into expected bodies: whole envelopes, or payloads if the backend lacks
+ * `native`.
+ */
 export function manifestsOf(
   entries: readonly SnapshotEntry[],
   { capabilities }: StoreBackend,

@@ -1,4 +1,4 @@
-/** Sends every subject's snapshot into every subject and back: the matrix. */
+/** Restores every subject's snapshot into every subject and back. */
 
 import { decodeEnvelope, decodeSnapshot, encodeSnapshot, type SnapshotEntry } from "@engenho/sdk";
 import { CannotRunError } from "../runner/cannot-run-error.ts";
@@ -22,21 +22,27 @@ import { restores, snapshots } from "../fixtures/snapshot-claims.ts";
 import { refusal } from "./can-hold.ts";
 import type { CellResult, InteropCell, InteropReport, LeftOut } from "./interop-report.ts";
 import { rustSnapshot } from "./rust-snapshot.ts";
-import { type Journey, type OpenStore, travel, travelOneWay, type TravelStore } from "./travel.ts";
-import { isMadeUp, travellersOf } from "./travellers.ts";
+import {
+  type Comparison,
+  type OpenStore,
+  roundTrip,
+  restoreOneWay,
+  type TestStore,
+} from "./round-trip.ts";
+import { isGenerated, testManifests } from "./test-manifests.ts";
 
-/** The row of what the Rust implementation has written. */
+/** The name of the row that uses the Rust implementation's snapshot. */
 const rust = "rust";
 
-/** How a run goes. */
+/** The options of {@link runInterop}. */
 export interface InteropOptions extends CheckOptions {
-  /** Told of each cell as it is done. */
+  /** Called as each cell finishes. */
   readonly observe?: ((cell: InteropCell) => void) | undefined;
 }
 
 /**
- * Fills the matrix, row by row. A subject that loses something makes a cell that says so; rejects with a
- * CannotRunError if one does not open, or two have the same name.
+ * Fills the matrix row by row. Rejects with a CannotRunError if a subject does not open or two have
+ * the same name.
  */
 export async function runInterop(
   subjects: readonly Subject[],
@@ -50,7 +56,7 @@ export async function runInterop(
     throw new CannotRunError(`no subject may be called ${rust}: give it another name`);
   const errors: string[] = [];
   const stopCapturing = captureStrayErrors((error) =>
-    errors.push(`nobody caught: ${errorLine(error)}`),
+    errors.push(`uncaught error: ${errorLine(error)}`),
   );
   try {
     const prepared: PreparedSubject[] = [];
@@ -58,7 +64,7 @@ export async function runInterop(
     const cells: InteropCell[] = [];
     for (const from of [...prepared, undefined]) {
       for (const to of prepared) {
-        const cell = await fill(from, to, settings);
+        const cell = await computeCell(from, to, settings);
         cells.push(cell);
         options.observe?.(cell);
       }
@@ -77,14 +83,14 @@ export async function runInterop(
   }
 }
 
-/** One cell; without `from` it is the Rust implementation's. */
-async function fill(
+/** Computes one cell. Without `from`, it uses the Rust implementation's snapshot. */
+async function computeCell(
   from: PreparedSubject | undefined,
   to: PreparedSubject,
   settings: CheckSettings,
 ): Promise<InteropCell> {
   const cell = { from: from?.subject.name ?? rust, to: to.subject.name };
-  const nowhere = {
+  const impossible = {
     ...cell,
     result: "impossible",
     resources: 0,
@@ -92,56 +98,64 @@ async function fill(
     leftOut: [],
   } as const;
   if (from !== undefined && !snapshots(from.capabilities))
-    return { ...nowhere, problems: [`${cell.from} makes no snapshots`] };
-  if (!restores(to.capabilities)) return { ...nowhere, problems: [`${cell.to} restores none`] };
+    return { ...impossible, problems: [`${cell.from} cannot take snapshots`] };
+  if (!restores(to.capabilities))
+    return { ...impossible, problems: [`${cell.to} cannot restore snapshots`] };
 
   const entries = decodeSnapshot(rustSnapshot());
-  const all = from === undefined ? entries.map(asManifest) : travellersOf(from, to);
+  const all = from === undefined ? entries.map(asManifest) : testManifests(from, to);
   const ends = from === undefined ? [to] : [from, to];
-  const { held, leftOut } = sort(all, ends, from === undefined ? () => true : isMadeUp);
+  const { held, leftOut } = selectStorable(
+    all,
+    ends,
+    from === undefined ? () => true : isGenerated,
+  );
   if (held.length === 0)
-    return { ...nowhere, leftOut, problems: ["there is no resource that both claim to hold"] };
+    return { ...impossible, leftOut, problems: ["no test resource is supported by both backends"] };
 
-  const journey = await withStores(ends, settings, (open) => {
+  const comparison = await withStores(ends, settings, (open) => {
     const there = open(to);
-    if (from !== undefined) return travel(held, open(from), there);
+    if (from !== undefined) return roundTrip(held, open(from), there);
     const kept = new Set(held.map(({ ref }) => ref));
     const sent = entries.filter(({ ref }) => kept.has(ref));
-    // Whole, it goes as Rust has spelled it; of a part, only the envelopes are.
+    // Send Rust's own encoding if nothing was left out. Otherwise re-encode the remaining
+    // envelopes.
     const canonical = encodeSnapshot(sent);
-    return travelOneWay(leftOut.length === 0 ? rustSnapshot() : canonical, canonical, there);
+    return restoreOneWay(leftOut.length === 0 ? rustSnapshot() : canonical, canonical, there);
   });
-  return { ...cell, resources: held.length, leftOut, ...journey };
+  return { ...cell, resources: held.length, leftOut, ...comparison };
 }
 
-/** Gives `work` a way to open stores of subjects; closes and removes them, whatever becomes of it. */
+/** Lets `work` open stores, and always closes and removes them afterwards. */
 async function withStores(
   subjects: readonly PreparedSubject[],
   settings: CheckSettings,
-  work: (open: (subject: PreparedSubject) => OpenStore) => Promise<Journey>,
+  work: (open: (subject: PreparedSubject) => OpenStore) => Promise<Comparison>,
 ): Promise<Pick<InteropCell, "aspects" | "problems" | "result">> {
   const { seed, timeoutMs } = settings;
-  // Only its progress is followed: what nobody caught is told of the whole run.
+  // The scope only tracks progress. Uncaught errors are reported for the whole run.
   const scope = { ...createScope("interop", settings), ended: true };
   const stores = new Map(subjects.map((each) => [each, new OpenStores(each.subject, seed)]));
   const open =
     (subject: PreparedSubject): OpenStore =>
-    async (): Promise<TravelStore> => {
+    async (): Promise<TestStore> => {
       const instance = await stores.get(subject)?.openFresh();
-      if (instance === undefined) throw new TypeError("a store of a subject that takes no part");
+      if (instance === undefined) throw new TypeError("the subject is not part of this cell");
       const isKept =
         subject.capabilities.durability !== "none" && subject.subject.reopen !== undefined;
       const { backend } = instance;
       return { backend, stored: async () => (isKept ? await instance.reopen() : backend) };
     };
-  const broken = (...problems: string[]): Journey => ({ aspects: {}, problems });
+  const broken = (...problems: string[]): Comparison => ({ aspects: {}, problems });
   const all = [...stores.values()];
-  const journey = await runInScope(scope, () =>
+  const comparison = await runInScope(scope, () =>
     settleUnlessIdle(work(open), timeoutMs, scope),
   ).catch((error: unknown) => broken(errorLine(error)));
   const late =
-    journey === timedOut ? [`timed out after ${formatDuration(timeoutMs)} without progress`] : [];
-  const settled = journey === timedOut ? broken() : journey;
+    comparison === timedOut
+      ? [`timed out after ${formatDuration(timeoutMs)} without progress`]
+      : [];
+  const settled = comparison === timedOut ? broken() : comparison;
   for (const each of all) {
     const unclosed = await runInScope(scope, () => each.close(timeoutMs));
     settled.problems.push(...unclosed.problems);
@@ -159,13 +173,16 @@ async function withStores(
   return { aspects, problems, result };
 }
 
-function resultOf({ aspects, problems }: Journey): CellResult {
+function resultOf({ aspects, problems }: Comparison): CellResult {
   if (problems.length > 0) return "differs";
   return aspects.snapshot === "same" ? "identical" : "equal";
 }
 
-/** Which of them each of these subjects holds, and why the others are left out; `isOwn` knows what the suite has made up. */
-function sort(
+/**
+ * Selects the manifests that all subjects can store, and counts the rest by reason. `isOwn`
+ * identifies manifests that the suite generated.
+ */
+function selectStorable(
   manifests: readonly Manifest[],
   subjects: readonly PreparedSubject[],
   isOwn: (manifest: Manifest) => boolean,
@@ -174,8 +191,10 @@ function sort(
   const reasons = new Map<string, number>();
   for (const manifest of manifests) {
     const why = subjects.flatMap(({ subject, capabilities }) => {
-      const isOdd = subject.manifest !== undefined && isOwn(manifest);
-      const reason = isOdd ? "checks what it holds" : refusal(capabilities, manifest);
+      const wouldBeRefused = subject.manifest !== undefined && isOwn(manifest);
+      const reason = wouldBeRefused
+        ? "validates the contents of objects"
+        : refusal(capabilities, manifest);
       return reason === undefined ? [] : [`${subject.name} ${reason}`];
     })[0];
     if (why === undefined) held.push(manifest);
@@ -184,7 +203,7 @@ function sort(
   return { held, leftOut: [...reasons].map(([why, count]) => ({ why, count })) };
 }
 
-/** What an entry of a snapshot holds; without a format it is an envelope and nothing else. */
+/** The payload of a snapshot entry. An entry without a format counts as `native`. */
 function asManifest({ ref, envelope }: SnapshotEntry): Manifest {
   const { format, payload } = decodeEnvelope(envelope);
   return { ref, format: format ?? "native", body: payload };

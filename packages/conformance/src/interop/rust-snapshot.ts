@@ -1,8 +1,8 @@
 /**
- * A snapshot as the Rust implementation writes it (serde 1.0, ciborium 0.2): 130 resources with every kind of reference
- * and payload that is small. Its byte strings are arrays of integers, and no backend writes them so: one of the vectors
- * of `packages/sdk/test/vectors/rust.json`, which a test holds it to. The others are about the codec alone, which the
- * SDK's own tests hold to all of them.
+ * A snapshot written by the Rust implementation (serde 1.0, ciborium 0.2), with 130 resources that
+ * cover every kind of reference and small payload. Rust encodes byte strings as arrays of integers,
+ * which no backend here does. A test checks that it equals a vector in
+ * `packages/sdk/test/vectors/rust.json`.
  */
 
 import { brotliDecompressSync } from "node:zlib";

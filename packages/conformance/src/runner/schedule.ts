@@ -14,7 +14,17 @@ export interface Task {
 export const sleepingIds: readonly string[] = ["WATCH-038"];
 
 /** Short checks for the mistakes that new backends make most often. */
-export const basicIds: readonly string[] = ["CORE-001", "CORE-100", "CORE-102"];
+export const basicIds: readonly string[] = [
+  "CORE-001",
+  "CORE-082",
+  "CORE-044",
+  "CORE-100",
+  "CORE-102",
+  "CORE-107",
+  "WATCH-003",
+  "CONC-004",
+  "EXT-001",
+];
 
 /** Not stress requirements, but many times slower than the median. */
 export const slowIds: readonly string[] = [

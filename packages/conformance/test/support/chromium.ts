@@ -4,20 +4,20 @@ import { existsSync } from "node:fs";
 import { type Browser, chromium } from "playwright-core";
 
 const executable = [
-  // Without a user interface to start, it takes a third of the processor time.
+  // The headless shell uses a third of the CPU time.
   "/usr/bin/chromium-headless-shell",
   "/usr/bin/chromium",
   "/usr/bin/chromium-browser",
   "/usr/bin/google-chrome",
 ].find((path) => existsSync(path));
 
-/** Why the tests cannot run here; in CI they run all the same, and fail. */
+/** Why the tests cannot run here. In CI they run anyway, and fail. */
 export const noBrowser: string | undefined =
   executable === undefined && process.env["CI"] !== "true"
     ? "there is no Chromium: apt-get install chromium-headless-shell"
     : undefined;
 
-/** Starts it with a profile of its own, which goes when it is closed. */
+/** Starts the browser with a temporary profile. */
 export async function openBrowser(): Promise<Browser> {
   if (executable === undefined) throw new Error("there is no Chromium");
   return await chromium.launch({

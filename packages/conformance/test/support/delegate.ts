@@ -1,8 +1,8 @@
-/** A backend that hands everything on to another one: what every wrapper is at heart. */
+/** A minimal wrapper that forwards every call to another backend. */
 
 import type { StoreBackend } from "@engenho/sdk";
 
-/** Each method of the backend by itself, but for those that are given. */
+/** Forwards each method, except for the given overrides. */
 export function delegate(backend: StoreBackend, parts: Partial<StoreBackend> = {}): StoreBackend {
   return {
     ...(backend.live && { live: backend.live.bind(backend) }),

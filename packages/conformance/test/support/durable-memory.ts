@@ -11,10 +11,10 @@ import {
 } from "@engenho/sdk";
 import { defineSubject, type Subject } from "../../src/index.ts";
 
-/** What a backend may say of itself. */
+/** Capabilities to declare. */
 export type Claims = NonNullable<BackendOptions["capabilities"]>;
 
-/** What a real system takes at the least: a turn of the event loop. */
+/** Waits one event loop turn, the minimum latency of a real system. */
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 /** A store in this process's memory that outlives the backends opened on it. */

@@ -5,7 +5,7 @@ import type { Subject } from "../../src/runner/subject.ts";
 import type { Requirement } from "../../src/requirements/requirement.ts";
 import { judge } from "./fake-backend.ts";
 
-/** Fails unless the subject falls short of the requirement with this message. */
+/** Asserts that the subject fails the requirement with this message. */
 export async function expectFailure(
   chapter: readonly Requirement[],
   id: string,

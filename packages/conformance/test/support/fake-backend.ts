@@ -1,4 +1,4 @@
-/** Backends and requirements that are just enough for the engine, which looks at neither closely. */
+/** Minimal backends and requirements for testing the runner. */
 
 import { defaultCapabilities, type StoreBackend } from "@engenho/sdk";
 import type { CheckContext } from "../../src/runner/check-context.ts";
@@ -11,7 +11,7 @@ function nothing(): Promise<never> {
   return Promise.reject(new Error("not in this fake"));
 }
 
-/** A backend that does nothing; what is given here is used instead. */
+/** A backend whose verbs all reject, except for the given members. */
 export function fakeBackend(parts: Partial<StoreBackend> = {}): StoreBackend {
   return {
     name: "fake",
@@ -44,7 +44,7 @@ export function fakeSubject(parts: Partial<Subject> = {}): Subject {
   return { name: "fake", open: () => Promise.resolve(fakeBackend()), ...parts };
 }
 
-/** A requirement with this id; a MUST of core unless told otherwise. */
+/** A requirement with this id. By default it is a MUST of the core profile. */
 export function requirement(
   id: string,
   check: (context: CheckContext) => Promise<void> | void,
@@ -60,7 +60,7 @@ export function requirement(
   };
 }
 
-/** Runs these requirements against one subject, as on a quiet machine: whatever hits a limit has failed. */
+/** Runs these requirements against one subject. Timeouts always fail, as on an idle machine. */
 export async function judge(
   requirements: readonly Requirement[],
   subject: Subject = fakeSubject(),

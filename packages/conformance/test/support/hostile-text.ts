@@ -1,4 +1,4 @@
-/** Texts that would become something else where somebody forgets to escape them. */
+/** Strings that change meaning if they are not escaped. */
 
 import fc from "fast-check";
 
@@ -30,7 +30,7 @@ const attacks = [
   "𐀀 é ☃",
 ];
 
-/** One of them, any string at all, or several in a row; never empty. */
+/** A non-empty concatenation of those strings and arbitrary ones. */
 export const hostileText: fc.Arbitrary<string> = fc
   .array(
     fc.oneof(
@@ -46,5 +46,5 @@ export const hostileText: fc.Arbitrary<string> = fc
   .map((parts) => parts.join(""))
   .filter((text) => text !== "");
 
-/** Every attack by itself, for those that have but one try. */
+/** Each string on its own, for tests that run only once. */
 export const hostileTexts: readonly string[] = attacks;

@@ -38,7 +38,9 @@ export async function runCommand(
   return { status, stdout, stderr };
 }
 
-/** The same in this process, for what loads no subject: starting one would take far longer than the command. */
+/**
+ * Runs the command in this process, which is much faster. Only for commands that load no subject.
+ */
 export async function runHere(args: readonly string[]): Promise<CommandRun> {
   const output = new PassThrough();
   const stdout = text(output);

@@ -1,4 +1,4 @@
-/** Reports for tests of what is made of them, as large as they are wanted. */
+/** Builds reports of any size for testing the renderers. */
 
 import { defaultCapabilities } from "@engenho/sdk";
 import { profiles } from "../../src/runner/select-requirements.ts";
@@ -12,14 +12,17 @@ import type {
 } from "../../src/report/report.ts";
 import { requirements as suite } from "../../src/requirements/index.ts";
 
-/** What each result is, given the place of its requirement and of its subject; undefined does not apply. */
+/**
+ * Chooses a result from the indexes of the requirement and the subject. Undefined means not
+ * applicable.
+ */
 export type Outcomes = (requirement: number, subject: number) => RequirementStatus | undefined;
 
 /** Texts of the usual length. */
 const message =
   'expected the list to be ordered by namespace, then name: Service/a/b comes before Service/-/z, counterexample ["a","b"]; fast-check { seed: 1290887, path: "4:1:0" }';
 
-/** Now and then something fails, is skipped, known or does not apply. */
+/** A mix of passed, failed, skipped, known and not applicable results. */
 const mixed: Outcomes = (requirement, subject) => {
   const place = requirement * 7 + subject * 3;
   if (subject > 0 && place % 31 === 5) return "failed";
@@ -28,7 +31,7 @@ const mixed: Outcomes = (requirement, subject) => {
   return place % 13 === 4 ? undefined : "passed";
 };
 
-/** A report on so many subjects and requirements, whose sentences are the suite's own. */
+/** A report with this many subjects and requirements, using the suite's real sentences. */
 export function sampleReport(
   subjects: readonly string[],
   count: number = suite.length,
@@ -51,7 +54,7 @@ export function sampleReport(
   };
 }
 
-/** Of all profiles, however many there are of each: spread over the suite, and more than once if need be. */
+/** Picks requirements evenly from the whole suite, repeating them if necessary. */
 function selected(index: number, count: number): SelectedRequirement {
   const place = Math.floor((index * suite.length) / count);
   const one = suite[place];

@@ -1,12 +1,12 @@
-/** Divides the suite among many backends that differ from the in-memory one in little. */
+/** Divides the suite among many backends that differ only slightly from the in-memory one. */
 
 import type { Requirement } from "../../src/index.ts";
 
 const shares = process.env["SOAK"] === "true" ? 1 : 3;
 
 /**
- * Every third requirement, beginning at another one for the next backend and the next seed; the lives, which have some of
- * everything; and those about what is claimed. The soak gives each backend all.
+ * Selects every third requirement, with an offset that depends on the backend and the seed, plus
+ * the stress and capability requirements. The soak run selects all.
  */
 export function shareOf(all: readonly Requirement[], backend: number): readonly Requirement[] {
   const first = backend + Number(process.env["SEED"]);

@@ -1,4 +1,6 @@
-/** What travels between backends: the subjects' samples, and what careless stores lose. */
+/**
+ * The manifests of an interop run: the subjects' samples, and cases that stores often get wrong.
+ */
 
 import {
   type FormatAdapter,
@@ -17,8 +19,8 @@ import { weirdNames } from "../fixtures/weird-names.ts";
 
 const encoder = new TextEncoder();
 
-/** Manifests of different references: the samples of both, then the suite's own. */
-export function travellersOf(...subjects: readonly PreparedSubject[]): readonly Manifest[] {
+/** The subjects' samples followed by the generated manifests, one per reference. */
+export function testManifests(...subjects: readonly PreparedSubject[]): readonly Manifest[] {
   const samples = subjects.flatMap((each) => samplesOf(each).flatMap(asManifest));
   const byReference = new Map<string, Manifest>();
   for (const manifest of [...samples, ...tricky]) {
@@ -46,12 +48,12 @@ const tricky: readonly Manifest[] = [
   ),
 ];
 
-/** Whether it is the suite's own, and so nothing for a system that checks contents. */
-export function isMadeUp(manifest: Manifest): boolean {
+/** Whether the suite generated it. A system that validates objects would refuse it. */
+export function isGenerated(manifest: Manifest): boolean {
   return tricky.includes(manifest);
 }
 
-/** A sample in a format of the subject's own says its reference to nobody but its backend. */
+/** Skips a sample in a custom format, because only its backend can read its reference. */
 function asManifest({ format, body }: Sample): readonly Manifest[] {
   const adapter = adapters.find((each) => each.format === format);
   return adapter === undefined ? [] : [{ ref: adapter.reference(body), format, body }];

@@ -8,63 +8,63 @@ import { restores, snapshots } from "../fixtures/snapshot-claims.ts";
 import { contentProblems, manifestsOf, referenceProblems } from "./compare-store.ts";
 import type { Aspect } from "./interop-report.ts";
 
-/** What came of it. */
-export interface Journey {
+/** The differences found in one cell. */
+export interface Comparison {
   readonly aspects: Partial<Record<Aspect, "same" | "different">>;
   readonly problems: string[];
 }
 
 /** A new, empty store. */
-export interface TravelStore {
+export interface TestStore {
   readonly backend: StoreBackend;
-  /** What is stored, seen by nobody who wrote it: the store opened anew, if it claims to keep anything. */
+  /** Reopens a durable store, so that reads come from storage and not from a cache. */
   stored(): Promise<StoreBackend>;
 }
 
-/** Opens one. */
-export type OpenStore = () => Promise<TravelStore>;
+/** Opens a new, empty store. */
+export type OpenStore = () => Promise<TestStore>;
 
 /** Applies the manifests to a new store of `from`, and sends its snapshot to a new store of `to` and back. */
-export async function travel(
+export async function roundTrip(
   manifests: readonly Manifest[],
   from: OpenStore,
   to: OpenStore,
-): Promise<Journey> {
-  const journey: Journey = { aspects: {}, problems: [] };
+): Promise<Comparison> {
+  const comparison: Comparison = { aspects: {}, problems: [] };
   const { backend: source } = await from();
   await applyAtOnce(source, manifests);
   const sent = await source.snapshot();
   const entries = decodeSnapshot(sent);
   const exact = (kind: string): boolean => keepsBytes(source.capabilities, kind);
-  // What never was in the snapshot cannot arrive: a loss at home is told as such.
-  note(journey, "references", "before it is sent", await referenceProblems(source, manifests));
-  note(journey, "content", "before it is sent", await contentProblems(source, manifests, exact));
+  // Check the source first, so that its losses are not blamed on the target.
+  note(comparison, "references", "before it is sent", await referenceProblems(source, manifests));
+  note(comparison, "content", "before it is sent", await contentProblems(source, manifests, exact));
 
-  const returned = await arrive(journey, entries, sent, to);
-  if (returned === undefined || !restores(source.capabilities)) return journey;
-  await comeBack(journey, entries, sent, returned, from);
-  return journey;
+  const returned = await restoreIntoTarget(comparison, entries, sent, to);
+  if (returned === undefined || !restores(source.capabilities)) return comparison;
+  await restoreIntoSource(comparison, entries, sent, returned, from);
+  return comparison;
 }
 
-/** Restores a snapshot that somebody else has written: `expected` is how `to` must write it. */
-export async function travelOneWay(
+/** Restores a snapshot from another implementation. `expected` is how `to` must encode it. */
+export async function restoreOneWay(
   snapshot: Uint8Array,
   expected: Uint8Array,
   to: OpenStore,
-): Promise<Journey> {
-  const journey: Journey = { aspects: {}, problems: [] };
-  await arrive(journey, decodeSnapshot(snapshot), expected, to, snapshot);
-  return journey;
+): Promise<Comparison> {
+  const comparison: Comparison = { aspects: {}, problems: [] };
+  await restoreIntoTarget(comparison, decodeSnapshot(snapshot), expected, to, snapshot);
+  return comparison;
 }
 
-/** What came out of the target again; undefined if it makes no snapshots. */
+/** The target and its own snapshot. */
 interface Returned {
   readonly snapshot: Uint8Array;
   readonly target: StoreBackend;
 }
 
-async function arrive(
-  journey: Journey,
+async function restoreIntoTarget(
+  comparison: Comparison,
   entries: readonly SnapshotEntry[],
   expected: Uint8Array,
   to: OpenStore,
@@ -75,17 +75,17 @@ async function arrive(
   const target = await store.stored();
   const exact = (kind: string): boolean => keepsBytes(target.capabilities, kind);
   const manifests = manifestsOf(entries, target, exact);
-  note(journey, "references", "there", await referenceProblems(target, entries));
-  note(journey, "content", "there", await contentProblems(target, manifests, exact));
+  note(comparison, "references", "there", await referenceProblems(target, entries));
+  note(comparison, "content", "there", await contentProblems(target, manifests, exact));
   if (!snapshots(target.capabilities)) return undefined;
   const snapshot = await target.snapshot();
   if (entries.every(({ ref }) => exact(ref.kind)))
-    note(journey, "snapshot", "there", byteProblems(snapshot, expected));
+    note(comparison, "snapshot", "there", byteProblems(snapshot, expected));
   return { snapshot, target };
 }
 
-async function comeBack(
-  journey: Journey,
+async function restoreIntoSource(
+  comparison: Comparison,
   entries: readonly SnapshotEntry[],
   sent: Uint8Array,
   { snapshot, target }: Returned,
@@ -96,14 +96,14 @@ async function comeBack(
   const home = await store.stored();
   const exact = (kind: string): boolean =>
     keepsBytes(home.capabilities, kind) && keepsBytes(target.capabilities, kind);
-  note(journey, "back", "back", await referenceProblems(home, entries));
+  note(comparison, "back", "back", await referenceProblems(home, entries));
   const manifests = manifestsOf(entries, home, exact);
-  note(journey, "back", "back", await contentProblems(home, manifests, exact));
+  note(comparison, "back", "back", await contentProblems(home, manifests, exact));
   if (entries.every(({ ref }) => exact(ref.kind)))
-    note(journey, "back", "back", byteProblems(await home.snapshot(), sent));
+    note(comparison, "back", "back", byteProblems(await home.snapshot(), sent));
 }
 
-/** Without the bytes themselves: which resource they belong to is said above. */
+/** Reports only where the bytes differ. The content comparison names the resource. */
 function byteProblems(actual: Uint8Array, expected: Uint8Array): readonly string[] {
   if (actual.length === expected.length && actual.every((byte, i) => byte === expected[i]))
     return [];
@@ -114,7 +114,7 @@ function byteProblems(actual: Uint8Array, expected: Uint8Array): readonly string
 }
 
 function note(
-  { aspects, problems }: Journey,
+  { aspects, problems }: Comparison,
   aspect: Aspect,
   where: string,
   found: readonly string[],
