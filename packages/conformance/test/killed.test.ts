@@ -36,7 +36,7 @@ test("a correct store passes without a crash()", async () => {
 });
 
 test("a store that writes later fails, because acknowledged writes are missing", async () => {
-  await expectFailure(killed, "DUR-001", /what writer \d has left after 1 ends/, writesLater);
+  await expectFailure(killed, "DUR-001", /writer \d's resources after kill 1/, writesLater);
 });
 
 test("a store that stays locked after its process dies fails", async () => {
@@ -92,16 +92,13 @@ test("a process whose parent is gone exits", async () => {
   const place = await mkdtemp(join(tmpdir(), "hangs-"));
   try {
     const child = fileURLToPath(new URL("../src/runner/kill/child.ts", import.meta.url));
-    const running = spawn(
-      process.execPath,
-      [...process.execArgv, child, hangs.module ?? "", place, "1"],
-      {
-        stdio: ["pipe", "ignore", "ignore", "ignore", "pipe"],
-        env: { ...process.env, HANGS_NOTE: join(place, "pid") },
-      },
-    );
+    const running = spawn(process.execPath, [...process.execArgv, child, place, "1"], {
+      stdio: ["pipe", "ignore", "ignore", "ignore", "pipe"],
+      env: { ...process.env, HANGS_NOTE: join(place, "pid") },
+    });
     const orders = running.stdio[4] as Writable;
-    orders.end(serialize({ clients: [], acknowledged: 1, turns: 0 }));
+    const script = { clients: [], acknowledged: 1, turns: 0 };
+    orders.end(serialize({ source: { module: hangs.module }, script }));
     running.stdin?.destroy();
     expect(await once(running, "close")).toEqual([null, "SIGKILL"]);
   } finally {
@@ -142,7 +139,7 @@ describe("a child process that cannot run reports why", () => {
       { ...sound, module: new URL("fixtures/throws.ts", import.meta.url).href },
       /cannot be imported: broken on import/,
     ],
-    ["an end that never comes", sound, /the script was over before it was killed/],
+    ["a crash point that is never reached", sound, /the script finished before its crash point/],
     [
       "neither a module nor a crash()",
       { name: sound.name, open: sound.open },
@@ -176,8 +173,8 @@ describe("steps", () => {
 
   test("may be absent while a store is created", async () => {
     const silent: Subject = { ...sound, crash: (_, survivor) => sound.open(survivor), steps: true };
-    const { requirements: judged } = await judge(requirements, silent, { filter: "DUR-009" });
-    expect(judged).toMatchObject([{ status: "passed" }]);
+    const { notApplicableReasons } = await judge(requirements, silent, { filter: "DUR-009" });
+    expect(notApplicableReasons).toHaveProperty("DUR-009");
   });
 
   test("that a subject declares but never reports are a failure", async () => {

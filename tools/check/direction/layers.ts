@@ -90,7 +90,11 @@ export const layers: readonly Layer[] = [
     name: "conformance",
     files: /^packages\/conformance\/src\//,
     uses: judging,
-    packages: [SDK],
+    // The backends are optional peers, which `conformance ADDRESS` loads by name.
+    packages: [
+      SDK,
+      ...["fs", "kube", "nomad", "raft", "systemd"].map((name) => `@engenho/backend-${name}`),
+    ],
     node: true,
   },
   {

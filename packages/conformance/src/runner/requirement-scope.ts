@@ -6,7 +6,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 export type MeasureSlowness = () => string | undefined;
 
 /** A resource that stays alive until it is closed. */
-export interface LiveHandle {
+interface LiveHandle {
   /** For messages: `a timer`. */
   readonly what: string;
   /** The stack at creation. It is formatted only if the handle leaks. */

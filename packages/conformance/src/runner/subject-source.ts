@@ -11,7 +11,7 @@ export interface AddressSource {
   readonly backends: readonly string[];
 }
 
-export interface ModuleSource {
+interface ModuleSource {
   /** The URL of a module whose default export is the subject. */
   readonly module: string;
 }

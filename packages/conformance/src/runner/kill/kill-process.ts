@@ -52,14 +52,14 @@ export async function killProcess(
     ];
     for (const pipe of [stdin, orders]) pipe.on("error", () => {}); // the child may have exited
     orders.end(serialize({ source, script }));
-    const [answered, said, [, by]] = await Promise.all([
+    const [answered, errorOutput, [, by]] = await Promise.all([
       collect(answers),
       collect(stderr),
       once(running, "close") as Promise<[code: number | null, signal: string | null]>,
     ]);
     signal.throwIfAborted();
     if (by !== "SIGKILL") {
-      const why = reasonOf(answered, said);
+      const why = reasonOf(answered, errorOutput);
       throw new CannotRunError(
         `the child process for the kill test exited before its crash point: ${why}`,
       );
@@ -76,10 +76,10 @@ function killAll(): void {
   for (const running of present) running.kill("SIGKILL");
 }
 
-/** The error that the child reported, or else the last line of its stderr. */
-function reasonOf(answered: string, said: string): string {
+/** The error that the child reported. If Node itself crashed, the error line in its stderr. */
+function reasonOf(answered: string, stderr: string): string {
   const reason = /^error (.+)$/m.exec(answered)?.[1];
-  return reason ?? said.trim().split("\n").at(-1) ?? "";
+  return reason ?? /^\w*Error\b.*$/m.exec(stderr)?.[0] ?? stderr.trim().split("\n").at(-1) ?? "";
 }
 
 async function collect(stream: Readable): Promise<string> {
