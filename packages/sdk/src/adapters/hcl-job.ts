@@ -25,7 +25,7 @@ export function jobReference(body: Uint8Array): ResourceRef {
   return finder.find();
 }
 
-/** The arguments of a job that make its reference. */
+/** The job arguments that determine its reference. */
 type ReferenceArgument = "id" | "namespace";
 
 class JobFinder implements HclVisitor {

@@ -53,7 +53,7 @@ export class HclStack {
     return this.#frames.at(-1);
   }
 
-  /** Whether nothing but the file itself is open. */
+  /** Whether the walk is at the top level of the file. */
   get isAtFile(): boolean {
     return this.#frames.length === 1;
   }

@@ -45,7 +45,10 @@ export interface BackendErrorDetails {
    * The path of the invalid reference or manifest field, such as `namespace` or `metadata.name`.
    */
   readonly field?: string | undefined;
-  /** Default: `unknown` for `timeout`, `unavailable` and `internal`, `none` for every other code. */
+  /**
+   * Whether the operation took effect. Default: `unknown` for `timeout`, `unavailable` and
+   * `internal`; otherwise `none`.
+   */
   readonly outcome?: Outcome | undefined;
   /**
    * Whether the same call may succeed later. Default: true for `unavailable`, `timeout` and

@@ -173,7 +173,7 @@ async function makeDirectory(directory: string, calls: FileCalls): Promise<void>
     if (parent !== directory) await makeDirectory(parent, calls);
     await changeAndSync(parent, () => calls.mkdir(directory), calls);
   } catch (error) {
-    // Another process may have made it meanwhile.
+    // Another process may have created it in the meantime.
     if (errnoOf(error) !== "EEXIST") throw fileError(error, `create the directory ${directory}`);
   }
 }

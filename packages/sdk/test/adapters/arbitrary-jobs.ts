@@ -68,9 +68,27 @@ const comment = fc.constantFrom(
 
 /** Heredoc lines, none of which equals the marker. */
 const heredocLine = fc.constantFrom(
-  ...['namespace = "no"', "}", '{{ range service "web" }}', '"', "EOTX", "x EOT", "$", "%", "$$"],
-  ...["$${no}", "%%{no}", "${var.a}EOT", '${join("}", [{ a = "${1}" }])}', "# no", "/* no", "\\"],
-  ...["it's", "", "  ", "${<<E\n}\nE\n}", "%{ if true ~}\n}\n%{~ else }\n{\n%{ endif }"],
+  'namespace = "no"',
+  "}",
+  '{{ range service "web" }}',
+  '"',
+  "EOTX",
+  "x EOT",
+  "$",
+  "%",
+  "$$",
+  "$${no}",
+  "%%{no}",
+  "${var.a}EOT",
+  '${join("}", [{ a = "${1}" }])}',
+  "# no",
+  "/* no",
+  "\\",
+  "it's",
+  "",
+  "  ",
+  "${<<E\n}\nE\n}",
+  "%{ if true ~}\n}\n%{~ else }\n{\n%{ endif }",
 );
 const heredocLines = fc.array(heredocLine, { maxLength: 6 });
 

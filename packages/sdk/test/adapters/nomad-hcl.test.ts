@@ -125,18 +125,21 @@ describe("the reference", () => {
 
 describe("an id or namespace that is not a string literal is rejected with its field and location", () => {
   const values = [
-    ...[
-      "var.x",
-      '"${var.x}"',
-      '"a%{ if true }b%{ endif }"',
-      'lower("a")',
-      '("a")',
-      '"a" == "b"',
-      '"a".b',
-      "5",
-      "true",
-    ],
-    ...['["a"]', '{ a = "b" }', "<<E\na\nE", 'true ? "a" : "b"', "null == 1", "nullable"],
+    "var.x",
+    '"${var.x}"',
+    '"a%{ if true }b%{ endif }"',
+    'lower("a")',
+    '("a")',
+    '"a" == "b"',
+    '"a".b',
+    "5",
+    "true",
+    '["a"]',
+    '{ a = "b" }',
+    "<<E\na\nE",
+    'true ? "a" : "b"',
+    "null == 1",
+    "nullable",
   ];
   test.each(values.flatMap((value) => ["namespace", "id"].map((name) => [name, value] as const)))(
     "%s = %s",

@@ -11,7 +11,7 @@ import {
 import { ManualClock } from "@engenho/testbed";
 import { describe, expect, test } from "vitest";
 import { SharedSystem, SystemDriver } from "./changes/shared-system.ts";
-import { broken, eventsOf, silence, telling } from "./changes/support.ts";
+import { broken, eventsOf, silence, yielding } from "./changes/support.ts";
 import { Gate, MapDriver } from "./map-driver.ts";
 import { body, closeInTime, failure, open, ref, settle } from "./support.ts";
 
@@ -27,7 +27,7 @@ describe("a reference with namespace: null", () => {
   ])("in a $type from the stream is reported, naming the field", async (change) => {
     const driver = new SystemDriver(new SharedSystem());
     driver.changes = async (_, signal) =>
-      telling([{ type: "changes", position: 1n, changes: [change] }], signal);
+      yielding([{ type: "changes", position: 1n, changes: [change] }], signal);
     await using backend = await open(driver);
     await settle();
     const error = await failure(backend.list("Node", undefined, "native"));

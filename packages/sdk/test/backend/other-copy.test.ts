@@ -60,5 +60,5 @@ test("a ForeignObjectError from another copy is not treated as a lost race", asy
   await using backend = await open(driver);
   const error = await failure(backend.apply("native", body("a")));
   expect(error).toMatchObject({ code: "conflict", retryable: false, ref: ref("a") });
-  expect(driver.questions).toEqual([]);
+  expect(driver.syncCalls).toEqual([]);
 });

@@ -17,8 +17,21 @@ import type { Random } from "./random.ts";
 
 /** Valid keys, unknown keys, and keys that could pollute a prototype. */
 const keys = [
-  ...["ref", "payload", "format", "kind", "name", "namespace", "extra", "", "\0x", "é"],
-  ...["__proto__", "constructor", "prototype", "toString", "hasOwnProperty"],
+  "ref",
+  "payload",
+  "format",
+  "kind",
+  "name",
+  "namespace",
+  "extra",
+  "",
+  "\0x",
+  "é",
+  "__proto__",
+  "constructor",
+  "prototype",
+  "toString",
+  "hasOwnProperty",
 ];
 
 const sizes = [0, 1, 2, 4, 8] as const;

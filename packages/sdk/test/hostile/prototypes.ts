@@ -1,8 +1,26 @@
 /** Detects prototype pollution and other changes to global objects. */
 
 const shared: readonly object[] = [
-  ...[Object, Array, Map, Set, WeakMap, String, Number, Boolean, Function, Error, RegExp, Promise],
-  ...[Uint8Array, ArrayBuffer, BigInt, Symbol, JSON, Math, Reflect, globalThis],
+  Object,
+  Array,
+  Map,
+  Set,
+  WeakMap,
+  String,
+  Number,
+  Boolean,
+  Function,
+  Error,
+  RegExp,
+  Promise,
+  Uint8Array,
+  ArrayBuffer,
+  BigInt,
+  Symbol,
+  JSON,
+  Math,
+  Reflect,
+  globalThis,
 ].flatMap((owner) =>
   "prototype" in owner && typeof owner.prototype === "object" && owner.prototype !== null
     ? [owner, owner.prototype]

@@ -16,7 +16,9 @@ export const secret = "hunter2";
 
 export function secretManifest(name: string, value = secret): Uint8Array {
   const lines = [
-    ...["apiVersion: v1", "kind: Secret", `metadata: { name: ${name}, namespace: shop }`],
+    "apiVersion: v1",
+    "kind: Secret",
+    `metadata: { name: ${name}, namespace: shop }`,
     `stringData: { password: ${value} }`,
   ];
   return new TextEncoder().encode(`${lines.join("\n")}\n`);

@@ -113,9 +113,11 @@ test.each([false, true])(
     stop();
     await store.apply("yaml", body);
     expect(told.map(([event]) => event)).toEqual([
-      ...["start", "end"],
+      "start",
+      "end",
       ...(fails ? ["error"] : []),
-      ...["asyncStart", "asyncEnd"],
+      "asyncStart",
+      "asyncEnd",
     ]);
     expect(new Set(told.map(([, context]) => context)).size).toBe(1);
   },

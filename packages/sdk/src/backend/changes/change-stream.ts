@@ -182,11 +182,8 @@ export class ChangeStream {
     this.#opening = opening;
     this.#staged = load;
     this.#outage.following();
-    try {
-      this.#publishIfReady();
-    } finally {
-      this.#running = this.#run();
-    }
+    this.#publishIfReady();
+    this.#running = this.#run();
     await opening.promise;
   }
 

@@ -77,7 +77,7 @@ test("a waiter for a position in a lost history is not satisfied by the new hist
 
 test("a write acknowledged at the same moment as a reload stays visible", async () => {
   for (let ticks = 0; ticks < 20; ticks++) {
-    const driver = new SystemDriver(new SharedSystem(), { tellsPrevious: true, hasSync: false });
+    const driver = new SystemDriver(new SharedSystem(), { returnsPrevious: true, hasSync: false });
     const changes = driver.changes.bind(driver);
     const [losing, both, connects] = [new Gate(), new Gate(), new Gate()];
     let isFirst = true;

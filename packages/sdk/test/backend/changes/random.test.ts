@@ -8,7 +8,14 @@ import fc, { type Scheduler } from "fast-check";
 import { expect, test } from "vitest";
 import { body, ref } from "../support.ts";
 import { SharedSystem, SystemDriver } from "./shared-system.ts";
-import { type Call, lateFault, perform, type Told, unexplained, watchFault } from "./told.ts";
+import {
+  type Call,
+  lateFault,
+  perform,
+  type CallRecord,
+  unexplained,
+  watchFault,
+} from "./check-history.ts";
 
 const name = fc.constantFrom("a", "b");
 const payload = fc.constantFrom("1", "2");
@@ -30,10 +37,10 @@ const program = fc.record({
   clients: fc.array(fc.array(call, { minLength: 1, maxLength: 6 }), { minLength: 2, maxLength: 4 }),
   outside: fc.array(act, { maxLength: 6 }),
   /** Which steps of the drivers fail. */
-  trouble: fc.infiniteStream(fc.nat(24)),
+  faultPoints: fc.infiniteStream(fc.nat(24)),
   hasSync: fc.boolean(),
   hasSyncResource: fc.boolean(),
-  tellsPrevious: fc.boolean(),
+  returnsPrevious: fc.boolean(),
   pagesLoads: fc.boolean(),
   /** Whether the second handle is closed partway through. */
   closes: fc.boolean(),
@@ -77,24 +84,24 @@ async function run(given: Program, scheduler: Scheduler): Promise<void> {
     createBackend(driver, { name: "test", clock: clockOf(scheduler), feedTimeoutMs: 1e6 });
   const backends = await Promise.all([opened(drivers[0]), opened(drivers[1])]);
   const watches = await Promise.all(backends.map((backend) => follow(backend)));
-  for (const driver of drivers) haveTrouble(driver, given, scheduler);
-  const told: Told[][] = [];
+  for (const driver of drivers) injectFaults(driver, given, scheduler);
+  const records: CallRecord[][] = [];
   await Promise.all([
     ...given.clients.map(async (calls, index) => {
       const backend = backends[index % 2 === 0 ? 0 : 1];
-      told[index] = await runClient(backend, system, calls, scheduler);
+      records[index] = await runClient(backend, system, calls, scheduler);
     }),
     runOutside(given, system, scheduler),
     given.closes ? closeInBetween(backends[1], drivers[1], scheduler) : undefined,
   ]);
   for (const driver of drivers) driver.at = () => {};
-  await Promise.all(drivers.flatMap(({ underway }) => underway));
+  await Promise.all(drivers.flatMap(({ lateAttempts }) => lateAttempts));
   for (const [index, { late }] of drivers.entries()) {
-    const answers = told.flatMap((lines, client) => (client % 2 === index ? lines : []));
+    const answers = records.flatMap((lines, client) => (client % 2 === index ? lines : []));
     const faults = late.flatMap((write) => lateFault(write, answers) ?? []);
     expect(given.hasSync ? faults : []).toEqual([]);
   }
-  for (const lines of told) expect(faultsOf(lines, system, drivers)).toEqual([]);
+  for (const lines of records) expect(faultsOf(lines, system, drivers)).toEqual([]);
   const open = backends.filter((backend) => backend.diagnostics().state === "open");
   expect(open).toHaveLength(given.closes ? 1 : 2);
   await Promise.all(open.map((backend) => settled(backend, system, scheduler)));
@@ -127,8 +134,8 @@ async function runClient(
   system: SharedSystem,
   calls: readonly Call[],
   scheduler: Scheduler,
-): Promise<Told[]> {
-  const told: Told[] = [];
+): Promise<CallRecord[]> {
+  const records: CallRecord[] = [];
   const revisions = new Map<string, string>();
   for (const each of calls) {
     await scheduler.schedule(Promise.resolve(), "client");
@@ -136,9 +143,9 @@ async function runClient(
     const known = each.verb === "create" ? "absent" : isOver ? revisions.get(each.name) : undefined;
     const answer = await perform(backend, system, { ...each, ifRevision: known });
     if (answer.revision !== undefined) revisions.set(each.name, answer.revision);
-    told.push(answer);
+    records.push(answer);
   }
-  return told;
+  return records;
 }
 
 async function runOutside(
@@ -163,12 +170,12 @@ async function runOutside(
 }
 
 /** Every driver step waits for the scheduler, and some fail. */
-function haveTrouble(driver: SystemDriver, { trouble }: Program, scheduler: Scheduler): void {
+function injectFaults(driver: SystemDriver, { faultPoints }: Program, scheduler: Scheduler): void {
   driver.at = async (stage) => {
     await scheduler.schedule(Promise.resolve(), stage);
-    if (trouble.next().value === 0) throw new Error(`trouble: ${stage}`);
+    if (faultPoints.next().value === 0) throw new Error(`trouble: ${stage}`);
   };
-  driver.isSlow = () => trouble.next().value < 3;
+  driver.isSlow = () => faultPoints.next().value < 3;
 }
 
 /**
@@ -176,18 +183,18 @@ function haveTrouble(driver: SystemDriver, { trouble }: Program, scheduler: Sche
  * its own writes.
  */
 function faultsOf(
-  lines: readonly Told[],
+  lines: readonly CallRecord[],
   system: SharedSystem,
   drivers: readonly SystemDriver[],
 ): string[] {
   const hasSync = drivers.every(({ sync }) => sync !== undefined);
-  const doubted = new Set(drivers.flatMap((driver) => [...driver.doubted]));
+  const indeterminate = new Set(drivers.flatMap((driver) => [...driver.indeterminate]));
   let written = 0;
-  return lines.flatMap((told) => {
-    const seen = hasSync ? told.from : written;
-    const isWrite = told.answer === "created" || told.answer === "replaced";
-    if (isWrite) written = Number(told.revision?.slice("s-".length));
-    return unexplained(told, system, { seen, isExact: hasSync, doubted }) ?? [];
+  return lines.flatMap((record) => {
+    const seen = hasSync ? record.from : written;
+    const isWrite = record.answer === "created" || record.answer === "replaced";
+    if (isWrite) written = Number(record.revision?.slice("s-".length));
+    return unexplained(record, system, { seen, isExact: hasSync, indeterminate }) ?? [];
   });
 }
 

@@ -8,10 +8,10 @@ import { body, closeInTime, failure, open, ref } from "../support.ts";
 import { SharedSystem, SystemDriver } from "./shared-system.ts";
 import { broken, eventsOf } from "./support.ts";
 
-/** A backend in an outage, which lasts until `mend` is called and the stream reconnects. */
+/** A backend in an outage, which lasts until `recover` is called and the stream reconnects. */
 async function outOfReach(): Promise<{
   readonly backend: StoreBackend;
-  readonly mend: () => void;
+  readonly recover: () => void;
 }> {
   const clock = new ManualClock();
   const driver = new SystemDriver(new SharedSystem());
@@ -24,11 +24,11 @@ async function outOfReach(): Promise<{
   const ended = failure(next());
   await clock.move(10_000);
   expect(await ended).toMatchObject({ code: "unavailable", retryable: true });
-  const mend = (): void => {
+  const recover = (): void => {
     stop();
     void clock.move(2_000);
   };
-  return { backend, mend };
+  return { backend, recover };
 }
 
 /** Returns a call's error, and whether the event loop turned before it rejected. */
@@ -57,10 +57,10 @@ test.each<[string, (backend: StoreBackend) => Promise<unknown>]>([
 });
 
 test("a tight retry loop lets timers run, and ends when the system recovers", async () => {
-  const { backend, mend } = await outOfReach();
+  const { backend, recover } = await outOfReach();
   let ticks = 0;
   const timer = setInterval(() => {
-    if (++ticks === 3) mend();
+    if (++ticks === 3) recover();
   }, 1);
   try {
     // If the SDK did not yield, this loop would never end.

@@ -120,9 +120,9 @@ export class SystemDriver implements Driver {
   readonly expectations: Expected[] = [];
   readonly late: LateWrite[] = [];
   /** What writes of unknown outcome expected. */
-  readonly doubted = new Set<Expected>();
+  readonly indeterminate = new Set<Expected>();
   /** Each resolves when a timed-out write has taken effect or definitely failed. */
-  readonly underway: Promise<void>[] = [];
+  readonly lateAttempts: Promise<void>[] = [];
   /** Whether the next write times out and takes effect later, if at all. */
   isSlow: () => boolean = () => false;
   gaps = 0;
@@ -135,9 +135,9 @@ export class SystemDriver implements Driver {
   sync?: (signal: AbortSignal) => Promise<Position>;
   syncResource?: (ref: ResourceRef, signal: AbortSignal) => Promise<Position | undefined>;
   /** The calls so far: a name for `syncResource`, and "everything" for `sync`. */
-  readonly questions: string[] = [];
+  readonly syncCalls: string[] = [];
   /** Whether writes return `previous`. */
-  readonly #tellsPrevious: boolean;
+  readonly #returnsPrevious: boolean;
   /** Whether `load` takes its position first and then reads the entries one at a time. */
   readonly #pagesLoads: boolean;
 
@@ -146,17 +146,17 @@ export class SystemDriver implements Driver {
     {
       hasSync = true,
       hasSyncResource = false,
-      tellsPrevious = false,
+      returnsPrevious = false,
       pagesLoads = false,
     }: {
       readonly hasSync?: boolean;
       readonly hasSyncResource?: boolean;
-      readonly tellsPrevious?: boolean;
+      readonly returnsPrevious?: boolean;
       readonly pagesLoads?: boolean;
     } = {},
   ) {
     this.system = system;
-    this.#tellsPrevious = tellsPrevious;
+    this.#returnsPrevious = returnsPrevious;
     this.#pagesLoads = pagesLoads;
     if (hasSync) this.sync = () => this.#sync();
     if (hasSync && hasSyncResource) this.syncResource = (ref) => this.#syncResource(ref);
@@ -184,13 +184,13 @@ export class SystemDriver implements Driver {
   }
 
   put({ ref, envelope }: StoredEntry, expected: Expected): Promise<Written> {
-    return this.#doubting(expected, () =>
+    return this.#trackingUnknown(expected, () =>
       this.#write(ref, expected, () => this.system.put(ref, envelope)),
     );
   }
 
   remove(ref: ResourceRef, expected: Expected): Promise<Written> {
-    return this.#doubting(expected, () =>
+    return this.#trackingUnknown(expected, () =>
       this.#write(ref, expected, () => this.system.remove(ref)),
     );
   }
@@ -216,20 +216,20 @@ export class SystemDriver implements Driver {
     };
     if (this.isSlow()) {
       const write = { ref, expected, givenUpAt: this.system.now++ };
-      this.underway.push(this.#landLate(write, attempt));
+      this.lateAttempts.push(this.#landLate(write, attempt));
       throw new BackendError("timeout", "no answer");
     }
     const position = attempt();
     await this.at("response");
-    const previous = this.#tellsPrevious ? BigInt(position - 1) : undefined;
+    const previous = this.#returnsPrevious ? BigInt(position - 1) : undefined;
     return { position: BigInt(position), previous, revision: `s-${position}` as Revision };
   }
 
-  async #doubting(expected: Expected, write: () => Promise<Written>): Promise<Written> {
+  async #trackingUnknown(expected: Expected, write: () => Promise<Written>): Promise<Written> {
     try {
       return await write();
     } catch (error) {
-      if (!BackendError.is(error, "conflict")) this.doubted.add(expected);
+      if (!BackendError.is(error, "conflict")) this.indeterminate.add(expected);
       throw error;
     }
   }
@@ -289,7 +289,7 @@ export class SystemDriver implements Driver {
 
   /** Returns the position of the resource's last change, which is all that some systems know. */
   async #syncResource(ref: ResourceRef): Promise<Position | undefined> {
-    this.questions.push(ref.name);
+    this.syncCalls.push(ref.name);
     await this.at("sync request");
     const revision = this.system.state.get(referenceKey(ref))?.revision;
     await this.at("sync response");
@@ -297,7 +297,7 @@ export class SystemDriver implements Driver {
   }
 
   async #sync(): Promise<Position> {
-    this.questions.push("everything");
+    this.syncCalls.push("everything");
     await this.at("sync request");
     const { head } = this.system;
     await this.at("sync response");

@@ -56,7 +56,7 @@ export function silence(signal: AbortSignal): AsyncGenerator<FeedEvent> {
 }
 
 /** A stream that yields these events and then stays idle. */
-export async function* telling(
+export async function* yielding(
   events: readonly FeedEvent[],
   signal: AbortSignal,
 ): AsyncGenerator<FeedEvent> {

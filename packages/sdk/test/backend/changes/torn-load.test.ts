@@ -92,7 +92,7 @@ describe.each([true, false])("a torn load (sync: %s)", (hasSync) => {
     for (const pagesLoads of [true, false]) {
       const driver = new SystemDriver(new SharedSystem(), { hasSync, pagesLoads });
       await using _ = await open(driver);
-      expect(driver.loads + driver.questions.length).toBe(pagesLoads ? 2 : 1);
+      expect(driver.loads + driver.syncCalls.length).toBe(pagesLoads ? 2 : 1);
     }
   });
 });

@@ -34,7 +34,7 @@ test("a write resolves when the stream delivers it, with the system's revision",
 });
 
 test("a write that directly follows the visible position is shown at once, with one event", async () => {
-  const driver = new SystemDriver(new SharedSystem(), { tellsPrevious: true });
+  const driver = new SystemDriver(new SharedSystem(), { returnsPrevious: true });
   await using backend = await open(driver);
   await using watch = await backend.watch("Job", undefined, "native");
   const events = watch[Symbol.asyncIterator]();

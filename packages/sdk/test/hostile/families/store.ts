@@ -39,8 +39,12 @@ const encoder = new TextEncoder();
 const formats = ["native", "yaml", "json", "hcl"];
 
 const codes = new Set([
-  ...["invalid_manifest", "invalid_reference", "too_large", "unsupported_format"],
-  ...["corrupt", "not_found"],
+  "invalid_manifest",
+  "invalid_reference",
+  "too_large",
+  "unsupported_format",
+  "corrupt",
+  "not_found",
 ]);
 
 export const storeFamily: Family<Call> = {

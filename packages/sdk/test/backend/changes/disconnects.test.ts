@@ -14,7 +14,7 @@ test("a brief disconnect is invisible: events continue where they stopped", asyn
   await using backend = await open(driver, clock);
   const next = await eventsOf(backend);
   await next();
-  const mend = broken(driver, "event");
+  const recover = broken(driver, "event");
   driver.system.put(ref("a"), body("a", "1"));
   driver.system.put(ref("a"), body("a", "2"));
   await clock.move(1_000);
@@ -23,7 +23,7 @@ test("a brief disconnect is invisible: events continue where they stopped", asyn
     lastError: "change stream: no connection",
     feed: { following: false, position: "0" },
   });
-  mend();
+  recover();
   await clock.move(1_000);
   expect([(await next())?.type, (await next())?.type]).toEqual(["added", "modified"]);
   expect(backend.diagnostics()).toMatchObject({ feed: { following: true, position: "2" } });
@@ -71,11 +71,11 @@ test("a cursor resumes across a disconnect, but not across a gap", async () => {
   const clock = new ManualClock();
   await using backend = await open(driver, clock);
   const { cursor } = await backend.list("Job", undefined, "native");
-  const mend = broken(driver, "event");
+  const recover = broken(driver, "event");
   driver.system.put(ref("a"), body("a"));
   await clock.move(1_000);
   expect(backend.diagnostics().lastError).not.toBeNull();
-  mend();
+  recover();
   await clock.move(1_000);
   const resume = async (): Promise<string | undefined> => {
     const watch = await backend.watch("Job", undefined, "native", { since: cursor });
@@ -98,7 +98,7 @@ test("an outage fails watches and makes operations unavailable until it ends", a
   const { cursor } = await backend.list("Job", undefined, "native");
   const next = await eventsOf(backend);
   await next();
-  const mend = broken(driver, "event");
+  const recover = broken(driver, "event");
   const waiting = failure(backend.apply("native", body("a", "1")));
   const ended = failure(next());
   await clock.move(10_000);
@@ -118,7 +118,7 @@ test("an outage fails watches and makes operations unavailable until it ends", a
     });
   }
   expect([backend.subscriberCount(), backend.diagnostics().state]).toEqual([0, "open"]);
-  mend();
+  recover();
   await clock.move(2_000);
   await using watch = await backend.watch("Job", undefined, "native", { since: cursor });
   const { value } = await watch[Symbol.asyncIterator]().next();

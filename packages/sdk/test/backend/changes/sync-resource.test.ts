@@ -36,7 +36,7 @@ test("get syncs only its own resource and does not wait for other changes", asyn
   expect(isAnswered).toBe(false);
   feed.open();
   expect((await changed).body).toEqual(body("b", "2"));
-  expect(driver.questions).toEqual(["a", "b"]);
+  expect(driver.syncCalls).toEqual(["a", "b"]);
 });
 
 test("a resource that another client removed is not found, even while lists still show it", async () => {
@@ -62,7 +62,7 @@ test("a rejected or unchanged write syncs only its own resource", async () => {
   const creation = store.apply("native", body("b", "2"), { ifRevision: "absent" });
   expect(await failure(creation)).toMatchObject({ code: "conflict", outcome: "none" });
   expect(await failure(store.delete(ref("d")))).toMatchObject({ code: "not_found" });
-  expect(driver.questions).toEqual(["a", "b", "d"]);
+  expect(driver.syncCalls).toEqual(["a", "b", "d"]);
 });
 
 test("operations on many resources call sync", async () => {
@@ -71,7 +71,7 @@ test("operations on many resources call sync", async () => {
   await store.list("Job", undefined, "native");
   await (await store.watch("Job", undefined, "native")).close();
   await store.snapshot();
-  expect(driver.questions).toEqual(["everything", "everything", "everything"]);
+  expect(driver.syncCalls).toEqual(["everything", "everything", "everything"]);
 });
 
 test("callers that arrive during a syncResource share the next call", async () => {
@@ -83,10 +83,10 @@ test("callers that arrive during a syncResource share the next call", async () =
   await settle();
   for (const name of "aaab") reads.push(store.get(ref(name), "native"));
   await settle();
-  expect(driver.questions).toEqual(["a", "b"]);
+  expect(driver.syncCalls).toEqual(["a", "b"]);
   answer.open();
   await Promise.all(reads);
-  expect(driver.questions).toEqual(["a", "b", "a"]);
+  expect(driver.syncCalls).toEqual(["a", "b", "a"]);
 });
 
 test("beyond the concurrency limit, callers share one sync", async () => {
@@ -94,7 +94,7 @@ test("beyond the concurrency limit, callers share one sync", async () => {
   for (const name of "abcd") driver.system.put(ref(name), body(name));
   await using store = await open(Object.assign(driver, { maxConcurrentWrites: 2 }));
   await Promise.all([..."abcd"].map((name) => store.get(ref(name), "native")));
-  expect(driver.questions).toEqual(["a", "b", "everything"]);
+  expect(driver.syncCalls).toEqual(["a", "b", "everything"]);
 });
 
 test("a corrupt resource stays corrupt until the stream reports its removal", async () => {

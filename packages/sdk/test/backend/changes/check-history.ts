@@ -8,7 +8,7 @@ import { body, ref } from "../support.ts";
 import type { LateWrite, SharedSystem, State } from "./shared-system.ts";
 
 /** One call, its result, and the range of system positions during it. */
-export interface Told {
+export interface CallRecord {
   readonly call: Call;
   /** The result or the error code, as one word. */
   readonly answer: string;
@@ -33,13 +33,13 @@ const show = (envelope: Uint8Array = new Uint8Array()): string =>
   Buffer.from(envelope).toString("base64");
 
 /** The context for checking a result. */
-export interface Judged {
+export interface CheckContext {
   /** The first position that may explain it. */
   readonly seen: number;
   /** Whether a write's reported operation must be exact. */
   readonly isExact: boolean;
   /** What writes of unknown outcome expected. */
-  readonly doubted: ReadonlySet<string | undefined>;
+  readonly indeterminate: ReadonlySet<string | undefined>;
 }
 
 /** Makes a call and records its result. */
@@ -47,7 +47,7 @@ export async function perform(
   backend: StoreBackend,
   system: SharedSystem,
   call: Call,
-): Promise<Told> {
+): Promise<CallRecord> {
   const from = system.head;
   const began = system.now++;
   const answer = await answerOf(backend, call).catch((error: unknown) => {
@@ -60,7 +60,7 @@ export async function perform(
 async function answerOf(
   backend: StoreBackend,
   { verb, name, payload, ifRevision }: Call,
-): Promise<Pick<Told, "answer" | "revision" | "bytes">> {
+): Promise<Pick<CallRecord, "answer" | "revision" | "bytes">> {
   const options = ifRevision === undefined ? {} : { ifRevision: ifRevision as never };
   if (verb === "get") {
     const { revision, body: bytes } = await backend.get(ref(name), "native");
@@ -84,23 +84,23 @@ async function answerOf(
  * operation may be inexact.
  */
 export function unexplained(
-  told: Told,
+  record: CallRecord,
   system: SharedSystem,
-  { seen, isExact, doubted }: Judged,
+  { seen, isExact, indeterminate }: CheckContext,
 ): string | undefined {
-  const { call, answer, outcome } = told;
-  const complain = (why: string): string => `${JSON.stringify(told)}: ${why}`;
+  const { call, answer, outcome } = record;
+  const complain = (why: string): string => `${JSON.stringify(record)}: ${why}`;
   if (["created", "replaced", "deleted"].includes(answer))
-    return writeFault(told, system, { isExact, doubted }, complain);
+    return writeFault(record, system, { isExact, indeterminate }, complain);
   const isRefused = answer === "internal" || answer === "unavailable" || answer === "closed";
   if (outcome === "unknown" || isRefused) return undefined;
-  for (let position = seen; position <= told.to; position++) {
-    if (isExplainedBy(told, system.at(position))) return undefined;
+  for (let position = seen; position <= record.to; position++) {
+    if (isExplainedBy(record, system.at(position))) return undefined;
   }
-  return complain(`no state from ${seen} to ${told.to} explains ${call.verb}`);
+  return complain(`no state from ${seen} to ${record.to} explains ${call.verb}`);
 }
 
-function isExplainedBy({ call, answer, revision, bytes }: Told, state: State): boolean {
+function isExplainedBy({ call, answer, revision, bytes }: CallRecord, state: State): boolean {
   const present = state.get(referenceKey(ref(call.name)));
   switch (answer) {
     case "unchanged":
@@ -136,7 +136,7 @@ function holds({ ifRevision }: Call, present: string | undefined): boolean {
  */
 export function lateFault(
   { ref: late, expected, givenUpAt, landedAt }: LateWrite,
-  answers: readonly Told[],
+  answers: readonly CallRecord[],
 ): string | undefined {
   if (expected === "absent" || expected === undefined) return undefined;
   const acknowledged = new Set(["created", "replaced", "deleted", "unchanged"]);
@@ -158,9 +158,9 @@ export function lateFault(
  * its result implies.
  */
 function writeFault(
-  { call, answer, revision, from, to }: Told,
+  { call, answer, revision, from, to }: CallRecord,
   system: SharedSystem,
-  { isExact, doubted }: Pick<Judged, "isExact" | "doubted">,
+  { isExact, indeterminate }: Pick<CheckContext, "isExact" | "indeterminate">,
   complain: (why: string) => string,
 ): string | undefined {
   const key = referenceKey(ref(call.name));
@@ -180,7 +180,7 @@ function writeFault(
     if ((before === undefined) !== (answer === "created")) return `it was not ${answer}`;
     // The same bytes may be written again in order to fence an earlier write.
     const isSame = before !== undefined && show(before.envelope) === show(wanted);
-    return isSame && !doubted.has(before.revision) ? "it was unchanged" : undefined;
+    return isSame && !indeterminate.has(before.revision) ? "it was unchanged" : undefined;
   };
   const faults = mine.map(({ position }) => isFault(position));
   if (faults.includes(undefined)) return undefined;
@@ -225,8 +225,8 @@ function segmentFault(
     const view = inOrder(system.at(start)).map((revision) => `added ${revision}`);
     if (view.join() !== replayed) continue;
     const live = linesAfter(start, system);
-    const told = lines.slice(end);
-    if (isLast ? live.join() === told.join() : live.join().startsWith(told.join()))
+    const delivered = lines.slice(end);
+    if (isLast ? live.join() === delivered.join() : live.join().startsWith(delivered.join()))
       return undefined;
   }
   return `no state and the changes after it are ${JSON.stringify(lines)}, ${end} of them replayed`;

@@ -4,7 +4,7 @@ import type { FeedEvent, Revision, StoreChange } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { body, failure, open, ref } from "../support.ts";
 import { SharedSystem, SystemDriver } from "./shared-system.ts";
-import { telling, until } from "./support.ts";
+import { yielding, until } from "./support.ts";
 
 const put = (name: string, revision = `r-${name}`): StoreChange => ({
   type: "put",
@@ -46,7 +46,7 @@ test.each<[string, FeedEvent[], string[], RegExp]>([
   ["an event of no type", [{ type: "change" } as never], [], /neither changes nor a gap/],
 ])("%s", async (_, events, shown, message) => {
   const driver = new SystemDriver(new SharedSystem(), { hasSync: false });
-  driver.changes = async (__, signal) => telling(events, signal);
+  driver.changes = async (__, signal) => yielding(events, signal);
   await using backend = await open(driver);
   const error = backend.watch("Job", undefined, "native").then(async (watch) => {
     for await (const event of watch) expect(event.type).not.toBe("reset");

@@ -41,8 +41,11 @@ test("an error at the end of a 60 MB line is reported within a 200 MB heap", () 
   const { stdout } = spawnSync(
     process.execPath,
     [
-      ...["--conditions=@engenho/source", "--max-old-space-size=200"],
-      ...["--input-type=module", "--eval", code],
+      "--conditions=@engenho/source",
+      "--max-old-space-size=200",
+      "--input-type=module",
+      "--eval",
+      code,
     ],
     { encoding: "utf8" },
   );
