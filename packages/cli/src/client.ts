@@ -26,10 +26,12 @@ export interface Client extends AsyncDisposable {
 export async function clientOf(store: StoreBackend, options?: KubeApiOptions): Promise<Client> {
   const api = await createKubeApi(store, options);
   const { externalWrites, defaultNamespace = fallbackNamespace } = store.capabilities;
+  // No kubelet can reach this private API to confirm a Pod's deletion. A real cluster applies its own grace period regardless.
+  const kindOptions = { defaultNamespace, skipGracePeriod: true };
   return {
     seesExternalWrites: externalWrites,
     defaultNamespace,
-    kinds: async () => withSystemKinds(store, await kubeKinds(api.fetch, defaultNamespace)),
+    kinds: async () => withSystemKinds(store, await kubeKinds(api.fetch, kindOptions)),
     [Symbol.asyncDispose]: () => api.close(),
   };
 }
@@ -72,7 +74,7 @@ async function serverClient(address: string, terminal: Terminal): Promise<Client
   return {
     seesExternalWrites: true,
     defaultNamespace,
-    kinds: () => kubeKinds(fetch, defaultNamespace),
+    kinds: () => kubeKinds(fetch, { defaultNamespace }),
     [Symbol.asyncDispose]: async () => {},
   };
 }

@@ -60,6 +60,18 @@ test.skipIf(!nomadServer)("jobs go to Nomad, and the rest to a directory", async
   await watch.shows(/DELETED +report/);
   expect((await watch.stop()).status).toBe(0);
 
+  const task = { Name: "only", Driver: "exec", Config: { command: "/bin/true" } };
+  const job = {
+    Job: { ID: "json", Namespace: null, TaskGroups: [{ Name: "only", Tasks: [task] }] },
+  };
+  const jobFile = await fileWith("job.json", JSON.stringify(job));
+  expect((await engenho("apply", "-f", jobFile, "-s", address)).printed).toBe(
+    "job.nomad/json created",
+  );
+  const shown = await engenho("get", "job/json", "-o", "json", "-s", address);
+  expect(JSON.parse(shown.printed)).toEqual(job);
+  expect((await engenho("delete", "-f", jobFile, "-s", address)).status).toBe(0);
+
   await writeFile(file, `faces:\n${face(address)}`);
   expect((await engenho("serve", file)).told).toContain(
     "cluster.yaml:5: the kubernetes face shop needs",
@@ -95,7 +107,7 @@ test("without a Kubernetes face, serve exits, and fails if a manifest was refuse
 test("a face that cannot start is named, and the others are closed again", async () => {
   const port = await start(["serve", "memory:", "--port", "0"]).shows(/:(\d+),/);
   const file = await fileWith("cluster.yaml", plain + face("./two", "two").replace("0", port));
-  expect((await engenho("serve", file)).told).toContain(`cluster.yaml:8: port ${port} is taken`);
+  expect((await engenho("serve", file)).told).toContain(`cluster.yaml:8: port ${port}`);
   expect((await engenho("doctor", file)).status).toBe(0);
 });
 

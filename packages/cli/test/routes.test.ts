@@ -6,16 +6,17 @@ import { definition, engenho, fileWith, names } from "./support.ts";
 
 const widgets = `${definition("Widget")}{ apiVersion: example.com/v1, kind: Widget, metadata: { name: w } }`;
 
-function clusterFile(route: string, settings = ""): Promise<string> {
+/** Both parts are in memory, unless the test needs the store to persist. */
+function clusterFile(route: string, { manifests = "", persist = false } = {}): Promise<string> {
   const text = `faces:
   - name: shop
     protocol: kubernetes
     port: 0
     store:
-      otherwise: ./b
+      otherwise: "${persist ? "./b" : "memory:"}"
       routes:
-        - { ${route}, store: ./a }
-    ${settings}`;
+        - { ${route}, store: "${persist ? "./a" : "memory:"}" }
+    ${manifests && `manifests: ${manifests}`}`;
   return fileWith("cluster.yaml", text);
 }
 
@@ -34,7 +35,7 @@ test.each([
   ["kinds: [Gadget]", "as in Gadget.example.com"],
   ["kinds: [Node], namespaces: [shop]", "give it a route without namespaces"],
 ])("serve and doctor report the route %s", async (route, fix) => {
-  const file = await clusterFile(route, `manifests: ${await fileWith("w.yaml", widgets)}`);
+  const file = await clusterFile(route, { manifests: await fileWith("w.yaml", widgets) });
   const line = new RegExp(`cluster.yaml:8: the route for .*${fix}$`, "m");
   expect(await engenho("serve", file)).toMatchObject({
     status: 0,
@@ -54,7 +55,7 @@ test("correct kinds are not reported, even before their definitions exist", asyn
 });
 
 test("a store with such a route still opens, and its objects stay where they are", async () => {
-  const file = await clusterFile("kinds: [Widget]");
+  const file = await clusterFile("kinds: [Widget]", { persist: true });
   const applied = await engenho("apply", "-f", await fileWith("w.yaml", widgets), "-s", file);
   expect(applied.status).toBe(0);
   expect(applied.told).toContain("write Widget.example.com");
@@ -66,6 +67,9 @@ test("a store with such a route still opens, and its objects stay where they are
 });
 
 test("doctor checks the routes before any store exists", async () => {
-  const { printed } = await engenho("doctor", await clusterFile("kinds: [Secrets]"));
+  const { printed } = await engenho(
+    "doctor",
+    await clusterFile("kinds: [Secrets]", { persist: true }),
+  );
   expect(printed).toContain("write Secret");
 });

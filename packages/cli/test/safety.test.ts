@@ -57,6 +57,16 @@ test("delete waits for finalizers, but not for an object that is recreated", asy
   expect((await deleting.ended).status).toBe(0);
 });
 
+test("delete does not wait for the grace period of a Pod in a directory", async () => {
+  const store = await storeWith(`
+apiVersion: v1
+kind: Pod
+metadata: { name: web }
+spec: { nodeName: one, terminationGracePeriodSeconds: 3600, containers: [{ name: a, image: b }] }`);
+  expect((await engenho("delete", "pod/web", "-s", store)).status).toBe(0);
+  expect(await names("pods", store)).toBe("");
+});
+
 test("a Nomad job does not replace a Kubernetes Job of the same name", async () => {
   const store = await storeWith(`
 apiVersion: batch/v1

@@ -50,6 +50,7 @@ test("a default namespace is filled in before routing", async () => {
   });
   const { ref } = await store.apply("yaml", manifest("Pod", "one"));
   expect(ref.namespace).toBe("team-a");
+  expect(store.capabilities.implicitNamespace).toBe("team-a");
   expect(team.resourceCount()).toBe(1);
   await expect(store.get({ kind: "Pod", name: "one" }, "yaml")).resolves.toMatchObject({ ref });
 });

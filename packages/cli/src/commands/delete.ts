@@ -17,7 +17,7 @@ import {
 } from "../command.ts";
 import { fileOptions, readFileOptions } from "../file-options.ts";
 import { groupOf } from "../kinds/definitions.ts";
-import { isContainer, type Kind, nameOf } from "../kinds/kind.ts";
+import { isContainer, nameOf } from "../kinds/kind.ts";
 import { withProgress } from "../progress.ts";
 import { type Selected, selectObjects } from "../select-objects.ts";
 import type { RowMetadata } from "../table-text.ts";
@@ -59,24 +59,11 @@ export const remove: Command = {
     const containers = targets.filter(({ kind }) => isContainer(kind));
     const others = targets.filter(({ kind }) => !isContainer(kind));
     let deleted = await deleteAll(others, terminal);
-    for (const target of containers) await deleteAll(await definedBy(target, kinds), terminal);
     deleted += await deleteAll(containers, terminal);
     if (deleted < total)
       throw new BackendError("not_found", `${total - deleted} of ${total} were not found`);
   },
 };
-
-/** Lists the objects of a CustomResourceDefinition. A server would delete them in the background, but this process exits. */
-async function definedBy(target: Selected, kinds: readonly Kind[]): Promise<readonly Selected[]> {
-  if (target.kind.kind !== "CustomResourceDefinition" || !(await metadataOf(target))) return [];
-  const kind = kinds.find(({ names, group }) => `${names[0]}.${group}` === target.query.name);
-  if (kind === undefined) return [];
-  const { rows } = await kind.table({ allNamespaces: true });
-  return rows.map(({ object }) => ({
-    kind,
-    query: { name: object.metadata.name, namespace: object.metadata.namespace },
-  }));
-}
 
 /**
  * Deletes the targets and waits until they are gone.
@@ -97,7 +84,7 @@ async function deleteAll(targets: readonly Selected[], terminal: Terminal): Prom
     }
   }
   for (const target of deleted) {
-    await withProgress(terminal, `waiting for the finalizers of ${label(target)}`, async () => {
+    await withProgress(terminal, `waiting for ${label(target)} to finish terminating`, async () => {
       // An object without a deletionTimestamp is a new one that a controller created under the same name.
       while ((await metadataOf(target))?.deletionTimestamp) await sleep(pollIntervalMs);
     });

@@ -34,8 +34,14 @@ const asDiscovery = {
 };
 const asTable = { headers: { accept: "application/json;as=Table;v=v1;g=meta.k8s.io" } };
 
-/** @param defaultNamespace The namespace for queries and manifests that name none. */
-export async function kubeKinds(fetch: Fetch, defaultNamespace: string): Promise<readonly Kind[]> {
+interface KindOptions {
+  /** The namespace for queries and manifests that name none. */
+  readonly defaultNamespace: string;
+  /** Whether a Pod on a node is deleted at once. Default: it gets its grace period, as with kubectl. */
+  readonly skipGracePeriod?: boolean;
+}
+
+export async function kubeKinds(fetch: Fetch, options: KindOptions): Promise<readonly Kind[]> {
   const documents = await Promise.all(
     ["/api", "/apis"].map((path) => requestJson<Discovery>(fetch, path, asDiscovery)),
   );
@@ -45,20 +51,19 @@ export async function kubeKinds(fetch: Fetch, defaultNamespace: string): Promise
       versions.flatMap(({ version, resources }) =>
         resources
           .filter(({ verbs }) => verbs.includes("update"))
-          .map((one) => kubeKind(fetch, { group, version, defaultNamespace }, one)),
+          .map((one) => kubeKind(fetch, { ...options, group, version }, one)),
       ),
     );
 }
 
-interface KindContext {
+interface KindContext extends KindOptions {
   readonly group: string;
   readonly version: string;
-  readonly defaultNamespace: string;
 }
 
 function kubeKind(
   fetch: Fetch,
-  { group, version, defaultNamespace }: KindContext,
+  { group, version, defaultNamespace, skipGracePeriod }: KindContext,
   found: Discovered,
 ): Kind {
   const apiVersion = group === "" ? version : `${group}/${version}`;
@@ -110,7 +115,10 @@ function kubeKind(
       });
       yield* eventsOf(await send(fetch, path, form === "table" ? asTable : {}), signal);
     },
-    delete: async (query) => void (await requestJson(fetch, pathOf(query), { method: "DELETE" })),
+    async delete(query) {
+      const path = pathOf(query, skipGracePeriod ? { gracePeriodSeconds: "0" } : {});
+      await requestJson(fetch, path, { method: "DELETE" });
+    },
   };
 }
 

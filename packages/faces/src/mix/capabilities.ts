@@ -54,6 +54,7 @@ export function capabilitiesOf(
     maxBodyBytes: kinds === "any" ? Math.min(...sizes) : Math.max(...sizes),
     kinds,
     ...(ofParts("selection").every(Boolean) && { selection: true }),
+    ...(defaultNamespace !== undefined && { implicitNamespace: defaultNamespace }),
     ...(commandNamespace !== undefined && { defaultNamespace: commandNamespace }),
   };
   if (capabilities.formats.length === 0) throw new TypeError("the parts have no format in common");
