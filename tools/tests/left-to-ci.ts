@@ -52,6 +52,7 @@ const longest: Readonly<Record<string, readonly string[]>> = {
     "test/pods.test.ts",
     "test/steps.test.ts",
   ],
+  "packages/cli": ["test/real-cluster.test.ts"],
   "packages/conformance": [
     "test/claims.test.ts",
     "test/command.test.ts",
