@@ -55,10 +55,12 @@ export class Source {
   readonly #namespace: string | undefined;
   readonly #parts: StoreParts;
   readonly #onStall: () => void;
+  readonly #stallMs: number;
   readonly #objects = new Map<string, KnownObject>();
   #run: Run | undefined;
   #watchRequest: AbortController | undefined;
-  #lastEventAt = 0;
+  /** A waiting caller treats the watch as dead from this time on. Every event moves it. */
+  #stalledAt = 0;
   #hasSeenBookmark = false;
 
   /** @param onStall Called when the watch seems to be open but dead. */
@@ -72,6 +74,7 @@ export class Source {
     this.#namespace = namespace;
     this.#parts = parts;
     this.#onStall = onStall;
+    this.#stallMs = Math.min(parts.timeoutMs / 4, longestStallMs);
   }
 
   /** The one namespace that it covers. Undefined for the whole cluster. */
@@ -108,17 +111,18 @@ export class Source {
 
   /** Ends the current watch request. The next one continues from the same `resourceVersion`. */
   reopenWatch(): void {
+    // An overloaded server needs time for the new watch, or it would be cancelled again before its first event.
+    this.#stalledAt = performance.now() + 2 * this.#stallMs;
     this.#watchRequest?.abort();
   }
 
   /** Waits for a change that the server has already made. If the watch stays silent meanwhile, it is reopened. */
   async until(holds: () => boolean): Promise<Position> {
-    const { feed, timeoutMs } = this.#parts;
+    const { feed } = this.#parts;
     if (holds()) return feed.position;
-    const stallMs = Math.min(timeoutMs / 4, longestStallMs);
     const timer = setInterval(() => {
-      if (performance.now() - this.#lastEventAt >= stallMs) this.#onStall();
-    }, stallMs);
+      if (performance.now() >= this.#stalledAt) this.#onStall();
+    }, this.#stallMs);
     try {
       return await feed.until(holds);
     } finally {
@@ -204,7 +208,7 @@ export class Source {
     const idle = setTimeout(this.#onStall, sendsBookmarks ? idleWatchMs : 4 * idleWatchMs).unref();
     const onLine = (line: string): void => {
       idle.refresh();
-      this.#lastEventAt = performance.now();
+      this.#stalledAt = performance.now() + this.#stallMs;
       const { type, object } = parseExactly(line) as { type: string; object: KubeObject };
       if (type === "ERROR") return this.#onRefusal(Number(object["code"]), JSON.stringify(object));
       if (type === "BOOKMARK") this.#hasSeenBookmark = true;
