@@ -36,6 +36,8 @@ export function scenarioNeeding(
     if (hook === "outside") await context.outside();
     else if (context.subject?.[hook] === undefined) context.skip(`the subject has no ${hook}()`);
     else if (context.subject.reopen === undefined) context.skip("the subject has no reopen()");
+    else if (hook === "cutPower" && context.subject.crash === undefined)
+      context.skip("the subject has no crash()");
     await scenario(...script)(context);
   };
 }

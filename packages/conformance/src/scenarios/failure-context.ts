@@ -35,7 +35,8 @@ function namesLookalike(message: string, name: string): boolean {
   return !words.includes(` ${name} `) && fold(words).includes(fold(` ${name} `));
 }
 
-function describeChange({ entry, revision, step }: Change): string {
+function describeChange({ entry, revision, step, isCorruption }: Change): string {
+  if (isCorruption) return `step ${step} corrupted it`;
   if (entry === undefined) return `step ${step} deleted it`;
   return `step ${step} wrote ${revision === undefined ? "a body" : `revision ${revision}`} (${entry.text})`;
 }

@@ -24,6 +24,8 @@ export interface Change {
   readonly how: "made" | "unsure" | "renewed";
   /** The handle that made the change; undefined for a restore or another client. */
   by: StoreBackend | undefined;
+  /** Whether the suite corrupted the resource. The model then treats it as missing. */
+  readonly isCorruption: boolean;
   /** Its index among all changes of the store. */
   readonly at: number;
   /** The number of the trace line that it belongs to. */
@@ -31,7 +33,7 @@ export interface Change {
 }
 
 /** Optional details of a change. */
-type About = Partial<Pick<Change, "revision" | "how" | "by">>;
+type About = Partial<Pick<Change, "revision" | "how" | "by" | "isCorruption">>;
 
 /** The latest change of an existing resource. */
 export type Present = Change & { readonly entry: Entry };
@@ -54,12 +56,14 @@ export class Model {
   }
 
   /** Records a write. Without an entry it is a delete. */
-  write(key: string, entry: Entry | undefined, { revision, how = "made", by }: About = {}): void {
+  write(key: string, entry: Entry | undefined, about: About = {}): void {
+    const { revision, how = "made", by, isCorruption = false } = about;
     const change: Change = {
       entry,
       revision: undefined,
       how,
       by,
+      isCorruption,
       at: this.log.length,
       step: this.step,
     };

@@ -11,6 +11,7 @@ import { withRevision } from "../conditions.ts";
 import { closeHandles, reopenClosed } from "../lifecycle.ts";
 import { snapshotOf } from "../model.ts";
 import { needs } from "../needs.ts";
+import { plural } from "../plural.ts";
 import { describeReference } from "../references.ts";
 import type { Scenario } from "../scenario.ts";
 import { assertCrashImage } from "../states.ts";
@@ -135,11 +136,14 @@ export function corruptAndRepair({
       (name) => bodies.fresh(random, { ...place, name: `${name}-${model.log.length}` }),
     ) as [Entry, ...Entry[]];
     scenario.record(
-      `apply ${describeReference(first.ref)} twice and ${rest.length} more resources; close the store, corrupt them with damage.${hook}(), and reopen it`,
+      `apply ${describeReference(first.ref)} twice, and ${plural(rest.length, "more resource")}`,
     );
     for (const entry of [bodies.fresh(random, first.ref), first, ...rest])
       await scenario.apply(entry);
     await runStep(writeRandomly(), scenario, random);
+    scenario.record(
+      `close the store, corrupt ${describeReference(first.ref)} and the ${plural(rest.length, "resource")} applied with it through damage.${hook}(), and reopen the store`,
+    );
     await closeHandles(scenario);
     await scenario.instance.damage(hook, first.ref);
     // The hook may fail to find the others: after the first corrupt entry, or because of an unusual name.
@@ -148,7 +152,8 @@ export function corruptAndRepair({
     const corrupted = [first];
     for (const each of rest)
       if (await rejection(verifyGet(scenario, each.ref, each.as))) corrupted.push(each);
-    for (const { ref } of corrupted) model.write(referenceKey(ref), undefined);
+    for (const { ref } of corrupted)
+      model.write(referenceKey(ref), undefined, { isCorruption: true });
     if (scenario.isStress) for (const each of corrupted) await getCorrupt(scenario, each);
     scenario.isOriginal = false;
     // A compaction caused by these writes must not drop the corrupt entries.
