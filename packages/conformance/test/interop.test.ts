@@ -99,7 +99,7 @@ describe("a loss is reported at the step where it happens", () => {
       snapshot: "different",
       back: "different",
     });
-    expect(there.problems[0]).toMatch(/^content, there: .*: the bytes differ from byte \d+ on/);
+    expect(there.problems[0]).toMatch(/^content, there: .*: the bytes differ at offset \d+/);
     // In this cell the lossy backend restores only on the trip back.
     expect(between(cells, "cuts", "sound").aspects).toMatchObject({
       references: "same",
@@ -265,8 +265,8 @@ describe("capabilities decide what is compared", () => {
       { kinds: [{ kind: "Job", maxBodyBytes: 9 }] },
       "does not accept bodies this large",
     ],
-    ["a scope", { kinds: [{ kind: "Job", scope: "cluster" }] }, "holds Job without namespaces"],
-    ["names", { kinds: [{ kind: "Job", names: "b|aa" }] }, "takes Job under other names only"],
+    ["a scope", { kinds: [{ kind: "Job", scope: "cluster" }] }, "stores Job without namespaces"],
+    ["names", { kinds: [{ kind: "Job", names: "b|aa" }] }, "restricts the names of Job"],
     ["its name", { kinds: [{ kind: "Job", names: "a|b" }] }, undefined],
   ])("%s", async (_, claims, reason) => {
     const { capabilities } = await createInMemoryBackend();
@@ -274,7 +274,7 @@ describe("capabilities decide what is compared", () => {
   });
 
   test.each<[Omit<KindDomain, "kind">, string | undefined]>([
-    [{ scope: "namespaced" }, "holds Job in namespaces only"],
+    [{ scope: "namespaced" }, "stores Job in namespaces only"],
     [{ defaultNamespace: "default" }, "gives Job a default namespace"],
     [{}, undefined],
   ])("no namespace, and %j", async (domain, reason) => {

@@ -28,10 +28,19 @@ export const basicIds: readonly string[] = [
 
 /** Not stress requirements, but many times slower than the median. */
 export const slowIds: readonly string[] = [
+  "CORE-056",
+  "CORE-101",
+  "CORE-106",
+  "WATCH-020",
+  "SNAP-015",
   "CONC-001",
   "CONC-002",
-  "CONC-012",
+  "CONC-005",
+  "CONC-007",
+  "CONC-010",
+  "DUR-003",
   "DUR-008",
+  "DUR-010",
   "DUR-011",
 ];
 

@@ -36,7 +36,15 @@ export function packageJson(name: string, kit: KitSource): object {
 
 /** For type checking. `erasableSyntaxOnly` keeps the sources runnable by Node without a build. */
 export function tsconfig(kit: KitSource): object {
-  const paths = { "@engenho/*": [`./node_modules/${bundleName}/dist/*.d.ts`] };
+  // Not the bundle's own re-exports: they import `@engenho/*`, and would be mapped to themselves.
+  // There is no index.ts. tsc falls back to index.d.ts, while tsx, which also reads these paths,
+  // finds nothing and does not try to run a declaration file.
+  const bundled = `./node_modules/${bundleName}/dist/node_modules/@engenho`;
+  const paths = {
+    "@engenho/*": [`${bundled}/*/dist/index.ts`],
+    "@engenho/sdk/*": [`${bundled}/sdk/dist/*/index.ts`],
+    "@engenho/conformance/*": [`${bundled}/conformance/dist/*/index.ts`],
+  };
   return {
     compilerOptions: {
       target: "es2024",
