@@ -88,13 +88,14 @@ export function checkIdentity({ kind, namespace, name }: WriteRequest, desired: 
 
 /** @throws ApiError If the body's resourceVersion or uid does not fit the current object. */
 export function checkVersion(
-  { kind, name, verb, subresource }: WriteRequest,
+  { kind, name, verb, subresource, isDryRun }: WriteRequest,
   desired: JsonObject,
   shown: JsonObject | undefined,
 ): void {
   const version = textAt(desired, "metadata", "resourceVersion");
   if (shown === undefined) {
-    if (verb !== "create" || version === undefined || version === "0") return;
+    // kube-apiserver checks this in its storage layer, which a dry run does not reach.
+    if (verb !== "create" || isDryRun === true || version === undefined || version === "0") return;
     throw new ApiError(500, "", "resourceVersion should not be set on objects to be created");
   }
   if (version === undefined) {

@@ -76,6 +76,12 @@ const cases: Readonly<Record<string, readonly [object, unknown, unknown, string]
     { min: 2, max: 1 },
     "spec.range: Invalid value: the rule failed",
   ],
+  missingField: [
+    { type: "object", properties: { a: strings }, ...rule("size(self.a) > 0") },
+    { a: ["x"] },
+    {},
+    "evaluating rule: the rule failed",
+  ],
   division: [{ ...integer, ...rule("self / 2 == 1") }, 3, 4, "Invalid value: 4: the rule failed"],
   escaped: [
     {

@@ -3,10 +3,12 @@
 import { isIP } from "node:net";
 import {
   celEnv,
+  type CelError,
   celFunc,
   type CelInput,
   type CelResult,
   CelScalar,
+  isCelError,
   isCelList,
   isCelMap,
   parse,
@@ -24,6 +26,8 @@ export interface Program {
   readonly usesOldSelf: boolean;
   /** The fields that the expression selects directly from `self`. */
   readonly selfFields: readonly string[];
+  /** Whether an evaluation failed while selecting a field, which means that the object lacks it. */
+  readonly isMissingField: (error: CelError) => boolean;
   readonly run: (variables: Record<string, CelInput>, budget: Budget) => CelResult;
 }
 
@@ -86,11 +90,18 @@ export function compileProgram(source: string): Program {
       ? [exprKind.value.field]
       : [],
   );
+  const selections = nodes.filter(({ exprKind }) => exprKind.case === "selectExpr");
+  const selectionIds = new Set(selections.map(({ id }) => id));
+  // `a || b` reports the errors of both sides. If one side is merely unsupported, the rule might hold in Kubernetes.
+  const isMissingField = ({ exprId, cause }: CelError): boolean =>
+    selectionIds.has(exprId ?? 0n) &&
+    (!Array.isArray(cause) || cause.filter(isCelError).every(isMissingField));
   addCharges(nodes);
   const evaluate = plan(environment, expr);
   return {
     usesOldSelf,
     selfFields,
+    isMissingField,
     run(variables, budget) {
       budget.spend(nodes.length);
       activeBudget = budget;
@@ -150,6 +161,8 @@ function addCharges(nodes: readonly Expr[]): void {
 function charged(value: Expr, factor: number): Expr {
   const { expr } = parse(`charge(0, ${factor})`);
   if (expr.exprKind.case === "callExpr") {
+    // Errors are attributed by id, and the parser's own ids would collide with those of the rule.
+    expr.id = 0n;
     expr.exprKind.value.function = chargeFunction;
     expr.exprKind.value.args[0] = value;
   }

@@ -70,6 +70,12 @@ export function checkRules(root: Node, budget: Budget): Validation {
       problems.push(problemOf(rule, node, rule.messageProgram?.run(variables, budget)));
       return;
     }
+    // Kubernetes refuses an object if a rule reads a field that it lacks.
+    if (isCelError(result) && program?.isMissingField(result) === true) {
+      const detail = `${result.message} evaluating rule: ${textAt(rule.declaration, "message") ?? rule.source}`;
+      problems.push(invalidValue(node.path || "<nil>", node.schema["type"] ?? "", detail));
+      return;
+    }
     const reason = isCelError(result) ? result.message : "it uses unsupported syntax";
     warnings.add(`${node.path || "object"}: rule not checked (${reason}): ${rule.source}`);
   };
