@@ -3,5 +3,6 @@
 import type { BenchCase } from "../src/bench-case.ts";
 import { applyCases } from "./face/applies.ts";
 import { get } from "./face/gets.ts";
+import { processCases } from "./face/processes.ts";
 
-export const cases: readonly BenchCase[] = [get, ...applyCases];
+export const cases: readonly BenchCase[] = [get, ...applyCases, ...processCases];

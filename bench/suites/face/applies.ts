@@ -1,4 +1,4 @@
-/** `kubectl apply` of a file with many ConfigMaps, new and again, beside a real kube-apiserver. */
+/** `kubectl apply` of a file with many ConfigMaps, first new and then unchanged, compared with a real kube-apiserver. */
 
 import { execFile } from "node:child_process";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
@@ -16,7 +16,7 @@ const store = await serverForTests(etcd);
 const run = promisify(execFile);
 
 interface Served extends AsyncDisposable {
-  /** Its text. */
+  /** The kubeconfig's content. */
   readonly kubeconfig: string;
 }
 
@@ -33,13 +33,13 @@ async function openFace(): Promise<Served> {
 }
 
 async function openCluster(): Promise<Served> {
-  if (server === undefined || store === undefined) throw new Error("there is no kube-apiserver");
+  if (server === undefined || store === undefined) throw new Error("kube-apiserver is missing");
   const plane = await startControlPlane({ server, etcd: store });
   const kubeconfig = await readFile(plane.kubeconfig, "utf8");
   return { kubeconfig, [Symbol.asyncDispose]: () => plane.close() };
 }
 
-/** @param isNew Whether each run has names of its own; else what is applied is there already. */
+/** @param isNew Whether each run creates new objects. Otherwise it applies objects that already exist. */
 async function open(
   serve: () => Promise<Served>,
   operations: number,
@@ -89,7 +89,7 @@ function applies(name: string, isNew: boolean, operations: BenchCase["operations
     isWarm: true,
     subject: contestant("face in memory", openFace),
     floor: contestant("kube-apiserver 1.35", openCluster),
-    bar: { atMost: 1 },
+    bar: { atMost: 0.5 },
   };
 }
 

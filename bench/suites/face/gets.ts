@@ -1,4 +1,4 @@
-/** One object over HTTP, beside the same bytes from a server that does nothing else. */
+/** GET of one object, compared with a server that only sends the same bytes. */
 
 import { fork } from "node:child_process";
 import { once } from "node:events";
@@ -7,18 +7,18 @@ import type { BenchCase, Contestant, Trial } from "../../src/bench-case.ts";
 
 const clients = 16;
 
-/** What `servers.ts` says when both listen. */
+/** The message that `servers.ts` sends when both servers are listening. */
 interface Addresses {
   readonly face: string;
   readonly bare: string;
 }
 
-/** The servers have a process of their own, so that the clients take no time of theirs. */
+/** The servers run in their own process, so that the clients do not share their event loop. */
 async function open(which: keyof Addresses, operations: number): Promise<Trial> {
   const child = fork(new URL("servers.ts", import.meta.url));
   const [addresses] = (await once(child, "message")) as [Addresses];
   const agent = new Agent({ keepAlive: true, maxSockets: clients });
-  const ask = (): Promise<void> =>
+  const getOnce = (): Promise<void> =>
     new Promise((resolve, reject) => {
       request(addresses[which], { agent }, (response) => {
         response.resume().once("end", resolve);
@@ -28,7 +28,7 @@ async function open(which: keyof Addresses, operations: number): Promise<Trial> 
     async run() {
       let left = operations;
       const client = async (): Promise<void> => {
-        while (left-- > 0) await ask();
+        while (left-- > 0) await getOnce();
       };
       await Promise.all(Array.from({ length: clients }, client));
     },

@@ -1,4 +1,4 @@
-/** The process with both servers of the case about gets. */
+/** The child process that runs both servers of the GET benchmark. */
 
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
