@@ -70,7 +70,11 @@ const longest: Readonly<Record<string, readonly string[]>> = {
     "test/wrapped.test.ts",
   ],
   "packages/faces": ["test/conformance.test.ts", "test/interop.test.ts", "test/scattered.test.ts"],
-  "packages/kube-face": ["test/alike/alike.test.ts"],
+  "packages/kube-face": [
+    "test/alike/alike.test.ts",
+    "test/clients/outside-suites.test.ts",
+    "test/parity/parity.test.ts",
+  ],
   "packages/sdk": ["test/hostile/cost.test.ts"],
   "packages/testbed": ["test/etcd-cluster.test.ts", "test/leaves-nothing.test.ts"],
   "tests/docs": ["reference-pages.test.ts"],

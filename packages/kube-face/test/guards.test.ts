@@ -1,16 +1,13 @@
 /** Refused requests: from web pages, without the token, or with a malformed body. */
 
-import { execFileSync } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { request as httpRequest } from "node:http";
 import { request as httpsRequest } from "node:https";
 import { connect } from "node:net";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { createInMemoryBackend } from "@engenho/sdk";
 import { createKubeFace } from "../src/index.ts";
+import { certificate } from "./certificate.ts";
 import { configMap, configMaps, serve } from "./support.ts";
 
 /** Sends headers that `fetch` does not allow, and returns the status. */
@@ -83,20 +80,6 @@ describe("bodies", () => {
     expect((await send("POST", configMaps, { ...configMap("a"), data: "text" })).status).toBe(400);
   });
 });
-
-/** A self-signed certificate for 127.0.0.1. */
-function certificate(): { readonly cert: string; readonly key: string } {
-  const directory = mkdtempSync(join(tmpdir(), "engenho-face-"));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
-  const names = "subjectAltName=IP:127.0.0.1";
-  const key = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes"];
-  const files = ["-keyout", "key.pem", "-out", "cert.pem", "-subj", "/CN=face", "-addext", names];
-  execFileSync("openssl", ["req", "-x509", ...key, ...files], { cwd: directory, stdio: "pipe" });
-  return {
-    cert: readFileSync(join(directory, "cert.pem"), "utf8"),
-    key: readFileSync(join(directory, "key.pem"), "utf8"),
-  };
-}
 
 test("over TLS, the API and the snapshot route require the token", async () => {
   const tls = certificate();

@@ -25,3 +25,4 @@ export { kubernetesYaml } from "./servers/yaml-reader.ts";
 export { startSystemd, type SystemdMachine, systemdProblem } from "./systemd/start-systemd.ts";
 export { valkey } from "./servers/valkey.ts";
 export { startValkey, type Valkey } from "./valkey/start-valkey.ts";
+export { type GoSuite, goSuiteForTests, pythonClientForTests } from "./servers/client-suites.ts";

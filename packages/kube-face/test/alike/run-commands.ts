@@ -23,12 +23,16 @@ export class Shell implements AsyncDisposable {
   }
 
   /** @param kubeconfig The kubeconfig's content, as JSON. */
-  static async open(kubectl: string, kubeconfig: string, namespace?: string): Promise<Shell> {
+  static async open(
+    kubectl: string | undefined,
+    kubeconfig: string,
+    namespace?: string,
+  ): Promise<Shell> {
     const home = await mkdtemp(join(tmpdir(), "engenho-kubectl-"));
     const work = join(home, "work");
     await cp(join(import.meta.dirname, "manifests"), work, { recursive: true });
     await mkdir(join(home, "bin"));
-    await symlink(kubectl, join(home, "bin/kubectl"));
+    if (kubectl !== undefined) await symlink(kubectl, join(home, "bin/kubectl"));
     const config = JSON.parse(kubeconfig);
     for (const { context } of config.contexts) context.namespace = namespace;
     await writeFile(join(home, "kubeconfig"), JSON.stringify(config), { mode: 0o600 });
@@ -48,13 +52,13 @@ export class Shell implements AsyncDisposable {
   }
 
   /** Returns a command's output and exit code. */
-  run(command: string): Promise<string> {
+  run(command: string, timeoutMs: number = commandMs): Promise<string> {
     return new Promise((resolve, reject) => {
       const child = spawn("sh", ["-c", `exec 2>&1; ${command}`], {
         cwd: this.directory,
         env: this.environment,
         stdio: ["ignore", "pipe", "inherit"],
-        timeout: commandMs,
+        timeout: timeoutMs,
       });
       const parts: Buffer[] = [];
       child.stdout.on("data", (part: Buffer) => parts.push(part));

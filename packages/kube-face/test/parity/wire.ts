@@ -3,6 +3,7 @@
 import { expect, test } from "vitest";
 import type { JsonObject } from "../../src/values/json.ts";
 import { listAt, textAt } from "../../src/values/read.ts";
+import { signingRequest } from "../certificate.ts";
 import { configMap } from "../support.ts";
 import { type Client, pods, podSpec, uniqueName } from "./client.ts";
 
@@ -107,6 +108,17 @@ export function wireTests(client: Client): void {
       status: 201,
       body: { spec: { expirationSeconds: 3_600 }, status: { token: expect.any(String) } },
     });
+  });
+
+  test("a certificate signing request can be approved", async () => {
+    const requests = "/apis/certificates.k8s.io/v1/certificatesigningrequests";
+    const name = uniqueName("request");
+    const request = Buffer.from(signingRequest()).toString("base64");
+    const spec = { request, signerName: "example.com/signer", usages: ["client auth"] };
+    await client.ok("POST", requests, { metadata: { name }, spec });
+    const approval = { status: { conditions: [{ type: "Approved", status: "True" }] } };
+    expect((await client.patch(`${requests}/${name}/approval`, approval)).status).toBe(200);
+    expect(await client.ok("GET", `${requests}/${name}`)).toMatchObject(approval);
   });
 
   test("an invalid object gives 422 even if its name is taken", async () => {

@@ -1,0 +1,36 @@
+/** Keys and certificates for tests, made by openssl. */
+
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+
+interface KeyPair {
+  readonly cert: string;
+  readonly key: string;
+}
+
+function opensslRequest(...args: string[]): KeyPair {
+  const directory = mkdtempSync(join(tmpdir(), "engenho-face-"));
+  try {
+    const key = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes"];
+    const files = ["-keyout", "key.pem", "-out", "cert.pem", "-subj", "/CN=face"];
+    execFileSync("openssl", ["req", ...args, ...key, ...files], { cwd: directory, stdio: "pipe" });
+    return {
+      cert: readFileSync(join(directory, "cert.pem"), "utf8"),
+      key: readFileSync(join(directory, "key.pem"), "utf8"),
+    };
+  } finally {
+    rmSync(directory, { recursive: true });
+  }
+}
+
+/** A self-signed certificate for 127.0.0.1. */
+export function certificate(): KeyPair {
+  return opensslRequest("-x509", "-addext", "subjectAltName=IP:127.0.0.1");
+}
+
+/** A certificate signing request in PEM format. */
+export function signingRequest(): string {
+  return opensslRequest("-new").cert;
+}
