@@ -106,7 +106,7 @@ test.each([
   [["explain"], "no requirement given", "explain"],
   [["explain", "--json", "CORE-001"], "Unknown option '--json'", "explain"],
   [["list", "./subject.ts"], 'list takes no "./subject.ts"; --filter narrows it', "list"],
-  [["list", "--profile", "none"], "--profile none is none of core, watch, ", "list"],
+  [["list", "--profile", "none"], "--profile none is not one of core, watch, ", "list"],
 ])("%j is status 2, in one line", async (args, message, name) => {
   const { status, stdout, stderr } = await runHere(args);
   expect(stdout).toBe("");
