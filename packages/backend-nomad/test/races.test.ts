@@ -1,5 +1,6 @@
 /** Locks, event timing and connections, on a real Nomad server. */
 
+import { AsyncLocalStorage, createHook } from "node:async_hooks";
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { createServer, type ServerResponse } from "node:http";
@@ -244,4 +245,21 @@ test("a write counts as seen if a later list does not contain its job", () => {
   const known = new KnownJobs();
   known.reset(20);
   expect([19, 21].map((index) => known.hasPassed({ ID: "web" }, index))).toEqual([true, false]);
+});
+
+test("a pooled socket never belongs to the async context of a caller", async () => {
+  const address = `http://${await listen(createServer((_, response) => response.end("{}")))}`;
+  const client = new ApiClient({ address }, 60_000);
+  onTestFinished(() => client.close());
+  const caller = new AsyncLocalStorage<string>();
+  const owners: (string | undefined)[] = [];
+  const hook = createHook({
+    init(_, type) {
+      if (type === "TCPWRAP") owners.push(caller.getStore());
+    },
+  }).enable();
+  onTestFinished(() => void hook.disable());
+  // The first request creates the socket, and the second reuses it.
+  for (const name of ["first", "second"]) await caller.run(name, () => client.send({ path: "a" }));
+  expect(new Set(owners)).toEqual(new Set([undefined]));
 });

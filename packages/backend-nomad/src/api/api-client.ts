@@ -14,6 +14,7 @@ import { BackendError } from "@engenho/sdk";
 import type { NomadBackendOptions } from "../nomad-options.ts";
 import { apiError, type ApiResponse, parseResponse } from "./api-error.ts";
 import { leasePool, type PoolLease, poolSize } from "./connection-pool.ts";
+import { inSharedContext } from "./shared-context.ts";
 
 /** One request. */
 export interface ApiRequest {
@@ -166,7 +167,8 @@ export class ApiClient {
     const signal = apiRequest.signal
       ? AbortSignal.any([stop.signal, apiRequest.signal])
       : stop.signal;
-    const request = this.#open(apiRequest, this.#pool.agent);
+    // Node ties a pooled socket to the async context of each request that creates or reuses it.
+    const request = inSharedContext(() => this.#open(apiRequest, this.#pool.agent));
     request.on("error", () => {}); // A destroyed request can emit an error after this method has returned.
     const abort = (): void => void request.destroy();
     signal.addEventListener("abort", abort);

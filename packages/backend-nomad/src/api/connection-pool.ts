@@ -2,7 +2,6 @@
 
 import { Agent } from "node:http";
 import { Agent as TlsAgent } from "node:https";
-import { inSharedContext } from "./shared-context.ts";
 
 /**
  * Nomad accepts 100 connections from one client address by default. With this size, five busy processes on one host stay below
@@ -45,8 +44,5 @@ export function leasePool({ origin, protocol }: URL, size: number): PoolLease {
 
 function createAgent(protocol: string, size: number): Agent {
   const options = { keepAlive: true, maxSockets: size, timeout: idleTimeoutMs };
-  const agent = protocol === "https:" ? new TlsAgent(options) : new Agent(options);
-  const connect = agent.createConnection.bind(agent);
-  agent.createConnection = (...args) => inSharedContext(() => connect(...args));
-  return agent;
+  return protocol === "https:" ? new TlsAgent(options) : new Agent(options);
 }
