@@ -149,10 +149,10 @@ describe("a file that cannot be read", () => {
     });
     expect(backend.diagnostics().damaged.map(({ where }) => where)).toEqual([pathOf(root, "a")]);
     expect((await backend.get(podRef("b"), "yaml")).body).toEqual(podManifest("b"));
-    putFile(root, "a", "mended");
+    putFile(root, "a", "repaired");
     await eventually(async () => {
       const { body } = await backend.get(podRef("a"), "yaml");
-      expect(body).toEqual(podManifest("a", "mended"));
+      expect(body).toEqual(podManifest("a", "repaired"));
     });
     expect(backend.diagnostics().damaged).toEqual([]);
   });

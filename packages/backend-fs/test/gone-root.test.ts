@@ -13,7 +13,7 @@ const harms: Readonly<Record<string, (root: string) => void>> = {
     cpSync(`${root}.bak`, root, { recursive: true, preserveTimestamps: true });
   },
   "was removed": (root) => rmSync(root, { recursive: true }),
-  "was removed and made anew": (root) => {
+  "was removed and recreated": (root) => {
     rmSync(root, { recursive: true });
     mkdirSync(root);
   },

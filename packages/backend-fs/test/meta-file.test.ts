@@ -47,7 +47,7 @@ describe("an existing _meta.json", () => {
     ["no version", '{"face_name": "f"}'],
     ["a version as text", '{"format_version": "1", "face_name": "f"}'],
     ["no face", '{"format_version": 1}'],
-    ["a face that is no text", '{"format_version": 1, "face_name": 7}'],
+    ["a non-string face name", '{"format_version": 1, "face_name": 7}'],
     ["invalid UTF-8", new Uint8Array([0x22, 0xff, 0x22])],
     ["a megabyte", " ".repeat(1_000_000)],
   ])("with %s in it is corrupt and is not modified", async (_what, content) => {

@@ -73,11 +73,11 @@ describe("an interrupted restore", () => {
     ],
     ["names an absolute path", JSON.stringify({ version: 1, put: ["/tmp/x.envelope"], remove })],
     [
-      "removes a file that is no resource",
+      "removes a file that is not a resource",
       JSON.stringify({ version: 1, put, remove: ["_meta.json"] }),
     ],
     ["removes what it puts", JSON.stringify({ version: 1, put, remove: put })],
-    ["has a path that is no text", JSON.stringify({ version: 1, put: [1], remove })],
+    ["has a non-string path", JSON.stringify({ version: 1, put: [1], remove })],
     [
       "misses a staged file",
       JSON.stringify({ version: 1, put: [...put, "Pod/default/lost.envelope"], remove }),

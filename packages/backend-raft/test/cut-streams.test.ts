@@ -56,8 +56,7 @@ const ends = {
   "fails within": (stream: ServerHttp2Stream) => stream.close(constants.NGHTTP2_INTERNAL_ERROR),
   "breaks the protocol": (stream: ServerHttp2Stream) =>
     stream.close(constants.NGHTTP2_PROTOCOL_ERROR),
-  "has too much to do": (stream: ServerHttp2Stream) =>
-    stream.close(constants.NGHTTP2_ENHANCE_YOUR_CALM),
+  "is overloaded": (stream: ServerHttp2Stream) => stream.close(constants.NGHTTP2_ENHANCE_YOUR_CALM),
   "goes with its connection": (stream: ServerHttp2Stream) => stream.session?.destroy(),
 };
 

@@ -72,7 +72,7 @@ class PagingClient extends EtcdClient {
     const isPage = Object.is(call, rangeCall) && inspect(request).includes("limit");
     if (isPage) {
       this.pages++;
-      this.controller.abort(new Error("nobody waits"));
+      this.controller.abort(new Error("load aborted"));
     }
     return super.retryingCall(call, request, share);
   }
@@ -87,6 +87,6 @@ test.skipIf(server === undefined)("an aborted load requests no more pages", asyn
   const client = new PagingClient({ endpoints: cluster.endpoints, timeoutMs: patientMs });
   onTestFinished(() => client.close());
   const driver = new RaftDriver(client, layoutOf("test"));
-  await expect(driver.load(client.controller.signal)).rejects.toThrow("nobody waits");
+  await expect(driver.load(client.controller.signal)).rejects.toThrow("load aborted");
   expect(client.pages).toBe(1);
 });

@@ -17,7 +17,7 @@ const stopping = line(
 const listener = line("fatal", "listener failed", "server is stopping");
 
 test.each([
-  ["nothing, where it says what it says at every start", [token], undefined],
+  ["nothing for routine start-up warnings", [token], undefined],
   [
     "nothing, where a new database has no schema yet",
     [
@@ -26,7 +26,7 @@ test.each([
     ],
     undefined,
   ],
-  ["nothing, where it only ends", [stopping, "Terminated"], undefined],
+  ["nothing for a normal shutdown", [stopping, "Terminated"], undefined],
   [
     "the last of the worst",
     [line("error", "one"), line("error", "two", "why"), line("warn", "three"), token],
@@ -50,7 +50,7 @@ test.each([
     "request sent was ignored by remote peer due to cluster ID mismatch",
   ],
   [
-    "what it says before it has a logger",
+    "plain text from before the logger starts",
     ['invalid value "much" for flag -quota-backend-bytes: parse error', "Usage:"],
     'invalid value "much" for flag -quota-backend-bytes: parse error',
   ],
