@@ -58,7 +58,7 @@ const capabilityRules: Rules<Capabilities> = {
 /**
  * Returns a deep copy of the declared capabilities, without fields that are undefined.
  *
- * @throws TypeError naming the field that has an unknown name or an invalid value.
+ * @throws TypeError naming the field that has an invalid value.
  */
 export function checkCapabilities(declared: unknown): Partial<Capabilities> {
   return objectOf(capabilityRules)(declared ?? {}, "capabilities") as Partial<Capabilities>;
@@ -91,11 +91,9 @@ function objectOf(rules: Readonly<Record<string, Rule>>, required?: string): Rul
     const copy: Record<string, unknown> = {};
     for (const [name, member] of Object.entries(value)) {
       const rule = Object.hasOwn(rules, name) ? rules[name] : undefined;
-      if (rule === undefined) {
-        const known = Object.keys(rules).join(", ");
-        throw new TypeError(`${path}.${printable(name)} is unknown: use one of ${known}`);
-      }
-      if (member !== undefined) copy[name] = rule(member, `${path}.${name}`);
+      if (member === undefined) continue;
+      // Released programs may declare fields of their own. The suite refuses them, which catches a misspelled name.
+      copy[name] = rule === undefined ? structuredClone(member) : rule(member, `${path}.${name}`);
     }
     if (required !== undefined && !(required in copy)) {
       throw new TypeError(`${path}.${required} is missing`);

@@ -31,7 +31,7 @@ export interface BackendOptions {
   /**
    * The capabilities that differ from `defaultCapabilities`. Some defaults depend on the driver.
    * With `replaceAll`, restore is `atomic`. With `changes`, `externalWrites` is true, `sharing` is
-   * `shared`, and reads are `read-your-writes` unless there is also `sync`. An unknown name or
+   * `shared`, and reads are `read-your-writes` unless there is also `sync`. An invalid
    * value is a TypeError.
    */
   readonly capabilities?: Partial<Omit<Capabilities, "contract">>;

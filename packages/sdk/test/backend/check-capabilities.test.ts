@@ -9,8 +9,6 @@ test.each([
     { durability: "proces" },
     'durability must be one of "none", "process", "power-loss", not "proces"',
   ],
-  [{ durabilty: "process" }, "durabilty is unknown: use one of contract, verbs, durability,"],
-  [{ toString: 1 }, "toString is unknown"],
   [{ sharing: null }, "sharing must be one of"],
   [{ resume: "false" }, "resume must be one of true, false"],
   [{ verbs: ["apply", "wach"] }, "verbs[1] must be one of"],
@@ -20,7 +18,6 @@ test.each([
   [{ kinds: ["Pod"] }, "kinds[0] must be an object"],
   [{ kinds: [{ scope: "cluster" }] }, "kinds[0].kind is missing"],
   [{ kinds: [{ kind: "Pod", scope: "Namespaced" }] }, "kinds[0].scope must be one of"],
-  [{ kinds: [{ kind: "Pod", namespace: "a" }] }, "kinds[0].namespace is unknown"],
 ])("%j is rejected, naming the field", async (capabilities, message) => {
   const driver = new MapDriver();
   const opening = createBackend(driver, { name: "test", capabilities: capabilities as never });
@@ -41,4 +38,10 @@ test("another backend's capabilities can be passed on, and are copied", async ()
   await using outer = await createInMemoryBackend({ capabilities: inner.capabilities });
   expect(outer.capabilities).toEqual(inner.capabilities);
   expect(Object.isFrozen(kinds)).toBe(false);
+});
+
+test("a field that the contract does not define is kept, as in earlier releases", async () => {
+  const capabilities = { durability: "none", region: "eu" } as const;
+  await using store = await createInMemoryBackend({ capabilities });
+  expect(store.capabilities).toMatchObject({ region: "eu" });
 });
