@@ -23,12 +23,15 @@ if (!hasNode20 && process.env["CI"] === "true")
   throw new Error("this platform has no Node 20 package");
 const redisServer = await serverForTests(valkey);
 
+// Only for an installation that hangs. It compiles and packs everything while other tests share the cores.
+const timeout = 1_800_000;
+
 let place: string;
 let project: string;
 let environment: NodeJS.ProcessEnv;
 
 async function shell(script: string, cwd = project): Promise<string> {
-  const { code, output } = await runCommand("bash", ["-euc", script], cwd, environment);
+  const { code, output } = await runCommand("bash", ["-euc", script], cwd, environment, timeout);
   expect(code, `${script}\n${output}`).toBe(0);
   return output;
 }
@@ -51,7 +54,7 @@ beforeAll(async () => {
   await shell(`git init --quiet && git add --all && ${commit}`, join(place, "clone"));
   await shell(`npm init --yes && npm install git+file://${place}/clone`);
   await writeFile(join(project, "my-backend.ts"), readmeBackend);
-});
+}, timeout);
 
 afterAll(() => rm(place, { recursive: true, force: true }));
 

@@ -4,6 +4,7 @@ import { spawn } from "node:child_process";
 import { existsSync } from "node:fs";
 import { constants } from "node:os";
 import { fileURLToPath } from "node:url";
+import { privateNode } from "./private-node.mjs";
 import { isSupportedNode } from "./supported-node.mjs";
 
 const dist = new URL("../../dist/", import.meta.url);
@@ -14,17 +15,17 @@ const dist = new URL("../../dist/", import.meta.url);
  */
 export async function launch(command, path) {
   const program = new URL(`node_modules/@engenho/${path}`, dist);
-  const node = new URL("runtime/node", dist);
+  const node = isSupportedNode() ? undefined : privateNode(fileURLToPath(new URL("runtime", dist)));
   if (!existsSync(program)) {
     console.error(
       `${command}: the package was not built: install it with npm, and allow its prepare script`,
     );
     process.exitCode = 1;
-  } else if (isSupportedNode() || !existsSync(node)) {
+  } else if (node === undefined) {
     // On an old Node, the command itself reports which version it needs.
     await import(program.href);
   } else {
-    runWith(fileURLToPath(node), fileURLToPath(program));
+    runWith(node, fileURLToPath(program));
   }
 }
 

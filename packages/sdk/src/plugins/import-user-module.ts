@@ -80,7 +80,10 @@ function createResolveHook(from: string): ResolveHookSync {
       return nextResolve(name, { ...context, parentURL });
     }
     try {
-      return nextResolve(specifier, context);
+      const resolved = nextResolve(specifier, context);
+      // tsx follows the `paths` of tsconfig.json, which an install by git URL points at declaration files.
+      const url = /\.d\.ts(?:$|\?)/.test(resolved.url) ? ownCopyOf(specifier) : undefined;
+      return url === undefined ? resolved : { url, shortCircuit: true };
     } catch (error) {
       const url = isNotFound(error) ? ownCopyOf(specifier) : undefined;
       if (url === undefined) throw error;
