@@ -1,5 +1,5 @@
 /**
- * A subject with more hooks than the plugin's `testing` member has: trimming the log, breaking connections and corrupting an entry.
+ * A subject file for the Redis backend. Unlike `conformance redis://…`, it can also break connections.
  * Run `REDIS_STORE=redis://127.0.0.1:6379/test conformance ./conformance.ts`.
  */
 
@@ -7,7 +7,6 @@ import { createHash } from "node:crypto";
 import { defineSubject, type StoreContext, type Subject } from "@engenho/conformance";
 import type { StoreBackend } from "@engenho/sdk";
 import { createRedisBackend } from "./src/backend.ts";
-import { fieldOf } from "./src/layout.ts";
 import { optionsOf, scratchStores, withStore } from "./src/plugin.ts";
 
 /** Each store of the suite has its own directory, so the directory's hash names the store. */
@@ -29,8 +28,7 @@ const subject: Subject = defineSubject({
     return await open(survivor);
   },
   cleanup: (context) => scratchStores.destroy(addressOf(context)),
-  compact: (context) =>
-    withStore(addressOf(context), (redis, [, log]) => redis.xtrim(log, "MAXLEN", 0)),
+  compact: (context) => scratchStores.compact(addressOf(context)),
   disconnect: (context) =>
     withStore(addressOf(context), async (redis) => {
       // Connections are named after their store. KILL spares the connection that sends it.
@@ -40,13 +38,7 @@ const subject: Subject = defineSubject({
       );
       for (const [, id = ""] of ids) await redis.client("KILL", "ID", id);
     }),
-  damage: {
-    truncate: (context, ref) =>
-      withStore(addressOf(context), async (redis, [entries]) => {
-        const value = (await redis.hgetBuffer(entries, fieldOf(ref))) ?? Buffer.alloc(0);
-        await redis.hset(entries, fieldOf(ref), value.subarray(0, -10));
-      }),
-  },
+  damage: { truncate: (context, ref) => scratchStores.truncate(addressOf(context), ref) },
   module: import.meta.url,
 });
 

@@ -10,18 +10,24 @@ import {
 import type { Redis } from "ioredis";
 import { createRedisBackend, type RedisBackendOptions } from "./backend.ts";
 import { connect } from "./connection.ts";
-import { type Keys, keysOf } from "./layout.ts";
+import { fieldOf, type Keys, keysOf } from "./layout.ts";
 
 const copyScript = `for i = 1, 3 do redis.call("COPY", KEYS[i], KEYS[i + 3], "REPLACE") end`;
 
-/** Lets the suite create, copy and remove stores next to the one at an address. */
-export const scratchStores: Required<Pick<PluginTesting, "scratch" | "destroy" | "copy">> = {
+/** Lets the suite create, copy, corrupt and remove stores next to the one at an address. */
+export const scratchStores: Required<Omit<PluginTesting, "manifest">> = {
   scratch: (address, name) => address.replace(/(?=\?)|$/, `.scratch-${name}`),
   destroy: (address) => withStore(address, (redis, keys) => redis.del(...keys)),
   copy(from, to) {
     const targets = keysOf(optionsOf(to, process.env).store);
     return withStore(from, (redis, keys) => redis.eval(copyScript, 6, ...keys, ...targets));
   },
+  compact: (address) => withStore(address, (redis, [, log]) => redis.xtrim(log, "MAXLEN", 0)),
+  truncate: (address, ref) =>
+    withStore(address, async (redis, [entries]) => {
+      const value = (await redis.hgetBuffer(entries, fieldOf(ref))) ?? Buffer.alloc(0);
+      await redis.hset(entries, fieldOf(ref), value.subarray(0, -10));
+    }),
 };
 
 export const plugin: BackendPlugin = {
