@@ -35,6 +35,7 @@ catalog:
   "@opentelemetry/api": 1.9.1
   "@opentelemetry/sdk-trace-node": 2.12.0
   "@types/node": 24.19.2
+  ajv: 8.17.1
   axe-core: 4.14.1
   cbor-x: ~1.6.9
   cborg: 6.1.5

@@ -77,6 +77,7 @@ const longest: Readonly<Record<string, readonly string[]>> = {
   ],
   "packages/sdk": ["test/hostile/cost.test.ts"],
   "packages/testbed": ["test/etcd-cluster.test.ts", "test/leaves-nothing.test.ts"],
+  "tests/programs": ["examples.test.ts", "exec.test.ts"],
   "tests/docs": ["reference-pages.test.ts"],
   // These install the packages and run the commands from the documentation.
   "tests/packaging": [

@@ -25,7 +25,14 @@ const adapters = [...codec, "sdk/adapters"];
 const backend = [...adapters, "sdk/backend"];
 const everything = [...backend, "sdk/plugin", "sdk/memory", "sdk/stub"];
 /** Subpaths of their own, which the main entry may not import. */
-const nodeOnly = ["sdk/files", "sdk/sealed", "sdk/tracing", "sdk/plugins", "sdk/internal"];
+const nodeOnly = [
+  "sdk/files",
+  "sdk/sealed",
+  "sdk/tracing",
+  "sdk/plugins",
+  "sdk/program",
+  "sdk/internal",
+];
 
 /** What the rest of conformance (command, vitest entry) builds on. */
 const judging = ["conformance/requirements", "conformance/harness", "conformance/report"];
@@ -43,7 +50,8 @@ export const layers: readonly Layer[] = [
   sdkLayer("adapters", codec),
   sdkLayer("backend", adapters),
   sdkLayer("plugin", contract),
-  sdkLayer("plugins", [...contract, "sdk/plugin"]),
+  sdkLayer("program", backend),
+  sdkLayer("plugins", [...contract, "sdk/plugin", "sdk/program"]),
   sdkLayer("internal", [...backend, "sdk/plugin"]),
   sdkLayer("memory", [...backend, "sdk/plugin"]),
   sdkLayer("stub", backend),

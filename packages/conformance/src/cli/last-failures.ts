@@ -15,7 +15,7 @@ export interface LastFailures {
   readonly scenarioSeconds?: number | undefined;
 }
 
-type Target = Pick<SubjectReport, "module" | "address">;
+type Target = Pick<SubjectReport, "module" | "address" | "program">;
 
 /** Returns undefined if nothing is recorded, or the record cannot be read. */
 export function readLastFailures(target: Target): LastFailures | undefined {
@@ -56,9 +56,10 @@ export async function recordFailures(report: Report): Promise<void> {
   }
 }
 
-function fileOf({ module, address }: Target): string {
+function fileOf({ module, address, program }: Target): string {
   // An address may be a relative path, so the working directory is part of its identity.
-  const identity = module === undefined ? `${process.cwd()} ${address}` : resolve(module);
+  const identity =
+    module === undefined ? `${process.cwd()} ${address ?? program?.join(" ")}` : resolve(module);
   const name = createHash("sha256").update(identity).digest("hex").slice(0, 16);
   return join(cacheDirectory(), "engenho-conformance", `${name}.json`);
 }

@@ -4,6 +4,7 @@ import { availableParallelism } from "node:os";
 import { type ReportFormat, reportFormats } from "../report/formats.ts";
 import type { Profile } from "../requirements/requirement.ts";
 import { profiles } from "../runner/select-requirements.ts";
+import type { ProgramSource } from "../runner/subject-source.ts";
 import { integer, milliseconds, profileNamed, readOptions } from "./read-options.ts";
 import { subcommandHelp } from "./subcommands.ts";
 import { UsageError } from "./usage-error.ts";
@@ -14,6 +15,8 @@ export interface Arguments {
   readonly subjects: readonly string[];
   /** The values of `--backend`. */
   readonly backends: readonly string[];
+  /** The driver program that `--exec` names. */
+  readonly program: ProgramSource | undefined;
   readonly profiles: readonly Profile[] | undefined;
   readonly filter: string | undefined;
   readonly skip: readonly string[] | undefined;
@@ -36,6 +39,7 @@ export interface Arguments {
 
 /** The text of `--help`. */
 export const helpText: string = `Usage: conformance <subject.ts | address>… [options]
+       conformance --exec "COMMAND" [options]
        conformance <subcommand> …
 
 Tests backends against the store contract. Give a module that exports a subject, or a store address
@@ -44,6 +48,10 @@ afterwards. The store at the address itself is not touched.
 
 Subcommands (each has --help):
 ${subcommandHelp}
+
+Driver programs, in any language:
+  --exec "COMMAND"      test this program; no shell is used. Do not run it as root
+  --address TEMPLATE    for stores on a server: their address, with {store} for each store's name
 
 Selecting:
   --profile NAME        only this profile (repeatable): ${profiles.join(", ")}
@@ -55,7 +63,7 @@ Selecting:
 Running:
   --bail                stop at the first failure
   --workers N|auto      run checks in N processes, each of which imports the subject
-                        (default: 1 for modules, auto for addresses)
+                        (default: 1 for modules, otherwise auto)
   --backend SCHEME=MOD  load the plugin for an address's scheme from MOD (also ENGENHO_BACKENDS)
   --timeout S           seconds that a check may go without progress (default: 30; 60 at full size)
 
@@ -83,6 +91,8 @@ const options = {
   bail: { type: "boolean" },
   workers: { type: "string" },
   backend: { type: "string", multiple: true },
+  exec: { type: "string" },
+  address: { type: "string" },
   seed: { type: "string" },
   full: { type: "boolean" },
   "no-full": { type: "boolean" },
@@ -108,8 +118,20 @@ const mostWorkers = 64;
 export function parseArguments(args: readonly string[]): Arguments {
   const { values, positionals } = readOptions(args, options);
   const print = (["help", "version", "list"] as const).find((name) => values[name]);
-  if (print === undefined && positionals.length === 0) {
-    throw new UsageError("no subject given: name a subject module or a store address");
+  if (print === undefined && positionals.length === 0 && values.exec === undefined) {
+    throw new UsageError(
+      "no subject given: name a subject module or a store address, or use --exec",
+    );
+  }
+  if (values.address !== undefined && values.exec === undefined) {
+    throw new UsageError(
+      "--address needs --exec; to test a plugin, give its address without a flag",
+    );
+  }
+  if (values.exec !== undefined && positionals.length > 0) {
+    throw new UsageError(
+      '--exec takes the whole command in quotes, as in --exec "python3 driver.py"',
+    );
   }
   const formats = values.format?.map(formatNamed);
   if (values.format !== undefined && values.report === undefined) {
@@ -123,6 +145,8 @@ export function parseArguments(args: readonly string[]): Arguments {
   return {
     subjects: positionals,
     backends: values.backend ?? [],
+    program:
+      values.exec === undefined ? undefined : { exec: values.exec, template: values.address },
     profiles: values.profile?.map(profileNamed),
     filter: values.filter,
     skip: values.skip,

@@ -22,13 +22,14 @@ import { withReportErrors } from "./report-errors.ts";
 import { redactReport } from "./secrets.ts";
 import type { ExitStatus } from "./subcommand.ts";
 import { summaryLines } from "./summary.ts";
-import { loadTargets, type Target } from "./targets.ts";
+import { loadProgramTarget, loadTargets, type Target } from "./targets.ts";
 import type { Terminal } from "./terminal.ts";
 
 export async function run(parsed: Arguments, terminal: Terminal): Promise<ExitStatus> {
   // Start it first, because importing a subject already runs its code.
   startWatchdog(resolveSettings(parsed).timeoutMs);
   const targets = await loadTargets(parsed.subjects, parsed.backends);
+  if (parsed.program !== undefined) targets.push(await loadProgramTarget(parsed.program));
   const options = parsed.failed ? onlyLastFailures(parsed, targets) : parsed;
   // Find out before the run whether the report can be written.
   if (parsed.reportDirectory !== undefined) {
@@ -87,8 +88,8 @@ function workersFor(
   const selected = selectRequirements(requirements, options);
   if (selected.length === 1 && selected[0]?.isBroad !== true) return 1;
   // Importing a subject module may start a server, so modules get workers only on request.
-  const areAddresses = targets.every(({ label }) => label.address !== undefined);
-  return workers ?? (areAddresses ? workerCount("auto") : 1);
+  const hasModule = targets.some(({ label }) => label.module !== undefined);
+  return workers ?? (hasModule ? 1 : workerCount("auto"));
 }
 
 async function runTargets(

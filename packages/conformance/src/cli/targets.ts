@@ -1,4 +1,4 @@
-/** Turns the command's arguments into subjects. Each is a module or a store address. */
+/** Turns the command's arguments into subjects. Each is a module, a store address or a driver program. */
 
 import { existsSync, statSync } from "node:fs";
 import { isAbsolute, join, relative } from "node:path";
@@ -7,7 +7,9 @@ import { hasScheme } from "@engenho/sdk/plugins";
 import type { SubjectReport } from "../report/report.ts";
 import { addressSubject } from "../runner/address-subject.ts";
 import { loadSubject } from "../runner/load-subject.ts";
+import { programSubject } from "../runner/program/program-subject.ts";
 import type { Subject } from "../runner/subject.ts";
+import type { ProgramSource } from "../runner/subject-source.ts";
 import { editDistance } from "./edit-distance.ts";
 import { subcommands } from "./subcommands.ts";
 import { UsageError } from "./usage-error.ts";
@@ -15,7 +17,7 @@ import { UsageError } from "./usage-error.ts";
 export interface Target {
   readonly subject: Subject;
   /** How reports and replay commands refer to it. */
-  readonly label: Pick<SubjectReport, "module" | "address">;
+  readonly label: Pick<SubjectReport, "module" | "address" | "program">;
 }
 
 /** @param backends The values of `--backend`. */
@@ -34,6 +36,15 @@ export async function loadTargets(
     }
   }
   return targets;
+}
+
+export async function loadProgramTarget(source: ProgramSource): Promise<Target> {
+  const { exec, template } = source;
+  const address = template === undefined ? [] : ["--address", redactAddress(template)];
+  return {
+    subject: await programSubject(source),
+    label: { program: ["--exec", exec, ...address] },
+  };
 }
 
 /** A path counts only if it is an existing directory, so that a mistyped module cannot pass. */

@@ -37,10 +37,12 @@ export function replayOptions(
  */
 export function replayCommand(
   { command, commandOptions = [], seed, full, settings }: Invocation,
-  subjects: readonly Pick<SubjectReport, "module" | "address" | "requirements">[],
+  subjects: readonly Pick<SubjectReport, "module" | "address" | "program" | "requirements">[],
   id: string,
 ): string | undefined {
-  const targets = subjects.flatMap(({ module, address }) => module ?? address ?? []);
+  const targets = subjects.flatMap(
+    ({ module, address, program }) => module ?? address ?? program ?? [],
+  );
   if (command === undefined || targets.length === 0) return undefined;
   const [only] = subjects.length === 1 ? subjects : [];
   const result = only?.requirements.find((each) => each.id === id) ?? { id };

@@ -97,6 +97,8 @@ export interface SubjectReport {
   readonly module?: string;
   /** The address that was tested instead of a module, with any secrets masked. */
   readonly address?: string;
+  /** The arguments that selected a driver program instead of a module: `--exec` and `--address`, with any secrets masked. */
+  readonly program?: readonly string[];
   /** The backend's own name. */
   readonly backend: string;
   /** The capabilities that the backend declares. They decide which requirements apply. */

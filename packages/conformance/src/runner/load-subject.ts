@@ -8,11 +8,13 @@ import { importUserModule } from "@engenho/sdk/plugins";
 import { addressSubject } from "./address-subject.ts";
 import { CannotRunError } from "./cannot-run-error.ts";
 import { errorLine } from "./error-line.ts";
+import { programSubject } from "./program/program-subject.ts";
 import type { Subject } from "./subject.ts";
 import { rememberSource, type SubjectSource } from "./subject-source.ts";
 
 /** Loads in a child process the subject that the parent has loaded. */
 export async function loadSource(source: SubjectSource): Promise<Subject> {
+  if ("exec" in source) return await programSubject(source);
   if ("address" in source) return await addressSubject(source);
   return await loadSubject(fileURLToPath(source.module));
 }
@@ -59,6 +61,7 @@ const subjectKeys: ReadonlySet<string> = new Set(
     reopen: true,
     crash: true,
     cutPower: true,
+    kill: true,
     fail: true,
     disconnect: true,
     compact: true,
@@ -77,6 +80,7 @@ const hooks = [
   "reopen",
   "crash",
   "cutPower",
+  "kill",
   "fail",
   "outside",
   "disconnect",

@@ -3,7 +3,14 @@
 import type { Subject } from "./subject.ts";
 
 /** Plain data from which a subject can be loaded. */
-export type SubjectSource = ModuleSource | AddressSource;
+export type SubjectSource = ModuleSource | AddressSource | ProgramSource;
+
+export interface ProgramSource {
+  /** The value of `--exec`. */
+  readonly exec: string;
+  /** The value of `--address`. Without it, each store is a directory. */
+  readonly template?: string | undefined;
+}
 
 export interface AddressSource {
   readonly address: string;

@@ -97,6 +97,11 @@ export interface Subject {
    */
   crash?(context: StoreContext, survivor: StoreContext): Promise<StoreBackend>;
   /**
+   * Kills helper processes of the store with SIGKILL, synchronously. The suite calls it in a child
+   * process just before it kills that process, so that a helper cannot shut down cleanly.
+   */
+  kill?(context: StoreContext): void;
+  /**
    * Makes the system under an open store fail permanently, like a disk whose fsync fails: the
    * outcome of the next write is unknown. Acknowledged writes must remain, and `reopen` must find a
    * working system. Without this hook, requirements about failed stores do not apply.

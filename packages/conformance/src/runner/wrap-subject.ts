@@ -34,7 +34,7 @@ export function wrapSubject(
   const { reopen, crash, fail, outside, compact, steps, damage } = subject;
   // A crash keeps unsynced data, so it does not test power loss.
   const cutPower = subject.cutPower === crash ? undefined : subject.cutPower;
-  const { disconnect, cleanup, manifest, samples, knownFailures } = subject;
+  const { kill, disconnect, cleanup, manifest, samples, knownFailures } = subject;
   // Call the hooks as methods, because a subject may be a class instance.
   return {
     name,
@@ -42,6 +42,7 @@ export function wrapSubject(
     ...(reopen && { reopen: (context) => wrapped(reopen.call(subject, context)) }),
     ...(crash && { crash: (...contexts) => wrapped(crash.call(subject, ...contexts)) }),
     ...(cutPower && { cutPower: (...contexts) => wrapped(cutPower.call(subject, ...contexts)) }),
+    ...(kill && { kill: (context) => kill.call(subject, context) }),
     ...(fail && { fail: (context) => fail.call(subject, context) }),
     ...(outside && { outside: (context) => outside.call(subject, context) }),
     ...(disconnect && { disconnect: (context) => disconnect.call(subject, context) }),

@@ -14,12 +14,15 @@ export function isInstalled(name: string, from: string): boolean {
 
 /** The schemes of all `engenho-backend-<scheme>` packages that a module at the URL `from` can import. */
 export function installedSchemes(from: string): readonly string[] {
-  const schemes = moduleDirectories(from)
-    .flatMap(entriesOf)
+  return moduleDirectories(from).flatMap(schemesIn).toSorted();
+}
+
+/** The schemes of a directory's entries that are named `engenho-backend-<scheme>`. */
+export function schemesIn(directory: string): readonly string[] {
+  return entriesOf(directory)
     .filter((name) => name.startsWith(packagePrefix))
     .map((name) => name.slice(packagePrefix.length))
     .filter(isSchemeName);
-  return [...new Set(schemes)].toSorted();
 }
 
 function moduleDirectories(from: string): readonly string[] {
@@ -34,7 +37,7 @@ function entriesOf(directory: string): readonly string[] {
   try {
     return readdirSync(directory);
   } catch {
-    // Most ancestors have no node_modules, and some cannot be read.
+    // Many of these directories do not exist, and some cannot be read.
     return [];
   }
 }

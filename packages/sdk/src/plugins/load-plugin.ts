@@ -7,17 +7,19 @@ import { pathToFileURL } from "node:url";
 import { BackendError } from "../contract/index.ts";
 import type { BackendPlugin } from "../plugin/index.ts";
 import { importUserModule, isNotFound, resolvePackage } from "./import-user-module.ts";
+import { isExecutable, programPlugin } from "./program-plugin.ts";
 
 /** Where the plugin of a scheme comes from. */
 export interface PluginOrigin {
   /** How the plugin was found. */
-  readonly source: "--backend" | "ENGENHO_BACKENDS" | "built-in" | "installed";
-  /** The package name, or the path as the user wrote it. */
+  readonly source: "--backend" | "ENGENHO_BACKENDS" | "built-in" | "installed" | "PATH";
+  /** The package name, or the path of the module or program. */
   readonly module: string;
 }
 
 /** @throws BackendError `unsupported`, in one line that names the module. */
 export async function loadPlugin(origin: PluginOrigin, from: string): Promise<BackendPlugin> {
+  if (isProgram(origin)) return loadProgram(origin.module);
   let exports: Record<string, unknown>;
   try {
     exports = await importPlugin(origin, from);
@@ -32,6 +34,20 @@ export async function loadPlugin(origin: PluginOrigin, from: string): Promise<Ba
   const problem = problemOf(plugin);
   if (problem === undefined) return plugin as BackendPlugin;
   throw new BackendError("unsupported", `the plugin ${origin.module} ${problem}`);
+}
+
+/** A named file is a driver program unless it has the extension of a module. */
+function isProgram({ source, module }: PluginOrigin): boolean {
+  if (source === "PATH") return true;
+  if (source === "built-in" || source === "installed" || /\.[cm]?[jt]sx?$/.test(module))
+    return false;
+  return statSync(module, { throwIfNoEntry: false })?.isFile() === true;
+}
+
+function loadProgram(path: string): BackendPlugin {
+  if (isExecutable(path)) return programPlugin(resolve(path));
+  const reason = `the plugin ${path} is neither a JavaScript or TypeScript module nor executable: for a driver program, run chmod +x on it`;
+  throw new BackendError("unsupported", reason);
 }
 
 async function importPlugin(

@@ -9,6 +9,7 @@ import { installedSchemes, isInstalled } from "./installed-packages.ts";
 import { loadPlugin, type PluginOrigin } from "./load-plugin.ts";
 import { mistakeIn } from "./mistyped-address.ts";
 import { namedBackends } from "./named-backends.ts";
+import { findProgram, programSchemes } from "./program-plugin.ts";
 import { builtInPackages, isSchemeName, packagePrefix, pathScheme, schemeOf } from "./schemes.ts";
 
 /** Where a {@link PluginRegistry} looks for plugins. */
@@ -50,8 +51,8 @@ export interface SchemeStatus {
 }
 
 /**
- * Finds plugins, in this order: `--backend`, `ENGENHO_BACKENDS`, the built-in schemes, and an installed package
- * `engenho-backend-<scheme>`. An address never names code, and nothing is ever installed.
+ * Finds plugins, in this order: `--backend`, `ENGENHO_BACKENDS`, the built-in schemes, an installed package
+ * `engenho-backend-<scheme>`, and a driver program of that name on PATH. An address never names code, and nothing is ever installed.
  *
  * @example
  * const registry = new PluginRegistry({ from: import.meta.url });
@@ -142,7 +143,10 @@ export class PluginRegistry {
 
   #schemeNames(): readonly string[] {
     const installed = installedSchemes(this.#options.from);
-    return [...new Set([...builtInPackages.keys(), ...this.#named.keys(), ...installed])];
+    const programs = programSchemes(this.#environment["PATH"]);
+    return [
+      ...new Set([...builtInPackages.keys(), ...this.#named.keys(), ...installed, ...programs]),
+    ];
   }
 
   #originOf(scheme: string): PluginOrigin | undefined {
@@ -151,8 +155,10 @@ export class PluginRegistry {
     const builtIn = builtInPackages.get(scheme);
     if (builtIn !== undefined) return { source: "built-in", module: builtIn };
     const module = packagePrefix + scheme;
-    const isFound = isSchemeName(scheme) && isInstalled(module, this.#options.from);
-    return isFound ? { source: "installed", module } : undefined;
+    if (!isSchemeName(scheme)) return undefined;
+    if (isInstalled(module, this.#options.from)) return { source: "installed", module };
+    const program = findProgram(scheme, this.#environment["PATH"]);
+    return program === undefined ? undefined : { source: "PATH", module: program };
   }
 
   #isMissing(origin: PluginOrigin): boolean {

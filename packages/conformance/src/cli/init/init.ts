@@ -9,6 +9,7 @@ import { UsageError } from "../usage-error.ts";
 import { bundleName, kitSource } from "./kit-source.ts";
 import { checkPackageName, pluginPrefix, schemeFor } from "./package-name.ts";
 import { type Project, scaffold } from "./scaffold.ts";
+import { scaffoldProgram } from "./scaffold-program.ts";
 
 const help = `Usage: conformance init <directory> [options]
 
@@ -21,6 +22,7 @@ The commands find an installed package by that name.
 
 Options:
   --name NAME      another package name, such as @acme/redis; users then pass --backend
+  --language NAME  typescript (default), or python or go for a driver program instead of a package
   --help           print this`;
 
 export const init: Subcommand = {
@@ -37,6 +39,12 @@ export const init: Subcommand = {
     if (path === undefined) throw new UsageError("no directory given");
     if (another !== undefined) throw new UsageError(`one directory at a time: what is ${another}?`);
     const directory = resolve(path);
+    if (values.language !== undefined && values.language !== "typescript") {
+      if (values.name !== undefined)
+        throw new UsageError("--name applies only to --language typescript");
+      for (const line of await scaffoldProgram(path, values.language)) terminal.line(line);
+      return 0;
+    }
     const given = checkPackageName(values.name ?? basename(directory));
     const scheme = schemeFor(given);
     const name = checkPackageName(values.name ?? pluginPrefix + scheme);
@@ -47,7 +55,11 @@ export const init: Subcommand = {
   },
 };
 
-const options = { name: { type: "string" }, help: { type: "boolean", short: "h" } } as const;
+const options = {
+  name: { type: "string" },
+  language: { type: "string" },
+  help: { type: "boolean", short: "h" },
+} as const;
 
 function nextSteps({ name, scheme, kit }: Project, directory: string): string[] {
   const files = [

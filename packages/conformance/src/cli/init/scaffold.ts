@@ -58,7 +58,8 @@ export async function scaffold(directory: string, project: Project): Promise<voi
   }
 }
 
-function refuseNonEmpty(directory: string): void {
+/** Throws a CannotRunError if the directory contains anything but `.git`. */
+export function refuseNonEmpty(directory: string): void {
   let names: readonly string[];
   try {
     names = readdirSync(directory);

@@ -27,7 +27,10 @@ try {
     script,
     // Write synchronously, so that the parent learns of every acknowledged call.
     (client) => void writeSync(3, `${client}\n`),
-    end,
+    () => {
+      subject.kill?.(context);
+      end();
+    },
   );
   throw new Error("the script finished before its crash point");
 } catch (error) {

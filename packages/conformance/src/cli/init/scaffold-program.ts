@@ -1,0 +1,59 @@
+/** `conformance init --language`: copies a driver program to start from. */
+
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { shellQuote } from "../../report/shell-quote.ts";
+import { makeReportDirectory as makeDirectory } from "../../report/write-reports.ts";
+import { CannotRunError } from "../../runner/cannot-run-error.ts";
+import { errorLine } from "../../runner/error-line.ts";
+import { UsageError } from "../usage-error.ts";
+import { refuseNonEmpty } from "./scaffold.ts";
+
+interface Language {
+  /** The modes of the files in `templates/<language>`, by name. */
+  readonly files: Readonly<Record<string, number>>;
+  /** The command that builds the program, if one is needed. */
+  readonly build?: string;
+  /** The name of the executable. */
+  readonly program: string;
+}
+
+const languages: ReadonlyMap<string, Language> = new Map<string, Language>([
+  ["python", { files: { "driver.py": 0o755 }, program: "driver.py" }],
+  [
+    "go",
+    {
+      files: { "go.mod": 0o644, "main.go": 0o644 },
+      build: "go build -o driver .",
+      program: "driver",
+    },
+  ],
+]);
+
+/** Writes the files, and returns the lines that tell the user what to do next. */
+export async function scaffoldProgram(directory: string, name: string): Promise<readonly string[]> {
+  const language = languages.get(name);
+  if (language === undefined) throw new UsageError("--language must be typescript, python or go");
+  refuseNonEmpty(directory);
+  try {
+    await makeDirectory(directory);
+    for (const [file, mode] of Object.entries(language.files)) {
+      const template = new URL(`../../../templates/${name}/${file}`, import.meta.url);
+      writeFileSync(join(directory, file), readFileSync(template), { flag: "wx", mode });
+    }
+  } catch (cause) {
+    throw new CannotRunError(`${directory} cannot be written: ${errorLine(cause)}`, { cause });
+  }
+  const path = join(directory, language.program);
+  const program = shellQuote(path.includes("/") ? path : `./${path}`);
+  return [
+    `Created a driver program in ${directory}.`,
+    "",
+    "Next:",
+    ...(language.build === undefined
+      ? []
+      : [`  (cd ${shellQuote(directory)} && ${language.build})`]),
+    `  npx conformance --exec ${shellQuote(program)}`,
+    `  npx engenho serve mine:./data --backend mine=${program}`,
+  ];
+}

@@ -1,0 +1,64 @@
+/** Finds driver programs, and makes plugins of them. */
+
+import { createHash } from "node:crypto";
+import { accessSync, constants, statSync } from "node:fs";
+import { delimiter, isAbsolute, join, resolve } from "node:path";
+import type { BackendPlugin } from "../plugin/index.ts";
+import { openProgramBackend } from "../program/index.ts";
+import { schemesIn } from "./installed-packages.ts";
+import { packagePrefix } from "./schemes.ts";
+
+/** One plugin for each program, because cluster files compare plugins to find duplicate stores. */
+const plugins = new Map<string, BackendPlugin>();
+
+/** @param file The absolute path of an executable. */
+export function programPlugin(file: string): BackendPlugin {
+  const plugin: BackendPlugin = plugins.get(file) ?? {
+    version: 1,
+    parse(text, { base, environment }) {
+      const address = addressForProgram(text, base);
+      return {
+        // Hashed, because only the program knows which parts are secret.
+        key: createHash("sha256").update(address).digest("hex"),
+        open: ({ create, defaultNamespace }) =>
+          openProgramBackend({ command: [file], address, create, defaultNamespace, environment }),
+      };
+    },
+  };
+  plugins.set(file, plugin);
+  return plugin;
+}
+
+/** `scheme:./data` and `scheme:/data` become absolute paths, as under `conformance --exec`. Other addresses are passed whole. */
+function addressForProgram(address: string, base: string): string {
+  const target = address.slice(address.indexOf(":") + 1);
+  return /^(?:\.\.?(?:\/|$)|\/(?!\/))/.test(target) ? resolve(base, target) : address;
+}
+
+/** The path of the executable `engenho-backend-<scheme>` on PATH. */
+export function findProgram(scheme: string, path: string | undefined): string | undefined {
+  return directoriesOf(path)
+    .map((directory) => join(directory, packagePrefix + scheme))
+    .find(isExecutable);
+}
+
+/** The schemes of all files `engenho-backend-<scheme>` on PATH. */
+export function programSchemes(path: string | undefined): readonly string[] {
+  return directoriesOf(path)
+    .flatMap(schemesIn)
+    .filter((scheme) => findProgram(scheme, path) !== undefined);
+}
+
+export function isExecutable(path: string): boolean {
+  try {
+    accessSync(path, constants.X_OK);
+    return statSync(path).isFile();
+  } catch {
+    return false;
+  }
+}
+
+/** Relative entries are skipped: they would let a cluster file start a program that lies next to it. */
+function directoriesOf(path: string | undefined): readonly string[] {
+  return (path ?? "").split(delimiter).filter((directory) => isAbsolute(directory));
+}

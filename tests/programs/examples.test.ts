@@ -1,0 +1,52 @@
+/** The example programs conform. CI uses the suite's quick mode, and the soak its default size. */
+
+import { delimiter } from "node:path";
+import { expect, test } from "vitest";
+import { runCommand } from "../run-command.ts";
+import { conformance, python, sharedExample, temporaryDirectory } from "./support.ts";
+
+const size = process.env["SOAK"] === "true" ? [] : ["--scenario-seconds", "1"];
+
+async function expectConformant(directory: string, command: string): Promise<void> {
+  const { code, output } = await conformance(
+    directory,
+    "--exec",
+    command,
+    "--workers",
+    "1",
+    "--timeout",
+    "120",
+    ...size,
+  );
+  expect(code, output).toBe(0);
+  expect(output).toMatch(/^Conformant: driver program /m);
+}
+
+test("the program of init --language python", async () => {
+  const directory = temporaryDirectory();
+  expect(await conformance(directory, "init", "my store", "--language", "python")).toMatchObject({
+    code: 0,
+  });
+  await expectConformant(directory, `${python} -S "my store/driver.py"`);
+});
+
+test("the program of init --language go", async () => {
+  const directory = temporaryDirectory();
+  expect(await conformance(directory, "init", ".", "--language", "go")).toMatchObject({ code: 0 });
+  const environment = {
+    ...process.env,
+    PATH: [process.env["PATH"], "/usr/local/go/bin"].join(delimiter),
+    CGO_ENABLED: "0",
+  };
+  const built = await runCommand(
+    "go",
+    ["build", "-trimpath", "-o", "driver", "."],
+    directory,
+    environment,
+  );
+  expect(built.code, built.output).toBe(0);
+  await expectConformant(directory, "./driver");
+});
+
+test("the shared program", () =>
+  expectConformant(temporaryDirectory(), `${python} -S ${sharedExample}`));

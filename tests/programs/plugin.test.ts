@@ -1,0 +1,58 @@
+/** Driver programs as plugins of the `engenho` command. */
+
+import { existsSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";
+import { delimiter, join } from "node:path";
+import { expect, test } from "vitest";
+import { realKubectl, serve } from "../packaging/serve.ts";
+import { runCommand } from "../run-command.ts";
+import { engenhoBin, exclusiveExample, repository, temporaryDirectory } from "./support.ts";
+
+/** A project whose `bin` has the Python example as the plugin for `py:`. */
+function project(pathEntry: (directory: string) => string) {
+  const directory = temporaryDirectory();
+  mkdirSync(join(directory, "bin"));
+  symlinkSync(exclusiveExample, join(directory, "bin/engenho-backend-py"));
+  const environment = {
+    ...process.env,
+    PATH: [pathEntry(directory), process.env["PATH"]].join(delimiter),
+  };
+  const engenho = (...args: string[]) =>
+    runCommand(process.execPath, [engenhoBin, ...args], directory, environment);
+  return { directory, environment, engenho };
+}
+
+test.skipIf(!realKubectl)("kubectl works on a program on PATH, and the data stays", async () => {
+  const { directory, environment, engenho } = project((root) => join(root, "bin"));
+  const server = await serve(
+    `exec ${process.execPath} ${engenhoBin} serve py:./data --port 0`,
+    directory,
+    environment,
+  );
+  await server.kubectl("apply", "-f", join(repository, "examples/shop"));
+  await server.kubectl("scale", "deployment/web", "-n", "shop", "--replicas=7");
+  await server.stop();
+  expect((await engenho("get", "deployments", "-n", "shop", "-s", "py:./data")).output).toContain(
+    "0/7",
+  );
+  expect((await engenho("doctor")).output).toMatch(/^ok +py: .*engenho-backend-py \(PATH\)/m);
+});
+
+test("a cluster file routes to a program that --backend names, with paths relative to the file", async () => {
+  const { directory, engenho } = project(() => "bin");
+  mkdirSync(join(directory, "cluster"));
+  const store = { routes: [{ kinds: ["Service"], store: "py:./services" }], otherwise: "./rest" };
+  writeFileSync(
+    join(directory, "cluster/cluster.yaml"),
+    JSON.stringify({ faces: [{ name: "a", protocol: "kubernetes", store }] }),
+  );
+  const apply = ["apply", "-f", join(repository, "examples/shop"), "-s", "cluster/cluster.yaml"];
+  // A relative entry of PATH is not searched.
+  expect(await engenho(...apply)).toMatchObject({
+    code: 1,
+    output: expect.stringContaining("unknown scheme"),
+  });
+  expect(await engenho(...apply, "--backend", "py=bin/engenho-backend-py")).toMatchObject({
+    code: 0,
+  });
+  expect(existsSync(join(directory, "cluster/services/store.db"))).toBe(true);
+});
