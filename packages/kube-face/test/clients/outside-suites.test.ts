@@ -13,6 +13,7 @@ import { definitions, serve } from "../support.ts";
 
 const isSoak = process.env["SOAK"] === "true";
 const timeout = 1_200_000;
+const controllerRuntime = "sigs.k8s.io/controller-runtime";
 
 async function openServer(): Promise<{ readonly shell: Shell; readonly client: Client }> {
   const tls = certificate();
@@ -44,15 +45,23 @@ for (const version of isSoak ? ["34.1.0", "37.0.3"] : ["37.0.3"]) {
   });
 }
 
-const clientSuite = await goSuiteForTests("sigs.k8s.io/controller-runtime", "pkg/client");
+const packages = [
+  { path: "pkg/client", specs: 295 },
+  { path: "pkg/cache", specs: 276 },
+  { path: "pkg/controller/controllerutil", specs: 60 },
+];
 
-test.skipIf(!clientSuite)("controller-runtime's pkg/client passes", { timeout }, async () => {
-  const { shell } = await openServer();
-  const directory = join(clientSuite?.moduleDirectory ?? "", "pkg/client");
-  const flags = "-test.timeout=0 -ginkgo.no-color -ginkgo.seed=1";
-  const command = `cd '${directory}' && USE_EXISTING_CLUSTER=true '${clientSuite?.path}' ${flags}`;
-  expect(await shell.run(command, timeout)).toContain("295 Passed | 0 Failed");
-});
+for (const { path, specs } of isSoak ? packages : packages.slice(0, 1)) {
+  const suite = await goSuiteForTests(controllerRuntime, path);
+
+  test.skipIf(!suite)(`controller-runtime's ${path} passes`, { timeout }, async () => {
+    const { shell } = await openServer();
+    const directory = join(suite?.moduleDirectory ?? "", path);
+    const flags = "-test.timeout=0 -ginkgo.no-color -ginkgo.seed=1";
+    const command = `cd '${directory}' && USE_EXISTING_CLUSTER=true '${suite?.path}' ${flags}`;
+    expect(await shell.run(command, timeout)).toContain(`${specs} Passed | 0 Failed`);
+  });
+}
 
 const gateway = await goSuiteForTests("sigs.k8s.io/gateway-api", "pkg/test/cel");
 
