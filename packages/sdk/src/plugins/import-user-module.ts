@@ -80,10 +80,7 @@ function createResolveHook(from: string): ResolveHookSync {
       return nextResolve(name, { ...context, parentURL });
     }
     try {
-      const resolved = nextResolve(specifier, context);
-      // tsx follows the `paths` of tsconfig.json, which an install by git URL points at declaration files.
-      const url = /\.d\.ts(?:$|\?)/.test(resolved.url) ? ownCopyOf(specifier) : undefined;
-      return url === undefined ? resolved : { url, shortCircuit: true };
+      return nextResolve(specifier, context);
     } catch (error) {
       const url = isNotFound(error) ? ownCopyOf(specifier) : undefined;
       if (url === undefined) throw error;
