@@ -58,7 +58,7 @@ function applying(clients: number, lock: boolean): Contestant {
 function registering(clients: number): Contestant {
   return {
     name: "parse and register",
-    note: "Two plain requests, with no precondition, lock or event stream.",
+    note: "Two plain requests, with no precondition, lock or event stream",
     async open(operations) {
       const { address } = await cluster();
       const namespace = await newNamespace();
