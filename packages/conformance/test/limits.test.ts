@@ -13,7 +13,7 @@ import type { CheckContext } from "../src/runner/check-context.ts";
 import type { Subject } from "../src/runner/subject.ts";
 import { runSuite } from "../src/runner/run-suite.ts";
 import { nextTurn } from "../src/runner/next-turn.ts";
-import { withPatience } from "../src/runner/patience.ts";
+import { withResultTimeout } from "../src/runner/result-timeout.ts";
 import { eventually } from "../src/checkers/eventually.ts";
 import { assertEqual } from "../src/checkers/assertions.ts";
 import { recordWatch } from "../src/checkers/watch-recorder.ts";
@@ -128,7 +128,7 @@ describe("on a slow machine", () => {
     ["nothing makes progress", never, "timed out after 60 ms without progress"],
     [
       "an event does not come",
-      () => withPatience(never(), "a watch: no event came"),
+      () => withResultTimeout(never(), "a watch: no event came"),
       "a watch: no event came within 5 s",
     ],
     [

@@ -13,7 +13,7 @@ interface Classification {
   readonly retryable?: boolean;
   /** Whether another member may succeed, although retrying this one will not. */
   readonly isMemberSpecific?: boolean;
-  /** Whether to include grpc-js's text in the message, because the server may not be etcd at all. */
+  /** Whether to quote grpc-js's own error text. It is the only clue when the endpoint is not an etcd server. */
   readonly isQuoted?: boolean;
   /** For connection failures: extracts the cause from grpc-js's text. */
   readonly why?: (details: string) => string;

@@ -3,7 +3,7 @@
 import { AssertionError } from "node:assert";
 import type { StoreBackend } from "@engenho/sdk";
 import { rejection } from "./assertions.ts";
-import { hitLimit, patienceMs } from "../runner/patience.ts";
+import { hitLimit, resultTimeoutMs } from "../runner/result-timeout.ts";
 
 /** Runs an assertion once if reads are linearizable. Otherwise repeats it until it passes or the time limit expires. */
 export async function eventually(
@@ -11,7 +11,7 @@ export async function eventually(
   assertion: () => Promise<void>,
 ): Promise<void> {
   const isLive = capabilities.reads === "linearizable";
-  const end = performance.now() + patienceMs();
+  const end = performance.now() + resultTimeoutMs();
   for (let attempts = 0; ; attempts++) {
     const failure = await rejection(assertion());
     if (failure === undefined) return;

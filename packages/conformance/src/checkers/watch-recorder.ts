@@ -11,7 +11,7 @@ import {
   type WatchOptions,
 } from "@engenho/sdk";
 import { assertResolves, fail } from "./assertions.ts";
-import { withPatience } from "../runner/patience.ts";
+import { withResultTimeout } from "../runner/result-timeout.ts";
 import { noteProgress } from "../runner/requirement-scope.ts";
 
 /** A change event, as opposed to a bookmark or a reset. */
@@ -37,7 +37,7 @@ export class WatchRecorder {
 
   /** The next event. Fails if the iteration ends or no event arrives in time. */
   async next(what: string): Promise<WatchEvent> {
-    const result = await withPatience(
+    const result = await withResultTimeout(
       this.#iterator.next(),
       `${what}: no event arrived${this.#afterLast()}`,
     );
@@ -78,7 +78,7 @@ export class WatchRecorder {
   /** Fails unless the iteration ends now, even if events are still queued. */
   async expectEnd(what: string): Promise<void> {
     const next = assertResolves(this.#iterator.next(), what);
-    const result = await withPatience(next, `${what}: the iteration did not end`);
+    const result = await withResultTimeout(next, `${what}: the iteration did not end`);
     if (result.done !== true)
       fail(`${what}: expected the iteration to end, but got a "${result.value.type}" event`);
   }
@@ -86,7 +86,7 @@ export class WatchRecorder {
   /** Calls the iterator's `return`, as `break` or a destroyed stream does. */
   async leave(what: string): Promise<void> {
     const left = this.#iterator.return?.() ?? fail(`${what}: its iterator has no return`);
-    await withPatience(left, `${what}: return did not resolve`);
+    await withResultTimeout(left, `${what}: return did not resolve`);
   }
 
   /** Describes the last event, so that a message can say where delivery stopped. */

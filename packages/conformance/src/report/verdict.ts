@@ -12,7 +12,7 @@ import {
   type SubjectReport,
 } from "./report.ts";
 
-/** A requirement's status, with the different reasons for `skipped` told apart. */
+/** A requirement's status, with a separate value for each reason for `skipped`. */
 export type Outcome = RequirementStatus | "not-judged" | "not-run" | "not-applicable";
 
 /** The outcome of a result. A requirement without a result does not apply. */

@@ -14,7 +14,7 @@ import {
   type WatchEvent,
 } from "@engenho/sdk";
 import { fail, rejection, show } from "../checkers/assertions.ts";
-import { withPatience } from "../runner/patience.ts";
+import { withResultTimeout } from "../runner/result-timeout.ts";
 import { noteProgress } from "../runner/requirement-scope.ts";
 import { isSkip } from "../runner/skip-signal.ts";
 import { type Change, keyPrefix, refOf } from "./model.ts";
@@ -169,7 +169,7 @@ export class Reader {
       const { promise, resolve } = Promise.withResolvers<void>();
       this.#wake = resolve;
       const what = `${this.name} did not deliver ${missing} (WATCH-034; ${this.#progress()})`;
-      await withPatience(promise, what, 1 / 3).catch((limit: unknown) => this.#probe(limit));
+      await withResultTimeout(promise, what, 1 / 3).catch((limit: unknown) => this.#probe(limit));
     }
   }
 
@@ -192,7 +192,7 @@ export class Reader {
   /** Waits for the iteration to end, and returns the error that it rejected with, if any. */
   async ended(): Promise<unknown> {
     this.hold(false);
-    await withPatience(this.#reading, `${this.name}: its iteration did not end (WATCH-022)`);
+    await withResultTimeout(this.#reading, `${this.name}: its iteration did not end (WATCH-022)`);
     return this.#end?.error;
   }
 
@@ -278,7 +278,7 @@ export class Reader {
       (this.#isReplay && type !== "added")
     )
       fail(
-        `${what} arrived${this.#isReplay ? " in an initial state" : ""}, but the reader ${exists ? "already has that resource" : "does not have that resource"} (WATCH-011)`,
+        `${what} arrived${this.#isReplay ? " in an initial state" : ""}, but the reader ${exists ? "already has that resource: it was delivered twice, or its deletion was missed" : "does not have that resource: its creation is missing from both the initial state and the events"} (WATCH-011)`,
       );
     if (this.#isReplay) {
       if (

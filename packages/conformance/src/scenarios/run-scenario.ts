@@ -2,7 +2,7 @@
 
 import { errorLine } from "../runner/error-line.ts";
 import { nextTurn } from "../runner/next-turn.ts";
-import { LimitError } from "../runner/patience.ts";
+import { LimitError } from "../runner/result-timeout.ts";
 import { currentScope } from "../runner/requirement-scope.ts";
 import { isSkip } from "../runner/skip-signal.ts";
 import { StoryError } from "../runner/story-error.ts";

@@ -26,7 +26,7 @@ import { preconditionsOf } from "../fixtures/kind-claims.ts";
 import type { Instance, LivingContext } from "../runner/check-context.ts";
 import { settleWithin, timedOut } from "../runner/deadline.ts";
 import { mapConcurrently } from "../runner/map-concurrently.ts";
-import { withPatience } from "../runner/patience.ts";
+import { withResultTimeout } from "../runner/result-timeout.ts";
 import { noteProgress } from "../runner/requirement-scope.ts";
 import type { OutsideWriter } from "../runner/subject.ts";
 import { BodyFactory, describeEntry, type Entry } from "./bodies.ts";
@@ -207,7 +207,7 @@ export class Scenario implements WatchHost {
 
   /** The call's result. Fails if it rejects or does not settle in time. */
   async awaitCall<T>(what: string, call: Promise<T>): Promise<T> {
-    return await withPatience(assertResolves(call, what), `${what} did not settle`, 0.7);
+    return await withResultTimeout(assertResolves(call, what), `${what} did not settle`, 0.7);
   }
 
   /** The result of a call that covers the whole store. It gets an extra 100 ms per resource, and for `more` resources. */
@@ -229,7 +229,7 @@ export class Scenario implements WatchHost {
   ): Promise<BackendError> {
     const expected = { outcome: "none", ...(ref !== undefined && { ref }) } as const;
     const rejected = assertRejects(call, codes, what, expected);
-    const error = await withPatience(rejected, `${what} did not settle`, 0.7);
+    const error = await withResultTimeout(rejected, `${what} did not settle`, 0.7);
     // Generated values count up from 1,000,000.
     if (this.isStress && /value\W{1,6}1000\d{2}/.test(`${error.message} ${String(error.cause)}`))
       fail(`${what}: the error contains a value from a manifest (CORE-092): ${error.message}`);

@@ -58,7 +58,7 @@ export function isExecutable(path: string): boolean {
   }
 }
 
-/** Relative entries are skipped: they would let a cluster file start a program that lies next to it. */
+/** Relative entries are skipped: they would let a cluster file start a program from its own directory. */
 function directoriesOf(path: string | undefined): readonly string[] {
   return (path ?? "").split(delimiter).filter((directory) => isAbsolute(directory));
 }

@@ -35,7 +35,7 @@ export interface WatchReading {
   readonly watch: ObservedWatch;
   readonly segments: readonly Segment[];
   readonly steps: readonly Step[];
-  /** The reader's final copy. */
+  /** The resources that exist according to this watch, after its last event. */
   readonly known: ReadonlyMap<string, ShownResource>;
   /** Every version that was delivered. */
   readonly seen: ReadonlySet<string>;

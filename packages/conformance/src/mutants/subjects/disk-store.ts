@@ -66,7 +66,8 @@ export function diskStore({
   };
   const open = async (context: StoreContext): Promise<StoreBackend> => {
     const place = placeOf(context);
-    if (locked.has(place)) throw new BackendError("locked", "it is open", { verb: "open" });
+    if (locked.has(place))
+      throw new BackendError("locked", "another handle has the store open", { verb: "open" });
     locked.add(place);
     try {
       const stepping = withSteps(place, context);

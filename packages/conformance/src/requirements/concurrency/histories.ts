@@ -103,7 +103,7 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
     id: "CONC-004",
     title:
       "Of several concurrent applies and deletes with the same `ifRevision`, exactly one takes effect. The others reject with `conflict`, or `not_found` for a delete of a deleted resource.",
-    why: "Otherwise one client is told that it deleted a resource while another is told that it replaced it.",
+    why: "Otherwise one client's delete succeeds while another client's apply reports that it replaced the same resource.",
     fix: "Compare the revision and write atomically, under one lock or in one statement.",
     check: scenario(applyAll(), ...repeat(8, raceOnRevision({ writers: 4 }))),
     appliesTo: supportsPreconditions("replace", "delete"),

@@ -6,7 +6,7 @@ import { assertVerbsReject, isRead, verbCalls } from "../../checkers/verb-calls.
 import { applyNamed } from "../../fixtures/apply-manifests.ts";
 import type { Manifest } from "../../fixtures/fixtures.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
-import { withPatience } from "../../runner/patience.ts";
+import { withResultTimeout } from "../../runner/result-timeout.ts";
 import { coreMust } from "../chapters.ts";
 import { canFail, failStore } from "../fail-store.ts";
 import type { Requirement } from "../requirement.ts";
@@ -55,7 +55,7 @@ async function failureIsReported(context: CheckContext): Promise<void> {
 async function failedStoresReopen(context: CheckContext): Promise<void> {
   const { backend, capabilities } = context;
   const kept = await failWithResource(context);
-  await withPatience(backend.close(), "close of a failed store did not resolve");
+  await withResultTimeout(backend.close(), "close of a failed store did not resolve");
   assertEqual(backend.diagnostics().state, "closed", "state of a failed store after close");
   const reopened = await context.openAnew();
   if (capabilities.durability !== "none") {

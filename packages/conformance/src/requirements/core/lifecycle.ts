@@ -15,7 +15,7 @@ import { restores } from "../../fixtures/snapshot-claims.ts";
 import { snapshotEntry } from "../../fixtures/snapshot-entry.ts";
 import type { CheckContext, Instance } from "../../runner/check-context.ts";
 import { isQuickLook } from "../../runner/check-settings.ts";
-import { withPatience } from "../../runner/patience.ts";
+import { withResultTimeout } from "../../runner/result-timeout.ts";
 import { optional, rewriteOne, scenario, verifyAll, watchAll } from "../../scenarios/index.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
@@ -176,7 +176,7 @@ async function closeDuring(
   last.abort();
   await backend.close();
   const count = backend.resourceCount();
-  const answers = await withPatience(settled, "a write called before close did not settle");
+  const answers = await withResultTimeout(settled, "a write called before close did not settle");
   const errors = answers.flatMap((each) => ("reason" in each ? [each.reason as BackendError] : []));
   // If `close` reached its time limit, the writes in flight have an unknown outcome and may land later.
   if (!isAtOnce && errors.every(({ outcome }) => outcome === "none")) {

@@ -129,7 +129,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
     id: "EXT-004",
     title:
       "Watches deliver other clients' creates, replaces and deletes as `added`, `modified` and `deleted`, with the body. `deleted` has the last body and revision.",
-    why: "A controller cannot react to changes that it is not told about.",
+    why: "A controller cannot react to changes that its watch does not deliver.",
     fix: "Choose `added` or `modified` from the previous state. Keep the last body for `deleted`, because many systems report only the name.",
     check: scenarioNeeding(
       "outside",

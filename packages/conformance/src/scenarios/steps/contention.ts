@@ -7,7 +7,7 @@ import { restores } from "../../fixtures/snapshot-claims.ts";
 import { settleWithin } from "../../runner/deadline.ts";
 import { errorLine } from "../../runner/error-line.ts";
 import { nextTurn } from "../../runner/next-turn.ts";
-import { hitLimit, patienceMs } from "../../runner/patience.ts";
+import { hitLimit, resultTimeoutMs } from "../../runner/result-timeout.ts";
 import { withRevision } from "../conditions.ts";
 import { needs } from "../needs.ts";
 import { paces, pause } from "../pause.ts";
@@ -308,7 +308,7 @@ async function settleAfterOutage({ watches }: Scenario): Promise<void> {
 /** Waits until the handle can list again. */
 async function waitForReconnect({ backend, bodies, model, population }: Scenario): Promise<void> {
   const [{ kind }] = population.places;
-  for (const end = performance.now() + patienceMs() + 10 * model.log.length; ;) {
+  for (const end = performance.now() + resultTimeoutMs() + 10 * model.log.length; ;) {
     const rejected = await rejection(backend.list(kind, undefined, bodies.fullestFormat(kind)));
     if (rejected === undefined) break;
     if (!BackendError.is(rejected.value) || !rejected.value.retryable) throw rejected.value;

@@ -191,6 +191,7 @@ export function corruptAndRepair({
     } else {
       if (probes.length === 0) counted(corrupted.length);
       for (const { ref } of corrupted.slice(1)) await repairOne(bodies.fresh(random, ref));
+      scenario.record(`check that ${named(first)} is reported as corrupt`);
       for (const probe of scenario.isStress ? [createCorrupt, getCorrupt, listCorrupt] : probes)
         await probe(scenario, first);
       counted(1);

@@ -137,6 +137,7 @@ export function crashThenWrite({
     if (size > 1) await runStep(churnWrites({ clients: 1, writes: size }), scenario, random);
     for (const next of [writeRandomly(), restoreLastSnapshot(), applyMany()]) {
       await runStep(next, scenario, random);
+      scenario.record("take another crash image, and compare it with all acknowledged writes");
       await assertCrashImage(
         scenario,
         "after recovering from an earlier crash and writing again (DUR-005)",

@@ -10,11 +10,11 @@ import { NotJudgedSignal } from "./skip-signal.ts";
 export class LimitError extends AssertionError {}
 
 /** The minimum wait in milliseconds, however small `--timeout` is. */
-const leastPatienceMs = 5_000;
+const minResultTimeoutMs = 5_000;
 
 /** Milliseconds to wait for one result: a sixth of `--timeout`, so that the flag raises both. */
-export function patienceMs(): number {
-  return Math.max(leastPatienceMs, (currentScope()?.timeoutMs ?? 0) / 6);
+export function resultTimeoutMs(): number {
+  return Math.max(minResultTimeoutMs, (currentScope()?.timeoutMs ?? 0) / 6);
 }
 
 /**
@@ -22,12 +22,16 @@ export function patienceMs(): number {
  * fraction of `--timeout` and restarts the wait whenever the check makes progress, because a call
  * may be queued behind many others on the same server.
  */
-export async function withPatience<T>(promise: Promise<T>, what: string, share = 0): Promise<T> {
+export async function withResultTimeout<T>(
+  promise: Promise<T>,
+  what: string,
+  share = 0,
+): Promise<T> {
   const scope = share > 0 ? currentScope() : undefined;
-  const patience = Math.max(patienceMs(), share * (scope?.timeoutMs ?? 0));
-  const result = await settleUnlessIdle(promise, patience, scope);
+  const timeoutMs = Math.max(resultTimeoutMs(), share * (scope?.timeoutMs ?? 0));
+  const result = await settleUnlessIdle(promise, timeoutMs, scope);
   if (result !== timedOut) return result;
-  return hitLimit(`${what} within ${formatDuration(patience)}`);
+  return hitLimit(`${what} within ${formatDuration(timeoutMs)}`);
 }
 
 /**
