@@ -126,10 +126,11 @@ describe.skipIf(server === undefined)("ready", () => {
     await store.apply("hcl", jobFile("web", { group }));
     await expectReady(store, box);
     await store.apply("hcl", jobFile("web", { group, script: "exit 1" }));
-    await expectNotReady(store, box, /deployment running .* \(1 failed\)/);
-    // Nomad would wait for the progress deadline before it fails the deployment.
+    await expectNotReady(store, box, /deployment (?:failed|running .* \(1 failed\))/);
+    // Nomad 1.6.3 sometimes fails the deployment at once, and sometimes waits for the progress deadline.
+    // In the first case it refuses this request. The assertion below holds only if the deployment has failed.
     const { ID } = await box.request<{ ID: string }>("GET", "job/web/deployment");
-    await box.request("POST", `deployment/fail/${ID}`);
+    await box.request("POST", `deployment/fail/${ID}`).catch(() => {});
     await expectNotReady(store, box, /the job is running; deployment failed/);
   });
 
