@@ -182,3 +182,26 @@ test("requireNamespaces refuses objects in a missing namespace", async () => {
   await send("POST", "/api/v1/namespaces", namespace("shop"));
   expect((await send("POST", path, configMap("a"))).status).toBe(201);
 });
+
+test.each([
+  ["another definition", "example.com", "Recipe", "Recipe.example.com"],
+  ["a built-in kind", "networking.k8s.io", "Ingress", "Ingress"],
+])("deleting a definition keeps objects that belong to %s too", async (_, group, kind, stored) => {
+  const { send, store } = await serve();
+  await send("POST", definitions, definition("Recipe"));
+  const { spec, ...rest } = definition(kind) as { spec: object };
+  const name = `typos.${group}`;
+  const names = { kind, plural: "typos" };
+  await store.apply(
+    "json",
+    manifest({ ...rest, metadata: { name }, spec: { ...spec, group, names } }),
+  );
+  await store.apply(
+    "json",
+    manifest({ apiVersion: `${group}/v1`, kind, metadata: { name: "a", namespace: "default" } }),
+  );
+  await expect.poll(async () => (await send("DELETE", `${definitions}/${name}`)).status).toBe(200);
+  await pause();
+  await expect.poll(async () => (await send("GET", `${definitions}/${name}`)).status).toBe(404);
+  expect(await store.kinds?.()).toContain(stored);
+});

@@ -9,6 +9,7 @@ import {
   type Change,
   type ObjectKey,
 } from "../cache/cached-object.ts";
+import { builtInKinds } from "../kinds/built-in-kinds.ts";
 import { declaredKinds } from "../kinds/custom-kinds.ts";
 import { isBuiltIn, type Kind, storeKind } from "../kinds/kind.ts";
 import { withMetadata } from "../values/json.ts";
@@ -147,7 +148,8 @@ export class Cleaner {
       (await this.#terminating(kind, container)) !== undefined;
     if (isBuiltIn(kind, definitionKind.kind)) {
       const [declared] = declaredKinds(container.stored);
-      return declared === undefined || this.#deleteAll(declared, undefined, isWanted);
+      if (declared === undefined || (await this.#hasOtherDefinition(declared))) return true;
+      return this.#deleteAll(declared, undefined, isWanted);
     }
     let isEmpty = true;
     for (const contained of await this.#store.kindsInUse()) {
@@ -155,6 +157,15 @@ export class Cleaner {
       if (!(await this.#deleteAll(contained, container.name, isWanted))) isEmpty = false;
     }
     return isEmpty;
+  }
+
+  /** The store keys objects by kind and group, so a built-in kind or a second definition can own the same objects. */
+  async #hasOtherDefinition(kind: Kind): Promise<boolean> {
+    const definitions = [...(await this.#store.cacheOf(definitionKind)).values()];
+    const remaining = definitions
+      .filter(({ stored }) => !isBeingDeleted(stored))
+      .flatMap(({ stored }) => declaredKinds(stored));
+    return [...builtInKinds, ...remaining].some((other) => storeKind(other) === storeKind(kind));
   }
 
   /** @param isWanted Checked before each deletion, because the container can be created again at any time. */
