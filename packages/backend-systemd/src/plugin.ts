@@ -5,22 +5,18 @@ import { createSupervisedBackend } from "./create-supervised-backend.ts";
 import { createSystemdBackend } from "./create-systemd-backend.ts";
 
 /**
- * Opens `systemd:` (system units), `systemd:user` (the user's units) and `systemd:pods` (Pods). All accept the parameters `adopt` and
- * `unitPrefix`; `systemd:pods` also accepts `runtime` and `pauseImage`.
+ * Opens `systemd:` (system units), `systemd:user` (the user's units) and `systemd:pods` (Pods). All accept the parameter
+ * `adopt`; `systemd:pods` also accepts `runtime` and `pauseImage`.
  */
 export const plugin: BackendPlugin = {
   version: 1,
   help: [
-    [
-      "systemd:",
-      "this machine's units; systemd:user for the user's; parameters: adopt, unitPrefix",
-    ],
-    ["systemd:pods", "Pods that systemd runs; parameters: adopt, unitPrefix, runtime, pauseImage"],
+    ["systemd:", "this machine's units; systemd:user for the user's; parameter: adopt"],
+    ["systemd:pods", "Pods that systemd runs; parameters: adopt, runtime, pauseImage"],
   ],
   parse(address) {
     const { target, parameters } = parseAddress(address, {
       adopt: parameter.boolean,
-      unitPrefix: parameter.text,
       runtime: parameter.oneOf("podman", "docker"),
       pauseImage: parameter.text,
     });
