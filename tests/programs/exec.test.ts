@@ -89,3 +89,21 @@ test("with --address, stores are copied and destroyed through the program", asyn
   expect(code, output).toBe(0);
   expect(readdirSync(server)).toEqual([]);
 });
+
+test("passwords in the command stay out of the output and the report", async () => {
+  const directory = variant(["OR REPLACE", "OR IGNORE"]);
+  const exec = `${command} --password=hunter2 db://app:hunter2@host`;
+  const { output } = await conformance(
+    directory,
+    "--exec",
+    exec,
+    "--filter",
+    "CORE-100",
+    "--report",
+    ".",
+  );
+  expect(output).toContain("--password=***");
+  expect(output + readFileSync(join(directory, "conformance.json"), "utf8")).not.toContain(
+    "hunter2",
+  );
+});

@@ -15,7 +15,12 @@ const dist = new URL("../../dist/", import.meta.url);
  */
 export async function launch(command, path) {
   const program = new URL(`node_modules/@engenho/${path}`, dist);
-  const node = isSupportedNode() ? undefined : privateNode(fileURLToPath(new URL("runtime", dist)));
+  let node;
+  try {
+    node = isSupportedNode() ? undefined : privateNode(fileURLToPath(new URL("runtime", dist)));
+  } catch {
+    // Without tar, or without a writable directory, the private Node cannot be unpacked.
+  }
   if (!existsSync(program)) {
     console.error(
       `${command}: the package was not built: install it with npm, and allow its prepare script`,

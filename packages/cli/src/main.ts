@@ -1,7 +1,7 @@
 /** Parses the command line and runs a command. `bin.ts` connects it to the process. */
 
 import { parseArgs } from "node:util";
-import { BackendError, redactAddress } from "@engenho/sdk";
+import { BackendError } from "@engenho/sdk";
 import {
   type Command,
   Findings,
@@ -22,6 +22,7 @@ import { serve } from "./commands/serve.ts";
 import { copy, restore, snapshot } from "./commands/snapshots.ts";
 import { watch } from "./commands/watch.ts";
 import { addressHelp, backendOption, pluginsOf } from "./plugins.ts";
+import { withoutSecrets } from "./secrets.ts";
 import { alignedRows } from "./table-text.ts";
 import { visible } from "./visible.ts";
 
@@ -77,21 +78,6 @@ export async function main(args: readonly string[], output: Terminal): Promise<E
     terminal.log(`${start}: ${visible(message)}`);
     return error instanceof Findings ? 3 : 1;
   }
-}
-
-/** Messages quote addresses, and a plugin's address may contain a password. */
-function withoutSecrets(terminal: Terminal, args: readonly string[]): Terminal {
-  const addresses = [...args, terminal.environment["ENGENHO_STORE"] ?? ""]
-    .map((arg) => arg.replace(/^(?:--store=|-s)/, ""))
-    .filter((address) => redactAddress(address) !== address);
-  const redact = (line: string): string =>
-    addresses.reduce((text, one) => text.replaceAll(one, () => redactAddress(one)), line);
-  const { log, status } = terminal;
-  return {
-    ...terminal,
-    log: (line) => log(redact(line)),
-    ...(status !== undefined && { status: (line: string) => status(redact(line)) }),
-  };
 }
 
 /** Lets `--backend` come before the command's name too. */

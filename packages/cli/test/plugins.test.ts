@@ -91,6 +91,24 @@ describe("discovery", () => {
     await expect(registry.resolve("etcd://host:1/p")).rejects.toThrow("@engenho/backend-raft");
   });
 
+  test("a later error of a store in a cluster file loses the password", async () => {
+    const failing = foreignPlugin.replace(
+      "return createInMemoryBackend(options);",
+      `const fail = async () => { throw new Error("login with hunter2 failed"); };
+       return Object.assign(await createInMemoryBackend(options), { snapshot: fail });`,
+    );
+    const faces = [{ name: "a", protocol: "pure-raft", store: "mine://app:hunter2@host" }];
+    const cwd = await projectWith({
+      "mine.ts": failing,
+      "cluster.yaml": JSON.stringify({ faces }),
+    });
+    const { output } = await runCommand(
+      ["diff", "cluster.yaml", "memory:", "--backend", "mine=./mine.ts"],
+      { cwd },
+    );
+    expect(output).toContain("login with *** failed");
+  });
+
   test("a malformed --backend is a usage error", async () => {
     expect(await engenho("doctor", "--backend", "./mine.ts")).toMatchObject({ status: 2 });
   });
@@ -118,7 +136,7 @@ describe("addresses", () => {
     "app:hunter2@host:6379",
     "engenho-backend-redis",
     "@acme/store",
-    "./my-backend.ts",
+    "my-backend.ts",
     "./data?journal=true",
     String.raw`.\data`,
     String.raw`C:\data`,
@@ -150,7 +168,15 @@ describe("addresses", () => {
   test("plain words, and odd names of directories that exist, are directories", async () => {
     const base = await projectWith({ "memory/x": "", "127.0.0.1:8001/x": "" });
     const registry = new PluginRegistry({ from: import.meta.url, base });
-    for (const address of ["data", "memory", "127.0.0.1:8001", "./etcd", "backups/10:30"]) {
+    for (const address of [
+      "data",
+      "memory",
+      "127.0.0.1:8001",
+      "./etcd",
+      "backups/10:30",
+      "backup-2026-12-26T08:00:00",
+      "./shop.js",
+    ]) {
       expect((await registry.resolve(address)).location.key).toBe(join(base, address));
     }
   });

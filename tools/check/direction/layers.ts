@@ -50,7 +50,7 @@ export const layers: readonly Layer[] = [
   sdkLayer("adapters", codec),
   sdkLayer("backend", adapters),
   sdkLayer("plugin", contract),
-  sdkLayer("program", backend),
+  sdkLayer("program", [...backend, "sdk/plugin"]),
   sdkLayer("plugins", [...contract, "sdk/plugin", "sdk/program"]),
   sdkLayer("internal", [...backend, "sdk/plugin"]),
   sdkLayer("memory", [...backend, "sdk/plugin"]),

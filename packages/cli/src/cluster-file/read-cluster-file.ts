@@ -9,6 +9,7 @@ import { defaultPort, isPort, type Listener, listenerKeys, listenerSwitches } fr
 import { pluginsOf, type PluginSources } from "../plugins.ts";
 import { readFiles, type ReadManifest } from "../read-files.ts";
 import { at, readText } from "../read-input.ts";
+import { protectAddress } from "../secrets.ts";
 import { Setting } from "./setting.ts";
 import { StoreTable } from "./store-table.ts";
 
@@ -179,6 +180,7 @@ class FaceReader {
       throw setting.error(
         `is ambiguous: write ./${text} for a directory, or an address with its colon`,
       );
+    protectAddress(text);
     const resolved = await at(setting.place, () => this.#plugins.resolve(text, this.#base));
     return { place: setting.place, value: this.#stores.add(resolved, setting, face) };
   }

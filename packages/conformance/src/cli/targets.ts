@@ -7,7 +7,7 @@ import { hasScheme } from "@engenho/sdk/plugins";
 import type { SubjectReport } from "../report/report.ts";
 import { addressSubject } from "../runner/address-subject.ts";
 import { loadSubject } from "../runner/load-subject.ts";
-import { programSubject } from "../runner/program/program-subject.ts";
+import { programSubject, redactWord } from "../runner/program/program-subject.ts";
 import type { Subject } from "../runner/subject.ts";
 import type { ProgramSource } from "../runner/subject-source.ts";
 import { editDistance } from "./edit-distance.ts";
@@ -43,7 +43,7 @@ export async function loadProgramTarget(source: ProgramSource): Promise<Target> 
   const address = template === undefined ? [] : ["--address", redactAddress(template)];
   return {
     subject: await programSubject(source),
-    label: { program: ["--exec", exec, ...address] },
+    label: { program: ["--exec", exec.replaceAll(/\S+/g, redactWord), ...address] },
   };
 }
 

@@ -18,7 +18,7 @@ export async function addressSubject(source: AddressSource): Promise<Subject> {
   const { testing } = plugin;
   if (typeof testing?.scratch !== "function" || typeof testing.destroy !== "function") {
     throw new CannotRunError(
-      `the plugin for ${scheme}: has no testing.scratch() and testing.destroy(); add them, or test it with a subject file`,
+      `the plugin for ${scheme}: has no testing.scratch() and testing.destroy(); add them, use a subject file, or for a driver program use --exec`,
     );
   }
 

@@ -13,7 +13,8 @@ const mistakes: readonly (readonly [pattern: RegExp, reason: string])[] = [
     "the address has a host but no scheme: start it with http:// for engenho serve, or with a scheme such as etcd://",
   ],
   [
-    /^[a-z][\w+.-]+:/i,
+    // Not a name with a time in it, such as backup-2026-12-26T08:00.
+    /^(?![^:]*\d\d:\d\d(?!\d))[a-z][\w+.-]+:/i,
     `the scheme is invalid: write it in lower case, without underscores; ${asDirectory}`,
   ],
   [
@@ -25,7 +26,7 @@ const mistakes: readonly (readonly [pattern: RegExp, reason: string])[] = [
     `this is the name of a package, not an address: use the package's scheme, as engenho doctor lists it; ${asDirectory}`,
   ],
   [
-    /\.[cm]?[jt]s$/,
+    /^(?!\.{0,2}\/).*\.[cm]?[jt]s$/,
     "this is the name of a module, not an address: pass it as --backend SCHEME=MODULE, and use an address with that scheme",
   ],
   [/\?\w+=/, "a plain path has no parameters: write dir:PATH?name=value"],

@@ -2,6 +2,7 @@
 
 import { StoreFailedError } from "../backend/index.ts";
 import { BackendError } from "../contract/index.ts";
+import { redactMessage } from "../plugin/index.ts";
 import { optionalField } from "./fields.ts";
 import { type JsonObject, MessageReader } from "./message-reader.ts";
 import type { ProcessGroup } from "./process-group.ts";
@@ -23,6 +24,7 @@ export class Connection {
   onChanged: () => void = () => {};
   readonly #group: ProcessGroup;
   readonly #name: string;
+  readonly #address: string;
   readonly #timeoutMs: number;
   readonly #reader = new MessageReader();
   readonly #pending = new Map<number, PendingRequest>();
@@ -32,8 +34,12 @@ export class Connection {
   #lastId = 0;
   #isClosing = false;
 
-  /** @param name The program's name in messages. */
-  constructor(group: ProcessGroup, name: string, timeoutMs: number) {
+  /**
+   * @param name The program's name in messages.
+   * @param address Its secrets are removed from what the program says.
+   */
+  constructor(group: ProcessGroup, name: string, address: string, timeoutMs: number) {
+    this.#address = address;
     this.#group = group;
     this.#name = `the driver program ${name}`;
     this.#timeoutMs = timeoutMs;
@@ -79,7 +85,7 @@ export class Connection {
   /**
    * Ends the program's stdin and waits for it to exit.
    *
-   * @throws BackendError If the program had to be killed.
+   * @throws BackendError If the program had to be killed, or exited with an error.
    */
   async close(): Promise<void> {
     this.#isClosing = true;
@@ -113,13 +119,15 @@ export class Connection {
     try {
       const error = optionalField(message, "error", "object");
       if (error === undefined) request.accept(optionalField(message, "result", "object") ?? {});
-      else request.reject(responseError(error));
+      else request.reject(responseError(error, this.#address));
     } catch (cause) {
       const reason = `sent an invalid response to ${request.method}: ${(cause as Error).message}`;
       throw new ProtocolError(reason, { cause });
     }
+    // Only the oldest request counts, or polls for changes would hide a write that is never answered.
+    const [oldestId] = this.#pending.keys();
+    if (id === oldestId) this.#silentTicks = 0;
     this.#pending.delete(id as number);
-    this.#silentTicks = 0;
   }
 
   #describeUnknownId(id: unknown): string {
@@ -155,7 +163,7 @@ export class Connection {
   #onEnded(how: string): void {
     clearInterval(this.#ticker);
     const [oldest] = this.#pending.values();
-    if (this.#isClosing) {
+    if (this.#isClosing && this.#group.child.exitCode === 0) {
       // A poll for changes may still be unanswered, and is of no interest any more.
       this.#rejectPending(`${this.#name} is closed`);
       return;
@@ -169,7 +177,7 @@ export class Connection {
   /** The program is not restarted, because another process could have taken its lock in the meantime. */
   #fail(problem: string): void {
     if (this.failed.aborted) return;
-    const message = `${this.#name} ${problem}`;
+    const message = `${this.#name} ${redactMessage(problem, this.#address)}`;
     this.#group.kill();
     this.#rejectPending(message);
     this.#failure.abort(new StoreFailedError(message));

@@ -2,6 +2,7 @@
 
 import { ForeignObjectError, StoreFailedError } from "../backend/index.ts";
 import { BackendError } from "../contract/index.ts";
+import { redactMessage } from "../plugin/index.ts";
 import { optionalField, requiredField } from "./fields.ts";
 import type { JsonObject } from "./message-reader.ts";
 import { ProtocolError } from "./protocol-error.ts";
@@ -9,8 +10,11 @@ import { ProtocolError } from "./protocol-error.ts";
 const MAX_MESSAGE_LENGTH = 1_000;
 
 /** @throws ProtocolError If the error object is malformed. */
-export function responseError(error: JsonObject): Error {
-  const message = requiredField(error, "message", "string").slice(0, MAX_MESSAGE_LENGTH);
+export function responseError(error: JsonObject, address: string): Error {
+  const message = redactMessage(requiredField(error, "message", "string"), address).slice(
+    0,
+    MAX_MESSAGE_LENGTH,
+  );
   const data = optionalField(error, "data", "object") ?? {};
   const code = optionalField(data, "code", "string") ?? "internal";
   const outcome = optionalField(data, "outcome", "string");

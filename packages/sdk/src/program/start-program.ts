@@ -28,7 +28,7 @@ export interface ProgramOptions {
   /** The program's environment. `ENGENHO_DRIVER_LOG=1` in it copies the program's stderr to ours. Default: `process.env`. */
   readonly environment?: Record<string, string | undefined> | undefined;
   /**
-   * How long the program may be silent while a request is waiting, and may take to exit, in milliseconds. It is killed after that.
+   * How long the oldest open request may wait for its response, and the program may take to exit, in milliseconds. It is killed after that.
    * Default: 30,000.
    */
   readonly timeoutMs?: number;
@@ -81,7 +81,7 @@ export async function startProgram(options: ProgramOptions): Promise<RunningProg
     .filter((word) => !/^-|[=@]/.test(basename(word)))
     .map((word) => basename(word))
     .join(" ");
-  const connection = new Connection(group, `"${label}"`, timeoutMs);
+  const connection = new Connection(group, `"${label}"`, address, timeoutMs);
   let handshake: Handshake;
   try {
     handshake = await connection.request(

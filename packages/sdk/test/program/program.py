@@ -33,10 +33,10 @@ for line in sys.stdin:
     method, params, reply = request["method"], request["params"], {"id": request["id"], "result": None}
     if method == "open":
         mode = params["address"]
-        methods = {"optional": ["check", "live", "future"], "notifies": ["changes"]}.get(mode)
+        methods = {"optional": ["check", "live", "future"], "notifies": ["changes"], "drops a write": ["changes"]}.get(mode)
         capabilities = {"durability": "proces"} if mode == "misspelled" else {"durability": None}
         protocol = 2 if mode == "future" else 1
-        reply["result"] = {"protocol": protocol, "name": "test", "capabilities": capabilities, "methods": methods, "pollMs": 10**9}
+        reply["result"] = {"protocol": protocol, "name": "test", "capabilities": capabilities, "methods": methods, "pollMs": 20 if mode == "drops a write" else 10**9}
         if mode == "exits":
             sys.exit("cannot import psycopg")
         if mode == "prints":
@@ -54,6 +54,12 @@ for line in sys.stdin:
         reply["result"] = load()
     elif method == "put" and mode == "dies in a write":
         os._exit(3)
+    elif method == "put" and mode == "drops a write":
+        continue
+    elif method == "put" and mode.startswith("db://"):
+        reply["error"] = {"code": 1, "message": f"cannot reach {mode}"}
+    elif method == "changes" and mode == "drops a write":
+        pass
     elif method == "put" and mode == "has a child":
         time.sleep(600)
     elif method == "check" and params["name"] == "refused":
@@ -69,5 +75,7 @@ for line in sys.stdin:
         reply["result"] = {"events": [{"position": "1", "changes": [entry]}]}
     send(reply)
 
+if mode == "fails at the end":
+    sys.exit("the last commit failed")
 if mode == "ignores the end":
     time.sleep(600)

@@ -140,3 +140,18 @@ test("a notification makes the host poll before pollMs has passed", async () => 
   // The change has no valid envelope, so it shows as a damaged entry.
   await expect.poll(() => store.diagnostics().counts.damaged).toBe(1);
 });
+
+test("a write that is never answered fails, although polls are answered", async () => {
+  await using store = await open("drops a write", { timeoutMs: 5_000 });
+  await expect(store.apply("json", configMap("a"))).rejects.toThrow("did not answer put");
+});
+
+test("close reports a program that exits with an error", async () => {
+  const store = await open("fails at the end");
+  await expect(store.close()).rejects.toThrow("the last commit failed");
+});
+
+test("errors of the program lose the address's password", async () => {
+  await using store = await open("db://app:hunter2@host");
+  await expect(store.apply("json", configMap("a"))).rejects.toThrow("cannot reach db://***@host");
+});

@@ -5,7 +5,7 @@ import { cpSync, lstatSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
-import { BackendError, redactMessage, type StoreBackend } from "@engenho/sdk";
+import { BackendError, redactAddress, redactMessage, type StoreBackend } from "@engenho/sdk";
 import { type RunningProgram, startProgram } from "@engenho/sdk/program";
 import { CannotRunError } from "../cannot-run-error.ts";
 import type { StoreContext, Subject } from "../subject.ts";
@@ -115,7 +115,7 @@ export async function programSubject(source: ProgramSource): Promise<Subject> {
   };
 
   const subject: Subject = {
-    name: `driver program ${command.map((word) => basename(word)).join(" ")}`,
+    name: `driver program ${command.map((word) => basename(redactWord(word))).join(" ")}`,
     open,
     reopen: open,
     ...(template === undefined && { crash: copyDirectory }),
@@ -137,6 +137,11 @@ export async function programSubject(source: ProgramSource): Promise<Subject> {
   };
   rememberSource(subject, source);
   return subject;
+}
+
+/** Masks `--password=…` and the passwords of URLs. */
+export function redactWord(word: string): string {
+  return redactAddress(` ${word}`).slice(1);
 }
 
 /** Sockets and FIFOs hold no data, and cannot be copied. */
