@@ -7,7 +7,7 @@ import { pathToFileURL } from "node:url";
 const RESOLVE_FROM = "engenho-resolve:";
 
 let hasHooks = false;
-let hasTypeScript = false;
+let typeScript: Promise<void> | undefined;
 
 /**
  * Imports a module of the user's. If the user's project has no `@engenho/…` package that the module imports, the command's own
@@ -20,8 +20,8 @@ export async function importUserModule(
   url: string,
   from: string,
 ): Promise<Record<string, unknown>> {
-  if (!isInstalledJavaScript(url)) enableTypeScript(from);
   installHooks(from);
+  if (!isInstalledJavaScript(url)) await (typeScript ??= enableTypeScript(from));
   return await import(url);
 }
 
@@ -40,14 +40,14 @@ function isInstalledJavaScript(url: string): boolean {
   return url.includes("/node_modules/") && /\.[cm]?js$/.test(url);
 }
 
-function enableTypeScript(from: string): void {
-  if (hasTypeScript) return;
-  const require = createRequire(from);
-  // Both loaders: outside a package of type "module", Node may load a file as CommonJS.
-  for (const api of ["tsx/cjs/api", "tsx/esm/api"]) {
-    (require(api) as { register(): unknown }).register();
-  }
-  hasTypeScript = true;
+async function enableTypeScript(from: string): Promise<void> {
+  // Both loaders: outside a package of type "module", Node may load a file as CommonJS. They are imported, not required, because
+  // tsx's CommonJS build cannot register its ESM loader on Node 22.
+  const urls = ["tsx/cjs/api", "tsx/esm/api"].map((api) => resolvePackage(api, from, from));
+  const loaders: readonly { register(): unknown }[] = await Promise.all(
+    urls.map((url) => import(url)),
+  );
+  for (const loader of loaders) loader.register();
 }
 
 function installHooks(from: string): void {
