@@ -10,6 +10,9 @@ import type { RaftMemberBackend } from "./open-raft-member.ts";
 import { RaftDriver } from "./raft-driver.ts";
 import type { RaftBackendOptions, RaftMemberOptions } from "./raft-options.ts";
 
+/** How long an operation waits for the cluster, unless `timeoutMs` is set. */
+export const defaultTimeoutMs = 5_000;
+
 /**
  * Opens or creates the store with this prefix on an existing cluster.
  *
@@ -72,7 +75,7 @@ function isMemberOptions(
 }
 
 async function openOnCluster(options: RaftBackendOptions): Promise<StoreBackend> {
-  const { prefix, timeoutMs = 5_000 } = options;
+  const { prefix, timeoutMs = defaultTimeoutMs } = options;
   const endpoints = checkEndpoints(options.endpoints);
   if (typeof prefix !== "string") throw new TypeError("prefix must be a string");
   const layout = layoutOf(prefix);

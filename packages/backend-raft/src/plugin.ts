@@ -1,11 +1,18 @@
 /** Addresses of etcd clusters: `etcd://host:2379/prefix`, and `etcds://` for TLS. */
 
-import { type BackendPlugin, invalidAddress, parameter, parseAddress } from "@engenho/sdk";
+import {
+  BackendError,
+  type BackendPlugin,
+  invalidAddress,
+  parameter,
+  parseAddress,
+} from "@engenho/sdk";
 import { readFileOfVariable, withoutUndefined } from "@engenho/sdk/internal";
 import { EtcdClient } from "./etcd/etcd-client.ts";
+import { etcdError } from "./etcd/etcd-error.ts";
 import { rangeCall, txnCall } from "./etcd/messages.ts";
 import { layoutOf } from "./layout.ts";
-import { createRaftBackend } from "./open-raft-backend.ts";
+import { createRaftBackend, defaultTimeoutMs } from "./open-raft-backend.ts";
 import type { RaftBackendOptions } from "./raft-options.ts";
 import { removeKeys } from "./remove-keys.ts";
 
@@ -37,7 +44,10 @@ export const plugin: BackendPlugin = {
     return {
       key: `etcd://${hosts.toSorted().join(",")}/${prefix}`,
       settings: { timeoutMs, reads },
-      open: ({ defaultNamespace }) => createRaftBackend({ ...options, defaultNamespace }),
+      async open({ create, defaultNamespace }) {
+        if (!create) await requireStore(options);
+        return await createRaftBackend({ ...options, defaultNamespace });
+      },
     };
   },
   testing: {
@@ -99,6 +109,21 @@ function tlsOf(environment: Environment): RaftBackendOptions["tls"] {
     throw invalidAddress("only one of ETCDCTL_CERT and ETCDCTL_KEY is set: set both or neither");
   }
   return withoutUndefined({ ca: readFileOfVariable(environment, "ETCDCTL_CACERT"), cert, key });
+}
+
+/** Opening a store writes its pointer key, which a command that only reads must not do. */
+async function requireStore(options: RaftBackendOptions): Promise<void> {
+  const client = new EtcdClient({ timeoutMs: defaultTimeoutMs, ...options });
+  try {
+    const { kvs } = await client.retryingCall(rangeCall, { key: layoutOf(options.prefix).pointer });
+    if (kvs.length > 0) return;
+  } catch (error) {
+    throw etcdError(error);
+  } finally {
+    await client.close();
+  }
+  const reason = `there is no store with the prefix ${options.prefix}: check the address`;
+  throw new BackendError("not_found", reason, { verb: "open" });
 }
 
 async function withClient(

@@ -73,7 +73,7 @@ describe.skipIf(server === undefined)("on a real etcd", () => {
     expect(refusal.message).not.toContain("wrong-word");
   });
 
-  test("scratch stores are copied and removed without touching the store at the address", async () => {
+  test("scratch stores and opens for reading leave no keys, and do not touch the store at the address", async () => {
     if (server === undefined || plugin.testing?.copy === undefined) throw new Error("unreachable");
     const { scratch, copy, destroy } = plugin.testing;
     const cluster = await startEtcd({ server });
@@ -85,6 +85,16 @@ describe.skipIf(server === undefined)("on a real etcd", () => {
     const keys = async () =>
       ((await gateway(endpoint, "kv/range", allKeys)) as { kvs: unknown }).kvs;
     const before = await keys();
+
+    const unused = plugin.parse(scratch(address, "unused"), { base: ".", environment: {} });
+    await expect(unused.open({ create: false, defaultNamespace: "default" })).rejects.toMatchObject(
+      { code: "not_found" },
+    );
+    await (
+      await plugin
+        .parse(address, { base: ".", environment: {} })
+        .open({ create: false, defaultNamespace: "default" })
+    ).close();
 
     const [first, second] = [scratch(address, "a"), scratch(address, "b")];
     const original = await open(first);
