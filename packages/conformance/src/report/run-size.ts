@@ -15,10 +15,16 @@ export function describeSize({ full, settings }: Pick<Report, "full" | "settings
 }
 
 /** One line for each missing hook and for each remark of a check. */
-export function untestedLines({ notJudged = [], requirements }: SubjectReport): string[] {
+export function untestedLines(subject: SubjectReport): string[] {
+  const { notJudged = [], requirements, address, program } = subject;
   const remarks = requirements.flatMap(({ id, notes = [] }) => notes.map((note) => ({ id, note })));
   const remarkLines = [...Map.groupBy(remarks, ({ note }) => note)].map(
     ([note, same]) => `${same.map(({ id }) => id).join(", ")}: ${note}`,
   );
-  return [...notJudged.map((line) => `not tested: ${line}`), ...remarkLines];
+  // The user wrote no subject, so the names of its hooks need an explanation.
+  const hasNoSubjectFile = (address ?? program) !== undefined && notJudged.length > 0;
+  const advice = hasNoSubjectFile
+    ? ["these optional hooks can be supplied by a subject file; see docs/conformance.md"]
+    : [];
+  return [...notJudged.map((line) => `not tested: ${line}`), ...advice, ...remarkLines];
 }
