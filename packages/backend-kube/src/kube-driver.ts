@@ -121,7 +121,11 @@ export function kubeDriver(sources: Sources, parts: StoreParts): Driver {
       resourcesToKeep(candidates, plan, { sources, parts, signal }),
     checkReadable: (scope, signal) => unreadable.check(scope, signal),
     apiResources: async (signal) => (await sources.discover(signal)).map(apiResourceOf),
-    diagnostics: () => ({ endpoint: client.host, unreadable: unreadable.describe() }),
+    diagnostics: () => ({
+      endpoint: client.host,
+      unreadable: unreadable.describe(),
+      skippedKinds: unreadable.skippedKinds(),
+    }),
 
     async close() {
       feed.close();

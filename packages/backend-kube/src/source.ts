@@ -35,7 +35,7 @@ interface Run {
 }
 
 /** The server answers 429 for as long as it cannot fill a kind's cache, which is forever with a broken conversion webhook. */
-const briefRetryMs = 1_500;
+export const briefRetryMs = 1_500;
 
 /** A watch that ends sooner than this counts as a failure, so that it is not reopened in a tight loop. */
 const shortestWatchMs = 500;

@@ -46,6 +46,14 @@ export class UnreadableParts {
     return this.#problems({ verb: "snapshot" }).map(({ reason }) => reason);
   }
 
+  /** The kinds that a snapshot leaves out without failing, because a user who is confined to namespaces may not list them. */
+  skippedKinds(): string[] {
+    const skipped = this.#sources.all.filter(
+      (source) => source.failure !== undefined && !this.#isMissing(source),
+    );
+    return [...new Set(skipped.map(({ kind }) => kind.kind))].toSorted();
+  }
+
   /** @throws BackendError `permission_denied` if the user may not list a kind that `kinds` names, or may list nothing. */
   checkRights(): void {
     const { all } = this.#sources;
@@ -81,7 +89,7 @@ export class UnreadableParts {
 
   /**
    * Whether the collection belongs to the store and cannot be listed. A user who is confined to namespaces is always
-   * denied many kinds and can never have written them, so those are outside that user's store.
+   * denied many kinds and must still be able to take a backup, so those are only reported by `skippedKinds`.
    */
   #isMissing({ kind, failure }: Source): boolean {
     if (failure === undefined) return false;

@@ -48,6 +48,13 @@ describe.skipIf(plane === undefined)("a restore", () => {
     await expect.poll(() => other.exists(orphan), { interval: 250 }).toBe(false);
   }
 
+  /** Metadata with a reference to an owner that exists in this cluster. */
+  async function ownedByLive(owner: Manifest): Promise<object> {
+    const { apiVersion, kind, metadata } = owner;
+    const uid = (await other.get(owner))?.metadata.uid;
+    return { ownerReferences: [{ apiVersion, kind, name: metadata.name, uid }] };
+  }
+
   beforeAll(async () => {
     const account = manifest("ServiceAccount", "default/default");
     await vi.waitUntil(() => other.exists(account), { timeout: 200_000, interval: 500 });
@@ -133,6 +140,52 @@ describe.skipIf(plane === undefined)("a restore", () => {
       "Namespace tenant",
       "PriorityClass tenant",
     ]);
+  });
+
+  test("keeps what another user's objects depend on, but not for objects that controllers made", async () => {
+    const store = await openStore("depended-on");
+    await other.create(manifest("Namespace", "needed"));
+    await expect.poll(() => other.exists(manifest("ServiceAccount", "needed/default"))).toBe(true);
+    const settings = manifest("ConfigMap", "needed/settings");
+    const tier = manifest("PriorityClass", "tier", { value: 1 });
+    const [used, unused] = ["used", "unused"].map((name) =>
+      manifest("Deployment", `needed/${name}`, { spec: workload(name) }),
+    ) as [Manifest, Manifest];
+    await restore(store, settings, tier, used, unused, manifest("ServiceAccount", "needed/robot"));
+    const pods = async () =>
+      (await ask<{ items: KubeObject[] }>("GET", "/api/v1/namespaces/needed/pods")).items;
+    await expect.poll(pods).toHaveLength(2);
+    const podName = (await pods()).find(({ metadata }) => metadata.name.startsWith("used"))
+      ?.metadata.name;
+    const annotations = { "kubernetes.io/service-account.name": "robot" };
+    const type = "kubernetes.io/service-account-token";
+    const theirs = [
+      manifest("Secret", "needed/token", { type }, { annotations }),
+      manifest("Secret", "needed/of-settings", {}, await ownedByLive(settings)),
+      manifest(
+        "Secret",
+        "needed/of-pod",
+        {},
+        await ownedByLive(manifest("Pod", `needed/${podName}`)),
+      ),
+      manifest("Secret", "kube-public/of-tier", {}, await ownedByLive(tier)),
+    ];
+    for (const object of theirs) await other.create(object);
+    const removing = decodeSnapshot(await store.snapshot()).map(({ ref }) => ref);
+    const predicted = (await store.wouldKeep?.({ removing, staying: [] })) ?? [];
+    const kept = await restore(store);
+    expect(kept).toEqual({
+      "ConfigMap needed/settings": expect.stringContaining("Secret needed/of-settings"),
+      "Deployment needed/used": expect.stringContaining("Secret needed/of-pod"),
+      "PriorityClass tier": expect.stringContaining("Secret kube-public/of-tier"),
+      "ServiceAccount needed/robot": expect.stringContaining("Secret needed/token"),
+    });
+    expect(
+      Object.fromEntries(predicted.map(({ ref, reason }) => [formatReference(ref), reason])),
+    ).toEqual(kept);
+    await collectGarbage("depended-on");
+    for (const object of theirs) expect(await other.get(object)).toBeDefined();
+    expect(await other.exists(unused)).toBe(false);
   });
 
   test("points owner references at the owners' new uids, and drops those without an owner", async () => {
@@ -273,10 +326,13 @@ describe.skipIf(plane === undefined)("a restore", () => {
         const created = await other.create(object).catch(() => undefined);
         if (created !== undefined) theirs.set(object, created);
       };
-      await restore(store, ...containers, manifest("Fig", "r1/a"));
+      const owner = manifest("ConfigMap", "r2/owner");
+      await restore(store, ...containers, manifest("Fig", "r1/a"), owner);
+      // The random deletes never name this owner, because an explicit delete cascades.
+      await createAsOther(manifest("Secret", "r2/dependent", {}, await ownedByLive(owner)));
       await createAsOther(manifest("Secret", "r0/a"));
       await createAsOther(manifest("Fig", "r1/b"));
-      expect(theirs.size).toBe(2);
+      expect(theirs.size).toBe(3);
       const backups: [Uint8Array, ...Uint8Array[]] = [await store.snapshot()];
       let restores = 0;
       const restoreAndCheck = async (snapshot: Uint8Array): Promise<void> => {

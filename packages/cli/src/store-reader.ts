@@ -26,10 +26,10 @@ export async function readinessOf(
   });
 }
 
-/** Reads one of the optional lists of messages that a backend may add to its diagnostics. */
+/** Reads one of the optional lists of messages or kinds that a backend may add to its diagnostics. */
 export function diagnosticLines(
   diagnostics: Diagnostics,
-  field: "unreadable" | "warnings",
+  field: "skippedKinds" | "unreadable" | "warnings",
 ): readonly string[] {
   const lines = diagnostics[field];
   return Array.isArray(lines) ? lines.map(String) : [];

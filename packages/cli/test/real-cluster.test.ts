@@ -310,6 +310,76 @@ describe.skipIf(plane === undefined)("on a real cluster", { timeout: 600_000 }, 
     }
   });
 
+  test("a namespace admin's backup names the kinds that it skips, and --replace keeps their objects", async () => {
+    const store = `${address("confined")}&namespaces=confined`;
+    await others("create -f -", namespace("confined") + definition("Sprocket", "example.com"));
+    await others("wait --for condition=Established crd sprockets.example.com");
+    await others("create rolebinding guest --clusterrole=admin --user=guest -n confined");
+    await expect
+      .poll(() => others("auth can-i list secrets --as guest -n confined"), eventually)
+      .toBe("yes\n");
+    const sprocket = manifest("example.com/v1", "Sprocket", "name: one");
+    await apply(
+      store,
+      sprocket + configMap("name: new") + configMap("name: old"),
+      "-n",
+      "confined",
+    );
+    const backup = join(await temporaryDirectory(), "backup");
+    expect(await engenho("copy", store, backup)).not.toContain("warning");
+    await others("delete configmap old -n confined");
+
+    const asGuest = `${address("confined", "dev")}&namespaces=confined`;
+    const warning = /warning: skipped .*Sprocket\.example\.com/;
+    const { status, told } = await attempt("snapshot", asGuest, `${backup}.snapshot`);
+    expect([status, told]).toEqual([0, expect.stringMatching(warning)]);
+    const kept = "Sprocket.example.com confined/one";
+    expect(await engenho("copy", asGuest, backup, "--dry-run")).toContain(`keep   ${kept}`);
+    expect(await engenho("copy", asGuest, backup, "--replace")).toContain(`kept ${kept}`);
+    expect(await attempt("diff", store, backup)).toMatchObject({ status: 0 });
+
+    const otherwise = await directoryWith(configMap("name: local"));
+    const mix = { routes: [{ namespaces: ["confined"], store: asGuest }], otherwise };
+    const faces = [{ name: "shop", protocol: "kubernetes", store: mix }];
+    const file = await fileWith("cluster.yaml", JSON.stringify({ faces }));
+    expect(await engenho("copy", file, backup, "--replace")).toContain(`kept ${kept}`);
+    // Kinds that the user may not list do not block a removal.
+    await engenho(
+      "copy",
+      await directoryWith(configMap("name: last, namespace: confined")),
+      asGuest,
+      "--replace",
+    );
+    expect(await isAlive("configmap new -n confined")).toBe(false);
+  });
+
+  test("--dry-run predicts which owners stay once the source's owner references are written", async () => {
+    const store = `${address("rewritten")}&namespaces=rewritten`;
+    await others("create -f -", namespace("rewritten"));
+    const object = (name: string, more = "") =>
+      configMap(`name: ${name}, namespace: rewritten, ${more}`);
+    const ownedBy = (name: string) =>
+      `ownerReferences: [{ apiVersion: v1, kind: ConfigMap, name: ${name}, uid: 00000000-0000-4000-8000-000000000000 }]`;
+    await apply(store, object("former") + object("future") + object("patched"));
+    await apply(store, object("a", ownedBy("former")) + object("c"));
+    const { uid } = (await objectOf("configmap patched -n rewritten")).metadata;
+    const ownerReferences = [{ apiVersion: "v1", kind: "ConfigMap", name: "patched", uid }];
+    await others(
+      `patch configmap c -n rewritten --patch=${JSON.stringify({ metadata: { ownerReferences } })}`,
+    );
+    const source = await directoryWith(object("a") + object("b", ownedBy("future")) + object("c"));
+    const preview = await engenho("copy", source, store, "--dry-run");
+    await engenho("copy", source, store, "--replace");
+    for (const [name, stays] of [
+      ["former", false],
+      ["future", true],
+      ["patched", true],
+    ] as const) {
+      expect(await isAlive(`configmap ${name} -n rewritten`), name).toBe(stays);
+      expect(preview).toContain(`${stays ? "keep  " : "delete"} ConfigMap rewritten/${name}`);
+    }
+  });
+
   test("a backup of edited objects can be restored", async () => {
     const store = address("backup");
     const service = manifest(

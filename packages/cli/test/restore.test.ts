@@ -129,6 +129,25 @@ test.each([
   );
 });
 
+test("--replace cancels the unfinished deletion of a Namespace and a definition that it keeps", async () => {
+  const from = await temporaryDirectory();
+  const to = await temporaryDirectory();
+  {
+    await using source = await openStore(from);
+    await source.apply("yaml", Buffer.from(widget));
+    await using target = await openStore(to);
+    const mark = 'metadata: { deletionTimestamp: "2026-01-01T00:00:00Z",';
+    for (const container of [namespace("shop"), definition("Widget")])
+      await target.apply("yaml", Buffer.from(container.replace("metadata: {", mark)));
+  }
+  const { status, told } = await engenho("copy", from, to, "--replace");
+  expect(status).toBe(0);
+  await using target = await openStore(to);
+  expect(target.resourceCount()).toBe(3);
+  expect(Buffer.from(await target.snapshot()).toString()).not.toContain("deletionTimestamp");
+  expect(told.match(/its unfinished deletion is cancelled/g)).toHaveLength(2);
+});
+
 test("Ctrl-C lets a restore into a mix finish, and says what a second one would leave", async () => {
   const from = await storeWith(namespace("new") + configMap("new"));
   const to = await filled(await mixOfDirectories(), namespace("old") + configMap("old"));

@@ -26,6 +26,8 @@ export interface OwnerReference {
   readonly apiVersion: string;
   readonly kind: string;
   readonly name: string;
+  readonly uid?: string;
+  readonly controller?: boolean;
 }
 
 /** The fields that one client was the last to set. */

@@ -11,7 +11,7 @@ import { isAsApplied } from "./drift.ts";
 import { editedManifest } from "./edited-manifest.ts";
 import { type KubeObject, referenceOf } from "./kube-object.ts";
 import { envelopeKey, revisionKey, storeLabel, unpackEnvelope } from "./marks.ts";
-import { type OwnerName, ownerNameOf } from "./owners.ts";
+import { accountAnnotation, type OwnerName, ownerNameOf, ownersSetByOthers } from "./owners.ts";
 
 /** What the store remembers of an object. */
 export interface KnownObject {
@@ -27,6 +27,8 @@ export interface KnownObject {
   readonly isTerminating: boolean;
   /** The objects whose deletion makes the cluster delete this one. */
   readonly needs: readonly OwnerName[];
+  /** The owners that an apply cannot remove. */
+  readonly ownersSetByOthers: readonly OwnerName[];
   /** For a CustomResourceDefinition: the kind that the server serves, or soon will. */
   readonly defines: DefinedKind | undefined;
 }
@@ -46,13 +48,14 @@ export function readObject(object: KubeObject, kind: ServedKind, settings: Setti
     revision: content?.type === "put" ? content.entry.revision : undefined,
     isTerminating: deletionTimestamp !== undefined,
     needs: needsOf(object, ref),
+    ownersSetByOthers: ownersSetByOthers(object),
     defines: isDefinition ? definitionOf(object) : undefined,
   };
 }
 
 function needsOf({ metadata, type }: KubeObject, { kind }: ResourceRef): OwnerName[] {
   const needs = (metadata.ownerReferences ?? []).map(ownerNameOf);
-  const account = metadata.annotations?.["kubernetes.io/service-account.name"];
+  const account = metadata.annotations?.[accountAnnotation];
   if (kind === "Secret" && type === tokenSecretType && account !== undefined)
     needs.push({ kind: "ServiceAccount", name: account });
   return needs;

@@ -4,23 +4,16 @@ import { BackendError, formatReference, referenceKey } from "@engenho/sdk";
 import type { KeptResource, RemovalPlan, ResourceRef } from "@engenho/sdk";
 import { definitionKind } from "../api/served-kinds.ts";
 import { placesOf } from "../objects/owners.ts";
-import type { KnownObject } from "../objects/read-object.ts";
-import type { Sources } from "../sources.ts";
-import type { StoreParts } from "../store-parts.ts";
 import { type Inspection, reasonToKeepDefinition, reasonToKeepNamespace } from "./contents.ts";
-
-interface Context {
-  readonly sources: Sources;
-  readonly parts: StoreParts;
-  readonly signal: AbortSignal | undefined;
-}
+import { type Cluster, type Dependent, foreignDependents, storedDependents } from "./dependents.ts";
 
 /** Implements `Driver.mustKeep`. */
 export async function resourcesToKeep(
   candidates: readonly ResourceRef[],
   plan: RemovalPlan,
-  { sources, parts, signal }: Context,
+  cluster: Cluster,
 ): Promise<KeptResource[]> {
+  const { sources, parts, signal } = cluster;
   const leaving = new Set(plan.removing.map(referenceKey));
   const staying = [...plan.staying];
   const reasons = new Map<string, string>();
@@ -29,9 +22,10 @@ export async function resourcesToKeep(
     staying.push(ref);
     reasons.set(referenceKey(ref), reason);
   };
-  const dependents = sources.all
-    .flatMap((source) => [...source.objects])
-    .filter(({ needs }) => needs.length > 0);
+  const dependents = [
+    ...storedDependents(plan, sources),
+    ...(await foreignDependents(candidates, leaving, cluster)),
+  ];
   keepOwners(dependents, leaving, keep);
   // A Namespace or definition with an owner is inspected early: removing the owner would delete it too.
   const inspection: Inspection = { discovery: sources.discovery, parts, leaving, staying, signal };
@@ -47,23 +41,29 @@ export async function resourcesToKeep(
   });
 }
 
-/** Keeps every direct or indirect owner of an object that stays. */
+/** Keeps every direct or indirect owner of an object that stays. A generated object stays only if another one needs it. */
 function keepOwners(
-  dependents: readonly KnownObject[],
+  dependents: readonly Dependent[],
   leaving: ReadonlySet<string>,
   keep: (ref: ResourceRef, reason: string) => void,
 ): void {
-  let sizeBefore: number;
-  do {
-    sizeBefore = leaving.size;
-    for (const { ref, needs } of dependents) {
-      if (leaving.has(referenceKey(ref))) continue;
+  const byKey = new Map(dependents.map((each) => [referenceKey(each.ref), each]));
+  const visited = new Set<string>();
+  for (const dependent of dependents) {
+    if (dependent.isGenerated || leaving.has(referenceKey(dependent.ref))) continue;
+    const reason = `the cluster would delete ${formatReference(dependent.ref)} with it`;
+    const chain = [dependent];
+    for (const { ref, needs } of chain) {
       for (const owner of needs.flatMap((each) => placesOf(each, ref))) {
-        if (leaving.has(referenceKey(owner)))
-          keep(owner, `the cluster would delete ${formatReference(ref)} with it`);
+        const key = referenceKey(owner);
+        if (visited.has(key)) continue;
+        visited.add(key);
+        if (leaving.has(key)) keep(owner, reason);
+        const next = byKey.get(key);
+        if (next !== undefined) chain.push(next);
       }
     }
-  } while (leaving.size < sizeBefore);
+  }
 }
 
 async function reasonToKeep(ref: ResourceRef, inspection: Inspection): Promise<string | undefined> {

@@ -9,7 +9,9 @@ import { at, readInput } from "../read-input.ts";
 import { previewRestore } from "../restore/preview-restore.ts";
 import { runRestore, type Snapshot } from "../restore/run-restore.ts";
 import { isServerUrl } from "../server/connection.ts";
+import { diagnosticLines } from "../store-reader.ts";
 import { counted } from "../table-text.ts";
+import { visible } from "../visible.ts";
 import { checkNewFile, writeNewFile } from "../write-new-file.ts";
 
 const restoreOptions: Command["options"] = {
@@ -84,7 +86,12 @@ async function readSnapshot(address: string, terminal: Terminal): Promise<Snapsh
   await using store = await openReader(terminal, address);
   const bytes = await withProgress(terminal, `reading ${address}`, () => store.snapshot());
   const entries = decodeSnapshot(bytes);
-  if (entries.length > 0) return { bytes, entries };
+  const skippedKinds = diagnosticLines(store.diagnostics(), "skippedKinds");
+  if (skippedKinds.length > 0) {
+    const problem = `skipped the kinds that the user may not list in ${address}`;
+    terminal.log(visible(`warning: ${problem}: ${skippedKinds.join(", ")}`));
+  }
+  if (entries.length > 0) return { bytes, entries, skippedKinds };
   throw new BackendError("not_found", `${address} has no resources: check the address`);
 }
 
@@ -119,7 +126,7 @@ async function fill(
   const needsReplace = resources + damaged > 0 && options["replace"] !== true;
   const content = `${address} already has ${counted(resources + damaged, "resource")}`;
   if (isDryRun) {
-    await previewRestore(store, source.entries, terminal);
+    await previewRestore(store, source, terminal);
     if (needsReplace) terminal.log(`${content}, so the real run requires --replace`);
   } else if (needsReplace) {
     const fix = "add --replace to overwrite or delete them, or --dry-run to list the changes";

@@ -2,12 +2,9 @@
 
 import {
   BackendError,
-  decodeEnvelope,
   Domain,
   formatReference,
   type KeptResource,
-  readJson,
-  readYaml,
   referenceKey,
   type ResourceRef,
   type SnapshotEntry,
@@ -16,7 +13,14 @@ import {
 } from "@engenho/sdk";
 import { definitionOf, referenceKind } from "../kinds/definitions.ts";
 import { defaultNamespace } from "../open-options.ts";
+import { cancelDeletion, manifestOf } from "./cancel-deletion.ts";
 import { readTarget, type TargetContent } from "./read-target.ts";
+
+export interface RestoreSource {
+  readonly entries: readonly SnapshotEntry[];
+  /** Kinds that could not be read from the source. Their absence from `entries` is no reason to delete anything. */
+  readonly skippedKinds?: readonly string[];
+}
 
 export interface RestorePlan {
   /** What the store holds now. */
@@ -33,14 +37,15 @@ export interface RestorePlan {
  * A Namespace or CustomResourceDefinition stays if it still holds objects. A cluster checks that itself, because it also knows
  * other people's objects. For every other store, and for objects in another part of a mix, it is checked here.
  *
- * @throws BackendError if the store does not accept the kind, name or namespace of an entry.
+ * @throws BackendError if the store does not accept the kind, name or namespace of an entry, or if resources of a skipped kind
+ * might be lost.
  */
 export async function planRestore(
   store: StoreBackend,
-  entries: readonly SnapshotEntry[],
+  { entries, skippedKinds = [] }: RestoreSource,
 ): Promise<RestorePlan> {
   const wanted = withFullReferences(store, entries);
-  const staying = wanted.map(({ ref }) => ref);
+  let staying = wanted.map(({ ref }) => ref);
   const stayingKeys = new Set(staying.map(referenceKey));
   const kinds = new Set([
     "Namespace",
@@ -48,18 +53,35 @@ export async function planRestore(
     ...staying.map(({ kind }) => kind),
   ]);
   const current = await readTarget(store, [...kinds]);
+  if (skippedKinds.length > 0 && !current.isExact) {
+    const problem =
+      "the target cannot be read in full, so its resources of the skipped kinds cannot be kept";
+    const fix = "run engenho doctor on it, or copy to an empty store";
+    throw new BackendError("conflict", `${problem}: ${fix}`, { outcome: "none" });
+  }
   const missing = current.entries.filter(({ ref }) => !stayingKeys.has(referenceKey(ref)));
+  const isSkipped = ({ kind }: ResourceRef): boolean => skippedKinds.includes(kind);
+  const missingRefs = missing.map(({ ref }) => ref);
+  const removing = missingRefs.filter((ref) => !isSkipped(ref));
+  staying = staying.concat(missingRefs.filter(isSkipped));
 
-  const removing = missing.map(({ ref }) => ref);
-  const kept = [...((await store.wouldKeep?.({ removing, staying })) ?? [])];
+  const kept = [...((await store.wouldKeep?.({ removing, staying, writing: wanted })) ?? [])];
   const keptKeys = new Set(kept.map(({ ref }) => referenceKey(ref)));
   const findContent = contentFinder([...staying, ...kept.map(({ ref }) => ref)]);
   const carriedOver: SnapshotEntry[] = [];
   for (const entry of missing) {
-    const content = keptKeys.has(referenceKey(entry.ref)) ? undefined : findContent(entry);
-    if (content === undefined) continue;
-    kept.push({ ref: entry.ref, reason: `it still holds ${formatReference(content)}` });
-    carriedOver.push(entry);
+    const { ref } = entry;
+    if (keptKeys.has(referenceKey(ref))) continue;
+    const content = findContent(entry);
+    if (content !== undefined) {
+      const active = cancelDeletion(entry);
+      const note = active === undefined ? "" : "; its unfinished deletion is cancelled";
+      kept.push({ ref, reason: `it still holds ${formatReference(content)}${note}` });
+      carriedOver.push(active ?? entry);
+    } else if (isSkipped(ref)) {
+      kept.push({ ref, reason: "its kind could not be read from the source" });
+      carriedOver.push(entry);
+    }
   }
   return { current, wanted, kept, carriedOver };
 }
@@ -96,12 +118,6 @@ function contentFinder(
 }
 
 function jsonOf(envelope: Uint8Array): string | undefined {
-  const { format, payload } = decodeEnvelope(envelope);
-  try {
-    const value = format === "json" ? readJson(payload) : readYaml(payload);
-    return Buffer.from(writeJson(value)).toString();
-  } catch {
-    // An opaque payload defines no kind.
-    return undefined;
-  }
+  const manifest = manifestOf(envelope);
+  return manifest === undefined ? undefined : Buffer.from(writeJson(manifest)).toString();
 }

@@ -1,10 +1,10 @@
 /** Prints what a restore would do, for `--dry-run`. */
 
-import { formatReference, referenceKey, type SnapshotEntry, type StoreBackend } from "@engenho/sdk";
+import { formatReference, referenceKey, type StoreBackend } from "@engenho/sdk";
 import type { Terminal } from "../command.ts";
 import { type Difference, differences, summaryOf } from "../differences.ts";
 import { visible } from "../visible.ts";
-import { planRestore } from "./plan-restore.ts";
+import { planRestore, type RestoreSource } from "./plan-restore.ts";
 
 const actions: Readonly<Record<Difference["type"], string>> = {
   added: "create",
@@ -14,10 +14,10 @@ const actions: Readonly<Record<Difference["type"], string>> = {
 
 export async function previewRestore(
   store: StoreBackend,
-  entries: readonly SnapshotEntry[],
+  source: RestoreSource,
   terminal: Terminal,
 ): Promise<void> {
-  const { current, wanted, kept } = await planRestore(store, entries);
+  const { current, wanted, kept } = await planRestore(store, source);
   const keptKeys = new Set(kept.map(({ ref }) => referenceKey(ref)));
   const changes = differences(current.entries, wanted, { exact: current.isExact }).filter(
     ({ ref }) => !keptKeys.has(referenceKey(ref)),

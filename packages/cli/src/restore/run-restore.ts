@@ -5,7 +5,6 @@ import {
   encodeSnapshot,
   formatReference,
   type ResourceRef,
-  type SnapshotEntry,
   type StoreBackend,
 } from "@engenho/sdk";
 import type { Terminal } from "../command.ts";
@@ -13,11 +12,10 @@ import { withProgress } from "../progress.ts";
 import { diagnosticLines } from "../store-reader.ts";
 import { counted } from "../table-text.ts";
 import { visible } from "../visible.ts";
-import { planRestore } from "./plan-restore.ts";
+import { planRestore, type RestoreSource } from "./plan-restore.ts";
 
-export interface Snapshot {
+export interface Snapshot extends RestoreSource {
   readonly bytes: Uint8Array;
-  readonly entries: readonly SnapshotEntry[];
 }
 
 const repeatAdvice = "run the command again with --replace";
@@ -25,10 +23,11 @@ const repeatAdvice = "run the command again with --replace";
 export async function runRestore(
   store: StoreBackend,
   address: string,
-  { bytes, entries }: Snapshot,
+  source: Snapshot,
   terminal: Terminal,
 ): Promise<void> {
-  const plan = store.resourceCount() === 0 ? undefined : await planRestore(store, entries);
+  const { bytes, entries } = source;
+  const plan = store.resourceCount() === 0 ? undefined : await planRestore(store, source);
   const carriedOver = plan?.carriedOver ?? [];
   const snapshot = carriedOver.length === 0 ? bytes : encodeSnapshot([...entries, ...carriedOver]);
   const onKept = (ref: ResourceRef, reason: string): void =>
@@ -39,8 +38,8 @@ export async function runRestore(
     finishDespiteSignal(store, address, terminal, () => store.restore(snapshot, { onKept })),
   );
   // The store has reported the resources that it kept by itself.
-  for (const { ref, reason } of plan?.kept ?? [])
-    if (carriedOver.some((entry) => entry.ref === ref)) onKept(ref, reason);
+  const carriedRefs = new Set(carriedOver.map(({ ref }) => ref));
+  for (const { ref, reason } of plan?.kept ?? []) if (carriedRefs.has(ref)) onKept(ref, reason);
   for (const line of diagnosticLines(store.diagnostics(), "unreadable"))
     terminal.log(visible(`warning: old resources may remain: ${line}`));
   terminal.log(`${counted(store.resourceCount(), "resource")} in ${address}`);

@@ -21,6 +21,7 @@ export function joinDiagnostics(
   );
   // `failed` means that no operation works, which is not true while one part is healthy.
   const hasFailed = parts.every((part) => part.state === "failed");
+  const skippedKinds = new Set(parts.flatMap((part) => part["skippedKinds"] ?? []));
   return {
     contract: 1,
     backend,
@@ -34,6 +35,7 @@ export function joinDiagnostics(
     damaged,
     ...joinLines(parts, "unreadable"),
     ...joinLines(parts, "warnings"),
+    ...(skippedKinds.size > 0 && { skippedKinds: [...skippedKinds] }),
     parts,
   };
 }

@@ -69,11 +69,15 @@ export async function restoreParts(
 /** Asks each part about its own resources. A delete in one part never cascades into another. */
 export async function keptByParts(
   placement: Placement,
-  ...[{ removing, staying }, options]: Parameters<WouldKeep>
+  ...[{ removing, staying, writing = [] }, options]: Parameters<WouldKeep>
 ): ReturnType<WouldKeep> {
   const answers = placement.parts.map(async (part) => {
     const isInPart = (ref: ResourceRef): boolean => placement.partOf(ref) === part;
-    const plan = { removing: removing.filter(isInPart), staying: staying.filter(isInPart) };
+    const plan = {
+      removing: removing.filter(isInPart),
+      staying: staying.filter(isInPart),
+      writing: writing.filter(({ ref }) => isInPart(ref)),
+    };
     return (await part.wouldKeep?.(plan, options)) ?? [];
   });
   return (await Promise.all(answers)).flat();

@@ -31,6 +31,16 @@ export interface RemovalPlan {
   readonly removing: readonly ResourceRef[];
   /** The resources that must exist afterwards. */
   readonly staying: readonly ResourceRef[];
+  /**
+   * The snapshot's entries that are still to be written. A restore writes before it removes, and the new content can name
+   * other owners than the stored one. Default: none.
+   */
+  readonly writing?: readonly {
+    /** The resource to write. */
+    readonly ref: ResourceRef;
+    /** Its new content, as `encodeEnvelope` returns it. */
+    readonly envelope: Uint8Array;
+  }[];
 }
 
 /** A resource that a restore does not remove, because the system would delete other objects with it. */
