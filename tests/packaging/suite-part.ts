@@ -24,7 +24,7 @@ export const partVerdict: string = isSoak ? "Conformant" : "Conformant in what w
 export function withPart(script: string): string {
   const quoted = commandPart.map((word) => ` '${word}'`).join("");
   return script.replace(
-    /^npx conformance (?:\.\/|\w+:)(?!.*--filter)[^#\n]*/gm,
+    /^npx conformance (?:\.\/|\w+:|--exec )(?!.*--filter)[^#\n]*/gm,
     (command) => command.trimEnd() + quoted + " ",
   );
 }

@@ -71,14 +71,17 @@ Size:
   --seed N              the seed of all random choices (default: 1)
   --full, --no-full     more random cases and kill tests (default: on if CI=true)
   --thorough            run varied and larger scenarios for two minutes
-  --scenario-seconds S  the same for S seconds; below 10, run only a few small ones (alias: --lives)
-  --scenario STEPS      replay one scenario, as a failure printed it (alias: --life)
+  --scenario-seconds S  the same for S seconds; below 10, run only a few small ones
+  --scenario STEPS      replay one scenario, as a failure printed it
+  --lives S             the same as --scenario-seconds
+  --life STEPS          the same as --scenario
 
 Output:
   --report DIR          write conformance.html, .md, .xml (JUnit), .json, badge.svg and badge.json
   --format NAME         write only this format (repeatable): ${reportFormats.join(", ")}
   --verbose             print every result, and the stacks of failures
-  --version, --help
+  --version             print the version of the suite
+  --help                print this
 
 Exit status: 0 conformant; 1 not conformant; 2 the suite could not run, or is inconclusive;
 130 interrupted; 137 the subject blocked the event loop for ten times --timeout.`;
