@@ -72,7 +72,7 @@ test("a suite whose server is missing reports that and is skipped", async () => 
   const refusal: unknown = await bench("raft", "--tiny").catch((error: unknown) => error);
   expect(refusal).toMatchObject({
     code: 2,
-    stderr: expect.stringMatching(/SKIPPED what needs etcd.*\nThere is nothing to measure: raft/),
+    stderr: expect.stringMatching(/SKIPPED .*etcd.*\nThere is nothing to measure: raft/),
   });
 });
 

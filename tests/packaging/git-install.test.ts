@@ -14,7 +14,7 @@ import { codeBlocks } from "./code-blocks.ts";
 import { newcomersEnvironment } from "./newcomers-environment.ts";
 import { readmeBackend } from "./readme-backend.ts";
 import { realKubectl, serve } from "./serve.ts";
-import { quickMode, withPart } from "./suite-part.ts";
+import { commandPart, partVerdict, withPart } from "./suite-part.ts";
 
 const repository = join(import.meta.dirname, "../..");
 const node20 = join(import.meta.dirname, "../node_modules/node-20/bin");
@@ -180,8 +180,11 @@ describe.skipIf(!redisServer || !realKubectl)("with the Redis example installed"
   test("conformance tests it by its address, and leaves the server as it was", async () => {
     const before = await keys();
     expect(before).toContain("engenho:shop:entries");
-    const output = await shell(`npx conformance ${url}/shop ${quickMode.join(" ")}`);
-    expect(output).toMatch(/^Conformant: /m);
+    const output = await shell(
+      `npx conformance ${url}/shop ${commandPart.map((word) => `'${word}'`).join(" ")}`,
+    );
+    // The example's own test runs every requirement.
+    expect(output).toContain(`${partVerdict}: redis://`);
     expect(await keys()).toEqual(before);
     await shell(`npx engenho diff ${url}/shop ./copy`);
   });

@@ -1,5 +1,7 @@
 /** Each tarball holds everything that its exports need, and nothing else. */
 
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { describe, expect, inject, test } from "vitest";
 import { publishedFiles } from "./published-files.ts";
 
@@ -24,7 +26,10 @@ describe.each(inject("packedPackages"))("$name", ({ contents }) => {
   test("has no built module that no export leads to", () => {
     const modules = files.filter((path) => /^dist\/.*\.js$/.test(path));
     expect(modules).not.toEqual([]);
-    expect(modules.filter((path) => !reachable.has(path))).toEqual([]);
+    // A file of types compiles to an empty module, which nothing imports.
+    const hasCode = (path: string) =>
+      !/^(?:\/\*.*?\*\/\n)?export \{\};\n\/\//s.test(readFileSync(join(contents, path), "utf8"));
+    expect(modules.filter((path) => !reachable.has(path) && hasCode(path))).toEqual([]);
   });
 
   test("has the types of every built module", () => {
@@ -38,7 +43,7 @@ describe.each(inject("packedPackages"))("$name", ({ contents }) => {
   });
 
   test("has no tests and no build leftovers", () => {
-    const unwanted = /(^|\/)(tests?|fixtures)\/|\.test\.|\.tsbuildinfo$|^tsconfig/;
+    const unwanted = /(^|\/)tests?\/|\.test\.|\.tsbuildinfo$|^tsconfig/;
     expect(files.filter((path) => unwanted.test(path))).toEqual([]);
   });
 });

@@ -71,10 +71,12 @@ export function conformance(subject: Subject, options: ConformanceOptions = {}):
         const limits = { concurrent: true, timeout: 0 };
         for (const requirement of members) {
           const name = `${requirement.id} ${requirement.level} ${requirement.title}`;
-          test(name, limits, async ({ skip }) => {
+          test(name, limits, async ({ skip, task }) => {
             refuseFakeTimers();
             const { report, details } = await runRequirement(prepared, requirement, settings);
             if (failsRun(report)) throw failure(report, details, subject, settings);
+            // Lets a JSON report tell these from tests that were skipped for a missing hook or server.
+            if (report.notApplicable === true) Object.assign(task.meta, { notApplicable: true });
             if (report.status !== "passed") skip(skipReason(report));
           });
         }
