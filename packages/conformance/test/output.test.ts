@@ -115,7 +115,10 @@ test("a provisional failure is marked as such, and not grouped with a binding on
 
 test("the table counts what does not apply, and a report without a command has no replay line", async () => {
   const others = ["T-5", "T-6"].map((id) => requirement(id, () => {}, { appliesTo: () => false }));
-  const report = await runSuite([fakeSubject()], [...suite.slice(0, 2), ...others], { seed: 5 });
+  const report = await runSuite([fakeSubject()], [...suite.slice(0, 2), ...others], {
+    seed: 5,
+    full: false,
+  });
   const lines = summaryLines(report, { paint: createPaint(false), reportPath: undefined });
   expect(lines.slice(2)).toEqual([
     "  failed T-2 MUST title of T-2",
