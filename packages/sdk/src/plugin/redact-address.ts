@@ -1,12 +1,13 @@
 /** Removes secrets from an address before it is shown. */
 
-/** Up to the last @, because a password may contain any character. `kube:user@cluster` has no password and does not match. */
-const userInfo =
-  /^(\s*[a-z][\w+.-]*:\/\/|\s*[a-z][\w+.-]*:(?=[^@]*:)|(?=[^@/]*:[^@]*@[^/?]*:\d))(.*)@/is;
+const secretName = /pass|pwd|secret|token|key|auth|cred|sig/i;
 
-/** `?password=…`, and the `;pwd=…` of connection strings. */
-const secretParameter =
-  /([?&;\s][\w.-]{0,40}(?:pass|pwd|secret|token|key|auth|cred|sig)[\w.-]{0,40}=)([^&]*)/gi;
+/** Text with a secret cut out of it. */
+interface Split {
+  readonly before: string;
+  readonly secret: string;
+  readonly after: string;
+}
 
 /**
  * Returns the address with `***` in place of a user and password, and of parameters whose names suggest a secret.
@@ -15,7 +16,11 @@ const secretParameter =
  * redactAddress("redis://app:hunter2@host/shop?db=2"); // "redis://***@host/shop?db=2"
  */
 export function redactAddress(address: string): string {
-  return address.replace(secretParameter, "$1***").replace(userInfo, "$1***@");
+  const parts = address
+    .split("&")
+    .map((part, index) => masked(splitParameter(part, index)) ?? part);
+  const withoutParameters = parts.join("&");
+  return masked(splitUserInfo(withoutParameters)) ?? withoutParameters;
 }
 
 /** Returns a message without the address's secrets. Use it on errors of client libraries, which often quote a URL. */
@@ -30,11 +35,49 @@ export function redactMessage(message: string, address: string): string {
 }
 
 function secretsOf(address: string): readonly string[] {
-  const credentials = userInfo.exec(address)?.[2] ?? "";
+  const credentials = splitUserInfo(address)?.secret ?? "";
   const password = credentials.slice(credentials.indexOf(":") + 1);
-  const values = [...address.matchAll(secretParameter)].map((match) => match[2] ?? "");
+  const values = address.split("&").map((part, index) => splitParameter(part, index)?.secret ?? "");
   const secrets = [password, ...values].filter((secret) => secret !== "");
   return secrets.flatMap((secret) => [secret, decodedOrSame(secret)]);
+}
+
+function masked(split: Split | undefined): string | undefined {
+  return split && `${split.before}***${split.after}`;
+}
+
+/** Up to the last @, because a password may contain any character. `kube:user@cluster` has no password, and is left alone. */
+function splitUserInfo(address: string): Split | undefined {
+  const at = address.lastIndexOf("@");
+  if (at === -1) return undefined;
+  const head = address.slice(0, at);
+  const after = address.slice(at);
+  const [scheme = ""] = /^\s*[a-z][\w+.-]*:(?:\/\/)?/i.exec(head) ?? [];
+  const secret = head.slice(scheme.length);
+  if (scheme.endsWith("//") || (scheme !== "" && secret.includes(":")))
+    return { before: scheme, secret, after };
+  // user:password@host:port, without a scheme.
+  const [user = ""] = head.split("/", 1);
+  const [host = ""] = after.split(/[/?]/, 1);
+  return user.includes(":") && /:\d/.test(host) ? { before: "", secret: head, after } : undefined;
+}
+
+/**
+ * Finds `?password=…`, or the `;pwd=…` of a connection string, in the text between two ampersands.
+ *
+ * @param index The position of that text. Only the first can start with something other than a parameter.
+ */
+function splitParameter(part: string, index: number): Split | undefined {
+  let start = 0;
+  for (const token of part.split(/[?;\s]/)) {
+    const name = token.slice(0, Math.max(token.indexOf("="), 0));
+    if ((index > 0 || start > 0) && /^[\w.-]+$/.test(name) && secretName.test(name)) {
+      const end = start + name.length + 1;
+      return { before: part.slice(0, end), secret: part.slice(end), after: "" };
+    }
+    start += token.length + 1;
+  }
+  return undefined;
 }
 
 function decodedOrSame(text: string): string {

@@ -9,7 +9,7 @@ const mistakes: readonly (readonly [pattern: RegExp, reason: string])[] = [
   [/^-$/, `"-" is not an address; ${asDirectory}`],
   [/^\s|\s$/, "the address starts or ends with white space: remove it"],
   [
-    /^(?:\d+(?:\.\d+){3}|localhost)(?:[:/]|$)|^\[[\d:a-f]+\]|^:\d+$|^\/\/[^/]+:\d|^[^/]+@[^/]+:\d/i,
+    /^(?:\d+(?:\.\d+){3}|localhost)(?:[:/]|$)|^\[[\d:a-f]+\]|^:\d+$|^\/\/[^/:]+:\d|^[^/@]+@[^/:]+:\d/i,
     "the address has a host but no scheme: start it with http:// for engenho serve, or with a scheme such as etcd://",
   ],
   [
@@ -29,7 +29,7 @@ const mistakes: readonly (readonly [pattern: RegExp, reason: string])[] = [
     /^(?!\.{0,2}\/).*\.[cm]?[jt]s$/,
     "this is the name of a module, not an address: pass it as --backend SCHEME=MODULE, and use an address with that scheme",
   ],
-  [/\?\w+=/, "a plain path has no parameters: write dir:PATH?name=value"],
+  [/^[^?]*\?\w+=/, "a plain path has no parameters: write dir:PATH?name=value"],
 ];
 
 /**
