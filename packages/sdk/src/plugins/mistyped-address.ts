@@ -3,15 +3,18 @@
 import { packagePrefix } from "./schemes.ts";
 
 const asDirectory = "for a directory of that name, start with ./";
+const lacksScheme =
+  "the address has a host but no scheme: start it with http:// for engenho serve, or with a scheme such as etcd://";
 
 const mistakes: readonly (readonly [pattern: RegExp, reason: string])[] = [
   [/^~(?:\/|$)/, "~ is not expanded here: write the whole path"],
   [/^-$/, `"-" is not an address; ${asDirectory}`],
   [/^\s|\s$/, "the address starts or ends with white space: remove it"],
-  [
-    /^(?:\d+(?:\.\d+){3}|localhost)(?:[:/]|$)|^\[[\d:a-f]+\]|^:\d+$|^\/\/[^/:]+:\d|^[^/@]+@[^/:]+:\d/i,
-    "the address has a host but no scheme: start it with http:// for engenho serve, or with a scheme such as etcd://",
-  ],
+  [/^(?:\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}|localhost)(?:[:/]|$)/i, lacksScheme],
+  [/^\[[\d:a-f]+\]/i, lacksScheme],
+  [/^:\d+$/, lacksScheme],
+  [/^\/\/[^/:]+:\d/, lacksScheme],
+  [/^[^/@]+@[^/:@]+:\d/, lacksScheme],
   [
     // Not a name with a time in it, such as backup-2026-12-26T08:00.
     /^(?![^:]*\d\d:\d\d(?!\d))[a-z][\w+.-]+:/i,
