@@ -93,7 +93,7 @@ test("a process whose parent is gone exits", async () => {
   try {
     const child = fileURLToPath(new URL("../src/runner/kill/child.ts", import.meta.url));
     const running = spawn(process.execPath, [...process.execArgv, child, place, "1"], {
-      stdio: ["pipe", "ignore", "ignore", "ignore", "pipe"],
+      stdio: ["pipe", "ignore", "ignore", "pipe", "pipe"],
       env: { ...process.env, HANGS_NOTE: join(place, "pid") },
     });
     const orders = running.stdio[4] as Writable;

@@ -20,6 +20,7 @@ const { source, script } = deserialize(readFileSync(4)) as {
 };
 try {
   const subject = await loadSource(source);
+  writeSync(3, "loaded\n");
   if (subject.reopen === undefined) throw new Error("the subject has no reopen()");
   const context = { directory, seed: Number(seed), step: () => {} };
   await runScript(

@@ -17,6 +17,9 @@ const child = fileURLToPath(
   new URL(import.meta.url.endsWith(".ts") ? "./child.ts" : "./child.js", import.meta.url),
 );
 
+/** After this, an import that hangs in the child counts against the timeout. */
+const maxStartUpSeconds = 120;
+
 /**
  * Running children, killed when this process exits. If it is killed first, they see their stdin
  * close.
@@ -42,6 +45,7 @@ export async function killProcess(
   const kill = (): void => void running.kill("SIGKILL");
   signal.addEventListener("abort", kill);
   if (signal.aborted) kill();
+  const endStartUp = countStartUpAsProgress();
   try {
     const [stdin, , stderr, answers, orders] = running.stdio as readonly unknown[] as [
       Writable,
@@ -52,6 +56,7 @@ export async function killProcess(
     ];
     for (const pipe of [stdin, orders]) pipe.on("error", () => {}); // the child may have exited
     orders.end(serialize({ source, script }));
+    answers.once("readable", endStartUp);
     const [answered, errorOutput, [, by]] = await Promise.all([
       collect(answers),
       collect(stderr),
@@ -66,10 +71,23 @@ export async function killProcess(
     }
     return script.clients.map((_, client) => countOf(answered, client));
   } finally {
+    endStartUp();
     signal.removeEventListener("abort", kill);
     present.delete(running);
     if (present.size === 0) process.off("exit", killAll);
   }
+}
+
+/**
+ * Starting Node and compiling the subject is the suite's work, so it must not use up the store's
+ * timeout. Returns a function to call when the child has loaded the subject.
+ */
+function countStartUpAsProgress(): () => void {
+  let seconds = 0;
+  const timer = setInterval(() => {
+    if (++seconds <= maxStartUpSeconds) noteProgress();
+  }, 1_000);
+  return () => clearInterval(timer);
 }
 
 function killAll(): void {
