@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import { jsonPatch } from "../src/patches/json-patch.ts";
 import { mergePatch } from "../src/patches/merge-patch.ts";
 import { strategicMergePatch } from "../src/patches/strategic-merge-patch.ts";
+import { configMap, configMaps, serve } from "./support.ts";
 
 test("a merge patch removes fields that are set to null", () => {
   const value = { a: 1, b: { c: 2, d: [1, 2] } };
@@ -85,4 +86,18 @@ describe("a strategic merge patch", () => {
     const merged = strategicMergePatch({ finalizers: ["a", "c"] }, patch, "meta.ObjectMeta");
     expect(merged).toEqual({ finalizers: ["c", "b"] });
   });
+});
+
+test("a JSON patch operation without a path is refused, and an empty path is the root", () => {
+  expect(() => jsonPatch({ a: 1 }, [{ op: "add", pth: "/b", value: {} }])).toThrow("rejected");
+  expect(jsonPatch({ a: 1 }, [{ op: "replace", path: "", value: { b: 2 } }])).toEqual({ b: 2 });
+});
+
+test("an immutable ConfigMap cannot be made mutable again", async () => {
+  const { send } = await serve();
+  await send("POST", configMaps, { ...configMap("a"), immutable: true });
+  const patch = (body: object) =>
+    send("PATCH", `${configMaps}/a`, body, "application/merge-patch+json");
+  expect((await patch({ immutable: false })).status).toBe(422);
+  expect((await patch({ metadata: { labels: { a: "b" } } })).status).toBe(200);
 });

@@ -145,8 +145,10 @@ function operandOf(operation: Json): Json {
 }
 
 function pointerOf(operation: Json, field: "path" | "from"): Pointer {
-  const pointer = textAt(operation, field);
-  if (pointer === undefined) return [];
+  const pointer = at(operation, field);
+  // A missing path must not mean the root, or a typo would replace the whole object.
+  if (typeof pointer !== "string") throw rejected();
+  if (pointer === "") return [];
   if (!pointer.startsWith("/")) throw rejected();
   const steps = pointer.slice(1).split("/");
   return steps.map((step) => step.replaceAll("~1", "/").replaceAll("~0", "~"));

@@ -79,7 +79,9 @@ const checkData: Check = (object, before) => {
   const isImmutable = at(before, "immutable") === true;
   const changed = fields.filter((field) => !isSame(object[field], before?.[field]));
   const frozen = isImmutable ? changed.map((field) => forbiddenField(field, frozenDetail)) : [];
-  return [...keys, ...frozen, ...(changed.length > 0 ? checkSize(object) : [])];
+  const isUnfrozen = isImmutable && object["immutable"] !== true;
+  const flag = isUnfrozen ? [forbiddenField("immutable", frozenDetail)] : [];
+  return [...keys, ...flag, ...frozen, ...(changed.length > 0 ? checkSize(object) : [])];
 };
 const frozenDetail = "field is immutable when `immutable` is set";
 
