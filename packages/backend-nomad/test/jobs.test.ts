@@ -396,3 +396,11 @@ test.each([
   const opening = open({ address: "http://127.0.0.1:1", [name]: value });
   await expect(opening).rejects.toThrow(`${name} must be `);
 });
+
+test("a proxy's error leaves the outcome of a write unknown, whatever its words", () => {
+  const response = { status: 502, text: "The proxy server received an invalid response" };
+  expect(apiError(response as Parameters<typeof apiError>[0], "unknown")).toMatchObject({
+    code: "unavailable",
+    outcome: "unknown",
+  });
+});

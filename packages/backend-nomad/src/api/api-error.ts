@@ -101,7 +101,11 @@ export function apiError(response: ApiResponse, outcome: "none" | "unknown"): Ba
     );
   if (refusal === "type change")
     return new BackendError("invalid_manifest", `${reason}; delete the job, then apply it`);
-  const byText = codesByText.find(([pattern]) => pattern.test(message))?.[1];
+  // These come from a proxy, whose words say nothing about whether Nomad has stored the job.
+  const isFromProxy = response.status >= 502 && response.status <= 504;
+  const byText = isFromProxy
+    ? undefined
+    : codesByText.find(([pattern]) => pattern.test(message))?.[1];
   const code = byText ?? codesByStatus[response.status] ?? "internal";
   const wasRefused = response.status < 500 || (byText !== undefined && byText !== "unavailable");
   return new BackendError(code, reason, { outcome: wasRefused ? "none" : outcome });
