@@ -1,10 +1,13 @@
 /** Opens a store whose Pods are run by systemd through podman or docker, without an orchestrator. */
 
 import { hostname as hostnameOfMachine } from "node:os";
+import { join } from "node:path";
 import type { StoreBackend } from "@engenho/sdk";
+import { dataDirectory } from "./data-files.ts";
 import { openUnits, type UnitStoreOptions } from "./open-units.ts";
 import { PodRenderer } from "./pods/pod-renderer.ts";
 import { chooseRuntime } from "./pods/runtime.ts";
+import { UnitSupervisor } from "./units/unit-supervisor.ts";
 
 /** The options of `createSupervisedBackend`. */
 export interface SupervisedBackendOptions extends UnitStoreOptions {
@@ -40,6 +43,9 @@ export async function createSupervisedBackend(
       // A unit name contains the namespace, the Pod and the container, and is limited to 255 characters.
       names: "[a-z0-9]([-a-z0-9.]{0,98}[a-z0-9])?",
     })),
-    makeRenderer: async (inspect) => new PodRenderer({ inspect, prefix, hostname, runtime }),
+    async createSupervisor(parts) {
+      const renderer = new PodRenderer({ inspect: parts.inspect, prefix, hostname, runtime });
+      return new UnitSupervisor(parts, renderer, join(parts.root, dataDirectory));
+    },
   });
 }

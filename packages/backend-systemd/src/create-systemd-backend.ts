@@ -3,8 +3,16 @@
 import type { ResourceRef, StoreBackend } from "@engenho/sdk";
 import { checkNamespace, manifestOf } from "./manifest.ts";
 import { openUnits, type UnitStoreOptions } from "./open-units.ts";
-import { renderUnit, unitGroup, unitName, unitNames, unitType, unitTypes } from "./render-unit.ts";
-import { readSettings } from "./settings.ts";
+import {
+  renderUnit,
+  unitGroup,
+  unitName,
+  unitNames,
+  unitType,
+  unitTypes,
+} from "./units/render-unit.ts";
+import { readSettings } from "./units/settings.ts";
+import { UnitSupervisor } from "./units/unit-supervisor.ts";
 
 /** The options of `createSystemdBackend`. */
 export interface SystemdBackendOptions extends UnitStoreOptions {
@@ -29,10 +37,10 @@ export async function createSystemdBackend(
     name: "systemd-dbus",
     folder: "systemd",
     kinds: unitTypes.map((type) => ({ kind: `${type}.${unitGroup}`, names: unitNames })),
-    async makeRenderer(inspect) {
+    async createSupervisor(parts) {
       const settings = await readSettings();
       const nameOf = (ref: ResourceRef): string => unitName(ref, prefix);
-      return {
+      return new UnitSupervisor(parts, {
         render: (entry) => {
           checkNamespace(entry.ref, new RegExp(`^${unitNames}$`));
           const name = nameOf(entry.ref);
@@ -43,8 +51,8 @@ export async function createSystemdBackend(
         mainOf: (unit) => unit,
         // systemd does not start a timer, socket or path before the service that it activates exists.
         orderOf: ({ kind }) => (/^(Timer|Socket|Path)\b/.test(kind) ? 1 : 0),
-        inspect: (ref) => inspect(nameOf(ref), unitType(ref)),
-      };
+        inspect: (ref) => parts.inspect(nameOf(ref), unitType(ref)),
+      });
     },
   });
 }

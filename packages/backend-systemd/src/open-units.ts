@@ -5,15 +5,13 @@ import { isAbsolute, join } from "node:path";
 import { BackendError, createBackend, type KindDomain, type StoreBackend } from "@engenho/sdk";
 import { fileError } from "@engenho/sdk/files";
 import { Bus } from "./bus.ts";
-import { dataDirectory } from "./data-files.ts";
-import { type InspectUnit, unitInspector } from "./live-unit.ts";
+import { unitInspector } from "./live-unit.ts";
 import { Manager } from "./manager.ts";
+import { RecordDriver } from "./record-driver.ts";
 import { Records } from "./records.ts";
+import type { Supervisor, SupervisorParts } from "./supervisor.ts";
 import { systemHost, userHost } from "./systemd-host.ts";
-import type { Renderer } from "./unit.ts";
-import { UnitDriver } from "./unit-driver.ts";
 import { UnitFiles } from "./unit-files.ts";
-import { UnitRunner } from "./unit-runner.ts";
 import { createUnitValidator } from "./unit-validator.ts";
 
 /** The options of both systemd backends. */
@@ -36,6 +34,8 @@ export interface UnitStoreOptions {
   readonly adopt?: boolean;
   /** How long a delete waits for its unit to stop, in milliseconds. After that its outcome is `pending`. Default 10,000. */
   readonly stopTimeoutMs?: number;
+  /** If true, opening the store leaves the machine's units as they are. Default false. */
+  readonly readOnly?: boolean;
 }
 
 /** What differs between the two backends. */
@@ -44,7 +44,7 @@ export interface UnitStoreKind {
   /** The default name of the records' directory. */
   readonly folder: string;
   readonly kinds: readonly KindDomain[];
-  readonly makeRenderer: (inspect: InspectUnit) => Promise<Renderer>;
+  readonly createSupervisor: (parts: SupervisorParts) => Promise<Supervisor>;
 }
 
 type OpenOptions = UnitStoreOptions & { readonly userUnits?: boolean };
@@ -70,14 +70,15 @@ export async function openUnits(
 
 async function openDriver(
   options: OpenOptions,
-  { name, folder, kinds, makeRenderer }: UnitStoreKind,
-): Promise<UnitDriver> {
+  { name, folder, kinds, createSupervisor }: UnitStoreKind,
+): Promise<RecordDriver> {
   const {
     root = "/",
     userUnits = false,
     unitPrefix: prefix = "",
     adopt = false,
     autoReload = true,
+    readOnly = false,
     stopTimeoutMs = 10_000,
   } = options;
   const host = userUnits ? userHost(root) : systemHost(root);
@@ -89,15 +90,26 @@ async function openDriver(
     // These do not exist for a user who has never had units.
     await mkdir(host.unitDirectory, { recursive: true });
     await mkdir(host.scratchDirectory, { recursive: true });
-    const renderer = await makeRenderer(unitInspector(manager, host.journalArguments));
     const kindNames = kinds.map(({ kind }) => kind);
     const records = await Records.open(directory, kindNames);
     const files = new UnitFiles(host.unitDirectory, searchPath, records.id);
-    const data = userUnits ? undefined : join(root, dataDirectory);
-    const runner = new UnitRunner({ files, data, manager, prefix, renderer, adopt, autoReload });
     const temporaryPrefix = `${prefix}engenho-${records.id}-`;
     const validator = createUnitValidator(host.scratchDirectory, temporaryPrefix, manager);
-    return new UnitDriver({ bus, records, renderer, runner, validator, stopTimeoutMs });
+    const inspect = unitInspector(manager, host.journalArguments);
+    const supervisor = await createSupervisor({
+      root,
+      host,
+      manager,
+      files,
+      validator,
+      inspect,
+      prefix,
+      adopt,
+      autoReload,
+      readOnly,
+      stopTimeoutMs,
+    });
+    return new RecordDriver({ bus, records, supervisor, validator, stopTimeoutMs });
   } catch (error) {
     bus.close();
     throw BackendError.from(fileError(error, "open the store"), { backend: name, verb: "open" });

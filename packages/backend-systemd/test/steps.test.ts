@@ -9,7 +9,7 @@ import { createSupervisedBackend, createSystemdBackend } from "../src/index.ts";
 import { Bus } from "../src/bus.ts";
 import { Records } from "../src/records.ts";
 import { UnitFiles } from "../src/unit-files.ts";
-import { UnitRunner } from "../src/unit-runner.ts";
+import { UnitRunner } from "../src/units/unit-runner.ts";
 import { daemon, makeDirectory, problem, service } from "./support.ts";
 
 let machine: SystemdMachine;

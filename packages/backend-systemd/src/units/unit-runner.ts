@@ -2,12 +2,12 @@
 
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { ForeignObjectError } from "@engenho/sdk";
-import { writeData } from "./data-files.ts";
-import type { Manager } from "./manager.ts";
-import type { Rendered, Renderer, Unit } from "./unit.ts";
-import type { UnitFiles, WrittenUnit } from "./unit-files.ts";
+import { writeData } from "../data-files.ts";
+import type { Manager } from "../manager.ts";
+import { OperationQueue, retryUntilAborted } from "../operations.ts";
+import type { Rendered, Renderer, Unit } from "../unit.ts";
+import type { UnitFiles, WrittenUnit } from "../unit-files.ts";
 
 export interface UnitRunnerParts {
   readonly files: UnitFiles;
@@ -29,8 +29,7 @@ export class UnitRunner {
   readonly refused: Map<string, string> = new Map();
   readonly #parts: UnitRunnerParts;
   readonly #closing = new AbortController();
-  /** The last queued operation of each main unit. */
-  readonly #queues = new Map<string, Promise<void>>();
+  readonly #queue = new OperationQueue();
 
   constructor(parts: UnitRunnerParts) {
     this.#parts = parts;
@@ -59,38 +58,18 @@ export class UnitRunner {
    * @param render Called after all earlier operations on this name have ended.
    */
   run(name: string, revision: string, render: () => Rendered | undefined): Promise<void> {
-    return this.#enqueue(name, () => this.#run(name, render(), revision));
+    return this.#queue.enqueue(name, () => this.#run(name, render(), revision));
   }
 
   /** Stops a main unit and the units that belong to it, and removes their files. Retries until it succeeds or is closed. */
   remove(name: string): Promise<void> {
     const { signal } = this.#closing;
-    return this.#enqueue(name, async () => {
-      for (let pauseMs = 50; ; pauseMs = Math.min(2 * pauseMs, 10_000)) {
-        try {
-          return await this.#remove(name);
-        } catch (error) {
-          if (signal.aborted) throw error;
-          await sleep(pauseMs, undefined, { signal }).catch(() => undefined);
-        }
-      }
-    });
+    return this.#queue.enqueue(name, () => retryUntilAborted(() => this.#remove(name), signal));
   }
 
   /** Stops waiting for units to stop. */
   close(): void {
     this.#closing.abort();
-  }
-
-  #enqueue(name: string, operation: () => Promise<void>): Promise<void> {
-    const result = (this.#queues.get(name) ?? Promise.resolve()).then(operation);
-    const settled = result
-      .catch(() => undefined)
-      .then(() => {
-        if (this.#queues.get(name) === settled) this.#queues.delete(name);
-      });
-    this.#queues.set(name, settled);
-    return result;
   }
 
   /**

@@ -2,9 +2,9 @@
 
 import { extname } from "node:path";
 import { DecimalNumber, type ManifestValue, type ResourceRef } from "@engenho/sdk";
-import { asMapping, type Mapping, refuse } from "./manifest.ts";
+import { asMapping, type Mapping, refuse } from "../manifest.ts";
 import type { Settings } from "./settings.ts";
-import type { Unit } from "./unit.ts";
+import type { Unit } from "../unit.ts";
 
 /** The API group of units. It keeps their kind Service apart from Kubernetes' Service. */
 export const unitGroup = "systemd.engenho.dev";

@@ -1,0 +1,98 @@
+/** A driver whose resources are stored as records, and run by a supervisor. */
+
+import {
+  BackendError,
+  type Driver,
+  type LiveState,
+  type LoadedStore,
+  referenceKey,
+  type ResourceRef,
+  type StoredEntry,
+} from "@engenho/sdk";
+import { fileError } from "@engenho/sdk/files";
+import type { Bus } from "./bus.ts";
+import { endsWithin } from "./operations.ts";
+import type { Records } from "./records.ts";
+import type { Supervisor } from "./supervisor.ts";
+import type { UnitValidator } from "./unit-validator.ts";
+
+export interface RecordDriverParts {
+  readonly bus: Bus;
+  readonly records: Records;
+  readonly supervisor: Supervisor;
+  readonly validator: UnitValidator;
+  /** How long a delete waits for units to stop. */
+  readonly stopTimeoutMs: number;
+}
+
+/** Writing the record commits a change. If a crash keeps the units from following, the next open updates them. */
+export class RecordDriver implements Driver {
+  readonly #parts: RecordDriverParts;
+  /** Deleted resources whose units are still stopping, by reference key. */
+  readonly #stopping = new Map<string, StoredEntry>();
+
+  readonly restoreOrder = (ref: ResourceRef): number => this.#parts.supervisor.orderOf(ref);
+
+  constructor(parts: RecordDriverParts) {
+    this.#parts = parts;
+  }
+
+  async load(): Promise<LoadedStore> {
+    const { entries, damaged } = await this.#parts.records.load();
+    const damagedRefs = damaged.map(({ ref }) => ref);
+    await this.#parts.supervisor.open(entries, damagedRefs);
+    return { entries, damaged };
+  }
+
+  diagnostics(): Readonly<Record<string, unknown>> {
+    return this.#parts.supervisor.diagnostics();
+  }
+
+  async read(ref: ResourceRef): Promise<StoredEntry | undefined> {
+    return this.#stopping.get(referenceKey(ref)) ?? (await this.#parts.records.read(ref));
+  }
+
+  async check(entry: StoredEntry): Promise<void> {
+    await this.#parts.supervisor.check(entry);
+  }
+
+  async put(entry: StoredEntry): Promise<void> {
+    await this.#parts.records.put(entry);
+    await afterCommit(this.#parts.supervisor.run(entry));
+  }
+
+  async confirm(entry: StoredEntry): Promise<void> {
+    await this.#parts.supervisor.confirm(entry);
+  }
+
+  async remove(ref: ResourceRef): Promise<void> {
+    const { records, supervisor, stopTimeoutMs } = this.#parts;
+    const key = referenceKey(ref);
+    const entry = await records.read(ref).catch(() => undefined);
+    await records.remove(ref);
+    if (entry !== undefined) this.#stopping.set(key, entry);
+    const removal = afterCommit(supervisor.remove(ref)).finally(() => this.#stopping.delete(key));
+    if (await endsWithin(removal, stopTimeoutMs)) return;
+    const reason = `it did not stop within ${stopTimeoutMs} ms, and will be removed when it has stopped`;
+    throw new BackendError("timeout", reason, { outcome: "pending" });
+  }
+
+  live(ref: ResourceRef): Promise<Omit<LiveState, "ref">> {
+    return this.#parts.supervisor.live(ref);
+  }
+
+  async close(): Promise<void> {
+    this.#parts.supervisor.close();
+    this.#parts.bus.close();
+    this.#parts.records.close();
+    this.#parts.validator.close();
+  }
+}
+
+/** Gives any error the outcome `unknown`, because the record has already changed. */
+async function afterCommit<Result>(work: Promise<Result>): Promise<Result> {
+  return await work.catch((error: unknown) => {
+    const { code, reason, field } = fileError(error, "update the unit in systemd");
+    throw new BackendError(code, reason, { field, outcome: "unknown", cause: error });
+  });
+}
