@@ -19,8 +19,8 @@ const masked = [
 
 /**
  * Arguments: the machine's directory on the host, a `NAME=VALUE` pair for the environment of PID 1, and an optional tree of
- * extra files. The directory must contain `units`, which is mounted as /etc/systemd/system and survives a reboot. All other
- * writes go to memory.
+ * extra files. The directory must contain `units` and `state`, which are mounted as /etc/systemd/system and /var/lib/engenho,
+ * and survive a reboot. All other writes go to memory.
  *
  * The root is an overlay on the host's `/`. /dev is separate, because systemd creates sockets and directories in it. /proc/sys is
  * read-only except for its network settings, because PID 1 raises limits that all namespaces share.
@@ -63,6 +63,8 @@ mount -t tmpfs vartmp var/tmp
 mkdir -p var/lib/containers
 mount -t tmpfs containers var/lib/containers
 
+mkdir -p var/lib/engenho
+mount --bind "$own/state" var/lib/engenho
 mount --bind "$own/units" etc/systemd/system
 units=etc/systemd/system
 printf '[Unit]\\nRequires=basic.target dbus.socket dbus.service\\nAfter=basic.target dbus.socket dbus.service\\n' >$units/testbed.target

@@ -20,7 +20,7 @@ export interface SystemdMachine extends AsyncDisposable {
   readonly pid: number;
   /** Runs a program inside, as root: `machine.run("systemctl", "start", "web.service")`. */
   run(file: string, ...args: readonly string[]): Promise<ProgramResult>;
-  /** Kills all its processes at once, as a power loss would, and boots it again with the same /etc/systemd/system. */
+  /** Kills all its processes at once, as a power loss would, and boots it again with the same /etc/systemd/system and /var/lib/engenho. */
   reboot(): Promise<void>;
   /** Idempotent. */
   close(): Promise<void>;
@@ -66,6 +66,7 @@ export async function startSystemd(options: SystemdOptions = {}): Promise<System
   const workspace = await openWorkspace();
   try {
     await mkdir(join(workspace.directory, "units"));
+    await mkdir(join(workspace.directory, "state"));
     let booted = await boot(workspace, options);
     return {
       get root() {
