@@ -202,6 +202,7 @@ const namedOnly = [
   "check",
   "restoreOrder",
   "live",
+  "logs",
   "mustKeep",
   "checkReadable",
   "apiResources",

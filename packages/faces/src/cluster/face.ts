@@ -3,6 +3,7 @@
 import {
   BackendError,
   type Capabilities,
+  checkLogOptions,
   checkWatchOptions,
   type StoreBackend,
 } from "@engenho/sdk";
@@ -23,11 +24,13 @@ export class Face implements StoreBackend {
   readonly kind: FaceKind;
   readonly capabilities: Capabilities;
   declare readonly live?: NonNullable<StoreBackend["live"]>;
+  declare readonly logs?: NonNullable<StoreBackend["logs"]>;
+  declare readonly validate?: NonNullable<StoreBackend["validate"]>;
   declare readonly kinds?: NonNullable<StoreBackend["kinds"]>;
   declare readonly apiResources?: NonNullable<StoreBackend["apiResources"]>;
   declare readonly wouldKeep?: NonNullable<StoreBackend["wouldKeep"]>;
   readonly #backend: StoreBackend;
-  /** Exists while the face runs; aborting it ends the watches. */
+  /** Exists while the face runs; aborting it ends the watches and log streams. */
   #run: AbortController | undefined;
   #isClosed = false;
 
@@ -43,6 +46,14 @@ export class Face implements StoreBackend {
     this.capabilities = backend.capabilities;
     this.#backend = backend;
     if (backend.live !== undefined) this.live = this.#guarded(backend.live.bind(backend));
+    const logs = backend.logs?.bind(backend);
+    if (logs !== undefined)
+      this.logs = async (ref, options = {}) => {
+        checkLogOptions(options);
+        return logs(ref, { ...options, signal: this.#untilShutdown(options.signal) });
+      };
+    if (backend.validate !== undefined)
+      this.validate = this.#guarded(backend.validate.bind(backend));
     if (backend.kinds !== undefined) this.kinds = this.#guarded(backend.kinds.bind(backend));
     if (backend.apiResources !== undefined)
       this.apiResources = this.#guarded(backend.apiResources.bind(backend));
@@ -69,7 +80,7 @@ export class Face implements StoreBackend {
   }
 
   /**
-   * Ends the face's watches and rejects further operations. The backend stays open and keeps its resources.
+   * Ends the face's watches and log streams, and rejects further operations. The backend stays open and keeps its resources.
    *
    * @throws BackendError `not_started`, `closed`.
    */
@@ -92,10 +103,9 @@ export class Face implements StoreBackend {
   );
   readonly watch: StoreBackend["watch"] = async (kind, namespace, format, options = {}) => {
     checkWatchOptions(options);
-    const signals = [this.#running().signal, ...(options.signal ? [options.signal] : [])];
     return this.#backend.watch(kind, namespace, format, {
       ...options,
-      signal: AbortSignal.any(signals),
+      signal: this.#untilShutdown(options.signal),
     });
   };
   readonly resourceCount: StoreBackend["resourceCount"] = () => this.#backend.resourceCount();
@@ -119,6 +129,10 @@ export class Face implements StoreBackend {
       this.#running();
       return verb(...args);
     };
+  }
+
+  #untilShutdown(signal: AbortSignal | undefined): AbortSignal {
+    return AbortSignal.any([this.#running().signal, ...(signal ? [signal] : [])]);
   }
 
   #running(): AbortController {

@@ -9,20 +9,26 @@ import {
   compareReferences,
   createAdapterRegistry,
   defaultCapabilities,
+  type DeleteOptions,
   Domain,
   type FormatAdapter,
   formatReference,
+  type LiveState,
+  type LogOptions,
+  type LogStream,
   type ReadOptions,
   type Resource,
   type ResourceFormat,
   type ResourceRef,
   type StoreBackend,
+  type ValidationResult,
   type WatchOptions,
   type WriteOptions,
 } from "@engenho/sdk";
 import { faceError } from "../face-error.ts";
-import { draftFor } from "../mix/draft.ts";
+import { draftFor, validateIn } from "../mix/draft.ts";
 import { joinWatches } from "../mix/join-watches.ts";
+import { liveStateOf, logsOf } from "../mix/runtime-state.ts";
 import { fromMember, type FederatedWatch, type FromMember, markWatch } from "./member.ts";
 import { type Router, routerOf, type RoutingPolicy } from "./routing-policy.ts";
 
@@ -91,8 +97,29 @@ export class Federation {
     return this.#routed(ref, (store, full) => store.get(full, format, options));
   }
 
+  /** Has the member that a manifest is routed to check it, without writing. A member without `validate` accepts it. */
+  async validate(
+    format: ResourceFormat,
+    body: Uint8Array,
+    options?: ReadOptions,
+  ): Promise<ValidationResult> {
+    checkBytes("body", body);
+    const draft = draftFor(format, body, this.#domain, this.#adapters);
+    return this.#routed(draft.ref, (store) => validateIn(store, draft, options));
+  }
+
+  /** Returns the runtime state from the member that the reference is routed to. `ready` is null if it runs nothing. */
+  live(ref: ResourceRef, options?: ReadOptions): Promise<LiveState> {
+    return this.#routed(ref, (store, full) => liveStateOf(store, full, options));
+  }
+
+  /** Reads logs from the member that the reference is routed to. Rejects with `unsupported` if it has none. */
+  logs(ref: ResourceRef, options?: LogOptions): Promise<LogStream> {
+    return this.#routed(ref, (store, full) => logsOf(store, full, options));
+  }
+
   /** Deletes from the member that the reference is routed to. */
-  delete(ref: ResourceRef, options?: WriteOptions): Promise<void> {
+  delete(ref: ResourceRef, options?: DeleteOptions): Promise<void> {
     return this.#routed(ref, (store, full) => store.delete(full, options));
   }
 

@@ -5,9 +5,11 @@ import {
   decodeEnvelope,
   type Domain,
   encodeEnvelope,
+  type ReadOptions,
   type ResourceFormat,
   type ResourceRef,
   type StoreBackend,
+  type ValidationResult,
 } from "@engenho/sdk";
 import { formatsOf } from "./kinds.ts";
 
@@ -51,6 +53,17 @@ export function draftFor(
   const complete =
     declared.namespace === ref.namespace ? bytes : encodeEnvelope({ ...envelope, ref });
   return { ref, bodyFor: () => ({ format: "native", body: complete }) };
+}
+
+/** Has a part validate a draft. A part without `validate` is assumed to accept it. */
+export async function validateIn(
+  part: StoreBackend,
+  draft: Draft,
+  options: ReadOptions | undefined,
+): Promise<ValidationResult> {
+  if (part.validate === undefined) return { ref: draft.ref };
+  const { format, body } = draft.bodyFor(part);
+  return part.validate(format, body, options);
 }
 
 /** Whether a part reads and writes a kind in the `native` format. */

@@ -8,6 +8,7 @@ import {
   checkBytes,
   checkFormat,
   checkListOptions,
+  checkLogOptions,
   checkReadOptions,
   checkText,
   checkWatchOptions,
@@ -19,6 +20,8 @@ import {
   encodeSnapshot,
   type ListOptions,
   type LiveState,
+  type LogOptions,
+  type LogStream,
   type ReadOptions,
   type Resource,
   type ResourceFormat,
@@ -26,22 +29,23 @@ import {
   type ResourceRef,
   type RestoreOptions,
   type StoreBackend,
+  type ValidationResult,
   type Verb,
   type Watch,
   type WatchOptions,
   type WriteOptions,
 } from "@engenho/sdk";
 import { joinDiagnostics } from "./diagnostics.ts";
-import { draftFor } from "./draft.ts";
+import { draftFor, validateIn } from "./draft.ts";
 import { Gate } from "./gate.ts";
 import { joinApiResources, joinKinds, joinLists } from "./joined-list.ts";
 import { readParts } from "./joined-read.ts";
 import { joinWatches } from "./join-watches.ts";
-import { formatsOf } from "./kinds.ts";
 import { withoutPosition } from "./positions.ts";
 import { reportError } from "./report-error.ts";
 import { checkedEntries, keptByParts, restoreParts } from "./restore.ts";
 import type { Placement } from "./routing.ts";
+import { liveStateOf, logsOf } from "./runtime-state.ts";
 import { settledWithin } from "./waiting.ts";
 
 /** How long `close` waits for accepted writes before it closes the parts. The SDK uses the same limit. */
@@ -61,6 +65,8 @@ export class MixedBackend implements StoreBackend {
   readonly capabilities: Capabilities;
   /** Present if any part has it. */
   declare readonly live?: NonNullable<StoreBackend["live"]>;
+  /** Present if any part has it. */
+  declare readonly logs?: NonNullable<StoreBackend["logs"]>;
   /** Present only if every part has it. */
   declare readonly kinds?: NonNullable<StoreBackend["kinds"]>;
   /** Present if any part has it. */
@@ -87,6 +93,8 @@ export class MixedBackend implements StoreBackend {
     this.#domain = new Domain(capabilities, defaultNamespace);
     if (placement.parts.some((part) => part.live !== undefined))
       this.live = (ref, options = {}) => this.#live(ref, options);
+    if (placement.parts.some((part) => part.logs !== undefined))
+      this.logs = (ref, options = {}) => this.#logs(ref, options);
     if (placement.parts.every((part) => part.kinds !== undefined))
       this.kinds = (options = {}) =>
         this.#inspect(options, () => joinKinds(this.#gate, placement, options));
@@ -115,6 +123,23 @@ export class MixedBackend implements StoreBackend {
       const part = this.#placement.partOf(draft.ref);
       const given = draft.bodyFor(part);
       return this.#write(() => part.apply(given.format, given.body, options), options);
+    });
+  }
+
+  /** For a part without `validate`, only the mix's own checks apply. */
+  validate(
+    format: ResourceFormat,
+    body: Uint8Array,
+    options: ReadOptions = {},
+  ): Promise<ValidationResult> {
+    return this.#perform("apply", undefined, (setRef) => {
+      checkFormat(format);
+      checkBytes("body", body);
+      checkReadOptions(options);
+      this.#admit("apply", options);
+      const draft = draftFor(format, body, this.#domain, this.#adapters);
+      setRef(draft.ref);
+      return validateIn(this.#placement.partOf(draft.ref), draft, options);
     });
   }
 
@@ -274,12 +299,17 @@ export class MixedBackend implements StoreBackend {
       this.#admit("get", options);
       const full = this.#domain.reference(ref);
       setRef(full);
-      const part = this.#placement.partOf(full);
-      if (part.live !== undefined) return part.live(full, options);
-      const formats = formatsOf(part, full.kind);
-      const format = formats.includes("native") ? "native" : (formats[0] ?? "json");
-      const { ref: found } = await part.get(full, format, options);
-      return { ref: found, ready: null, reason: null, object: {} };
+      return liveStateOf(this.#placement.partOf(full), full, options);
+    });
+  }
+
+  #logs(ref: ResourceRef, options: LogOptions): Promise<LogStream> {
+    return this.#perform("logs", ref, async (setRef) => {
+      checkLogOptions(options);
+      this.#admit("get", options);
+      const full = this.#domain.reference(ref);
+      setRef(full);
+      return logsOf(this.#placement.partOf(full), full, options);
     });
   }
 
@@ -310,7 +340,7 @@ export class MixedBackend implements StoreBackend {
 
   /** Runs an operation, and adds the backend name, the verb and the reference to any error. */
   async #perform<T>(
-    verb: Verb | "live",
+    verb: Verb | "live" | "logs",
     ref: ResourceRef | undefined,
     task: (setRef: (ref: ResourceRef) => void) => Promise<T>,
   ): Promise<T> {
@@ -323,7 +353,11 @@ export class MixedBackend implements StoreBackend {
     }
   }
 
-  #reported(error: unknown, verb: Verb | "live" | "close", ref?: ResourceRef): BackendError {
+  #reported(
+    error: unknown,
+    verb: Verb | "live" | "logs" | "close",
+    ref?: ResourceRef,
+  ): BackendError {
     const isOpen = this.#closing === undefined;
     const reported = reportError(error, { backend: this.name, verb, ref, isOpen });
     this.#lastError = reported.message;

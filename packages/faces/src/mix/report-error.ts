@@ -5,7 +5,7 @@ import { BackendError, formatReference, type ResourceRef, type Verb } from "@eng
 interface ErrorContext {
   /** The name of the mix. */
   readonly backend: string;
-  readonly verb: Verb | "live" | "close";
+  readonly verb: Verb | "live" | "logs" | "close";
   readonly ref: ResourceRef | undefined;
   /** Whether the mix is open. If it is, a closed part is reported as `unavailable`. */
   readonly isOpen: boolean;
@@ -16,8 +16,11 @@ export function reportError(
   error: unknown,
   { backend, verb, ref, isOpen }: ErrorContext,
 ): BackendError {
-  // `live` is left out because callers may switch exhaustively over an error's verb.
-  const known = BackendError.from(error, { ref, verb: verb === "live" ? undefined : verb });
+  // `live` and `logs` are left out because callers may switch exhaustively over an error's verb.
+  const known = BackendError.from(error, {
+    ref,
+    verb: verb === "live" || verb === "logs" ? undefined : verb,
+  });
   const isLost = known.code === "closed" && known.backend !== undefined && isOpen;
   const subject = known.ref === undefined ? "" : ` ${formatReference(known.ref)}`;
   // A part's message already contains its name, the verb and the reference.

@@ -1,7 +1,14 @@
 /** Runtime argument checks, for callers that do not use TypeScript. */
 
 import { isBytes } from "../contract/is-bytes.ts";
-import type { ListOptions, ReadOptions, WatchOptions, WriteOptions } from "../contract/index.ts";
+import type {
+  DeleteOptions,
+  ListOptions,
+  LogOptions,
+  ReadOptions,
+  WatchOptions,
+  WriteOptions,
+} from "../contract/index.ts";
 
 /** Checks that a format is a non-empty string. Throws TypeError otherwise. */
 export function checkFormat(format: unknown): asserts format is string {
@@ -38,8 +45,13 @@ export function checkListOptions(options: ListOptions): void {
 }
 
 /** Checks the options of an apply or delete. Throws a TypeError that names the invalid option. */
-export function checkWriteOptions(verb: "apply" | "delete", options: WriteOptions): void {
+export function checkWriteOptions(
+  verb: "apply" | "delete",
+  options: WriteOptions | DeleteOptions,
+): void {
   checkReadOptions(options);
+  if (verb === "delete" && "gracePeriodSeconds" in options)
+    checkCount("options.gracePeriodSeconds", options.gracePeriodSeconds);
   const { ifRevision } = options;
   if (ifRevision === undefined) return;
   if (typeof ifRevision !== "string" || ifRevision === "")
@@ -56,6 +68,25 @@ export function checkWatchOptions(options: WatchOptions): void {
   if (bufferLimit === undefined) return;
   if (!Number.isInteger(bufferLimit) || bufferLimit < 1)
     wrong("options.bufferLimit", "a positive integer", bufferLimit);
+}
+
+/** Checks the options of logs. Throws a TypeError that names the invalid option. */
+export function checkLogOptions(options: LogOptions): void {
+  checkReadOptions(options);
+  const { container, tail, since } = options;
+  if (container !== undefined) checkText("options.container", container);
+  checkCount("options.tail", tail);
+  if (since !== undefined && !Number.isFinite(since?.getTime?.()))
+    wrong("options.since", "a valid Date", since);
+  for (const flag of ["follow", "previous", "timestamps"] as const) {
+    if (options[flag] !== undefined && typeof options[flag] !== "boolean")
+      wrong(`options.${flag}`, "a boolean", options[flag]);
+  }
+}
+
+function checkCount(what: string, count: number | undefined): void {
+  if (count !== undefined && (!Number.isSafeInteger(count) || count < 0))
+    wrong(what, "a non-negative integer", count);
 }
 
 function wrong(what: string, wanted: string, value: unknown): never {

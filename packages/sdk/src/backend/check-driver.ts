@@ -43,6 +43,7 @@ const optionalMethods = [
   "syncResource",
   "mintRevision",
   "live",
+  "logs",
   "diagnostics",
 ] as const satisfies readonly (keyof Driver)[];
 

@@ -11,6 +11,8 @@ import {
   type Diagnostics,
   type ListOptions,
   type LiveState,
+  type LogOptions,
+  type LogStream,
   type ReadOptions,
   type Resource,
   type ResourceFormat,
@@ -18,6 +20,7 @@ import {
   type ResourceRef,
   type RestoreOptions,
   type StoreBackend,
+  type ValidationResult,
   type Verb,
   type Watch,
   type WatchOptions,
@@ -29,6 +32,7 @@ import {
   checkBytes,
   checkFormat,
   checkListOptions,
+  checkLogOptions,
   checkReadOptions,
   checkText,
   checkWatchOptions,
@@ -43,6 +47,7 @@ import type { ChangeStream } from "./changes/change-stream.ts";
 import type { CacheUpdater } from "./changes/cache-updater.ts";
 import type { Lifecycle } from "./lifecycle.ts";
 import { LiveReads } from "./live-reads.ts";
+import { LogReads } from "./log-reads.ts";
 import { listResources } from "./list-resources.ts";
 import { openWatch } from "./watch/open-watch.ts";
 import type { StoreState } from "./store-state.ts";
@@ -76,8 +81,9 @@ export interface CoreParts {
 export class CoreBackend implements StoreBackend {
   readonly name: string;
   readonly capabilities: Capabilities;
-  /** These three methods exist only if the driver supports them. */
+  /** These methods exist only if the driver supports them. */
   declare readonly live?: NonNullable<StoreBackend["live"]>;
+  declare readonly logs?: NonNullable<StoreBackend["logs"]>;
   declare readonly apiResources?: NonNullable<StoreBackend["apiResources"]>;
   declare readonly wouldKeep?: NonNullable<StoreBackend["wouldKeep"]>;
   readonly #driver: Driver;
@@ -90,6 +96,7 @@ export class CoreBackend implements StoreBackend {
   readonly #updater: CacheUpdater;
   readonly #feed: ChangeStream | undefined;
   readonly #liveReads: LiveReads;
+  readonly #logReads: LogReads | undefined;
   /** Whether a read must first wait for writes that other handles have acknowledged. */
   readonly #readsCatchUp: boolean;
   #closing: Promise<void> | undefined;
@@ -110,6 +117,11 @@ export class CoreBackend implements StoreBackend {
     this.#writer = new Writer({ driver, state, updater, lifecycle, clock });
     this.#liveReads = new LiveReads(driver, lifecycle);
     if (driver.live !== undefined) this.live = (ref, options = {}) => this.#live(ref, options);
+    if (driver.logs !== undefined) {
+      const reads = new LogReads(driver.logs.bind(driver), lifecycle);
+      this.#logReads = reads;
+      this.logs = (ref, options = {}) => this.#logs(reads, ref, options);
+    }
     const apiResources = driver.apiResources?.bind(driver);
     if (apiResources !== undefined)
       this.apiResources = (options = {}) => this.#query(options, apiResources);
@@ -135,6 +147,22 @@ export class CoreBackend implements StoreBackend {
       about(draft.ref);
       if (options.ifRevision !== undefined) this.#domain.precondition(write, draft.ref.kind);
       return this.#writer.apply(draft, options);
+    });
+  }
+
+  validate(
+    format: ResourceFormat,
+    body: Uint8Array,
+    options: ReadOptions = {},
+  ): Promise<ValidationResult> {
+    return this.#perform("apply", undefined, (about) => {
+      checkFormat(format);
+      checkBytes("body", body);
+      checkReadOptions(options);
+      this.#admit("apply", options);
+      const draft = draftApply(format, body, this.#domain, this.#state.adapters);
+      about(draft.ref);
+      return this.#writer.validate(draft, options);
     });
   }
 
@@ -275,6 +303,7 @@ export class CoreBackend implements StoreBackend {
   async #close(): Promise<void> {
     this.#lifecycle.closing();
     this.#liveReads.close();
+    this.#logReads?.close();
     this.#state.broadcaster.end();
     try {
       await this.#writer.close(this.#closeTimeoutMs);
@@ -300,6 +329,21 @@ export class CoreBackend implements StoreBackend {
       const mayExist = !this.#readsCatchUp || (await this.#catchUpResource(full, options));
       this.#entryOf(full, mayExist);
       return this.#liveReads.read(full, options.signal);
+    });
+  }
+
+  #logs(reads: LogReads, ref: ResourceRef, options: LogOptions): Promise<LogStream> {
+    return this.#perform("logs", ref, async (about) => {
+      checkLogOptions(options);
+      this.#admit("get", options);
+      const full = this.#addressed(ref);
+      about(full);
+      const mayExist = !this.#readsCatchUp || (await this.#catchUpResource(full, options));
+      this.#entryOf(full, mayExist);
+      this.#lifecycle.checkOpen();
+      return reads.open(full, options, (error) =>
+        this.#reported(error, { verb: "logs", ref: full }),
+      );
     });
   }
 
@@ -355,7 +399,7 @@ export class CoreBackend implements StoreBackend {
    * ends the outage.
    */
   async #perform<T>(
-    verb: Verb | "live",
+    verb: Verb | "live" | "logs",
     ref: ResourceRef | undefined,
     task: (about: (ref: ResourceRef) => void) => Promise<T>,
   ): Promise<T> {
@@ -372,10 +416,13 @@ export class CoreBackend implements StoreBackend {
 
   #reported(
     error: unknown,
-    about: { readonly verb: Verb | "live" | "close"; readonly ref?: ResourceRef | undefined },
+    about: {
+      readonly verb: Verb | "live" | "logs" | "close";
+      readonly ref?: ResourceRef | undefined;
+    },
   ): BackendError {
-    // `live` is not in the `verb` type, and callers may switch on that type exhaustively.
-    const verb = about.verb === "live" ? undefined : about.verb;
+    // `live` and `logs` are not in the `verb` type, and callers may switch on that type exhaustively.
+    const verb = about.verb === "live" || about.verb === "logs" ? undefined : about.verb;
     // Skip `from` for a BackendError: it formats the stack, which would be most of the cost of a
     // `not_found`.
     const known = BackendError.is(error) ? error : BackendError.from(error);

@@ -4,6 +4,7 @@ import type {
   ApiResource,
   KeptResource,
   LiveState,
+  LogSelection,
   RemovalPlan,
   ResourceRef,
   Revision,
@@ -67,11 +68,15 @@ export interface Driver {
   read?(ref: ResourceRef): Promise<LoadedEntry | undefined>;
   /**
    * Throws, usually `invalid_manifest`, if the system would reject this entry. A restore checks all
-   * of its writes before making any, and passes the whole snapshot as `restored`.
+   * of its writes before making any, and passes the whole snapshot as `restored`. `validate` calls it
+   * without a write.
    */
-  check?(entry: StoredEntry, restored?: readonly StoredEntry[]): Promise<void> | void;
+  check?(
+    entry: StoredEntry,
+    restored?: readonly StoredEntry[],
+  ): Promise<Accepted | void> | Accepted | void;
   /** Makes an already stored entry durable. Called before an apply is reported as `unchanged`. */
-  confirm?(entry: StoredEntry): Promise<void>;
+  confirm?(entry: StoredEntry): Promise<Accepted | void>;
   /** Returns a never-used revision for the envelope about to be put. Default: the SDK creates one. */
   mintRevision?(envelope: Uint8Array): Revision;
 
@@ -97,6 +102,16 @@ export interface Driver {
    * resource that should be running but is not as `ready: false`, not as an error.
    */
   live?(ref: ResourceRef, signal: AbortSignal): Promise<Omit<LiveState, "ref"> | undefined>;
+  /**
+   * Returns a stored resource's output. Stop reading when the signal is aborted, which happens at the end of every stream.
+   * Throw `unsupported` for a kind without logs, and `invalid_reference` for a container that is not named, unknown or not
+   * started yet.
+   */
+  logs?(
+    ref: ResourceRef,
+    options: LogSelection,
+    signal: AbortSignal,
+  ): Promise<AsyncIterable<Uint8Array>>;
   /** Returns the kinds that the system currently serves. */
   apiResources?(signal: AbortSignal | undefined): Promise<readonly ApiResource[]>;
   /**
@@ -144,8 +159,14 @@ export interface LoadedStore {
  */
 export type Expected = Revision | "absent" | undefined;
 
+/** What `check`, `confirm` and `put` may return about an entry that they accept. */
+export interface Accepted {
+  /** Lines for the user, such as a field that has no effect. They become the apply's `warnings`. Default: none. */
+  readonly warnings?: readonly string[] | undefined;
+}
+
 /** The result of a successful write. Only drivers with `changes` have to return one. */
-export interface Written {
+export interface Written extends Accepted {
   /** The position of the stream event that contains this write. Required with `changes`. */
   readonly position?: Position;
   /**
@@ -166,6 +187,8 @@ export interface Written {
 export interface RemoveOptions {
   /** If false, report an unfinished delete as `pending` at once instead of waiting for it. */
   readonly wait: boolean;
+  /** How long a running resource gets to stop, in whole seconds, if the caller overrides the manifest. */
+  readonly gracePeriodSeconds?: number;
 }
 
 /** The part of a store that a call is about to read. */

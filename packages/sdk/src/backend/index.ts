@@ -6,6 +6,7 @@ export {
   checkBytes,
   checkFormat,
   checkListOptions,
+  checkLogOptions,
   checkReadOptions,
   checkText,
   checkWatchOptions,

@@ -3,6 +3,7 @@
 export * from "./backend-error.ts";
 export * from "./capabilities.ts";
 export * from "./live-state.ts";
+export * from "./logs.ts";
 export * from "./managed.ts";
 export * from "./options.ts";
 export * from "./resource.ts";

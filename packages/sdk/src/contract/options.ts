@@ -57,6 +57,11 @@ export interface DeleteOptions extends WriteOptions {
    * `pending`. A backend may ignore it. Default true: wait for the backend's time limit first.
    */
   readonly wait?: boolean;
+  /**
+   * How long a running resource gets to stop before it is killed, in whole seconds. A backend may ignore it. Default: what
+   * the manifest says.
+   */
+  readonly gracePeriodSeconds?: number;
 }
 
 /** Options of watch. */

@@ -85,4 +85,14 @@ export interface ApplyResult {
   readonly operation: "created" | "replaced" | "unchanged";
   /** The revision that is stored now. */
   readonly revision: Revision;
+  /** What the user should know although the manifest was accepted, one line each. Absent if there is nothing. */
+  readonly warnings?: readonly string[];
+}
+
+/** The result of validating a manifest that the backend would accept. */
+export interface ValidationResult {
+  /** The resource that the body declared. */
+  readonly ref: ResourceRef;
+  /** As {@link ApplyResult.warnings}. An apply can return more, because some show only when it writes. */
+  readonly warnings?: readonly string[];
 }

@@ -4,6 +4,7 @@
 
 import type { Capabilities } from "./capabilities.ts";
 import type { LiveState } from "./live-state.ts";
+import type { LogOptions, LogStream } from "./logs.ts";
 import type { ApiResource, KeptResource, RemovalPlan } from "./managed.ts";
 import type {
   DeleteOptions,
@@ -19,6 +20,7 @@ import type {
   ResourceFormat,
   ResourceList,
   ResourceRef,
+  ValidationResult,
 } from "./resource.ts";
 import type { Watch } from "./watch.ts";
 
@@ -123,6 +125,23 @@ export interface StoreBackend extends AsyncDisposable {
    * if (state?.ready === false) console.log(state.reason);
    */
   live?(ref: ResourceRef, options?: ReadOptions): Promise<LiveState>;
+
+  /**
+   * Reads what a running resource has printed. Only backends whose system runs resources have this method. Rejects with
+   * `not_found` if the resource does not exist, with `unsupported` for a kind without logs, and with `invalid_reference` for
+   * a container that is not named, unknown or not started yet. Closing the store ends the stream. Its errors have no `verb`.
+   */
+  logs?(ref: ResourceRef, options?: LogOptions): Promise<LogStream>;
+
+  /**
+   * Checks a manifest as {@link apply} does, and writes nothing. Rejects with the error that the apply would get for its
+   * content, usually `invalid_manifest`. Every backend from `createBackend` has it.
+   */
+  validate?(
+    format: ResourceFormat,
+    body: Uint8Array,
+    options?: ReadOptions,
+  ): Promise<ValidationResult>;
 
   /**
    * Returns the sorted kinds that have at least one resource, as fresh as a list. Every backend

@@ -58,6 +58,8 @@ class TracedBackend implements StoreBackend {
   declare readonly live?: NonNullable<StoreBackend["live"]>;
   /** Forwarded without tracing, if the backend has it. */
   declare readonly kinds?: NonNullable<StoreBackend["kinds"]>;
+  declare readonly logs?: NonNullable<StoreBackend["logs"]>;
+  declare readonly validate?: NonNullable<StoreBackend["validate"]>;
   declare readonly apiResources?: NonNullable<StoreBackend["apiResources"]>;
   declare readonly wouldKeep?: NonNullable<StoreBackend["wouldKeep"]>;
   readonly #backend: StoreBackend;
@@ -69,6 +71,8 @@ class TracedBackend implements StoreBackend {
   constructor(backend: StoreBackend) {
     this.#backend = backend;
     if (backend.live !== undefined) this.live = backend.live.bind(backend);
+    if (backend.logs !== undefined) this.logs = backend.logs.bind(backend);
+    if (backend.validate !== undefined) this.validate = backend.validate.bind(backend);
     if (backend.kinds !== undefined) this.kinds = backend.kinds.bind(backend);
     if (backend.apiResources !== undefined) this.apiResources = backend.apiResources.bind(backend);
     if (backend.wouldKeep !== undefined) this.wouldKeep = backend.wouldKeep.bind(backend);

@@ -19,9 +19,10 @@ export type MyBackendSystem = Map<string, LoadedEntry>;
  * The `Driver` type documents the other optional methods. If other processes write to the system,
  * add `changes` and `sync`, and optionally `syncResource`. If the system has its own revisions, add
  * `mintRevision`. If it validates objects or needs them in a certain order, add `check` and
- * `restoreOrder`. Add `confirm` to make loaded entries durable, and `live` to report the status of
- * running objects. For a system that manages its objects, as Kubernetes does, see `mustKeep`,
- * `checkReadable` and `apiResources`. Use `failureSignal` to report a failure outside a write.
+ * `restoreOrder`. Add `confirm` to make loaded entries durable, and `live` and `logs` to report the
+ * status and output of running objects. For a system that manages its objects, as Kubernetes does,
+ * see `mustKeep`, `checkReadable` and `apiResources`. Use `failureSignal` to report a failure
+ * outside a write.
  */
 export function createMyBackendDriver(system: MyBackendSystem): Driver {
   return {

@@ -14,7 +14,7 @@ const maxConcurrentChecks = 8;
 /** The dependencies of `checkEntries`. */
 export interface CheckParts {
   /** Rejects with a BackendError if the system would not accept the entry. */
-  readonly check: (entry: Entry) => Promise<void>;
+  readonly check: (entry: Entry) => Promise<unknown>;
   /** The driver's concurrency limit. */
   readonly limit: number;
   readonly ticket: WriteTicket;

@@ -4,15 +4,17 @@ import {
   BackendError,
   type ApplyResult,
   type DeleteOptions,
+  type ReadOptions,
   type ResourceRef,
   type RestoreOptions,
   type Revision,
+  type ValidationResult,
   type WriteOptions,
 } from "../../contract/index.ts";
 import type { Steps } from "../../codec/steps.ts";
 import { referenceKey } from "../../reference/index.ts";
 import { awaitWrite, Deadline, WriteTicket } from "./await-write.ts";
-import type { Driver, Expected, Written } from "../driver.ts";
+import type { Accepted, Driver, Expected, Written } from "../driver.ts";
 import { ForeignObjectError, StoreFailedError } from "../driver-errors.ts";
 import { checkEntries } from "./check-entries.ts";
 import { equalBytes } from "../cache/bytes.ts";
@@ -36,6 +38,7 @@ import { isPending, PendingDeletes } from "./pending-deletes.ts";
 import { defaultConcurrentWrites, restoreEntries } from "./restore-entries.ts";
 import type { WriteBasis, StoreState } from "../store-state.ts";
 import { withoutEffect } from "../without-effect.ts";
+import { warningsOf } from "./warnings.ts";
 import { WriteQueue } from "./write-queue.ts";
 
 /** The dependencies of a Writer. */
@@ -96,11 +99,17 @@ export class Writer {
   apply(draft: Draft, { ifRevision, signal }: WriteOptions): Promise<ApplyResult> {
     const { ref, envelope } = draft;
     let isChecked = this.#driver.check === undefined;
+    let checked: Accepted | void;
     return this.#write(ref, signal, (present, { isDamaged, isLastTry }) => {
       checkPrecondition(present, isDamaged, ifRevision);
       if (present !== undefined && !isDamaged && this.#isUnchanged(present, envelope))
         return {
-          answer: { ref: { ...ref }, operation: "unchanged", revision: present.revision },
+          answer: (confirmed): ApplyResult => ({
+            ref: { ...ref },
+            operation: "unchanged",
+            revision: present.revision,
+            ...warningsOf(confirmed),
+          }),
           confirms: present,
         };
       const expected = ifRevision ?? this.#expected(present, isDamaged || isLastTry);
@@ -110,27 +119,44 @@ export class Writer {
         check: isChecked
           ? undefined
           : async () => {
-              await this.#check(entry);
+              checked = await this.#check(entry);
               isChecked = true;
             },
         send: () => this.#driver.put(entry, expected, signal),
         complete: async (written): Promise<ApplyResult> => {
           const revision = await this.#updater.put(entry, written);
           const operation = existedBefore(written, present) ? "replaced" : "created";
-          return { ref: { ...ref }, operation, revision };
+          return { ref: { ...ref }, operation, revision, ...warningsOf(checked, written) };
         },
       };
     });
   }
 
-  delete(ref: ResourceRef, { ifRevision, signal, wait = true }: DeleteOptions): Promise<void> {
+  /** Runs `Driver.check` in the resource's queue, so that it never overlaps a write of the same resource. */
+  validate(draft: Draft, { signal }: ReadOptions): Promise<ValidationResult> {
+    const ticket = new WriteTicket();
+    const check = async (): Promise<ValidationResult> => {
+      ticket.throwIfAbandoned();
+      this.#lifecycle.checkAvailable();
+      const ref = { ...draft.ref };
+      if (this.#driver.check === undefined) return { ref };
+      const entry = entryOf(draft, this.#mintRevision(draft.envelope));
+      return { ref, ...warningsOf(await this.#check(entry)) };
+    };
+    const result = this.#queue.run(referenceKey(draft.ref), () => this.#queue.limited(check));
+    return awaitWrite(result, ticket, signal, this.#closeDeadline);
+  }
+
+  delete(ref: ResourceRef, options: DeleteOptions): Promise<void> {
+    const { ifRevision, signal, wait = true, gracePeriodSeconds } = options;
+    const removal = { wait, ...(gracePeriodSeconds !== undefined && { gracePeriodSeconds }) };
     return this.#write(ref, signal, (present, { isDamaged, isLastTry }) => {
       if (present === undefined && !isDamaged) throw notFound();
       checkPrecondition(present, isDamaged, ifRevision);
       const expected = ifRevision ?? this.#expected(present, isDamaged || isLastTry);
       return {
         expected,
-        send: () => this.#driver.remove(ref, expected, signal, { wait }),
+        send: () => this.#driver.remove(ref, expected, signal, removal),
         onPending: () => this.#deletes.add(ref, present),
         complete: async (written) => {
           await this.#updater.removed(ref, written);
@@ -299,26 +325,26 @@ export class Writer {
     }
     if (known === undefined) return undefined;
     if ("refusal" in decision) throw decision.refusal;
-    await this.#confirm(decision.confirms);
-    return async () => decision.answer;
+    const confirmed = await this.#confirm(decision.confirms);
+    return async () => decision.answer(confirmed);
   }
 
   /**
    * Runs `Driver.check`. Its errors always get outcome `none`, because nothing has been written
    * yet.
    */
-  async #check(entry: Entry, restored?: readonly Entry[]): Promise<void> {
+  async #check(entry: Entry, restored?: readonly Entry[]): Promise<Accepted | void> {
     try {
-      await this.#driver.check?.(entry, restored);
+      return await this.#driver.check?.(entry, restored);
     } catch (error) {
       const { code, reason, field, retryable } = this.#driverFailure(error, "none");
       throw new BackendError(code, reason, { field, retryable, outcome: "none", cause: error });
     }
   }
 
-  async #confirm(entry: Entry): Promise<void> {
+  async #confirm(entry: Entry): Promise<Accepted | void> {
     try {
-      await this.#driver.confirm?.(entry);
+      return await this.#driver.confirm?.(entry);
     } catch (error) {
       throw this.#driverFailure(error, "none");
     }
