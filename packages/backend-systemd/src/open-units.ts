@@ -7,6 +7,7 @@ import { fileError } from "@engenho/sdk/files";
 import { Bus } from "./bus.ts";
 import { unitInspector } from "./live-unit.ts";
 import { Manager } from "./manager.ts";
+import { refusingWrites } from "./read-only-driver.ts";
 import { RecordDriver } from "./record-driver.ts";
 import { Records } from "./records.ts";
 import type { Supervisor, SupervisorParts } from "./supervisor.ts";
@@ -34,7 +35,10 @@ export interface UnitStoreOptions {
   readonly adopt?: boolean;
   /** How long a delete waits for its unit to stop, in milliseconds. After that its outcome is `pending`. Default 10,000. */
   readonly stopTimeoutMs?: number;
-  /** If true, opening the store leaves the machine's units as they are. Default false. */
+  /**
+   * If true, opening the store creates and changes nothing, and writes fail with `unsupported`. A store that does not exist is
+   * empty. Several read-only handles can be open at once. Default false.
+   */
   readonly readOnly?: boolean;
 }
 
@@ -56,7 +60,7 @@ export async function openUnits(
 ): Promise<StoreBackend> {
   checkOptions(options);
   const driver = await openDriver(options, storeKind);
-  return await createBackend(driver, {
+  return await createBackend(options.readOnly === true ? refusingWrites(driver) : driver, {
     name: storeKind.name,
     capabilities: {
       durability: "power-loss",
@@ -87,14 +91,20 @@ async function openDriver(
   const manager = new Manager(bus);
   try {
     const searchPath = (await manager.unitPath()).map((path) => join(root, path));
-    // These do not exist for a user who has never had units.
-    await mkdir(host.unitDirectory, { recursive: true });
-    await mkdir(host.scratchDirectory, { recursive: true });
+    if (!readOnly) {
+      // These do not exist for a user who has never had units.
+      await mkdir(host.unitDirectory, { recursive: true });
+      await mkdir(host.scratchDirectory, { recursive: true });
+    }
     const kindNames = kinds.map(({ kind }) => kind);
-    const records = await Records.open(directory, kindNames);
+    const records = readOnly
+      ? await Records.openToRead(directory)
+      : await Records.open(directory, kindNames);
     const files = new UnitFiles(host.unitDirectory, searchPath, records.id);
     const temporaryPrefix = `${prefix}engenho-${records.id}-`;
     const validator = createUnitValidator(host.scratchDirectory, temporaryPrefix, manager);
+    // Closing would remove the files that a killed process left.
+    if (readOnly) validator.close = () => undefined;
     const inspect = unitInspector(manager, host.journalArguments);
     const supervisor = await createSupervisor({
       root,

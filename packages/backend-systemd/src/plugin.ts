@@ -27,7 +27,10 @@ export const plugin: BackendPlugin = {
           "runtime=docker needs an image that only sleeps: add &pauseImage=IMAGE",
         );
       }
-      return { ...location, open: () => createSupervisedBackend(parameters) };
+      return {
+        ...location,
+        open: ({ readOnly = false }) => createSupervisedBackend({ ...parameters, readOnly }),
+      };
     }
     if (target !== "" && target !== "user") {
       throw invalidAddress("invalid systemd address: use systemd:, systemd:user or systemd:pods");
@@ -36,6 +39,9 @@ export const plugin: BackendPlugin = {
       throw invalidAddress("runtime and pauseImage apply only to Pods: use systemd:pods");
     }
     const userUnits = target === "user";
-    return { ...location, open: () => createSystemdBackend({ ...parameters, userUnits }) };
+    return {
+      ...location,
+      open: ({ readOnly = false }) => createSystemdBackend({ ...parameters, userUnits, readOnly }),
+    };
   },
 };

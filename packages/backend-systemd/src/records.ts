@@ -1,7 +1,7 @@
 /** The store's data: one record file for each resource, with its revision and envelope. Units are rendered from the records. */
 
 import { createHash, randomUUID } from "node:crypto";
-import { closeSync, constants, openSync } from "node:fs";
+import { closeSync, constants, existsSync, openSync } from "node:fs";
 import { mkdir, open, readdir, readFile, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import {
@@ -26,9 +26,17 @@ export class Records {
   /** Marks the unit files that belong to this store. It does not change when the directory is moved. */
   readonly id: string;
   readonly #directory: string;
-  readonly #lock: number;
+  /** Undefined for a read-only handle of a directory without a lock file. */
+  readonly #lock: number | undefined;
+  readonly #isReadOnly: boolean;
 
-  private constructor(directory: string, lock: number, id: string) {
+  private constructor(
+    directory: string,
+    lock: number | undefined,
+    id: string,
+    isReadOnly: boolean,
+  ) {
+    this.#isReadOnly = isReadOnly;
     this.#directory = directory;
     this.#lock = lock;
     this.id = id;
@@ -42,26 +50,43 @@ export class Records {
     const flags = constants.O_RDWR | constants.O_CREAT | constants.O_NOFOLLOW;
     const lock = openSync(join(directory, "_lock"), flags, 0o600);
     try {
-      const reason = `the store ${directory} is open in another process or handle: close that one first`;
-      if (!tryLock(lock)) throw new BackendError("locked", reason);
+      if (!tryLock(lock)) throw lockedError(directory);
       // These directories, and renames that a killed process made in them, may not be durable yet.
       await Promise.all([...new Set(kindDirectories.flatMap(withParents))].map(syncDirectory));
-      return new Records(directory, lock, await readOrCreateId(directory));
+      return new Records(
+        directory,
+        lock,
+        (await readId(directory)) ?? (await createId(directory)),
+        false,
+      );
     } catch (error) {
       closeSync(lock);
       throw error;
     }
   }
 
-  /** Reads every record, and removes the temporary files that a killed process left. */
+  /** Like `open`, but creates nothing, and shares the lock with other readers. */
+  static async openToRead(directory: string): Promise<Records> {
+    const id = await readId(directory);
+    const path = join(directory, "_lock");
+    if (!existsSync(path)) return new Records(directory, undefined, id ?? randomUUID(), true);
+    const lock = openSync(path, constants.O_RDONLY | constants.O_NOFOLLOW);
+    if (tryLock(lock, { shared: true }))
+      return new Records(directory, lock, id ?? randomUUID(), true);
+    closeSync(lock);
+    throw lockedError(directory);
+  }
+
+  /** Reads every record. A writable handle also removes the temporary files that a killed process left. */
   async load(): Promise<{ entries: StoredEntry[]; damaged: DamagedRecord[] }> {
     const entries: StoredEntry[] = [];
     const damaged: DamagedRecord[] = [];
+    if (this.#isReadOnly && !existsSync(this.#directory)) return { entries, damaged };
     for (const file of await readdir(this.#directory, { recursive: true })) {
       const [kind = "", fileName] = file.split("/");
       if (fileName === undefined) continue;
       if (fileName.startsWith(".engenho-")) {
-        await rm(join(this.#directory, file));
+        if (!this.#isReadOnly) await rm(join(this.#directory, file));
         continue;
       }
       const [name = "", namespace] = fileName.split(":").toReversed();
@@ -103,7 +128,7 @@ export class Records {
 
   /** Releases the lock. */
   close(): void {
-    closeSync(this.#lock);
+    if (this.#lock !== undefined) closeSync(this.#lock);
   }
 
   /** The separator is a colon, which names and namespaces cannot contain. */
@@ -129,17 +154,28 @@ async function syncDirectory(path: string): Promise<void> {
   }
 }
 
-/** Returns the store's ID, and creates one for a new store. */
-async function readOrCreateId(directory: string): Promise<string> {
+function lockedError(directory: string): BackendError {
+  const reason = `the store ${directory} is open in another process or handle: close that one first`;
+  return new BackendError("locked", reason);
+}
+
+/** Returns the store's ID, or undefined for a new store. */
+async function readId(directory: string): Promise<string | undefined> {
   const path = join(directory, "_store");
   const bytes = await readIfExists(path);
-  const [fileVersion, id] = bytes?.toString().trim().split(" ") ?? [version, randomUUID()];
+  if (bytes === undefined) return undefined;
+  const [fileVersion, id] = bytes.toString().trim().split(" ");
   if (fileVersion !== version || id === undefined)
     throw new BackendError(
       "unsupported",
       `${path} has an unknown format: upgrade @engenho/backend-systemd`,
     );
-  if (bytes === undefined) await replaceFile(path, Buffer.from(`${version} ${id}\n`));
+  return id;
+}
+
+async function createId(directory: string): Promise<string> {
+  const id = randomUUID();
+  await replaceFile(join(directory, "_store"), Buffer.from(`${version} ${id}\n`));
   return id;
 }
 

@@ -75,6 +75,7 @@ export class UnitFiles {
 
   /** The names of the store's units that match. */
   list(matches: (name: string) => boolean): readonly string[] {
+    if (!fs.existsSync(this.#directory)) return [];
     const names = fs.readdirSync(this.#directory).filter(matches);
     return names.filter((name) => !name.startsWith(".") && this.read(name) !== undefined);
   }

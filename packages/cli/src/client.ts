@@ -8,7 +8,7 @@ import { kubeKinds } from "./kinds/kube-kinds.ts";
 import { withSystemKinds } from "./kinds/system-kinds.ts";
 import { defaultNamespace as fallbackNamespace, type OpenMode } from "./open-options.ts";
 import { useUrlAdvice, withLockAdvice } from "./open-reader.ts";
-import { openFor } from "./open-store.ts";
+import { openFor, warnOfDrift } from "./open-store.ts";
 import type { ReadManifest } from "./read-files.ts";
 import { connectToServer, isServerUrl } from "./server/connection.ts";
 import { readServedStore } from "./server/served-store.ts";
@@ -52,6 +52,7 @@ export async function connect(
     throw withLockAdvice(error, useUrlAdvice);
   });
   try {
+    if (mode === "read") warnOfDrift(terminal, store);
     const client = await clientOf(store);
     const close = async (): Promise<void> => {
       await client[Symbol.asyncDispose]();

@@ -12,6 +12,8 @@ import type { PluginSources } from "./plugins.ts";
 export interface OpenOptions extends PluginSources {
   /** Whether a store that does not exist is created, and a cluster file's `misplaced: move` is carried out. Default: true. */
   readonly create?: boolean;
+  /** If true, opening creates, repairs and starts nothing, and the store may refuse writes. Default: false. */
+  readonly readOnly?: boolean;
   /** Receives progress, such as `1000 of 5000 files`. */
   readonly onProgress?: (detail: string) => void;
 }
@@ -21,9 +23,10 @@ export const defaultNamespace = "default";
 
 /**
  * `create` is for commands that add resources. With `existing`, a mistyped path is an error and does not become a new store.
- * `preview` creates nothing either, but treats a missing store as empty.
+ * `read` is the same for commands that never write, so that opening repairs and starts nothing. `preview` is like `read`, but
+ * treats a missing store as empty.
  */
-export type OpenMode = "create" | "existing" | "preview";
+export type OpenMode = "create" | "existing" | "read" | "preview";
 
 export async function openLocation(
   location: StoreLocation,
@@ -31,7 +34,13 @@ export async function openLocation(
   onProgress: OpenOptions["onProgress"],
 ): Promise<StoreBackend> {
   try {
-    return await location.open({ create: mode === "create", defaultNamespace, onProgress });
+    const readOnly = mode === "read" || mode === "preview";
+    return await location.open({
+      create: mode === "create",
+      readOnly,
+      defaultNamespace,
+      onProgress,
+    });
   } catch (error) {
     if (mode !== "preview" || !BackendError.is(error, "not_found")) throw error;
     // Declared exclusive, like a directory, so that it can be mixed with a shared store.

@@ -12,7 +12,7 @@ export const useUrlAdvice = "use the server's URL as the address";
 export async function openReader(terminal: Terminal, address: string): Promise<StoreReader> {
   if (isServerUrl(address))
     return readServedStore(await connectToServer(address, terminal.environment));
-  return openFor(terminal, address, "existing").catch((error: unknown) => {
+  return openFor(terminal, address, "read").catch((error: unknown) => {
     throw withLockAdvice(error, useUrlAdvice);
   });
 }

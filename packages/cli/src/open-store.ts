@@ -9,6 +9,7 @@ import { openLocation, type OpenMode, type OpenOptions } from "./open-options.ts
 import { pluginsOf, type PluginSources } from "./plugins.ts";
 import { withProgress } from "./progress.ts";
 import type { ReadManifest } from "./read-files.ts";
+import { unitLines } from "./unit-diagnostics.ts";
 import { visible } from "./visible.ts";
 
 /**
@@ -21,7 +22,8 @@ import { visible } from "./visible.ts";
  * await using store = await openStore("./data");
  */
 export async function openStore(address: string, options: OpenOptions = {}): Promise<StoreBackend> {
-  const mode = options.create === false ? "existing" : "create";
+  const writableMode = options.create === false ? "existing" : "create";
+  const mode = options.readOnly === true ? "read" : writableMode;
   if (isClusterFile(address))
     return openFace(await onlyFace(address, options), mode, options.onProgress);
   const { location } = await pluginsOf(options).resolve(address);
@@ -45,6 +47,12 @@ export async function openFor(
   return withProgress(terminal, `opening ${redactAddress(address)}`, (onProgress) =>
     openLocation(location, mode, onProgress),
   );
+}
+
+/** Warns of the units that were changed outside the store. What a command reads from the store does not show those changes. */
+export function warnOfDrift(terminal: Terminal, store: Pick<StoreBackend, "diagnostics">): void {
+  for (const line of unitLines(store.diagnostics(), "drift"))
+    terminal.log(visible(`warning: ${line}`));
 }
 
 /** Like {@link openFor}, for a face that has already been read. */

@@ -6,6 +6,7 @@ import { type Command, exactly, Findings, type Terminal } from "../command.ts";
 import { type Difference, differences, summaryOf } from "../differences.ts";
 import { isFile } from "../find-files.ts";
 import { openReader } from "../open-reader.ts";
+import { warnOfDrift } from "../open-store.ts";
 import { withProgress } from "../progress.ts";
 import { at, readInput } from "../read-input.ts";
 import { counted } from "../table-text.ts";
@@ -42,5 +43,6 @@ async function entriesOf(address: string, terminal: Terminal): Promise<readonly 
   if (address === "-" || (!isClusterFile(address) && isFile(address)))
     return at(address, async () => decodeSnapshot(await readInput(address)));
   await using store = await openReader(terminal, address);
+  warnOfDrift(terminal, store);
   return decodeSnapshot(await withProgress(terminal, `reading ${address}`, () => store.snapshot()));
 }

@@ -19,6 +19,7 @@ import { withProgress } from "../progress.ts";
 import { diagnosticLines, readinessOf, type StoreReader } from "../store-reader.ts";
 import { isSuiteInstalled, suitePackage } from "../suite-package.ts";
 import { counted } from "../table-text.ts";
+import { unitLines } from "../unit-diagnostics.ts";
 import { visible } from "../visible.ts";
 
 type Check = readonly [result: "ok" | "note" | "problem", text: string];
@@ -94,7 +95,7 @@ async function* examineFace(
     void errors.push(withLockAdvice(error, useUrlAdvice));
   const manifests = await readFaceManifests(plan).catch(record);
   await using store = await withProgress(terminal, `opening ${name}`, (onProgress) =>
-    openFace(plan, "existing", onProgress),
+    openFace(plan, "read", onProgress),
   ).catch(record);
   yield* errors.map(problemOf);
   for (const problem of await checkRoutes(plan, store, manifests ?? [])) yield ["problem", problem];
@@ -124,13 +125,15 @@ async function* examineStore(
   ];
   if (diagnostics.state === "failed")
     problems.push(`the store has failed (${diagnostics.lastError}): restart the server`);
-  for (const problem of problems) yield ["problem", `${name}: ${problem}`];
+  const unitProblems = [...unitLines(diagnostics, "drift"), ...unitLines(diagnostics, "notRun")];
+  for (const problem of new Set([...problems, ...unitProblems]))
+    yield ["problem", `${name}: ${problem}`];
 
   // Finding the resources requires a snapshot, which a store with one of these problems cannot take.
   if (problems.length > 0 || store.live === undefined || snapshot === "none") return;
   try {
     const unready = await withProgress(terminal, `checking ${name}`, (report) =>
-      findUnready(store, report),
+      findUnready(store, unitProblems, report),
     );
     for (const problem of unready) yield ["problem", `${name}: ${problem}`];
   } catch (error) {
@@ -138,8 +141,10 @@ async function* examineStore(
   }
 }
 
+/** @param reported Problems that have been printed, each as `unit: reason`. */
 async function findUnready(
   store: StoreReader,
+  reported: readonly string[],
   report: (detail: string) => void,
 ): Promise<readonly string[]> {
   const problems: string[] = [];
@@ -147,8 +152,11 @@ async function findUnready(
   for (const [index, { ref }] of entries.entries()) {
     report(`${index} of ${entries.length}`);
     const state = await readinessOf(store, ref);
-    if (state?.ready === false)
-      problems.push(`${formatReference(ref)} is not ready: ${state.reason}`);
+    if (state?.ready !== false) continue;
+    const isReported = reported.some(
+      (line) => line.includes(ref.name) && line.endsWith(`: ${state.reason}`),
+    );
+    if (!isReported) problems.push(`${formatReference(ref)} is not ready: ${state.reason}`);
   }
   return problems;
 }

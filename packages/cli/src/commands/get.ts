@@ -21,7 +21,7 @@ export const get: Command = {
   },
   async run(values, options, terminal) {
     const format = textOption(options, "output");
-    await using client = await connect(terminal, addressOf(options, terminal), "existing");
+    await using client = await connect(terminal, addressOf(options, terminal), "read");
     const selected = selectObjects(values, options, await client.kinds());
     const lines =
       format === "yaml" || format === "json" || format === "hcl"

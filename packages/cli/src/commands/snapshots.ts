@@ -3,7 +3,7 @@
 import { BackendError, decodeSnapshot } from "@engenho/sdk";
 import { type Command, exactly, type Options, type Terminal, UsageError } from "../command.ts";
 import { openReader, withLockAdvice } from "../open-reader.ts";
-import { openFor } from "../open-store.ts";
+import { openFor, warnOfDrift } from "../open-store.ts";
 import { withProgress } from "../progress.ts";
 import { at, readInput } from "../read-input.ts";
 import { previewRestore } from "../restore/preview-restore.ts";
@@ -84,6 +84,7 @@ export const copy: Command = {
  */
 async function readSnapshot(address: string, terminal: Terminal): Promise<Snapshot> {
   await using store = await openReader(terminal, address);
+  warnOfDrift(terminal, store);
   const bytes = await withProgress(terminal, `reading ${address}`, () => store.snapshot());
   const entries = decodeSnapshot(bytes);
   const skippedKinds = diagnosticLines(store.diagnostics(), "skippedKinds");
@@ -126,6 +127,7 @@ async function fill(
   const needsReplace = resources + damaged > 0 && options["replace"] !== true;
   const content = `${address} already has ${counted(resources + damaged, "resource")}`;
   if (isDryRun) {
+    warnOfDrift(terminal, store);
     await previewRestore(store, source, terminal);
     if (needsReplace) terminal.log(`${content}, so the real run requires --replace`);
   } else if (needsReplace) {

@@ -25,7 +25,7 @@ export const watch: Command = {
   },
   async run(values, options, terminal) {
     const address = addressOf(options, terminal);
-    await using client = await connect(terminal, address, "existing");
+    await using client = await connect(terminal, address, "read");
     const [selected, ...others] = selectObjects(values, options, await client.kinds());
     if (selected === undefined || others.length > 0)
       throw new UsageError("expected one kind and at most one name");

@@ -58,6 +58,8 @@ export interface StoreLocation {
 export interface StoreOpenOptions {
   /** False for commands that only read: a store that does not exist should then be `not_found`, and not be created. */
   readonly create: boolean;
+  /** True for commands that never write. Opening must then not repair or start anything, and writes may be refused. Default: false. */
+  readonly readOnly?: boolean | undefined;
   /** Pass this on to `createBackend`, unless the system has a default namespace of its own. */
   readonly defaultNamespace: string;
   /** Receives progress of a slow open, such as `1000 of 5000 files`. */
