@@ -6,11 +6,17 @@ import type { StoreBackend } from "@engenho/sdk";
 import { type KubeRequest, serveHttp, serveInProcess } from "./http/transport.ts";
 import { Cleaner } from "./resources/cleaner.ts";
 import { ObjectStore } from "./resources/object-store.ts";
+import { Controllers } from "./workloads/controllers.ts";
 
 /** Options of {@link createKubeApi}. */
 export interface KubeApiOptions {
   /** Refuses to create an object in a namespace that does not exist, as a cluster does. Default: false. */
   readonly requireNamespaces?: boolean;
+  /**
+   * Called with the kind when a client writes one of `workloadKinds` to a store that runs Pods, and kube-controller-manager
+   * is not connected. It is called again only after one has connected and left.
+   */
+  readonly onMissingController?: (kind: string) => void;
 }
 
 /** An open Kubernetes API. */
@@ -37,11 +43,11 @@ export interface KubeApi extends AsyncDisposable {
  */
 export async function createKubeApi(
   backend: StoreBackend,
-  { requireNamespaces = false }: KubeApiOptions = {},
+  { requireNamespaces = false, onMissingController }: KubeApiOptions = {},
 ): Promise<KubeApi> {
   const store = new ObjectStore(backend, requireNamespaces);
   const cleaner = new Cleaner(store);
-  const context = { store, cleaner };
+  const context = { store, cleaner, controllers: new Controllers(onMissingController) };
   const openResponses = new Set<Writable>();
   const track = (response: Writable): void => {
     openResponses.add(response);

@@ -4,3 +4,4 @@ export { createKubeApi, type KubeApi, type KubeApiOptions } from "./create-kube-
 export { createKubeFace, type KubeFace } from "./create-kube-face.ts";
 export type { KubeRequest } from "./http/transport.ts";
 export type { KubeFaceOptions } from "./kube-face-options.ts";
+export { workloadKinds } from "./workloads/controllers.ts";

@@ -8,12 +8,13 @@ interface MixState {
   readonly state: "closing" | "closed" | undefined;
   readonly lastError: string | null;
   readonly subscribers: number;
+  readonly routeProblems: readonly string[];
 }
 
 /** The result includes each part's own diagnostics as `parts`. */
 export function joinDiagnostics(
   backends: readonly StoreBackend[],
-  { backend, state, lastError, subscribers }: MixState,
+  { backend, state, lastError, subscribers, routeProblems }: MixState,
 ): Diagnostics {
   const parts = backends.map((part) => part.diagnostics());
   const damaged = parts.flatMap((part) =>
@@ -36,6 +37,7 @@ export function joinDiagnostics(
     ...joinLines(parts, "unreadable"),
     ...joinLines(parts, "warnings"),
     ...(skippedKinds.size > 0 && { skippedKinds: [...skippedKinds] }),
+    ...(routeProblems.length > 0 && { routeProblems: [...routeProblems] }),
     parts,
   };
 }

@@ -68,6 +68,7 @@ function domainOf(routing: Routing, kind: string, settings: MixSettings): KindDo
   const defaultNamespace =
     scope === "cluster" ? undefined : defaultNamespaceOf(routing, kind, settings);
   const names = allOf(entries.flatMap((entry) => entry.names ?? []));
+  const uses = [...new Set(entries.flatMap((entry) => entry.uses ?? []))];
   const fidelities = entries.map((entry) => entry.fidelity);
   return {
     kind,
@@ -78,6 +79,7 @@ function domainOf(routing: Routing, kind: string, settings: MixSettings): KindDo
     ...(scope !== undefined && { scope }),
     ...(defaultNamespace !== undefined && { defaultNamespace }),
     ...(names !== undefined && { names }),
+    ...(uses.length > 0 && { uses }),
     ...managementOf(routing, kind, scope),
   };
 }

@@ -5,6 +5,7 @@ import { capabilitiesOf } from "./capabilities.ts";
 import { moveMisplaced, refuseMisplaced } from "./misplaced.ts";
 import { MixedBackend } from "./mixed-backend.ts";
 import { type Route, Routing } from "./routing.ts";
+import { separatedKinds } from "./separated-kinds.ts";
 
 /** The options of {@link mix}. */
 export interface MixOptions {
@@ -47,6 +48,7 @@ export async function mix(options: MixOptions): Promise<StoreBackend> {
       capabilities,
       adapters,
       defaultNamespace,
+      routeProblems: separatedKinds(routing),
     });
     const domain = new Domain(capabilities, defaultNamespace);
     if (misplaced === "move") await moveMisplaced(routing, domain);

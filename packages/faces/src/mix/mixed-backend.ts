@@ -57,6 +57,8 @@ export interface MixedParts {
   readonly capabilities: Capabilities;
   readonly adapters: AdapterRegistry;
   readonly defaultNamespace?: string | undefined;
+  /** Reported in the diagnostics. */
+  readonly routeProblems?: readonly string[];
 }
 
 /** Create it with `mix`, which validates the routes and the parts first. */
@@ -76,6 +78,7 @@ export class MixedBackend implements StoreBackend {
   readonly #placement: Placement;
   readonly #adapters: AdapterRegistry;
   readonly #defaultNamespace: string | undefined;
+  readonly #routeProblems: readonly string[];
   readonly #domain: Domain;
   readonly #gate: Gate = new Gate();
   readonly #watches = new Set<Watch>();
@@ -84,12 +87,20 @@ export class MixedBackend implements StoreBackend {
   #isClosed = false;
   #lastError: string | null = null;
 
-  constructor({ name, placement, capabilities, adapters, defaultNamespace }: MixedParts) {
+  constructor({
+    name,
+    placement,
+    capabilities,
+    adapters,
+    defaultNamespace,
+    routeProblems = [],
+  }: MixedParts) {
     this.name = name;
     this.capabilities = capabilities;
     this.#placement = placement;
     this.#adapters = adapters;
     this.#defaultNamespace = defaultNamespace;
+    this.#routeProblems = routeProblems;
     this.#domain = new Domain(capabilities, defaultNamespace);
     if (placement.parts.some((part) => part.live !== undefined))
       this.live = (ref, options = {}) => this.#live(ref, options);
@@ -259,6 +270,7 @@ export class MixedBackend implements StoreBackend {
       state: isOpen ? undefined : this.#isClosed ? "closed" : "closing",
       lastError: this.#lastError,
       subscribers: this.#watches.size,
+      routeProblems: this.#routeProblems,
     });
   }
 

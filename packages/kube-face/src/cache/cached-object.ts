@@ -21,6 +21,8 @@ export interface CachedObject extends ObjectKey {
   readonly stored: JsonObject;
   /** Undefined for an object that has not been written, as in a dry run. */
   readonly resourceVersion: bigint | undefined;
+  /** The resourceVersion at which the manifest last changed. A new live view changes only `resourceVersion`. */
+  readonly manifestVersion?: bigint | undefined;
   readonly management?: Management;
   /** The system's own view of a managed object, once it has been read. */
   readonly live?: JsonObject | undefined;

@@ -7,8 +7,8 @@ import {
   type StoreBackend,
   type Watch,
 } from "@engenho/sdk";
-import { isObject, isSame, type JsonObject, parseJson } from "../values/json.ts";
-import { textAt } from "../values/read.ts";
+import { isObject, isSame, type JsonObject, parseJson, pick } from "../values/json.ts";
+import { objectAt, textAt } from "../values/read.ts";
 import {
   type CachedObject,
   cacheKey,
@@ -18,6 +18,7 @@ import {
   type ObjectKey,
 } from "./cached-object.ts";
 import { ChangeLog } from "./change-log.ts";
+import { LivePoller } from "./live-poller.ts";
 
 /** The delay before a failed watch is reopened. */
 const retryMs = 1_000;
@@ -59,6 +60,7 @@ export class KindCache {
   /** Numbers the `live()` calls, so that a slow response cannot overwrite a newer one. */
   #liveCalls = 0;
   readonly #liveCallOf = new WeakMap<JsonObject, number>();
+  readonly #poller = new LivePoller((isDue) => this.refresh([...this.values()].filter(isDue)));
   #failure: unknown;
   #isClosed = false;
   #watch: Watch | undefined;
@@ -148,6 +150,11 @@ export class KindCache {
       }
     };
     await Promise.all(managed.slice(0, liveConcurrency).map(work));
+  }
+
+  /** Refreshes the objects in scope regularly. Returns a function that stops it. */
+  poll(isInScope: (object: CachedObject) => boolean): () => void {
+    return this.#poller.add(isInScope);
   }
 
   /** Waits until the cache has seen a write that the store acknowledged. Returns undefined if the event is overdue. */
@@ -267,11 +274,13 @@ export class KindCache {
   }
 
   /** Returns undefined if the object is gone, or if the backend has no `live()`. */
-  async #readLive({ ref }: CachedObject): Promise<JsonObject | undefined> {
+  async #readLive({ ref, management }: CachedObject): Promise<JsonObject | undefined> {
     const call = ++this.#liveCalls;
     try {
-      const live = (await this.#store?.live?.(ref))?.object as JsonObject | undefined;
-      if (live !== undefined) this.#liveCallOf.set(live, call);
+      const reported = (await this.#store?.live?.(ref))?.object as JsonObject | undefined;
+      if (reported === undefined) return undefined;
+      const live = management === "status" ? shownPartsOf(reported) : reported;
+      this.#liveCallOf.set(live, call);
       return live;
     } catch (error) {
       if (BackendError.is(error, "not_found")) return undefined;
@@ -314,7 +323,9 @@ export class KindCache {
     const before = this.get(changed);
     const position = this.#nextPosition();
     const resourceVersion = this.#hasPositions ? (changed.resourceVersion ?? position) : position;
-    const object = { ...changed, resourceVersion };
+    const manifestVersion =
+      before?.revision === changed.revision ? before.manifestVersion : resourceVersion;
+    const object = { ...changed, resourceVersion, manifestVersion };
     this.#objects.set(cacheKey(object), object);
     this.#publish({ type: before === undefined ? "ADDED" : "MODIFIED", object, before, position });
   }
@@ -334,6 +345,16 @@ export class KindCache {
     this.#log?.add(change);
     for (const listener of this.#listeners) listener(change);
   }
+}
+
+/** What clients see of a system that manages only the status. A change in any other part must not become an event. */
+function shownPartsOf(live: JsonObject): JsonObject {
+  const metadata = pick(
+    objectAt(live, "metadata"),
+    "deletionTimestamp",
+    "deletionGracePeriodSeconds",
+  );
+  return { metadata, ...pick(live, "status") };
 }
 
 function bootstrapOf({ kind, bootstrap }: CachedKind): ReadonlyMap<string, CachedObject> {

@@ -105,12 +105,33 @@ export function invalid(kind: Kind, name: string, all: readonly InvalidField[]):
   const problems = fields.map(({ field, message }) => `${field}: ${message}`);
   const [first = "", ...others] = problems;
   const text = others.length === 0 ? first : `[${problems.join(", ")}]`;
-  const subject = kind.group === "" ? kind.kind : `${kind.kind}.${kind.group}`;
-  return new ApiError(422, "Invalid", `${subject} "${name}" is invalid: ${text}`, {
+  return new ApiError(422, "Invalid", invalidMessage(kind, name, text), {
     ...detailsOf(kind, name),
     kind: kind.kind,
     causes: fields.map(({ field, reason, message }) => ({ reason, message, field })),
   });
+}
+
+function invalidMessage(kind: Kind, name: string, text: string): string {
+  const subject = kind.group === "" ? kind.kind : `${kind.kind}.${kind.group}`;
+  return `${subject} "${name}" is invalid: ${text}`;
+}
+
+/**
+ * Converts a backend's refusal of a manifest to a 422, and returns any other error unchanged. The details name no kind:
+ * kubectl would then print only their causes, and a backend gives one sentence instead.
+ */
+export function refusedByStore(kind: Kind, name: string, error: unknown): unknown {
+  if (!BackendError.is(error, "invalid_manifest") && !BackendError.is(error, "invalid_reference"))
+    return error;
+  const message = invalidMessage(kind, name, driverReason(error));
+  return new ApiError(422, "Invalid", message, { storeCode: error.code });
+}
+
+/** The reason without the store's name, the verb and the reference, if the error still has the driver's own as a cause. */
+export function driverReason(error: BackendError): string {
+  const { backend, code, cause, reason } = error;
+  return backend !== undefined && BackendError.is(cause, code) ? driverReason(cause) : reason;
 }
 
 const statusByStoreCode: Readonly<

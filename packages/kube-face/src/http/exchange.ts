@@ -4,10 +4,12 @@ import type { Writable } from "node:stream";
 import type { Cleaner } from "../resources/cleaner.ts";
 import type { ObjectStore } from "../resources/object-store.ts";
 import type { JsonObject } from "../values/json.ts";
+import type { Controllers } from "../workloads/controllers.ts";
 
 export interface ApiContext {
   readonly store: ObjectStore;
   readonly cleaner: Cleaner;
+  readonly controllers: Controllers;
 }
 
 export interface ApiRequest {

@@ -21,7 +21,7 @@ const endpointsWarning =
   "v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice";
 
 export async function handleRead(
-  { store }: ApiContext,
+  { store, controllers }: ApiContext,
   target: Target,
   request: ApiRequest,
 ): Promise<ApiResponse> {
@@ -36,7 +36,10 @@ export async function handleRead(
     return {
       code: 200,
       contentType: "application/json",
-      body: (output) => watchObjects(cache, { query, rendering, selection, isPolled }, output),
+      body(output) {
+        controllers.noteWatch(request.header("user-agent"), output);
+        watchObjects(cache, { query, rendering, selection, isPolled }, output);
+      },
     };
   }
   const warnings = isBuiltIn(kind, "Endpoints") ? [endpointsWarning] : [];

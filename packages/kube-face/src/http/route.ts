@@ -13,6 +13,7 @@ import {
   jsonResponse,
   textResponse,
 } from "./exchange.ts";
+import { handleLog, isLog } from "./log-handler.ts";
 import { handleRead } from "./read-handler.ts";
 import { reviewAt } from "./reviews.ts";
 import { handleStoreRoute, storeRoutes } from "./store-routes.ts";
@@ -82,7 +83,8 @@ function handleObjects(
   target: Target,
   request: ApiRequest,
 ): Promise<ApiResponse> {
-  checkSubresource(target);
+  if (isLog(target)) return handleLog(context, target, request);
+  checkSubresource(context.store, target);
   if (isAction(target)) return handleAction(context, target, request);
   if (request.method === "GET") return handleRead(context, target, request);
   if (target.isWatch) throw notAllowed();

@@ -27,12 +27,23 @@ const defaultTokenSeconds = 3_600;
 const maxTokenSeconds = 2 ** 32;
 
 /** @throws ApiError If the kind does not have the subresource, or if it needs a running workload. */
-export function checkSubresource({ kind, name = "", subresource }: Target): void {
+export function checkSubresource(store: ObjectStore, target: Target): void {
+  const { kind, namespace, name = "", subresource } = target;
   if (subresource === undefined) return;
   if (subresourcesOf(kind).some((one) => one.name === subresource)) return;
   if (subresource === "status" || subresource === "scale") throw notFound(kind, name);
-  const message = `${kind.plural}/${subresource} needs a real cluster: this server only stores objects`;
+  if (store.managementOf(kind, namespace) !== "status") throw needsCluster(target);
+  const fix =
+    subresource === "portforward" || subresource === "proxy"
+      ? "give the container a hostPort"
+      : "use kubectl logs, or the container runtime on the host";
+  const message = `${kind.plural}/${subresource} is not supported, because this server cannot connect to containers: ${fix}`;
   throw new ApiError(501, "NotImplemented", message);
+}
+
+export function needsCluster({ kind, subresource }: Target): ApiError {
+  const message = `${kind.plural}/${subresource} needs a real cluster: this server only stores objects`;
+  return new ApiError(501, "NotImplemented", message);
 }
 
 export function isAction({ kind, subresource = "" }: Target): boolean {

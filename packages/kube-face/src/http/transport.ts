@@ -9,7 +9,7 @@ import { route } from "./route.ts";
 
 /** Clients refuse responses with very large headers. */
 const maxWarnings = 20;
-const maxWarningLength = 400;
+const maxWarningBytes = 8_000;
 
 /** Never rejects. */
 export async function serveHttp(
@@ -41,7 +41,8 @@ export function sendHttp(
   // Do not make the client finish an upload that has been refused.
   if (code >= 400 && !request.complete) response.setHeader("connection", "close");
   if (typeof body !== "function") {
-    response.end(body);
+    // With a string, Node would encode the headers as UTF-8 a second time.
+    response.end(typeof body === "string" ? Buffer.from(body) : body);
     return;
   }
   response.flushHeaders();
@@ -64,11 +65,16 @@ function checkSize(bytes: number): void {
   if (bytes > maxRequestBytes) throw tooLarge(`limit is ${maxRequestBytes}`);
 }
 
-/** Warnings quote the client's field names, and a header can hold only printable ASCII. */
+/** Warnings quote the client's text. Kubernetes sends it as UTF-8, and its clients drop a warning with control characters. */
 function warningHeaders(warnings: readonly string[] = []): readonly string[] {
-  return warnings.slice(0, maxWarnings).map((warning) => {
-    const printable = warning.slice(0, maxWarningLength).replaceAll(/[^ -~]/g, "?");
-    return `299 - ${JSON.stringify(printable)}`;
+  const sent = warnings.slice(0, maxWarnings);
+  return sent.map((warning) => {
+    const bytes = new Uint8Array(Math.floor(maxWarningBytes / sent.length));
+    const printable = warning.slice(0, bytes.length).replaceAll(/[\p{C}\p{Zl}\p{Zp}]/gu, "?");
+    // encodeInto stops before a character that does not fit.
+    const { written } = new TextEncoder().encodeInto(printable, bytes);
+    const text = Buffer.from(bytes.subarray(0, written)).toString("latin1");
+    return `299 - ${JSON.stringify(text)}`;
   });
 }
 

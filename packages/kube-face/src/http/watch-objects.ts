@@ -8,12 +8,10 @@ import { shownObject } from "../resources/shown-object.ts";
 import type { JsonObject } from "../values/json.ts";
 import { ApiError } from "./api-error.ts";
 import { isTrue } from "./exchange.ts";
-import { refreshSelection, type Selection } from "./list-objects.ts";
+import type { Selection } from "./list-objects.ts";
 import { type Rendering, renderObject } from "./render.ts";
 
 const bookmarkMs = 60_000;
-/** The pause between two reads of the live view. A store reports changed manifests, but not a changed status. */
-const pollMs = 2_000;
 const defaultTimeoutSeconds = 1_800;
 const maxTimeoutSeconds = 86_400;
 /** A client that falls this far behind is disconnected. The initial state does not count. */
@@ -83,15 +81,5 @@ export function watchObjects(cache: KindCache, request: WatchRequest, output: Wr
     const bookmarks = setInterval(() => sendBookmark(), bookmarkMs);
     output.once("close", () => clearInterval(bookmarks));
   }
-  if (request.isPolled) pollLiveView(cache, selection, output);
-}
-
-function pollLiveView(cache: KindCache, selection: Selection, output: Writable): void {
-  const poll = async (): Promise<void> => {
-    // If the system is unavailable, the client keeps the last view until a later poll succeeds.
-    await refreshSelection(cache, selection).catch(() => {});
-    if (!output.destroyed) timer.refresh();
-  };
-  const timer = setTimeout(() => void poll(), pollMs);
-  output.once("close", () => clearTimeout(timer));
+  if (request.isPolled) output.once("close", cache.poll(selection.isInScope));
 }

@@ -14,6 +14,7 @@ import { typeName } from "../schema/schema.ts";
 import { required } from "../validation/problems.ts";
 import { type Json, type JsonObject, withMetadata } from "../values/json.ts";
 import { at, listAt, textAt } from "../values/read.ts";
+import { workloadWarnings } from "../workloads/workload-warnings.ts";
 import { ApiError, badRequest, invalid, notAllowed } from "./api-error.ts";
 import {
   type ApiContext,
@@ -41,7 +42,7 @@ type Change = WriteRequest["change"];
 const commandManager = "engenho";
 
 export async function handleWrite(
-  { store, cleaner }: ApiContext,
+  { store, cleaner, controllers }: ApiContext,
   target: Target,
   request: ApiRequest,
 ): Promise<ApiResponse> {
@@ -80,6 +81,7 @@ export async function handleWrite(
   return jsonResponse(result.isNew ? 201 : 200, renderObject(renderingOf(kind, request), object), [
     ...warnings,
     ...result.warnings,
+    ...(await workloadWarnings(store, controllers, write, result.object)),
   ]);
 }
 

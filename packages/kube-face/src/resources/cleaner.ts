@@ -23,10 +23,12 @@ import {
   hasContents,
   hasFinalizers,
   isBeingDeleted,
+  isStopping,
 } from "./finalizers.ts";
 import { definitionKind, namespaceKind, type ObjectStore } from "./object-store.ts";
 import { removeObject } from "./persist.ts";
 import { shownObject } from "./shown-object.ts";
+import { stopObject } from "./stop-object.ts";
 import { writeObject } from "./write-object.ts";
 
 /**
@@ -67,6 +69,7 @@ export class Cleaner {
     if (finalizersOf(object.stored).includes(foregroundFinalizer)) {
       if (!(await this.#deleteDependents(kind, object))) return false;
     }
+    if (object.management === "status" && !hasContents(kind)) return this.#stop(kind, key);
     if (gracePeriodOf(object.stored) > 0) return this.#endGracePeriod(kind, object);
     if (!hasContents(kind)) return true;
     return (await this.#deleteContents(kind, object)) && this.#removeEmptied(kind, key);
@@ -86,7 +89,7 @@ export class Cleaner {
    */
   #onChange(kind: Kind, { type, object }: Change): void {
     if (type === "DELETED" || object.management === "objects") return;
-    if (!isBeingDeleted(object.stored)) return;
+    if (!isTerminating(object)) return;
     this.#schedule(`${storeKind(kind)}/${cacheKey(object)}`, () => this.finish(kind, object));
   }
 
@@ -103,7 +106,16 @@ export class Cleaner {
   /** Returns undefined if the object is gone, or was created again in the meantime. */
   async #terminating(kind: Kind, key: ObjectKey): Promise<CachedObject | undefined> {
     const object = (await this.#store.cacheOf(kind)).get(key);
-    return isBeingDeleted(object?.stored) ? object : undefined;
+    return object !== undefined && isTerminating(object) ? object : undefined;
+  }
+
+  /** Repeats a delete that an earlier run may have left unfinished. The system applies the grace period. */
+  async #stop(kind: Kind, key: ObjectKey): Promise<true> {
+    const object = await this.#terminating(kind, key);
+    if (object !== undefined && (isStopping(object) || !hasFinalizers(object.stored))) {
+      await stopObject(this.#store, kind, object);
+    }
+    return true;
   }
 
   /** There is no kubelet to confirm that the Pod has stopped. */
@@ -183,7 +195,9 @@ export class Cleaner {
     let isEmpty = true;
     for (const object of objects) {
       if (!(await isWanted())) return true;
-      const { isGone } = await deleteObject(this.#store, kind, object, { gracePeriodSeconds: 0 });
+      // Only an object that really runs needs time to stop.
+      const gracePeriodSeconds = object.management === "status" ? undefined : 0;
+      const { isGone } = await deleteObject(this.#store, kind, object, { gracePeriodSeconds });
       if (!isGone) isEmpty = false;
     }
     return isEmpty;
@@ -197,4 +211,8 @@ export class Cleaner {
     }
     return true;
   }
+}
+
+function isTerminating(object: CachedObject): boolean {
+  return isBeingDeleted(object.stored) || isStopping(object);
 }

@@ -14,10 +14,13 @@ import {
   hasContents,
   hasFinalizers,
   isBeingDeleted,
+  isStopping,
 } from "./finalizers.ts";
+import { readObject } from "./managed-objects.ts";
 import type { ObjectStore } from "./object-store.ts";
 import { removeObject, retryOnConflict } from "./persist.ts";
 import { shownObject } from "./shown-object.ts";
+import { stopObject } from "./stop-object.ts";
 import { writeObject } from "./write-object.ts";
 
 /** Longer grace periods are cut to this, which keeps the deadline a valid date. */
@@ -56,18 +59,19 @@ export async function deleteObject(
   key: ObjectKey,
   options: DeleteOptions = {},
 ): Promise<DeleteResult> {
-  const cache = await store.cacheOf(kind);
   return retryOnConflict(async () => {
-    const current = cache.get(key);
+    const current = await readObject(store, kind, key);
     if (current === undefined) return { isGone: true, object: undefined };
     const shown = shownObject(kind, current);
     checkPreconditions(kind, shown, options);
-    const isDelayed =
+    const isHeld =
       hasFinalizers(current.stored) ||
       hasContents(kind) ||
-      gracePeriodFor(kind, current, options) > 0 ||
       options.propagationPolicy === "Foreground";
-    if (isDelayed)
+    if (current.management === "status" && (!isHeld || isStopping(current))) {
+      return stopObject(store, kind, current, requestedGracePeriod(options));
+    }
+    if (isHeld || gracePeriodFor(kind, current, options) > 0)
       return { isGone: false, object: await markDeleted(store, kind, current, options) };
     try {
       await removeObject(store, kind, current);
@@ -78,15 +82,23 @@ export async function deleteObject(
   });
 }
 
-/** Only a Pod that runs on a node terminates gracefully. A later delete can shorten the period, but not extend it. */
+/** As in Kubernetes, a negative period means one second. */
+function requestedGracePeriod({ gracePeriodSeconds: seconds }: DeleteOptions): number | undefined {
+  if (seconds === undefined) return undefined;
+  return seconds < 0 ? 1 : Math.min(seconds, maxGraceSeconds);
+}
+
+/** Only a Pod that runs, on a node or in the backend's system, terminates gracefully. A later delete can shorten the period, but not extend it. */
 function gracePeriodFor(kind: Kind, object: CachedObject, options: DeleteOptions): number {
-  if (!isBuiltIn(kind, "Pod") || object.management !== undefined) return 0;
+  if (!isBuiltIn(kind, "Pod") || object.management === "objects") return 0;
   const pod = shownObject(kind, object);
   const phase = textAt(pod, "status", "phase");
   const hasFinished = phase === "Succeeded" || phase === "Failed";
-  if (textAt(pod, "spec", "nodeName") === undefined || hasFinished) return 0;
+  const isAssigned =
+    object.management === "status" || textAt(pod, "spec", "nodeName") !== undefined;
+  if (!isAssigned || hasFinished) return 0;
   const requested =
-    options.gracePeriodSeconds ?? numberAt(pod, "spec", "terminationGracePeriodSeconds");
+    requestedGracePeriod(options) ?? numberAt(pod, "spec", "terminationGracePeriodSeconds");
   const longest = isBeingDeleted(pod) ? gracePeriodOf(pod) : maxGraceSeconds;
   return Math.max(0, Math.min(requested, longest));
 }

@@ -1,5 +1,6 @@
 /** Whether an object is being deleted, and what delays its removal. */
 
+import type { CachedObject } from "../cache/cached-object.ts";
 import { volumeFinalizers } from "../defaults/kind-defaults.ts";
 import { isBuiltIn, type Kind } from "../kinds/kind.ts";
 import type { Json, JsonObject } from "../values/json.ts";
@@ -19,6 +20,12 @@ export function isBeingDeleted(object: JsonObject | undefined): boolean {
 /** Whether the object has a finalizer that a controller must remove. */
 export function hasFinalizers(object: JsonObject): boolean {
   return finalizersOf(object).some((finalizer) => !volumeFinalizers.has(finalizer));
+}
+
+/** Whether the system that runs the object is carrying out its delete. Writing the manifest now would create it again. */
+export function isStopping({ management, stored, live }: CachedObject): boolean {
+  const awaitsFinalizers = isBeingDeleted(stored) && hasFinalizers(stored);
+  return management === "status" && isBeingDeleted(live) && !awaitsFinalizers;
 }
 
 export function gracePeriodOf(object: JsonObject): number {

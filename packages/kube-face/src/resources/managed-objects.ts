@@ -76,8 +76,8 @@ async function tryWrite(store: ObjectStore, request: WriteRequest): Promise<Writ
     return { isNew, object, warnings: [dryRunWarning] };
   }
   const ifRevision = verb === "apply" ? undefined : (current?.revision ?? "absent");
-  const written = await putObject(store, kind, next, ifRevision);
-  return { isNew, object: shownObject(kind, written), warnings: [] };
+  const { written, warnings } = await putObject(store, kind, next, ifRevision);
+  return { isNew, object: shownObject(kind, written), warnings };
 }
 
 /** An applied or created manifest is stored as written. An edit is stored without what the system added to the object. */

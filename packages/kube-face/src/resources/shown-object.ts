@@ -22,8 +22,14 @@ export function shownObject(kind: Kind, cached: CachedObject): JsonObject {
 function render(kind: Kind, cached: CachedObject): JsonObject {
   if (cached.management === "objects") return systemView(kind, cached);
   const object = simulatedView(kind, cached);
-  const status = cached.management === "status" ? at(cached.live, "status") : undefined;
-  return isObject(status) ? { ...object, status } : object;
+  return cached.management === "status" ? withLiveStatus(object, cached.live) : object;
+}
+
+/** Adds the system's status, and the deadline of a delete that it is carrying out. */
+function withLiveStatus(object: JsonObject, live: JsonObject | undefined): JsonObject {
+  const status = at(live, "status");
+  const marked = withMetadata(object, objectAt(live, "metadata"));
+  return isObject(status) ? { ...marked, status } : marked;
 }
 
 function identityOf({ namespace, name, resourceVersion }: CachedObject): JsonObject {

@@ -4,6 +4,7 @@ import { type CachedObject, notStored } from "../cache/cached-object.ts";
 import { keepAddress } from "../defaults/allocate.ts";
 import {
   alreadyExists,
+  conflict,
   forbidden,
   invalid,
   notAllowed,
@@ -13,12 +14,15 @@ import {
 import { isBuiltIn, qualifiedName, storeKind } from "../kinds/kind.ts";
 import { maxDefaultBytes } from "../schema/custom-schema.ts";
 import { validate } from "../validation/validate.ts";
-import { withMetadata } from "../values/json.ts";
+import { type JsonObject, withMetadata } from "../values/json.ts";
 import { checkValue } from "../values/limits.ts";
-import { isBeingDeleted, isRemovable } from "./finalizers.ts";
+import { textAt } from "../values/read.ts";
+import { hasFinalizers, isBeingDeleted, isRemovable, isStopping } from "./finalizers.ts";
+import { readObject } from "./managed-objects.ts";
 import { definitionKind, namespaceKind, type ObjectStore } from "./object-store.ts";
-import { putObject, removeObject, retryOnConflict } from "./persist.ts";
+import { putObject, removeObject, retryOnConflict, validateObject } from "./persist.ts";
 import { shownObject } from "./shown-object.ts";
+import { stopObject } from "./stop-object.ts";
 import { toStored } from "./stored-object.ts";
 import { isSameManifest, managedFieldsAfter } from "./track-fields.ts";
 import {
@@ -36,8 +40,7 @@ export function writeObject(store: ObjectStore, request: WriteRequest): Promise<
 
 async function tryWrite(store: ObjectStore, request: WriteRequest): Promise<WriteResult> {
   const { kind, name } = request;
-  const cache = await store.cacheOf(kind);
-  const existing = cache.get(request);
+  const existing = await readObject(store, kind, request);
   // A create is validated as a new object even if its name is taken, because kube-apiserver reports invalid fields first.
   const current = request.verb === "create" ? undefined : existing;
   const isNew = current === undefined;
@@ -52,14 +55,39 @@ async function tryWrite(store: ObjectStore, request: WriteRequest): Promise<Writ
   if (!isNew && isSameManifest(current.stored, next.stored)) {
     return { isNew, object: shownObject(kind, current), warnings };
   }
-  if (request.isDryRun === true) return { isNew, object: shown, warnings };
-  if (!isNew && isRemovable(kind, next.stored)) {
+  if (!isNew && isStopping(current)) {
+    // The server's own writes only release an object, which is pointless now.
+    if (request.verb === "internal") return { isNew, object: shownObject(kind, current), warnings };
+    throw conflict(
+      kind,
+      name,
+      "the object is terminating and can no longer be changed; wait until it is gone",
+    );
+  }
+  if (request.isDryRun === true) {
+    return {
+      isNew,
+      object: shown,
+      warnings: [...warnings, ...(await validateObject(store, kind, next))],
+    };
+  }
+  const isRunning = next.management === "status";
+  if (!isNew && !isRunning && isRemovable(kind, next.stored)) {
     const resourceVersion = await removeObject(store, kind, current);
     return { isNew, object: shownObject(kind, { ...next, resourceVersion }), warnings };
   }
   const ifRevision = isNew || current.revision === notStored ? "absent" : current.revision;
-  const written = await putObject(store, kind, next, ifRevision);
-  return { isNew, object: shownObject(kind, written), warnings };
+  const put = await putObject(store, kind, next, ifRevision);
+  // The object stays until it has stopped, so the removal of its last finalizer had to be stored first.
+  if (isRunning && isBeingDeleted(next.stored) && !hasFinalizers(next.stored)) {
+    // The write has succeeded. If the delete fails, the cleaner repeats it.
+    await stopObject(store, kind, put.written).catch(() => {});
+  }
+  return {
+    isNew,
+    object: shownObject(kind, put.written),
+    warnings: [...warnings, ...put.warnings],
+  };
 }
 
 /** Computes and validates the object that the request would store. */
@@ -73,7 +101,7 @@ async function prepare(
   const changed = request.change(before);
   const desired = isBuiltIn(kind, "Service") ? keepAddress(changed, current?.stored) : changed;
   checkIdentity(request, desired);
-  checkVersion(request, desired, before);
+  checkVersion(request, withCurrentVersion(desired, current), before);
 
   const stored = toStored(request, withMetadata(desired, { managedFields: undefined }), current);
   if (kind.custom !== undefined && checkValue(stored) > maxDefaultBytes) {
@@ -104,6 +132,18 @@ async function prepare(
     shown: withMetadata(after, { managedFields }),
     warnings,
   };
+}
+
+/**
+ * A write cannot change a status that the system supplies, so it loses nothing if only the status has changed since the
+ * client's read. Refusing it would starve the controllers of an object whose status keeps changing.
+ */
+function withCurrentVersion(desired: JsonObject, current: CachedObject | undefined): JsonObject {
+  const sent = textAt(desired, "metadata", "resourceVersion") ?? "";
+  if (current?.management !== "status" || !/^\d{1,20}$/.test(sent)) return desired;
+  const { manifestVersion = 0n, resourceVersion = 0n } = current;
+  const isCurrent = manifestVersion <= BigInt(sent) && BigInt(sent) <= resourceVersion;
+  return isCurrent ? withMetadata(desired, { resourceVersion: String(resourceVersion) }) : desired;
 }
 
 async function checkNamespace(

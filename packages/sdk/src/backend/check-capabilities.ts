@@ -30,6 +30,7 @@ const kindRules: Rules<KindDomain> = {
   preconditions,
   managed,
   managedByNamespace: listOf(objectOf({ namespace: text, managed }, "namespace")),
+  uses: listOf(text),
 };
 
 const kindList = listOf(objectOf(kindRules, "kind"), '"any" or an array');

@@ -328,6 +328,8 @@ export class CoreBackend implements StoreBackend {
       about(full);
       const mayExist = !this.#readsCatchUp || (await this.#catchUpResource(full, options));
       this.#entryOf(full, mayExist);
+      // A caller that polls the state of a stopping resource is waiting for it to disappear.
+      this.#writer.pollDelete(full);
       return this.#liveReads.read(full, options.signal);
     });
   }

@@ -187,7 +187,10 @@ export interface Written extends Accepted {
 export interface RemoveOptions {
   /** If false, report an unfinished delete as `pending` at once instead of waiting for it. */
   readonly wait: boolean;
-  /** How long a running resource gets to stop, in whole seconds, if the caller overrides the manifest. */
+  /**
+   * How long a running resource gets to stop, in whole seconds, if the caller overrides the manifest. With it, `remove`
+   * can be called again while the delete is pending, to shorten it.
+   */
   readonly gracePeriodSeconds?: number;
 }
 

@@ -53,6 +53,11 @@ export interface KindDomain {
     /** What the system manages there. Default: nothing. */
     readonly managed?: Managed;
   }[];
+  /**
+   * The kinds that the system reads from the same store to run this one, as a Pod uses ConfigMaps. A mix reports routes
+   * that separate them. Default: none.
+   */
+  readonly uses?: readonly string[];
 }
 
 /** What a backend supports and guarantees. See {@link defaultCapabilities} for the defaults. */

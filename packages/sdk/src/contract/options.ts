@@ -58,8 +58,8 @@ export interface DeleteOptions extends WriteOptions {
    */
   readonly wait?: boolean;
   /**
-   * How long a running resource gets to stop before it is killed, in whole seconds. A backend may ignore it. Default: what
-   * the manifest says.
+   * How long a running resource gets to stop before it is killed, in whole seconds. A backend may ignore it. It can also
+   * shorten a pending delete, which refuses every other write. Default: what the manifest says.
    */
   readonly gracePeriodSeconds?: number;
 }

@@ -50,6 +50,11 @@ export interface StoreLocation {
   readonly settings?: Readonly<Record<string, unknown>>;
   /** True if every `open` creates a separate store, as `memory:` does. Several faces may then use one address. Default: false. */
   readonly private?: boolean;
+  /**
+   * For a store that holds only some kinds: the address of a second store for all other kinds. Commands then open a mix of
+   * the two, unless a cluster file has routes of its own. Default: other kinds are refused.
+   */
+  readonly otherKinds?: string;
   /** Opens the store. */
   open(options: StoreOpenOptions): Promise<StoreBackend>;
 }

@@ -34,6 +34,8 @@ export interface PendingDeletesParts extends LookUpParts {
 export class PendingDeletes {
   readonly #parts: PendingDeletesParts;
   readonly #ending = new AbortController();
+  /** The resources for which `pollNow` has queued a poll. */
+  readonly #polling = new Set<string>();
 
   constructor(parts: PendingDeletesParts) {
     this.#parts = parts;
@@ -80,6 +82,17 @@ export class PendingDeletes {
       // Ignore other errors: the next poll tries again.
       if (error instanceof StoreFailedError) lifecycle.fail(error);
     }
+  }
+
+  /** Polls once ahead of the schedule, whose pauses grow to ten seconds. */
+  pollNow(ref: ResourceRef): void {
+    const key = referenceKey(ref);
+    if (this.#ending.signal.aborted || this.#polling.has(key) || !this.covers(ref)) return;
+    this.#polling.add(key);
+    void this.#parts.queue.run(key, async () => {
+      await this.update(ref);
+      this.#polling.delete(key);
+    });
   }
 
   /** Stops polling. */

@@ -101,6 +101,7 @@ export class Writer {
     let isChecked = this.#driver.check === undefined;
     let checked: Accepted | void;
     return this.#write(ref, signal, (present, { isDamaged, isLastTry }) => {
+      if (present !== undefined || isDamaged) this.#deletes.refuse(ref);
       checkPrecondition(present, isDamaged, ifRevision);
       if (present !== undefined && !isDamaged && this.#isUnchanged(present, envelope))
         return {
@@ -152,6 +153,7 @@ export class Writer {
     const removal = { wait, ...(gracePeriodSeconds !== undefined && { gracePeriodSeconds }) };
     return this.#write(ref, signal, (present, { isDamaged, isLastTry }) => {
       if (present === undefined && !isDamaged) throw notFound();
+      if (gracePeriodSeconds === undefined) this.#deletes.refuse(ref);
       checkPrecondition(present, isDamaged, ifRevision);
       const expected = ifRevision ?? this.#expected(present, isDamaged || isLastTry);
       return {
@@ -164,6 +166,11 @@ export class Writer {
         },
       };
     });
+  }
+
+  /** Checks now whether a pending delete of the resource has finished. It does not wait for the answer. */
+  pollDelete(ref: ResourceRef): void {
+    this.#deletes.pollNow(ref);
   }
 
   /**
@@ -309,10 +316,7 @@ export class Writer {
     basis.revision = present?.revision;
     basis.wasRemoved = false;
     const isLastTry = tries >= maxTries;
-    const decision = decisionOf(() => {
-      if (present !== undefined || isDamaged) this.#deletes.refuse(ref);
-      return plan(present, { isDamaged, isLastTry });
-    });
+    const decision = decisionOf(() => plan(present, { isDamaged, isLastTry }));
     if ("send" in decision) {
       if (decision.check !== undefined) {
         await decision.check();
