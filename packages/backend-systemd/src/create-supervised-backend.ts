@@ -42,6 +42,7 @@ export async function createSupervisedBackend(
       defaultNamespace: "default",
       // A unit name contains the namespace, the Pod and the container, and is limited to 255 characters.
       names: "[a-z0-9]([-a-z0-9.]{0,98}[a-z0-9])?",
+      ...(kind === "Pod" && { uses: ["ConfigMap", "Secret"] }),
     })),
     async createSupervisor(parts) {
       const renderer = new PodRenderer({ inspect: parts.inspect, prefix, hostname, runtime });

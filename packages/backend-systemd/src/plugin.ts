@@ -29,6 +29,7 @@ export const plugin: BackendPlugin = {
       }
       return {
         ...location,
+        otherKinds: "/var/lib/engenho/other-kinds",
         open: ({ readOnly = false }) => createSupervisedBackend({ ...parameters, readOnly }),
       };
     }

@@ -32,8 +32,10 @@ export async function applyAll(
     for (const manifest of stage) {
       try {
         const kind = kindOf(manifest, kinds);
-        const result = await kind.apply(manifest, namespace);
+        const { result, warnings } = await kind.apply(manifest, namespace);
         applied.push(manifest);
+        for (const warning of warnings)
+          terminal.log(visible(`warning: ${manifest.place}: ${warning}`));
         terminal.print(visible(`${nameOf(kind, manifest.ref.name)} ${result}`));
       } catch (error) {
         if (!BackendError.is(error)) throw error;

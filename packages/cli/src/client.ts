@@ -1,7 +1,7 @@
 /** Gives commands access to the kinds of a store, or of a running `engenho serve`. */
 
 import { createKubeApi, type KubeApiOptions } from "@engenho/kube-face";
-import { BackendError, type StoreBackend } from "@engenho/sdk";
+import { BackendError, managedBy, type StoreBackend } from "@engenho/sdk";
 import type { Terminal } from "./command.ts";
 import type { Kind } from "./kinds/kind.ts";
 import { kubeKinds } from "./kinds/kube-kinds.ts";
@@ -27,7 +27,10 @@ export async function clientOf(store: StoreBackend, options?: KubeApiOptions): P
   const api = await createKubeApi(store, options);
   const { externalWrites, defaultNamespace = fallbackNamespace } = store.capabilities;
   // No kubelet can reach this private API to confirm a Pod's deletion. A real cluster applies its own grace period regardless.
-  const kindOptions = { defaultNamespace, skipGracePeriod: true };
+  // A backend that runs Pods itself would kill them.
+  const skipsGracePeriod = (namespace: string): boolean =>
+    managedBy(store.capabilities, "Pod", namespace) !== "status";
+  const kindOptions = { defaultNamespace, skipsGracePeriod };
   return {
     seesExternalWrites: externalWrites,
     defaultNamespace,

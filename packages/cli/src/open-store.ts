@@ -6,6 +6,7 @@ import { openFace } from "./cluster-file/open-face.ts";
 import { type FacePlan, isClusterFile, readClusterFile } from "./cluster-file/read-cluster-file.ts";
 import type { Terminal } from "./command.ts";
 import { openLocation, type OpenMode, type OpenOptions } from "./open-options.ts";
+import { otherKindsOf, withOtherKinds } from "./other-kinds.ts";
 import { pluginsOf, type PluginSources } from "./plugins.ts";
 import { withProgress } from "./progress.ts";
 import type { ReadManifest } from "./read-files.ts";
@@ -26,8 +27,12 @@ export async function openStore(address: string, options: OpenOptions = {}): Pro
   const mode = options.readOnly === true ? "read" : writableMode;
   if (isClusterFile(address))
     return openFace(await onlyFace(address, options), mode, options.onProgress);
-  const { location } = await pluginsOf(options).resolve(address);
-  return openLocation(location, mode, options.onProgress);
+  const plugins = pluginsOf(options);
+  const { location } = await plugins.resolve(address);
+  const others = await otherKindsOf(location, plugins);
+  const store = await openLocation(location, mode, options.onProgress);
+  // A program gets the backend itself, until a command has created the store for its other kinds.
+  return withOtherKinds(store, others, mode === "create" ? "existing" : mode, options.onProgress);
 }
 
 /**
@@ -43,9 +48,11 @@ export async function openFor(
 ): Promise<StoreBackend> {
   if (isClusterFile(address))
     return openFaceFor(terminal, await onlyFace(address, terminal), mode, manifests);
-  const { location } = await pluginsOf(terminal).resolve(address);
-  return withProgress(terminal, `opening ${redactAddress(address)}`, (onProgress) =>
-    openLocation(location, mode, onProgress),
+  const plugins = pluginsOf(terminal);
+  const { location } = await plugins.resolve(address);
+  const others = await otherKindsOf(location, plugins);
+  return withProgress(terminal, `opening ${redactAddress(address)}`, async (onProgress) =>
+    withOtherKinds(await openLocation(location, mode, onProgress), others, mode, onProgress),
   );
 }
 

@@ -29,7 +29,7 @@ export async function readinessOf(
 /** Reads one of the optional lists of messages or kinds that a backend may add to its diagnostics. */
 export function diagnosticLines(
   diagnostics: Diagnostics,
-  field: "skippedKinds" | "unreadable" | "warnings",
+  field: "routeProblems" | "skippedKinds" | "unreadable" | "warnings",
 ): readonly string[] {
   const lines = diagnostics[field];
   return Array.isArray(lines) ? lines.map(String) : [];

@@ -1,4 +1,4 @@
-/** Finds kinds in a cluster file's routes that can never match. Their resources would silently go to another store. */
+/** Finds mistakes in a cluster file's routes: kinds that can never match, and kinds that must stay together but do not. */
 
 import { createKubeApi } from "@engenho/kube-face";
 import { BackendError, createInMemoryBackend, type StoreBackend } from "@engenho/sdk";
@@ -13,6 +13,7 @@ import { kubeKinds } from "../kinds/kube-kinds.ts";
 import { withSystemKinds } from "../kinds/system-kinds.ts";
 import { defaultNamespace } from "../open-options.ts";
 import type { ReadManifest } from "../read-files.ts";
+import { diagnosticLines } from "../store-reader.ts";
 import type { FacePlan } from "./read-cluster-file.ts";
 
 /** Common add-on kinds in `*.k8s.io` groups. Routes name them without a group, often before their definitions are installed. */
@@ -33,11 +34,25 @@ const addOnKinds = new Set([
 ]);
 
 /**
- * Returns one line for each such kind, with its place in the file and the spelling that would match.
+ * Returns one line for each mistake, with its place in the file and its fix.
  *
  * @param manifests Manifests that are about to be applied. Their kinds and definitions count as known.
  */
 export async function checkRoutes(
+  plan: FacePlan,
+  store: StoreBackend | undefined,
+  manifests: readonly ReadManifest[],
+): Promise<readonly string[]> {
+  const separated =
+    store === undefined ? [] : diagnosticLines(store.diagnostics(), "routeProblems");
+  return [
+    ...(await unmatchedKinds(plan, store, manifests)),
+    ...separated.map((problem) => `${plan.store.place}: ${problem}`),
+  ];
+}
+
+/** The resources of a kind that is spelt wrongly would silently go to another store. */
+async function unmatchedKinds(
   plan: FacePlan,
   store: StoreBackend | undefined,
   manifests: readonly ReadManifest[],

@@ -8,6 +8,7 @@ import {
   type OpenMode,
   type OpenOptions,
 } from "../open-options.ts";
+import { withOtherKinds } from "../other-kinds.ts";
 import { at } from "../read-input.ts";
 import type { FacePlan, Placed } from "./read-cluster-file.ts";
 
@@ -37,9 +38,16 @@ export async function openFace(
     }
     const otherwise = await open(store.value.otherwise);
     const options = { name: declaration.name, routes, otherwise, misplaced, defaultNamespace };
-    return await at(store.place, async () =>
-      new Face(declaration, routes.length === 0 ? otherwise : await mix(options)).start(),
-    );
+    return await at(store.place, async () => {
+      if (routes.length > 0) return new Face(declaration, await mix(options)).start();
+      // Other protocols have no use for more kinds, and must still refuse a store that lacks theirs.
+      const others =
+        declaration.kind.protocol === "kubernetes" ? store.value.otherKinds : undefined;
+      return new Face(
+        declaration,
+        await withOtherKinds(otherwise, others, mode, onProgress),
+      ).start();
+    });
   } catch (error) {
     await Promise.allSettled([...parts.values()].map((part) => part.close()));
     if (misplaced === store.value.misplaced || !BackendError.is(error, "conflict")) throw error;

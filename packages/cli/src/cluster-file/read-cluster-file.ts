@@ -6,6 +6,7 @@ import { type FaceDeclaration, faces } from "@engenho/faces";
 import { BackendError, type StoreLocation } from "@engenho/sdk";
 import { hasScheme, type PluginRegistry } from "@engenho/sdk/plugins";
 import { defaultPort, isPort, type Listener, listenerKeys, listenerSwitches } from "../listener.ts";
+import { otherKindsOf } from "../other-kinds.ts";
 import { pluginsOf, type PluginSources } from "../plugins.ts";
 import { readFiles, type ReadManifest } from "../read-files.ts";
 import { at, readText } from "../read-input.ts";
@@ -39,6 +40,8 @@ interface StorePlan {
   readonly routes: readonly RoutePlan[];
   readonly otherwise: Placed<StoreLocation>;
   readonly misplaced: "refuse" | "move";
+  /** Without routes: the store that the address names for the kinds that it does not hold. */
+  readonly otherKinds?: StoreLocation | undefined;
 }
 
 const declarers = {
@@ -143,8 +146,11 @@ class FaceReader {
   }
 
   async #store(store: Setting, face: Setting): Promise<StorePlan> {
-    if (!store.isMapping)
-      return { routes: [], otherwise: await this.#address(store, face), misplaced: "refuse" };
+    if (!store.isMapping) {
+      const otherwise = await this.#address(store, face);
+      const otherKinds = await at(store.place, () => otherKindsOf(otherwise.value, this.#plugins));
+      return { routes: [], otherwise, misplaced: "refuse", otherKinds };
+    }
     const mix = store.fields(["routes", "otherwise"], ["misplaced"]);
     const routes: RoutePlan[] = [];
     for (const route of mix.routes.items()) {

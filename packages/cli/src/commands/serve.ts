@@ -3,7 +3,12 @@
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
-import { createKubeFace, type KubeFace, type KubeFaceOptions } from "@engenho/kube-face";
+import {
+  createKubeFace,
+  type KubeApiOptions,
+  type KubeFace,
+  type KubeFaceOptions,
+} from "@engenho/kube-face";
 import { BackendError, type StoreBackend } from "@engenho/sdk";
 import { applyAll } from "../apply-all.ts";
 import { clientOf } from "../client.ts";
@@ -21,12 +26,14 @@ import {
   textOption,
   UsageError,
 } from "../command.ts";
+import { controllerHint, storedWorkloadKind } from "../controller-hint.ts";
 import { fileOptions, readFileOptions } from "../file-options.ts";
 import { faceOptionsOf, listenerKeys, listenerSwitches } from "../listener.ts";
 import { openFaceFor, openFor } from "../open-store.ts";
 import { containsStore, findPlainManifest } from "../plain-manifests.ts";
 import type { ReadManifest } from "../read-files.ts";
 import { at } from "../read-input.ts";
+import { shellWord } from "../shell-word.ts";
 import { counted } from "../table-text.ts";
 import { visible } from "../visible.ts";
 
@@ -39,7 +46,7 @@ interface Service {
   /** Undefined for a face that does not listen. */
   readonly faceOptions: KubeFaceOptions | undefined;
   readonly open: () => Promise<StoreBackend>;
-  readonly listen: (store: StoreBackend) => Promise<KubeFace | undefined>;
+  readonly listen: (store: StoreBackend, options: KubeApiOptions) => Promise<KubeFace | undefined>;
 }
 
 interface Started extends Service {
@@ -47,6 +54,8 @@ interface Started extends Service {
   readonly server: KubeFace | undefined;
   /** The number of manifests that the store rejected. */
   readonly rejected: number;
+  /** Receives the path of the kubeconfig once it has been announced. */
+  readonly onAnnounced: (kubeconfig: string) => void;
 }
 
 export const serve: Command = {
@@ -100,7 +109,7 @@ async function addressService(
     secureSetting: "--secure",
     faceOptions,
     open: () => openFor(terminal, address, "create"),
-    listen: (store) => createKubeFace(store, faceOptions),
+    listen: (store, more) => createKubeFace(store, { ...faceOptions, ...more }),
   };
 }
 
@@ -131,8 +140,8 @@ async function faceService(plan: FacePlan, terminal: Terminal): Promise<Service>
     secureSetting: '"secure: true"',
     faceOptions,
     open: () => openFaceFor(terminal, plan, "create", manifests),
-    listen: async (store) =>
-      listener && at(listener.place, () => createKubeFace(store, faceOptions)),
+    listen: async (store, more) =>
+      listener && at(listener.place, () => createKubeFace(store, { ...faceOptions, ...more })),
   };
 }
 
@@ -151,8 +160,13 @@ async function start(
     const toStderr = { ...terminal, print: terminal.log };
     rejected = await applyAll(client, service.manifests, undefined, toStderr);
   }
-  await using server = await service.listen(store);
-  await start(rest, [...started, { ...service, store, server, rejected }], terminal);
+  const { promise: announced, resolve: onAnnounced } = Promise.withResolvers<string>();
+  const onMissingController = (kind: string): void =>
+    void announced.then((kubeconfig) => terminal.log(controllerHint(kind, kubeconfig)));
+  const workloadKind = await storedWorkloadKind(store);
+  if (workloadKind !== undefined) onMissingController(workloadKind);
+  await using server = await service.listen(store, { onMissingController });
+  await start(rest, [...started, { ...service, store, server, rejected, onAnnounced }], terminal);
 }
 
 async function announceAndWait(started: readonly Started[], terminal: Terminal): Promise<void> {
@@ -167,7 +181,10 @@ async function announceAndWait(started: readonly Started[], terminal: Terminal):
   const interrupted = terminal.untilInterrupted();
   const directory = await mkdtemp(join(tmpdir(), "engenho-"));
   try {
-    for (const [index, { name, server, faceOptions, secureSetting }] of started.entries()) {
+    for (const [
+      index,
+      { name, server, faceOptions, secureSetting, onAnnounced },
+    ] of started.entries()) {
       if (server === undefined) continue;
       const kubeconfig = join(directory, index === 0 ? "kubeconfig" : `kubeconfig-${index + 1}`);
       await writeFile(kubeconfig, server.kubeconfig, { mode: 0o600 });
@@ -178,14 +195,10 @@ async function announceAndWait(started: readonly Started[], terminal: Terminal):
       terminal.log(`${name} is at ${server.url}, until Ctrl-C. In another terminal:\n`);
       terminal.print(`export KUBECONFIG=${shellWord(kubeconfig)}`);
       terminal.log("kubectl get all --all-namespaces");
+      onAnnounced(kubeconfig);
     }
     await interrupted;
   } finally {
     await rm(directory, { recursive: true, force: true });
   }
-}
-
-/** Quotes text for a POSIX shell if it needs quoting. */
-function shellWord(text: string): string {
-  return /^[\w./-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
 }

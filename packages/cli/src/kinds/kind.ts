@@ -21,6 +21,11 @@ export interface KindEvent {
   readonly text: string;
 }
 
+export interface Applied {
+  readonly result: "created" | "configured" | "unchanged";
+  readonly warnings: readonly string[];
+}
+
 export interface Kind {
   readonly group: string;
   readonly apiVersion: string;
@@ -29,10 +34,7 @@ export interface Kind {
   /** Plural, singular, then short names. */
   readonly names: readonly string[];
   readonly categories: readonly string[];
-  apply(
-    manifest: ReadManifest,
-    namespace: string | undefined,
-  ): Promise<"created" | "configured" | "unchanged">;
+  apply(manifest: ReadManifest, namespace: string | undefined): Promise<Applied>;
   /** @throws BackendError `not_found` if the query names an object that does not exist. */
   table(query: Query): Promise<Table>;
   /** Returns one object or a list with `items` as JSON, or Nomad jobs as HCL. */

@@ -37,8 +37,8 @@ const asTable = { headers: { accept: "application/json;as=Table;v=v1;g=meta.k8s.
 interface KindOptions {
   /** The namespace for queries and manifests that name none. */
   readonly defaultNamespace: string;
-  /** Whether a Pod on a node is deleted at once. Default: it gets its grace period, as with kubectl. */
-  readonly skipGracePeriod?: boolean;
+  /** Whether a Pod in this namespace is deleted at once. Default: it gets its grace period, as with kubectl. */
+  readonly skipsGracePeriod?: (namespace: string) => boolean;
 }
 
 export async function kubeKinds(fetch: Fetch, options: KindOptions): Promise<readonly Kind[]> {
@@ -63,7 +63,7 @@ interface KindContext extends KindOptions {
 
 function kubeKind(
   fetch: Fetch,
-  { group, version, defaultNamespace, skipGracePeriod }: KindContext,
+  { group, version, defaultNamespace, skipsGracePeriod }: KindContext,
   found: Discovered,
 ): Kind {
   const apiVersion = group === "" ? version : `${group}/${version}`;
@@ -75,9 +75,6 @@ function kubeKind(
     const search = new URLSearchParams({ ...parameters, ...(labels && { labelSelector: labels }) });
     return `/${group === "" ? "api" : "apis"}/${apiVersion}/${place}${found.resource}${end}?${search.toString()}`;
   };
-  const versionAt = async (path: string, request?: KubeRequest): Promise<string> =>
-    (await requestJson<{ metadata: { resourceVersion: string } }>(fetch, path, request)).metadata
-      .resourceVersion;
   return {
     group,
     apiVersion,
@@ -89,17 +86,21 @@ function kubeKind(
     async apply({ ref, json = "" }, namespace) {
       const body = !isNamespaced && ref.namespace !== undefined ? withoutNamespace(json) : json;
       const query = { namespace, ...ref };
-      const before = await versionAt(pathOf(query)).catch((error: unknown) => {
-        if (!BackendError.is(error, "not_found")) throw error;
-      });
+      const before = await send(fetch, pathOf(query))
+        .then(versionOf)
+        .catch((error: unknown) => {
+          if (!BackendError.is(error, "not_found")) throw error;
+        });
       const path = pathOf(query, {
         fieldManager: "engenho",
         force: "true",
         fieldValidation: "Strict",
       });
       const headers = { "content-type": "application/apply-patch+yaml" };
-      const after = await versionAt(path, { method: "PATCH", headers, body });
-      return before === undefined ? "created" : before === after ? "unchanged" : "configured";
+      const response = await send(fetch, path, { method: "PATCH", headers, body });
+      const isSame = before === (await versionOf(response));
+      const result = before === undefined ? "created" : isSame ? "unchanged" : "configured";
+      return { result, warnings: warningsOf(response) };
     },
     table: (query) => requestJson(fetch, pathOf(query), asTable),
     async text(query, format) {
@@ -116,10 +117,31 @@ function kubeKind(
       yield* eventsOf(await send(fetch, path, form === "table" ? asTable : {}), signal);
     },
     async delete(query) {
-      const path = pathOf(query, skipGracePeriod ? { gracePeriodSeconds: "0" } : {});
+      const isImmediate = skipsGracePeriod?.(query.namespace ?? defaultNamespace) === true;
+      const path = pathOf(query, isImmediate ? { gracePeriodSeconds: "0" } : {});
       await requestJson(fetch, path, { method: "DELETE" });
     },
   };
+}
+
+/** Returns text that changes when a write changes the object. A running Pod also gets a new resourceVersion with each status. */
+async function versionOf(response: Response): Promise<string> {
+  const { apiVersion, kind, metadata, spec } = (await response.json()) as {
+    apiVersion: string;
+    kind: string;
+    metadata: { resourceVersion: string };
+    spec?: unknown;
+  };
+  const { resourceVersion, ...others } = metadata;
+  return apiVersion === "v1" && kind === "Pod" ? JSON.stringify([others, spec]) : resourceVersion;
+}
+
+/** Reads `Warning: 299 - "text"` headers, whose bytes are UTF-8. */
+function warningsOf({ headers }: Response): readonly string[] {
+  const matches = (headers.get("warning") ?? "").matchAll(/299 - "((?:[^"\\]|\\.)*)"/g);
+  return [...matches].map(([, quoted = ""]) =>
+    Buffer.from(quoted.replaceAll(/\\(.)/g, "$1"), "latin1").toString(),
+  );
 }
 
 /** Charts often give a namespace to a cluster-scoped object. kubectl drops it. */

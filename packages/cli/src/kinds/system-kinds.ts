@@ -1,6 +1,12 @@
 /** Nomad jobs and systemd units. The Kubernetes API does not serve them, so they go directly to the store. */
 
-import { BackendError, type Resource, type ResourceRef, type StoreBackend } from "@engenho/sdk";
+import {
+  BackendError,
+  managedBy,
+  type Resource,
+  type ResourceRef,
+  type StoreBackend,
+} from "@engenho/sdk";
 import { UsageError } from "../command.ts";
 import { readinessOf } from "../store-reader.ts";
 import type { Table } from "../table-text.ts";
@@ -28,6 +34,16 @@ function holds(
   if (kinds === "any") return formats.includes(format);
   const entry = kinds.find((one) => one.kind === kind) ?? kinds.find((one) => one.kind === "*");
   return entry !== undefined && (entry.formats ?? formats).includes(format);
+}
+
+/** A store that runs Pods looks as if it ran units and jobs too, but keeps them with its other kinds. */
+function onlyStoredWarning({ capabilities }: StoreBackend, kind: string): readonly string[] {
+  const isListed =
+    capabilities.kinds !== "any" && capabilities.kinds.some((one) => one.kind === kind);
+  if (isListed || managedBy(capabilities, "Pod") !== "status") return [];
+  return [
+    `it is stored, but this store runs only Pods: use ${kind === "Job" ? "a nomad://" : "the systemd:"} address to run it`,
+  ];
 }
 
 /** Returns an empty list if the store cannot hold the kind. */
@@ -80,8 +96,9 @@ function systemKind(store: StoreBackend, group: string, kind: string): readonly 
       if (isJob && manifest.format === "json" && holds(store, stored, "yaml"))
         throw new BackendError("invalid_manifest", "only Nomad accepts a job in JSON: use HCL");
       if (isJob) await refuseKubernetesJob(manifest.ref);
-      const { operation } = await store.apply(manifest.format, manifest.body);
-      return operation === "replaced" ? "configured" : operation;
+      const { operation, warnings = [] } = await store.apply(manifest.format, manifest.body);
+      const result = operation === "replaced" ? "configured" : operation;
+      return { result, warnings: [...warnings, ...onlyStoredWarning(store, stored)] };
     },
     table: async (query) => tableOf(store, await find(query)),
     async text(query, wanted) {

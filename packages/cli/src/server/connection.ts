@@ -49,7 +49,11 @@ export async function connectToServer(
       throw new BackendError("permission_denied", reason);
     }
     const stream = Readable.toWeb(message) as unknown as ConstructorParameters<typeof Response>[0];
-    return new Response(stream, { status: message.statusCode ?? 500 });
+    const warning = message.headers.warning;
+    return new Response(stream, {
+      status: message.statusCode ?? 500,
+      headers: warning === undefined ? {} : { warning },
+    });
   };
 }
 
