@@ -18,9 +18,9 @@ const masked = [
 ].join(" ");
 
 /**
- * Arguments: the machine's directory on the host, a `NAME=VALUE` pair for the environment of PID 1, and an optional tree of
- * extra files. The directory must contain `units` and `state`, which are mounted as /etc/systemd/system and /var/lib/engenho,
- * and survive a reboot. All other writes go to memory.
+ * Arguments: the machine's directory on the host, a `NAME=VALUE` pair for the environment of PID 1, an optional tree of
+ * extra files, and any directories to share. The machine's directory must contain `units` and `state`, which are mounted as
+ * /etc/systemd/system and /var/lib/engenho, and survive a reboot. All other writes go to memory.
  *
  * The root is an overlay on the host's `/`. /dev is separate, because systemd creates sockets and directories in it. /proc/sys is
  * read-only except for its network settings, because PID 1 raises limits that all namespaces share.
@@ -62,6 +62,12 @@ mount -t tmpfs vartmp var/tmp
 # Containers use overlays, whose upper directory cannot be on another overlay.
 mkdir -p var/lib/containers
 mount -t tmpfs containers var/lib/containers
+
+shift 3
+for shared in "$@"; do
+  mkdir -p ".$shared"
+  mount --bind -o ro "$shared" ".$shared"
+done
 
 mkdir -p var/lib/engenho
 mount --bind "$own/state" var/lib/engenho

@@ -35,6 +35,8 @@ export interface SystemdOptions {
   readonly podman?: boolean;
   /** Whether it has a running docker, with the same image. Default false. */
   readonly docker?: boolean;
+  /** Absolute paths of directories that it must see, read-only, even if they are in /tmp or on another filesystem. Default: none. */
+  readonly shared?: readonly string[];
 }
 
 /** Returns the reason why such a machine cannot be booted here, or undefined if it can. Downloads podman if it is needed. */
@@ -105,7 +107,16 @@ async function boot(workspace: Workspace, options: SystemdOptions): Promise<Boot
   const namespaces = ["--fork", "--kill-child", "--pid", "--mount", "--cgroup", "--uts", "--ipc"];
   const joinGroup = ["-c", enter, "sh", group];
   const unshare = ["setsid", "unshare", ...namespaces, "--net"];
-  const init = ["sh", "-c", bootScript, "sh", directory, `${mark}=${directory}`, over];
+  const init = [
+    "sh",
+    "-c",
+    bootScript,
+    "sh",
+    directory,
+    `${mark}=${directory}`,
+    over,
+    ...(options.shared ?? []),
+  ];
   const process = await workspace.start("systemd", "sh", [...joinGroup, ...unshare, ...init]);
   const pid = await until(
     () => `systemd to boot: ${workspace.endOfLog("systemd")}`,
