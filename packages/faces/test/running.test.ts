@@ -93,5 +93,6 @@ test.each<[Omit<Route, "backend">[], RegExp | undefined]>([
     routes: routes.map((route) => ({ ...route, backend })),
     otherwise: await createInMemoryBackend(),
   });
-  expect(store.diagnostics()["routeProblems"]).toEqual(problem && [expect.stringMatching(problem)]);
+  const problems = [problem ?? []].flat().map((one) => expect.stringMatching(one));
+  expect(store.diagnostics()["routeProblems"] ?? []).toEqual(problems);
 });

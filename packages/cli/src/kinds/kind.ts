@@ -21,7 +21,7 @@ export interface KindEvent {
   readonly text: string;
 }
 
-export interface Applied {
+interface Applied {
   readonly result: "created" | "configured" | "unchanged";
   readonly warnings: readonly string[];
 }

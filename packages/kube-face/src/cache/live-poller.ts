@@ -10,8 +10,8 @@ type Scope = (object: CachedObject) => boolean;
 export class LivePoller {
   readonly #refresh: (isDue: Scope) => Promise<void>;
   readonly #watches = new Set<{ readonly scope: Scope }>();
-  /** Set from the start of a pause to the end of the round that follows it. */
-  #timer: NodeJS.Timeout | undefined;
+  /** True from the start of a pause to the end of the round that follows it. */
+  #isScheduled = false;
   #rounds = 0;
 
   constructor(refresh: (isDue: Scope) => Promise<void>) {
@@ -27,8 +27,9 @@ export class LivePoller {
   }
 
   #schedule(): void {
-    if (this.#watches.size === 0) return;
-    this.#timer ??= setTimeout(() => void this.#poll(), pollMs).unref();
+    if (this.#watches.size === 0 || this.#isScheduled) return;
+    this.#isScheduled = true;
+    setTimeout(() => void this.#poll(), pollMs).unref();
   }
 
   async #poll(): Promise<void> {
@@ -40,7 +41,7 @@ export class LivePoller {
       watches.some(({ scope }) => scope(object));
     // If the system is unavailable, clients keep the last view until a later poll succeeds.
     await this.#refresh(isDue).catch(() => {});
-    this.#timer = undefined;
+    this.#isScheduled = false;
     this.#schedule();
   }
 }

@@ -2,14 +2,15 @@
 
 import type { CachedObject, ObjectKey } from "../cache/cached-object.ts";
 import { isBuiltIn, type Kind } from "../kinds/kind.ts";
+import { deleteObject } from "../resources/delete-object.ts";
 import {
   checkPreconditions,
-  deleteObject,
   type DeleteOptions,
   type DeleteResult,
-} from "../resources/delete-object.ts";
+} from "../resources/delete-request.ts";
 import { dependentsOf, removeOwner } from "../resources/dependents.ts";
-import { deleteManaged, readObject } from "../resources/managed-objects.ts";
+import { deleteManaged } from "../resources/managed-objects.ts";
+import { readObject } from "../resources/read-object.ts";
 import { shownObject } from "../resources/shown-object.ts";
 import type { JsonObject } from "../values/json.ts";
 import { at, listAt, objectAt, textAt } from "../values/read.ts";

@@ -1,7 +1,7 @@
 /** Handles GET: one object, a list, or a watch. */
 
 import { isBuiltIn } from "../kinds/kind.ts";
-import { readObject } from "../resources/managed-objects.ts";
+import { readObject } from "../resources/read-object.ts";
 import { scaleOf } from "../resources/scale.ts";
 import { shownObject } from "../resources/shown-object.ts";
 import { notFound } from "./api-error.ts";

@@ -4,7 +4,7 @@ import { randomBytes } from "node:crypto";
 import { builtInKind } from "../kinds/built-in-kinds.ts";
 import { isBuiltIn } from "../kinds/kind.ts";
 import { subresourcesOf } from "../kinds/subresources.ts";
-import { readObject } from "../resources/managed-objects.ts";
+import { readObject } from "../resources/read-object.ts";
 import type { ObjectStore } from "../resources/object-store.ts";
 import { writeObject } from "../resources/write-object.ts";
 import type { JsonObject } from "../values/json.ts";

@@ -2,11 +2,11 @@
 
 import { BackendError } from "@engenho/sdk";
 import type { CachedObject, ObjectKey } from "../cache/cached-object.ts";
-import { conflict } from "../http/api-error.ts";
 import { isBuiltIn, type Kind } from "../kinds/kind.ts";
-import { type JsonObject, plainText, withMetadata } from "../values/json.ts";
-import { numberAt, objectAt, textAt } from "../values/read.ts";
+import { type JsonObject, withMetadata } from "../values/json.ts";
+import { numberAt, textAt } from "../values/read.ts";
 import { timestamp } from "../values/timestamp.ts";
+import { checkPreconditions, type DeleteOptions, type DeleteResult } from "./delete-request.ts";
 import {
   finalizersOf,
   foregroundFinalizer,
@@ -16,41 +16,15 @@ import {
   isBeingDeleted,
   isStopping,
 } from "./finalizers.ts";
-import { readObject } from "./managed-objects.ts";
 import type { ObjectStore } from "./object-store.ts";
 import { removeObject, retryOnConflict } from "./persist.ts";
+import { readObject } from "./read-object.ts";
 import { shownObject } from "./shown-object.ts";
 import { stopObject } from "./stop-object.ts";
 import { writeObject } from "./write-object.ts";
 
 /** Longer grace periods are cut to this, which keeps the deadline a valid date. */
 const maxGraceSeconds = 10 * 365 * 86_400;
-
-export interface DeleteOptions {
-  /** The `uid` and `resourceVersion` that the object must have. */
-  readonly preconditions?: JsonObject;
-  readonly gracePeriodSeconds?: number | undefined;
-  readonly propagationPolicy?: string | undefined;
-}
-
-export interface DeleteResult {
-  readonly isGone: boolean;
-  /** The object's last state; undefined if it did not exist. */
-  readonly object: JsonObject | undefined;
-}
-
-/** @throws ApiError If the object is not the one that the client meant. */
-export function checkPreconditions(
-  kind: Kind,
-  shown: JsonObject,
-  { preconditions = {} }: DeleteOptions,
-): void {
-  const metadata = objectAt(shown, "metadata");
-  for (const field of ["uid", "resourceVersion"]) {
-    const expected = preconditions[field] ?? metadata[field];
-    if (expected !== metadata[field]) throw conflict(kind, plainText(metadata["name"]));
-  }
-}
 
 /** @throws ApiError @throws BackendError */
 export async function deleteObject(

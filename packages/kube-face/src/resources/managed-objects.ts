@@ -4,15 +4,16 @@
  */
 
 import { BackendError } from "@engenho/sdk";
-import { type CachedObject, notStored, type ObjectKey } from "../cache/cached-object.ts";
+import { type CachedObject, notStored } from "../cache/cached-object.ts";
 import { alreadyExists, badRequest, notFound } from "../http/api-error.ts";
 import { apiVersionOf, type Kind, storeKind } from "../kinds/kind.ts";
 import { isSame, type JsonObject, omit, withMetadata } from "../values/json.ts";
 import { objectAt } from "../values/read.ts";
-import type { DeleteOptions, DeleteResult } from "./delete-object.ts";
+import type { DeleteOptions, DeleteResult } from "./delete-request.ts";
 import { isBeingDeleted } from "./finalizers.ts";
 import type { ObjectStore } from "./object-store.ts";
 import { putObject, retryOnConflict } from "./persist.ts";
+import { readObject } from "./read-object.ts";
 import { shownObject } from "./shown-object.ts";
 import { serverMetadataFields } from "./stored-object.ts";
 import { stripDefaults } from "./strip-defaults.ts";
@@ -26,19 +27,6 @@ import {
 
 const dryRunWarning =
   "this dry run was not sent to the system behind the store, so it shows no defaults and no validation errors";
-
-/** Returns the object with the system's current view, if it is managed. @throws BackendError */
-export async function readObject(
-  store: ObjectStore,
-  kind: Kind,
-  key: ObjectKey,
-): Promise<CachedObject | undefined> {
-  const cache = await store.cacheOf(kind);
-  const cached = cache.get(key);
-  if (cached?.management === undefined) return cached;
-  await cache.refresh([cached]);
-  return cache.get(key);
-}
 
 /** @throws ApiError @throws BackendError */
 export function writeManaged(store: ObjectStore, request: WriteRequest): Promise<WriteResult> {

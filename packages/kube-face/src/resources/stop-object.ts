@@ -4,11 +4,11 @@ import { BackendError } from "@engenho/sdk";
 import type { CachedObject } from "../cache/cached-object.ts";
 import type { Kind } from "../kinds/kind.ts";
 import { textAt } from "../values/read.ts";
-import type { DeleteResult } from "./delete-object.ts";
+import type { DeleteResult } from "./delete-request.ts";
 import { isStopping } from "./finalizers.ts";
-import { readObject } from "./managed-objects.ts";
 import type { ObjectStore } from "./object-store.ts";
 import { removeObject } from "./persist.ts";
+import { readObject } from "./read-object.ts";
 import { shownObject } from "./shown-object.ts";
 
 /**

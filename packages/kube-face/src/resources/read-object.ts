@@ -1,0 +1,18 @@
+/** Reads one object for a request. */
+
+import type { CachedObject, ObjectKey } from "../cache/cached-object.ts";
+import type { Kind } from "../kinds/kind.ts";
+import type { ObjectStore } from "./object-store.ts";
+
+/** Returns the object with the system's current view, if it is managed. @throws BackendError */
+export async function readObject(
+  store: ObjectStore,
+  kind: Kind,
+  key: ObjectKey,
+): Promise<CachedObject | undefined> {
+  const cache = await store.cacheOf(kind);
+  const cached = cache.get(key);
+  if (cached?.management === undefined) return cached;
+  await cache.refresh([cached]);
+  return cache.get(key);
+}
