@@ -63,6 +63,7 @@ export {
   type RunSettings,
   type SelectedRequirement,
   type SubjectReport,
+  type TracedCall,
 } from "./report/report.ts";
 export { isUndecided } from "./report/verdict.ts";
 export { writeReports } from "./report/write-reports.ts";

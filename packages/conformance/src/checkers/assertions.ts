@@ -11,11 +11,14 @@ import {
   type ResourceRef,
 } from "@engenho/sdk";
 import { causeChain } from "../runner/error-line.ts";
+import { currentScope } from "../runner/requirement-scope.ts";
 import { isSkip } from "../runner/skip-signal.ts";
 
 /** Fails the check. `cause` is the error from the backend, if one caused the failure. */
 export function fail(message: string, cause?: unknown): never {
-  throw Object.assign(new AssertionError({ message }), cause === undefined ? {} : { cause });
+  const error = new AssertionError({ message });
+  currentScope()?.history?.markFailure(error);
+  throw Object.assign(error, cause === undefined ? {} : { cause });
 }
 
 /** Whether a failure is, or was caused by, a backend's `unavailable` or `timeout` error. */
@@ -70,10 +73,11 @@ export function assertBytes(actual: Uint8Array, expected: Uint8Array, what: stri
     actual.length === expected.length
       ? ""
       : ` (${actual.length} bytes instead of ${expected.length})`;
+  const isReencoded = envelopeIn(actual) !== undefined && envelopeIn(expected) !== undefined;
   const rest = (bytes: Uint8Array): string =>
-    at < bytes.length ? show(bytes.slice(at)) : "the end";
+    at < bytes.length ? (isReencoded ? showHex : show)(bytes.slice(at)) : "the end";
   fail(
-    `${what}: the bytes differ at offset ${at}${sizes}: expected ${rest(expected)}, got ${rest(actual)}`,
+    `${what}: ${isReencoded ? "the envelope has the right contents in another CBOR encoding; " : ""}the bytes differ at offset ${at}${sizes}: expected ${rest(expected)}, got ${rest(actual)}`,
   );
 }
 
@@ -131,6 +135,9 @@ export async function assertRejects(
   const wanted = codes.map((one) => `"${one}"`).join(" or ");
   const error = await rejection(promise);
   if (error === undefined) fail(`${what}: expected a rejection with ${wanted}, but it resolved`);
+  // The promise may come from a check of its own, such as reading a watch.
+  if (error.value instanceof AssertionError)
+    fail(`${error.value.message}; expected a rejection with ${wanted}`);
   if (!BackendError.is(error.value))
     fail(`${what}: expected a BackendError ${wanted}, got ${show(error.value)}`);
   const { code: actual, outcome, field, ref, retryable, message } = error.value;
@@ -186,6 +193,8 @@ export async function rejection(
 export function show(value: unknown): string {
   if (value instanceof Uint8Array) return showBytes(value);
   if (value instanceof Error) return firstLine(`${value.name}: ${value.message}`);
+  // JSON would show these as null.
+  if (value === undefined || typeof value === "number") return String(value);
   const text = JSON.stringify(value, (_, part: unknown) =>
     part === undefined ? null : part instanceof Uint8Array ? showBytes(part) : part,
   );
@@ -197,11 +206,13 @@ function showBytes(bytes: Uint8Array): string {
   if (envelope !== undefined) return showEnvelope(envelope);
   const text = new TextDecoder().decode(bytes.slice(0, 48));
   const isText = !/[\0-\u0008\u000b-\u001f\ufffd]/.test(text);
-  const start = bytes.slice(0, isText ? 48 : 16);
-  const shown = isText
-    ? JSON.stringify(text)
-    : [...start].map((byte) => byte.toString(16).padStart(2, "0")).join(" ");
-  return bytes.length > start.length ? `${shown}…` : shown;
+  if (!isText) return showHex(bytes);
+  return `${JSON.stringify(text)}${bytes.length > 48 ? "…" : ""}`;
+}
+
+function showHex(bytes: Uint8Array): string {
+  const digits = [...bytes.slice(0, 16)].map((byte) => byte.toString(16).padStart(2, "0"));
+  return `${digits.join(" ")}${bytes.length > 16 ? "…" : ""}`;
 }
 
 function same(a: unknown, b: unknown): boolean {
@@ -237,7 +248,8 @@ function cut(text: string, length: number): string {
 export function assertComplete(error: BackendError, backend: string, what: string): void {
   const { code, message, retryable } = error;
   const about = `of the error of ${what} (CORE-091)`;
-  assertEqual([typeof error.verb, error.backend], ["string", backend], `verb and backend ${about}`);
+  assertEqual(error.backend, backend, `backend ${about}`);
+  assertEqual(typeof error.verb, "string", `type of the verb ${about}`);
   const isFinal = /^(?:invalid_.*|unsupported.*|not_found|closed|too_large)$/.test(code);
   assertEqual(
     isFinal ? retryable : typeof retryable,

@@ -11,6 +11,7 @@ import {
   type WatchOptions,
 } from "@engenho/sdk";
 import { assertResolves, fail } from "./assertions.ts";
+import { recordWatchCall, recordWatchEvent } from "../runner/history/call-history.ts";
 import { withResultTimeout } from "../runner/result-timeout.ts";
 import { noteProgress } from "../runner/requirement-scope.ts";
 
@@ -24,26 +25,52 @@ export interface InitialState {
   readonly cursor: Cursor;
 }
 
-/** Pulls events on demand. */
+/** Pulls events on demand, and records them in the history of calls. */
 export class WatchRecorder {
   readonly watch: Watch;
-  readonly #iterator: AsyncIterator<WatchEvent>;
+  #iterator: AsyncIterator<WatchEvent> | undefined;
   #last: WatchEvent | undefined;
 
   constructor(watch: Watch) {
     this.watch = watch;
-    this.#iterator = watch[Symbol.asyncIterator]();
+  }
+
+  /** Creates the watch's iterator, as entering a `for await` loop does. The first `pull` does this too. */
+  start(): AsyncIterator<WatchEvent> {
+    return (this.#iterator ??= this.watch[Symbol.asyncIterator]());
+  }
+
+  /** The iterator's next result, without a timeout. */
+  async pull(): Promise<IteratorResult<WatchEvent>> {
+    try {
+      const result = await this.start().next();
+      recordWatchEvent(this.watch, result.done === true ? undefined : result.value);
+      if (result.done !== true) noteProgress();
+      return result;
+    } catch (error) {
+      recordWatchEvent(this.watch, error, true);
+      throw error;
+    }
+  }
+
+  /** Closes the watch. */
+  close(): Promise<void> {
+    return recordWatchCall(this.watch, "close", () => this.watch.close());
+  }
+
+  /** Aborts the signal that the watch was opened with. */
+  abort(controller: AbortController): void {
+    recordWatchCall(this.watch, "abortSignal", () => controller.abort());
   }
 
   /** The next event. Fails if the iteration ends or no event arrives in time. */
   async next(what: string): Promise<WatchEvent> {
     const result = await withResultTimeout(
-      this.#iterator.next(),
+      this.pull(),
       `${what}: no event arrived${this.#afterLast()}`,
     );
     if (result.done === true)
       fail(`${what}: the watch ended instead of delivering an event${this.#afterLast()}`);
-    noteProgress();
     this.#last = result.value;
     return result.value;
   }
@@ -77,7 +104,7 @@ export class WatchRecorder {
 
   /** Fails unless the iteration ends now, even if events are still queued. */
   async expectEnd(what: string): Promise<void> {
-    const next = assertResolves(this.#iterator.next(), what);
+    const next = assertResolves(this.pull(), what);
     const result = await withResultTimeout(next, `${what}: the iteration did not end`);
     if (result.done !== true)
       fail(`${what}: expected the iteration to end, but got a "${result.value.type}" event`);
@@ -85,7 +112,9 @@ export class WatchRecorder {
 
   /** Calls the iterator's `return`, as `break` or a destroyed stream does. */
   async leave(what: string): Promise<void> {
-    const left = this.#iterator.return?.() ?? fail(`${what}: its iterator has no return`);
+    const left =
+      recordWatchCall(this.watch, "iterator.return", () => this.start().return?.()) ??
+      fail(`${what}: its iterator has no return`);
     await withResultTimeout(left, `${what}: return did not resolve`);
   }
 
@@ -105,5 +134,7 @@ export async function recordWatch(
   format: ResourceFormat,
   options?: WatchOptions,
 ): Promise<WatchRecorder> {
-  return new WatchRecorder(await backend.watch(kind, namespace, format, options));
+  const recorder = new WatchRecorder(await backend.watch(kind, namespace, format, options));
+  recorder.start();
+  return recorder;
 }

@@ -52,6 +52,8 @@ export interface RequirementReport {
   readonly message?: string;
   /** The trace of a failed scenario, one line per step. */
   readonly story?: readonly string[];
+  /** The calls that led to the failure. Of a long history, only the most relevant ones. */
+  readonly calls?: readonly TracedCall[];
   /** The number and steps of the failed scenario. Pass it to `--scenario` to replay them. */
   readonly life?: string;
   /** The seed of the failed check, derived from the run's seed and the requirement's id. */
@@ -60,6 +62,14 @@ export interface RequirementReport {
   readonly reason?: string;
   /** Set if the requirement passed although it is listed in `knownFailures`. */
   readonly unexpectedPass?: true;
+}
+
+/** A call, hook or watch event in the trace of a failure, or a count of omitted ones. */
+export interface TracedCall {
+  /** The number of the line in `story` that it belongs to, from 1. It is 0 before the first step. */
+  readonly step: number;
+  /** The call with its arguments, and its result or error code. */
+  readonly text: string;
 }
 
 /**

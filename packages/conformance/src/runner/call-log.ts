@@ -10,6 +10,7 @@ import {
   type StoreBackend,
 } from "@engenho/sdk";
 import { formatDuration } from "./deadline.ts";
+import { CallHistory, type HistoryEntry } from "./history/call-history.ts";
 import { noteLastCall } from "./last-call.ts";
 import { noteProgress } from "./requirement-scope.ts";
 
@@ -41,8 +42,11 @@ export class CallLog {
   /** The errors of calls that the backend itself gave up on after a long wait. */
   readonly timeouts: Set<BackendError> = new Set();
 
-  /** Returns a proxy for the backend that records its calls here. */
-  observe(backend: StoreBackend): StoreBackend {
+  /** Every call with its arguments and result. */
+  readonly history: CallHistory = new CallHistory();
+
+  /** Returns a proxy for the backend that records its calls here, and in the history of the call that opened it. */
+  observe(backend: StoreBackend, opening?: HistoryEntry): StoreBackend {
     const noted = new Map<unknown, unknown>();
     // Proxy a new object, because a proxy cannot replace the methods of a frozen target.
     return new Proxy(Object.create(backend) as StoreBackend, {
@@ -53,8 +57,11 @@ export class CallLog {
         if (known !== undefined) return known;
         const verb = verbs.find((each) => each === key);
         const call = (...args: unknown[]): unknown => {
-          if (verb === undefined) return Reflect.apply(own, backend, args);
-          return this.#note(verb, args, () => Reflect.apply(own, backend, args) as unknown);
+          const invoke = (): unknown => Reflect.apply(own, backend, args);
+          const tracked = verb === undefined ? invoke : () => this.#note(verb, args, invoke);
+          if (opening === undefined) return tracked();
+          const name = key === Symbol.asyncDispose ? "asyncDispose" : String(key);
+          return opening.store.follow(opening.store.start("call", name, args, opening), tracked);
         };
         noted.set(own, call);
         return call;

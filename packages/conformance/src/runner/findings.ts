@@ -3,6 +3,7 @@
 import { AssertionError } from "node:assert";
 import { BackendError } from "@engenho/sdk";
 import { causeChain, errorDetails, errorLine } from "./error-line.ts";
+import type { HistoryPosition } from "./history/call-history.ts";
 import type { MeasureSlowness } from "./requirement-scope.ts";
 import { NotApplicableSignal, NotJudgedSignal, skipIn } from "./skip-signal.ts";
 import { StoryError } from "./story-error.ts";
@@ -32,6 +33,8 @@ export class Findings {
   readonly notes: Set<string> = new Set();
   /** The trace of a failed scenario. */
   trace: Pick<StoryError, "story" | "life"> | undefined;
+  /** Where in the history of calls the check failed or timed out. */
+  failedAt: HistoryPosition | undefined;
   /** Why the check was skipped. */
   skipped: string | undefined;
   /** Why the requirement does not apply. */

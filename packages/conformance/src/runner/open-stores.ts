@@ -7,11 +7,12 @@ import type { Instance, StepListener } from "./check-context.ts";
 import { formatDuration, settleUnlessIdle, timedOut } from "./deadline.ts";
 import { errorLine } from "./error-line.ts";
 import { rememberSubject } from "../fixtures/fixtures.ts";
+import { StoreHistory } from "./history/call-history.ts";
 import { noteLastCall } from "./last-call.ts";
 import { openFilesBelow } from "./open-files.ts";
 import { currentScope, noteProgress } from "./requirement-scope.ts";
-import { type StoreOwner, StoreInstance } from "./store-instance.ts";
-import type { StoreContext, Subject } from "./subject.ts";
+import { type Opening, type StoreOwner, StoreInstance } from "./store-instance.ts";
+import type { Subject } from "./subject.ts";
 import { makeTemporaryDirectory, removeTemporaryDirectory } from "./temporary-directories.ts";
 
 /** What went wrong while closing a requirement's stores, one line per problem. */
@@ -42,14 +43,14 @@ export class OpenStores {
     this.#owner = {
       subject,
       calls,
-      track: (open) => {
-        const opening = this.#track(open).finally(() => this.#opening.delete(opening));
+      track: (store, hook, open) => {
+        const opening = this.#track(store, hook, open).finally(() => this.#opening.delete(opening));
         this.#opening.add(opening);
         return opening;
       },
       forget: (backend) => this.#forget(backend),
       whileOpen: (act) => this.#whileOpen(act),
-      openInstance: (open, onStep) => this.#openInstance(open, onStep),
+      openInstance: (opening, onStep) => this.#openInstance(opening, onStep),
       removeDirectory: async (directory) => {
         await this.#cleanUp(directory);
         this.#directories.delete(directory);
@@ -60,16 +61,18 @@ export class OpenStores {
 
   /** Opens a fresh store in a directory of its own. */
   async openFresh(onStep?: StepListener): Promise<Instance> {
-    return await this.#openInstance((context) => this.#subject.open(context), onStep);
+    return await this.#openInstance(
+      { hook: "open", open: (context) => this.#subject.open(context) },
+      onStep,
+    );
   }
 
-  #openInstance(
-    open: (context: StoreContext) => Promise<StoreBackend>,
-    onStep?: StepListener,
-  ): Promise<Instance> {
+  #openInstance(opening: Opening, onStep?: StepListener): Promise<Instance> {
     // Check first: a directory created after the end would never be removed.
     if (this.#ended) return Promise.reject(hasEnded());
-    return new StoreInstance(this.#owner, this.#makeDirectory(), this.#seed, onStep).open(open);
+    const history = new StoreHistory(this.#calls.history, opening.original);
+    const directory = this.#makeDirectory();
+    return new StoreInstance(this.#owner, history, directory, this.#seed, onStep).open(opening);
   }
 
   /**
@@ -157,17 +160,22 @@ export class OpenStores {
     return directory;
   }
 
-  async #track(open: () => Promise<StoreBackend>): Promise<StoreBackend> {
+  async #track(
+    store: StoreHistory,
+    hook: string,
+    open: () => Promise<StoreBackend>,
+  ): Promise<StoreBackend> {
     if (this.#ended) throw hasEnded();
     noteLastCall("open");
-    const opened: unknown = await open();
+    const entry = store.start("open", hook, []);
+    const opened: unknown = await store.follow(entry, open);
     if (!isBackend(opened)) {
       throw new CannotRunError(
         "the subject returned an object that is not a StoreBackend: it has no apply() or close()",
       );
     }
     noteProgress();
-    const backend = this.#calls.observe(opened);
+    const backend = this.#calls.observe(opened, entry);
     rememberSubject(backend, this.#subject);
     // The requirement ended while this store was opening, so close it here.
     if (this.#ended) await backend.close();

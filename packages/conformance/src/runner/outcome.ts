@@ -59,7 +59,7 @@ export function applyKnownFailures(
   outcome: RequirementOutcome,
   { knownFailures = {} }: Subject,
 ): RequirementOutcome {
-  const { story: _story, life: _life, ...report } = outcome.report;
+  const { story: _story, calls: _calls, life: _life, ...report } = outcome.report;
   const reason = Object.hasOwn(knownFailures, report.id) ? knownFailures[report.id] : undefined;
   if (reason === undefined || report.status === "skipped") return outcome;
   if (report.status === "failed") {

@@ -1,6 +1,7 @@
 /** Attributes callbacks, rejections and handles to a requirement while several run concurrently. */
 
 import { AsyncLocalStorage } from "node:async_hooks";
+import type { CallHistory } from "./history/call-history.ts";
 
 /** Describes how overloaded the machine is right now. Returns undefined if it is not. */
 export type MeasureSlowness = () => string | undefined;
@@ -27,6 +28,8 @@ export interface RequirementScope {
   progress: number;
   /** The amount of progress that does not count towards the limit for endless output. */
   excused?: number;
+  /** The calls on its stores, for the trace of a failure. */
+  history?: CallHistory;
   /** Unhandled rejections and uncaught exceptions. */
   readonly strayErrors: unknown[];
   /** The live timers, sockets and other handles created in this scope, by async id. */

@@ -8,9 +8,11 @@ import type { CheckContext, Instance } from "./check-context.ts";
 import type { CheckSettings } from "./check-settings.ts";
 import { formatDuration, mostProgress, settleUnlessIdle, timedOut, waitUntil } from "./deadline.ts";
 import { deriveSeed } from "./derive-seed.ts";
-import { errorDetails, errorLine } from "./error-line.ts";
+import { causeChain, errorDetails, errorLine } from "./error-line.ts";
 import { Findings } from "./findings.ts";
 import { forgetHandles, leakedHandles } from "./handle-tracker.ts";
+import { excerpt } from "./history/excerpt.ts";
+import { historyLines } from "./history/history-lines.ts";
 import { OpenStores } from "./open-stores.ts";
 import {
   applyKnownFailures,
@@ -55,6 +57,7 @@ export async function checkRequirement(
   const seed = deriveSeed(settings.seed, requirement.id);
   const scope = createScope(requirement.id, settings);
   const calls = new CallLog();
+  scope.history = calls.history;
   const stores = new OpenStores(prepared.subject, seed, calls);
   const checked = new Findings();
   const check = async (): Promise<void> => {
@@ -63,6 +66,7 @@ export async function checkRequirement(
       await requirement.check(createContext(prepared, instance, stores, seed, settings, checked));
     } catch (error) {
       checked.addError(error, calls.timeouts, measureSlowness);
+      checked.failedAt = calls.history.positionOf(causeChain(error));
     }
   };
 
@@ -88,6 +92,7 @@ export async function checkRequirement(
   } else if (ending === timedOut) {
     findings.addTimeouts("timeout", [timeoutLine(timeoutMs, calls)], measureSlowness);
   }
+  if (ending === timedOut) findings.failedAt = calls.history.position;
   const hasHungCall = ending === timedOut && calls.pending(timeoutMs / 2) !== undefined;
 
   scope.progress = 0;
@@ -103,6 +108,7 @@ export async function checkRequirement(
   scope.ended = true;
   forgetHandles(scope);
   const message = stores.withoutPaths(findings.inconclusive ?? findings.summary());
+  const traced = traceCalls(findings, stores);
   const removal = await stores.remove();
   if (findings.problems.length === 0) findings.add("error", removal);
 
@@ -110,10 +116,23 @@ export async function checkRequirement(
     ...describeRequirement(requirement),
     durationMs,
     ...resultOf(findings, message || findings.summary(), seed),
+    ...traced,
     ...(findings.notes.size > 0 && { notes: [...findings.notes] }),
   };
   const details = findings.details.length === 0 ? undefined : findings.details.join("\n");
   return { report, details, failures: findings.kinds };
+}
+
+/** The calls that led to a failure: an excerpt for the report, and all of them for the details. */
+function traceCalls(findings: Findings, stores: OpenStores): Pick<RequirementReport, "calls"> {
+  const { failedAt, problems, inconclusive } = findings;
+  if (failedAt === undefined || problems.length === 0 || inconclusive !== undefined) return {};
+  const lines = historyLines(failedAt);
+  const calls = excerpt(lines, findings.summary());
+  if (calls.length < lines.length) {
+    findings.details.push(["All calls:", ...lines.map(({ text }) => text)].join("\n"));
+  }
+  return { calls: calls.map(({ step, text }) => ({ step, text: stores.withoutPaths(text) })) };
 }
 
 async function unlessAborted(

@@ -6,6 +6,7 @@ import { rejection } from "../checkers/assertions.ts";
 import { CannotRunError } from "./cannot-run-error.ts";
 import type { Instance, Killed, StepListener } from "./check-context.ts";
 import { errorLine } from "./error-line.ts";
+import type { StoreHistory } from "./history/call-history.ts";
 import { killProcess } from "./kill/kill-process.ts";
 import { runScript, type Script } from "./kill/script.ts";
 import { currentScope, noteProgress } from "./requirement-scope.ts";
@@ -19,14 +20,15 @@ export interface StoreOwner {
   readonly subject: Subject;
   readonly calls: { readonly hasGivenUp: boolean };
   /** Opens a backend that is closed when the requirement ends. */
-  track(open: () => Promise<StoreBackend>): Promise<StoreBackend>;
+  track(
+    store: StoreHistory,
+    hook: OpeningHook,
+    open: () => Promise<StoreBackend>,
+  ): Promise<StoreBackend>;
   /** Stops tracking a backend that the caller has closed. */
   forget(backend: StoreBackend): void;
   /** Opens an instance in a new directory. */
-  openInstance(
-    open: (context: StoreContext) => Promise<StoreBackend>,
-    onStep: StepListener | undefined,
-  ): Promise<Instance>;
+  openInstance(opening: Opening, onStep: StepListener | undefined): Promise<Instance>;
   /** Runs work that is aborted and awaited when the requirement ends. */
   whileOpen<T>(act: (signal: AbortSignal) => Promise<T>): Promise<T>;
   /** Removes an instance's directory and calls the subject's `cleanup`. */
@@ -35,16 +37,32 @@ export interface StoreOwner {
 
 type OpeningHook = "open" | "reopen" | "crash" | "cutPower";
 
+/** How a store gets its first handle. */
+export interface Opening {
+  readonly hook: OpeningHook;
+  readonly open: (context: StoreContext) => Promise<StoreBackend>;
+  /** For a crash image, the history of the store that it is taken from. */
+  readonly original?: StoreHistory;
+}
+
 /** The implementation of {@link Instance}. */
 export class StoreInstance implements Instance {
   readonly #owner: StoreOwner;
   readonly #context: StoreContext;
+  readonly #history: StoreHistory;
   #backend: StoreBackend | undefined;
   /** Additional handles opened by `openAgain`. */
   readonly #others: StoreBackend[] = [];
 
-  constructor(owner: StoreOwner, directory: string, seed: number, onStep?: StepListener) {
+  constructor(
+    owner: StoreOwner,
+    history: StoreHistory,
+    directory: string,
+    seed: number,
+    onStep?: StepListener,
+  ) {
     this.#owner = owner;
+    this.#history = history;
     // Captured now, because a subject may call `step` from any asynchronous context.
     const scope = currentScope();
     const step: StoreContext["step"] = (kind = "change") => {
@@ -55,8 +73,8 @@ export class StoreInstance implements Instance {
   }
 
   /** Opens the first handle. Only `left` works before this. */
-  async open(open: (context: StoreContext) => Promise<StoreBackend>): Promise<this> {
-    this.#backend = await this.#owner.track(() => open(this.#context));
+  async open({ hook, open }: Opening): Promise<this> {
+    this.#backend = await this.#owner.track(this.#history, hook, () => open(this.#context));
     return this;
   }
 
@@ -75,7 +93,7 @@ export class StoreInstance implements Instance {
 
   async openAgain(): Promise<StoreBackend> {
     const reopen = this.#reopenHook();
-    const other = await this.#owner.track(() => reopen(this.#context));
+    const other = await this.#owner.track(this.#history, "reopen", () => reopen(this.#context));
     this.#others.push(other);
     return other;
   }
@@ -90,10 +108,12 @@ export class StoreInstance implements Instance {
 
   async left(by: "crash" | "cutPower", onStep?: StepListener): Promise<Instance> {
     const end = this.#crashHook(by);
-    return await named(
-      by,
-      this.#owner.openInstance((survivor) => end(this.#context, survivor), onStep),
-    );
+    const opening: Opening = {
+      hook: by,
+      open: (image) => end(this.#context, image),
+      original: this.#history,
+    };
+    return await named(by, this.#owner.openInstance(opening, onStep));
   }
 
   async killed(script: Script): Promise<Killed> {
@@ -102,8 +122,8 @@ export class StoreInstance implements Instance {
     if (source === undefined || subject.reopen === undefined)
       return await this.#crashInProcess(script);
     await this.backend.close();
-    const acknowledged = await this.#owner.whileOpen((signal) =>
-      killProcess(source, this.#context, script, signal),
+    const acknowledged = await this.#history.hook("writeInChildProcessUntilKilled", [], () =>
+      this.#owner.whileOpen((signal) => killProcess(source, this.#context, script, signal)),
     );
     return { acknowledged, open: () => this.reopen().then(() => this) };
   }
@@ -111,35 +131,46 @@ export class StoreInstance implements Instance {
   async fail(): Promise<void> {
     const { subject } = this.#owner;
     if (subject.fail === undefined) throw new SkipSignal("the subject has no fail()");
-    await subject.fail(this.#context);
+    await this.#history.hook("fail", [], () => subject.fail?.(this.#context));
   }
 
   async disconnect(): Promise<(() => Promise<void>) | void> {
     const { subject } = this.#owner;
     if (subject.disconnect === undefined) throw new SkipSignal("the subject has no disconnect()");
-    return await subject.disconnect(this.#context);
+    const history = this.#history;
+    const reconnect = await history.hook("disconnect", [], () =>
+      subject.disconnect?.(this.#context),
+    );
+    if (typeof reconnect === "function") return () => history.hook("reconnect", [], reconnect);
   }
 
   async compact(): Promise<void> {
     const { subject } = this.#owner;
     if (subject.compact === undefined) throw new SkipSignal("the subject has no compact()");
-    await subject.compact(this.#context);
+    await this.#history.hook("compact", [], () => subject.compact?.(this.#context));
   }
 
   async outside(): Promise<OutsideWriter> {
     const { subject } = this.#owner;
-    if (subject.outside !== undefined) return await subject.outside(this.#context);
+    if (subject.outside !== undefined) {
+      const writer = await subject.outside(this.#context);
+      return {
+        put: (envelope) =>
+          this.#history.hook("outside.put", [envelope], () => writer.put(envelope)),
+        remove: (ref) => this.#history.hook("outside.remove", [ref], () => writer.remove(ref)),
+      };
+    }
     if (this.backend.capabilities.sharing === "shared")
       return throughHandle(await this.openAgain(), this.backend);
     throw new SkipSignal("the subject has no outside(), and the store is not shared");
   }
 
   async damage(way: Exclude<keyof Damage, "outdate">, ref: ResourceRef): Promise<void> {
-    await this.#damaged(way, (damage) => damage[way]?.(this.#context, ref));
+    await this.#damaged(way, [ref], (damage) => damage[way]?.(this.#context, ref));
   }
 
   async outdate(): Promise<void> {
-    await this.#damaged("outdate", (damage) => damage.outdate?.(this.#context));
+    await this.#damaged("outdate", [], (damage) => damage.outdate?.(this.#context));
   }
 
   async discard(): Promise<void> {
@@ -157,7 +188,7 @@ export class StoreInstance implements Instance {
     this.#owner.forget(this.backend);
     // A write that `close` stopped waiting for may still hold the lock. Retry for a minute.
     for (let left = this.#owner.calls.hasGivenUp ? 600 : 0; ; left--, await sleep(100)) {
-      const opening = this.#owner.track(() => open(this.#context));
+      const opening = this.#owner.track(this.#history, way, () => open(this.#context));
       if (left > 0 && BackendError.is((await rejection(opening))?.value, "locked")) continue;
       return (this.#backend = await named(way, opening));
     }
@@ -183,6 +214,7 @@ export class StoreInstance implements Instance {
 
   async #damaged(
     way: keyof Damage,
+    args: readonly unknown[],
     act: (damage: Damage) => Promise<void> | undefined,
   ): Promise<void> {
     const { damage } = this.#owner.subject;
@@ -191,7 +223,7 @@ export class StoreInstance implements Instance {
     await this.backend.close();
     const done = act(damage);
     if (done === undefined) throw new SkipSignal(`the subject's damage has no ${way}()`);
-    await done;
+    await this.#history.hook(`damage.${way}`, args, () => done);
   }
 
   #reopenHook(): Subject["open"] {

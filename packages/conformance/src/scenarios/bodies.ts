@@ -6,6 +6,7 @@
 import {
   decodeEnvelope,
   encodeEnvelope,
+  referenceKey,
   type ResourceFormat,
   type ResourceRef,
   type StoreBackend,
@@ -134,6 +135,7 @@ export class BodyFactory {
   readonly #backend: StoreBackend;
 
   readonly #formats = new Map<string, readonly ResourceFormat[]>();
+  readonly #generated: Entry[] = [];
   #lastValue = 1_000_000;
   /** The number of padding characters in each fresh body, as far as `maxBodyBytes` allows. */
   paddingLength = 0;
@@ -180,6 +182,11 @@ export class BodyFactory {
     return this.#fixtures.fullestFormat(kind);
   }
 
+  /** Every body that was generated for this resource, whether or not it was written. */
+  generatedFor(ref: ResourceRef): readonly Entry[] {
+    return this.#generated.filter((entry) => referenceKey(entry.ref) === referenceKey(ref));
+  }
+
   /** A random body for this resource. It may equal an earlier one. */
   randomEntry(random: Random, ref: ResourceRef, extent: Extent = "any"): Entry {
     const as = this.#anyFormat(random, ref);
@@ -208,7 +215,7 @@ export class BodyFactory {
     return this.#read(ref, as, this.#fixtures.manifestOf(ref, options).body, value);
   }
 
-  /** An envelope around arbitrary bytes. Requires `takesBytes`. */
+  /** An envelope around arbitrary bytes. Requires `acceptsAnyBytes`. */
   opaque(ref: ResourceRef, payload: Uint8Array): Entry {
     const entry = this.#read(ref, "native", encodeEnvelope({ ref, payload }), "");
     return {
@@ -218,7 +225,7 @@ export class BodyFactory {
     };
   }
 
-  /** A manifest with this text as its `data`. Requires `takesText`. */
+  /** A manifest with this text as its `data`. Requires `acceptsAnyText`. */
   document(ref: ResourceRef, as: ResourceFormat, data: string, labels?: object): Entry {
     const { kind, ...metadata } = ref;
     const { apiVersion, kind: bare } = JSON.parse(
@@ -301,14 +308,20 @@ export class BodyFactory {
   }
 
   #read(ref: ResourceRef, as: ResourceFormat, body: Uint8Array, value: string): Entry {
-    const text = `${as}, value ${value}, ${body.length} bytes`;
-    if (as !== "native") {
-      const envelope = encodeEnvelope({ ref, format: as, payload: body });
-      return { ref, format: as, payload: body, envelope, value, as, body, text };
-    }
-    const { payload, format = formatFound(payload) } = decodeEnvelope(body);
-    return { ref, format, payload, envelope: body, value, as, body, text };
+    const entry = entryOf(ref, as, body, value);
+    this.#generated.push(entry);
+    return entry;
   }
+}
+
+function entryOf(ref: ResourceRef, as: ResourceFormat, body: Uint8Array, value: string): Entry {
+  const text = `${as}, value ${value}, ${body.length} bytes`;
+  if (as !== "native") {
+    const envelope = encodeEnvelope({ ref, format: as, payload: body });
+    return { ref, format: as, payload: body, envelope, value, as, body, text };
+  }
+  const { payload, format = formatFound(payload) } = decodeEnvelope(body);
+  return { ref, format, payload, envelope: body, value, as, body, text };
 }
 
 /** The format of a generated payload that has no label: JSON starts with a brace, and YAML with `apiVersion`. */

@@ -1,38 +1,33 @@
-/** Adds details to a failure's trace that a step of many writes does not show. */
+/** Adds remarks about the resource that a failure names to its trace. */
 
+import type { ResourceRef } from "@engenho/sdk";
 import { type Change, refOf } from "./model.ts";
-import { describeReference } from "./references.ts";
+import { describeReference, mentions } from "./references.ts";
 import type { Scenario } from "./scenario.ts";
+import { mostSimilar } from "./similar-references.ts";
 
-/** The latest events of the watch, and the latest writes of the resource, that a failure message names. */
-export function failureContext({ model, watches }: Scenario, message: string): readonly string[] {
-  const lines: string[] = [];
-  const reader = watches.readers.find(({ name }) => message.startsWith(name));
-  if (reader !== undefined)
-    lines.push(`(latest events of that watch: ${reader.recentEvents.join(", ") || "none"})`);
-  const written = [...new Set(model.log)].map((key) => ({
-    key,
-    name: describeReference(refOf(key)),
-  }));
-  const lookalike = written.find(({ name }) => namesLookalike(message, name));
-  if (lookalike !== undefined)
-    lines.push(`(a different resource with a similar reference was written: ${lookalike.name})`);
-  const [resource] = written
-    .filter(({ name }) => message.includes(name))
-    .sort((a, b) => b.name.length - a.name.length);
-  if (resource === undefined) return lines;
-  const writes = model.history(resource.key).filter(({ how }) => how !== "renewed");
+/** The resource's latest writes and, if the scenario is about collisions, the references that resemble it. */
+export function failureContext(scenario: Scenario, message: string): readonly string[] {
+  const { model, similarReferences } = scenario;
+  const keys = [...new Set(model.log)];
+  const named = (ref: ResourceRef): boolean => mentions(message, describeReference(ref));
+  const similar = similarReferences.find(named);
+  const key = keys.find((each) => named(refOf(each)));
+  const remarks = similar === undefined ? [] : similarityRemark(similar, keys.map(refOf));
+  if (key === undefined) return remarks;
+  const writes = model.history(key).filter(({ how }) => how !== "renewed");
   const shown = writes.slice(-4);
   const heading =
     shown.length < writes.length ? `latest ${shown.length} of ${writes.length} writes` : "writes";
-  return [...lines, `(${heading} of ${resource.name}: ${shown.map(describeChange).join("; ")})`];
+  const name = describeReference(refOf(key));
+  return [...remarks, `(${heading} of ${name}: ${shown.map(describeChange).join("; ")})`];
 }
 
-/** Whether the message names a reference that differs from `name` only in case or Unicode normalization. */
-function namesLookalike(message: string, name: string): boolean {
-  const words = ` ${message.replaceAll(/[:,;](?= )/g, "")} `;
-  const fold = (text: string): string => text.normalize("NFKC").toLowerCase();
-  return !words.includes(` ${name} `) && fold(words).includes(fold(` ${name} `));
+function similarityRemark(ref: ResourceRef, written: readonly ResourceRef[]): string[] {
+  const found = mostSimilar(ref, written);
+  if (found === undefined) return [];
+  const names = found.refs.slice(0, 9).map(describeReference);
+  return [`(also written, and ${found.likeness}: ${names.join(", ")})`];
 }
 
 function describeChange({ entry, revision, step, isCorruption }: Change): string {

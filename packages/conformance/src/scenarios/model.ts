@@ -71,7 +71,7 @@ export class Model {
     this.#histories.set(key, history);
     history.push(change);
     this.log.push(key);
-    if (revision !== undefined) this.learn(key, change, revision);
+    if (revision !== undefined) this.learn(key, change, revision, "the write");
     if (how === "unsure") return;
     if (entry === undefined) this.present.delete(key);
     else this.present.set(key, change as Present);
@@ -93,14 +93,14 @@ export class Model {
 
   /**
    * Records the revision that a call reported for a change. Fails if it contradicts an earlier report or was used
-   * before.
+   * before. `source` names that call or event.
    */
-  learn(key: string, change: Change, revision: Revision): void {
+  learn(key: string, change: Change, revision: Revision, source: string): void {
     if (change.revision === revision) return;
     const what = describeReference((change.entry as Entry).ref);
     if (change.revision !== undefined)
       fail(
-        `${what} has revision ${revision}, but an earlier result reported ${change.revision} for the same write (CORE-040)`,
+        `${source}: ${what} has revision ${revision}, but an earlier result reported ${change.revision} for the same write (CORE-040)`,
       );
     if (typeof revision !== "string" || revision === "")
       fail(

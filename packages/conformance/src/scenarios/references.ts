@@ -143,7 +143,19 @@ function cross(places: readonly Place[], names: readonly string[]): ResourceRef[
 /** Formats a reference for the trace. Long fields keep only their start and end, which is where they differ. */
 export function describeReference({ kind, name, namespace }: ResourceRef): string {
   const ref = { kind: short(kind), name: short(name) };
-  return formatReference(namespace === undefined ? ref : { ...ref, namespace: short(namespace) });
+  const text = formatReference(
+    namespace === undefined ? ref : { ...ref, namespace: short(namespace) },
+  );
+  // A letter with a combining mark would look the same as the composed letter.
+  return text.replaceAll(/[\u0300-\u036f]/g, (mark) => `\\u0${mark.charCodeAt(0).toString(16)}`);
+}
+
+/** Whether the text contains this description of a reference, and not only a longer one that starts with it. */
+export function mentions(text: string, reference: string): boolean {
+  return text
+    .split(reference)
+    .slice(1)
+    .some((rest) => /^[:,;)]?(?: |$)/.test(rest));
 }
 
 function short(text: string): string {

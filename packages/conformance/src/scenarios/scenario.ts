@@ -15,11 +15,11 @@ import {
   assert,
   assertBytes,
   assertComplete,
-  assertEqual,
   assertReference,
   assertRejects,
   assertResolves,
   fail,
+  show,
 } from "../checkers/assertions.ts";
 import { fixturesOf } from "../fixtures/fixtures.ts";
 import { preconditionsOf } from "../fixtures/kind-claims.ts";
@@ -27,7 +27,7 @@ import type { Instance, LivingContext } from "../runner/check-context.ts";
 import { settleWithin, timedOut } from "../runner/deadline.ts";
 import { mapConcurrently } from "../runner/map-concurrently.ts";
 import { withResultTimeout } from "../runner/result-timeout.ts";
-import { noteProgress } from "../runner/requirement-scope.ts";
+import { currentScope, noteProgress } from "../runner/requirement-scope.ts";
 import type { OutsideWriter } from "../runner/subject.ts";
 import { BodyFactory, describeEntry, type Entry } from "./bodies.ts";
 import { type Condition, unconditional } from "./conditions.ts";
@@ -60,6 +60,16 @@ interface StorageSteps {
 /** A stress scenario checks more at every step. A focused one checks little else, so that one bug fails few requirements. */
 export type ScenarioContext = LivingContext & { readonly isStress?: boolean };
 
+/** Says how the stored version relates to a new one, which decides an apply's `operation`. */
+function describeStored(stored: Entry | undefined, next: Entry): string {
+  if (stored === undefined) return "the resource did not exist";
+  if (sameBytes(stored, next)) return "the resource already had these bytes in this format";
+  const isSamePayload = Buffer.compare(stored.payload, next.payload) === 0;
+  if (!isSamePayload) return `the resource had another body (${stored.text})`;
+  const difference = stored.format === next.format ? "another envelope" : "another format";
+  return `the resource had the same payload in ${difference} (${stored.text})`;
+}
+
 /** One store under test, from its first opening on. */
 export class Scenario implements WatchHost {
   readonly context: ScenarioContext;
@@ -86,6 +96,8 @@ export class Scenario implements WatchHost {
   overwrites = false;
   /** Its listener is called before each change to storage, if the subject has `steps`. */
   readonly steps: StorageSteps;
+  /** References that were chosen because a store might confuse them. */
+  readonly similarReferences: ResourceRef[] = [];
   /** The saved snapshots. */
   readonly snapshots: TakenSnapshot[] = [];
   /** For each handle, how many of the model's changes it is known to show. */
@@ -171,12 +183,11 @@ export class Scenario implements WatchHost {
     this.#externalWriter = undefined;
   }
 
-  /** Adds a line to the trace. With several handles, it also names the current one. */
+  /** Adds a line to the trace. The calls that follow are shown below it. */
   record(line: string): void {
-    const number = this.handles.indexOf(this.backend) + 1;
-    this.model.step = this.trace.push(
-      this.others.length === 0 ? line : `${line} [handle ${number}]`,
-    );
+    this.model.step = this.trace.push(line);
+    const history = currentScope()?.history;
+    if (history !== undefined) history.step = this.trace.length;
   }
 
   /** Records that the current step cannot run. `need` completes the sentence "this step needs …". */
@@ -291,7 +302,9 @@ export class Scenario implements WatchHost {
     if (entry === undefined && !exists) {
       await this.assertRejected(`${what} (the resource does not exist)`, call, ["not_found"], ref);
     } else if (!holds) {
-      const state = exists ? "the resource exists" : "the resource does not exist";
+      const stored = this.model.present.get(referenceKey(ref))?.entry;
+      const isSame = entry !== undefined && sameBytes(stored, entry);
+      const state = `the resource ${exists ? "exists" : "does not exist"}${isSame ? " with the same bytes" : ""}`;
       await this.assertRejected(`${what} (${state})`, call, ["conflict"], ref);
     } else {
       const result = await this.awaitCall(what, call);
@@ -325,9 +338,14 @@ export class Scenario implements WatchHost {
     const present = this.model.present.get(key);
     const isSame = sameBytes(present?.entry, entry);
     const expected = present === undefined ? "created" : isSame ? "unchanged" : "replaced";
-    assertEqual(operation, expected, `${what} (CORE-040): operation`);
+    if (operation !== expected) {
+      const reason = describeStored(present?.entry, entry);
+      fail(
+        `${what} (CORE-040): operation: expected "${expected}", got ${show(operation)}; ${reason}`,
+      );
+    }
     assertReference(ref, entry.ref, what);
-    if (isSame) this.model.learn(key, present as Present, revision);
+    if (isSame) this.model.learn(key, present as Present, revision, what);
     else this.model.write(key, entry, { revision, by });
   }
 }

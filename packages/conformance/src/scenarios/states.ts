@@ -1,19 +1,24 @@
 /** Compares lists, snapshots and crash images with the states that the store may have been in. */
 
 import {
+  compareReferences,
   type Cursor,
   decodeSnapshot,
   encodeSnapshot,
   referenceKey,
   type Resource,
+  type ResourceRef,
   type Revision,
 } from "@engenho/sdk";
-import { assertBytes, fail } from "../checkers/assertions.ts";
+import { assertBytes, fail, show } from "../checkers/assertions.ts";
+import { blaming, treatAsResult } from "../runner/history/suspects.ts";
 import { describeStates, type Entry } from "./bodies.ts";
-import { keyPrefix, type Present, refOf, snapshotOf } from "./model.ts";
+import { keyPrefix, refOf, snapshotOf } from "./model.ts";
+import { plural } from "./plural.ts";
 import { describeReference } from "./references.ts";
 import type { Scenario } from "./scenario.ts";
 import { showsEntry } from "./shows-entry.ts";
+import { describeOrigin } from "./versions.ts";
 
 /** A store's contents, by key. */
 export type State = ReadonlyMap<string, Entry>;
@@ -31,6 +36,14 @@ export interface Reading {
 
 /** Fails unless the reading matches one of the states. Returns that state's index, or -1 for a permitted mixture. */
 export function assertAmong(
+  scenario: Scenario,
+  reading: Reading,
+  states: readonly State[],
+): number {
+  return blaming(reading.items, () => findState(scenario, reading, states));
+}
+
+function findState(
   scenario: Scenario,
   { what, items, kind, isInstant }: Reading,
   states: readonly State[],
@@ -57,17 +70,33 @@ export function assertAmong(
     for (const [i, entry] of entries.entries()) if (!shown.includes(entry)) misfits[i]?.push(key);
   }
   const index = misfits.findIndex(({ length }) => length === 0);
-  if (index < 0 && isInstant)
+  if (index < 0 && isInstant) {
+    const [earliest = [], latest = []] = [misfits[0], misfits.at(-1)];
+    const describe = (key: string): string => {
+      const item = found.get(key);
+      return `${describeReference(refOf(key))} ${item === undefined ? "is missing" : `has ${describeOrigin(scenario, item)}`}`;
+    };
+    const [newer = "", older = ""] = [
+      earliest.find((key) => !latest.includes(key)) ?? earliest[0],
+      latest.find((key) => !earliest.includes(key)) ?? latest[0],
+    ];
     fail(
-      `${what} mixes different points in time: the store never held these ${found.size} resources together (${misfits[0]?.length} differ from the earliest possible state, ${misfits.at(-1)?.length} from the latest)`,
+      `${what} mixes different points in time: expected a state that the store had, got ${plural(found.size, "resource")} that it never held together (${describe(newer)}, unlike in the earliest possible state; ${describe(older)}, unlike in the latest)`,
     );
+  }
   return index;
 }
 
 /** A snapshot's entries, in the form of a `native` list. */
 export function itemsOf(snapshot: Uint8Array): readonly Resource[] {
   const rest = { format: "native", revision: "" as Revision };
-  return decodeSnapshot(snapshot).map(({ ref, envelope }) => ({ ...rest, ref, body: envelope }));
+  const items = decodeSnapshot(snapshot).map(({ ref, envelope }) => ({
+    ...rest,
+    ref,
+    body: envelope,
+  }));
+  treatAsResult(items, snapshot);
+  return items;
 }
 
 /**
@@ -101,23 +130,33 @@ export async function assertCrashImage(
   assertAmong(scenario, { what, items, isInstant }, states);
 }
 
-/** Fails unless a list has exactly these resources, in this order. */
+/** Fails unless a list or snapshot has exactly these resources, in this order. */
 export function assertListed(
   items: readonly Resource[],
-  expected: readonly Present[],
+  expected: readonly ResourceRef[],
   what: string,
+  cited: { readonly contents: string; readonly order: string },
 ): void {
+  const malformed = items.findIndex((item) => typeof item?.ref?.name !== "string");
+  if (malformed >= 0) {
+    fail(
+      `${what} (${cited.contents}): expected ${plural(expected.length, "item")}, got ${items.length}, and item ${malformed + 1} is not a resource: ${show(items[malformed])}`,
+    );
+  }
   const found = items.map(({ ref }) => referenceKey(ref));
-  const wanted = expected.map(({ entry }) => referenceKey(entry.ref));
+  const wanted = expected.map(referenceKey);
   const at = [...found, ""].findIndex((key, i) => key !== (wanted[i] ?? ""));
   if (at < 0) return;
-  const [is = "", should] = [found[at], wanted[at]];
-  const fault =
-    should !== undefined && !found.includes(should)
-      ? `${describeReference(refOf(should))} is missing`
-      : `${describeReference(refOf(is))} ${wanted.includes(is) ? "is out of order or duplicated" : "should not be listed"}`;
+  const [is = "", should = ""] = [found[at], wanted[at]];
+  const name = (key: string): string => describeReference(refOf(key));
+  const place = `at item ${at + 1} (${expected.length} expected, ${items.length} found)`;
+  const head = `${what} (${cited.contents})`;
+  if (should !== "" && !found.includes(should))
+    fail(`${head}: ${name(should)} is missing, ${place}`);
+  if (!wanted.includes(is)) fail(`${head}: ${name(is)} should not be listed, ${place}`);
+  if (found.indexOf(is) < at) fail(`${head}: ${name(is)} appears twice, ${place}`);
   fail(
-    `${what} (CORE-070): ${fault}, at item ${at + 1} (${expected.length} expected, ${items.length} found)`,
+    `${what} (${cited.order}) is out of order: expected ${name(should)} before ${name(is)}, got the reverse, ${place}`,
   );
 }
 
@@ -125,19 +164,12 @@ export function assertListed(
 export function assertSnapshot(scenario: Scenario, bytes: Uint8Array): void {
   const entries = scenario.model.entries();
   if (Buffer.compare(bytes, snapshotOf(entries.values())) === 0) return;
-  const what = `a snapshot of ${entries.size} resources (SNAP-002)`;
+  const what = `a snapshot of ${plural(entries.size, "resource")}`;
   if (/^o|overwritten by/.test(Buffer.from(bytes).toString()))
     fail(`${what} contains bytes from a buffer that the caller overwrote (SNAP-012)`);
-  assertAmong(scenario, { what, items: itemsOf(bytes), isInstant: true }, [entries]);
-  assertBytes(bytes, encodeSnapshot(decodeSnapshot(bytes)), `${what}: order and encoding`);
-}
-
-/** Describes where an unexpected body came from. */
-export function describeOrigin({ backend, model }: Scenario, read: Resource): string {
-  const change = model
-    .history(referenceKey(read.ref))
-    .find(({ entry }) => entry && showsEntry(backend, entry, read.format, read, ""));
-  return change === undefined
-    ? `a body of ${read.body.length} bytes that was never written to it`
-    : `the body from step ${change.step} (${change.entry?.text})`;
+  const items = itemsOf(bytes);
+  const cited = { contents: "SNAP-002", order: "SNAP-002" };
+  assertListed(items, scenario.model.refs().toSorted(compareReferences), what, cited);
+  assertAmong(scenario, { what: `${what} (SNAP-002)`, items, isInstant: true }, [entries]);
+  assertBytes(bytes, encodeSnapshot(decodeSnapshot(bytes)), `${what} (SNAP-002): CBOR encoding`);
 }

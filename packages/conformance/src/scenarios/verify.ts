@@ -14,8 +14,9 @@ import { refOf } from "./model.ts";
 import type { Random } from "./random.ts";
 import { describeReference } from "./references.ts";
 import type { Scenario } from "./scenario.ts";
-import { assertShows, formatShown } from "./shows-entry.ts";
+import { formatShown } from "./shows-entry.ts";
 import { assertListed, assertSnapshot } from "./states.ts";
+import { assertShowsVersion } from "./versions.ts";
 
 /** Switches to a handle, once it shows what was written through the others. */
 export async function useHandle(scenario: Scenario, handle: StoreBackend): Promise<void> {
@@ -54,13 +55,13 @@ export async function verifyGet(
       ref,
     );
   } else if (formatShown(present.entry, format) !== format) {
-    await scenario.assertRejected(`${what} (its body has no ${format} form)`, call, [
+    await scenario.assertRejected(`${what} (it exists, but its body has no ${format} form)`, call, [
       "unsupported_format",
     ]);
   } else {
     const read = await scenario.awaitCall(what, call);
-    assertShows(backend, present.entry, format, read, what);
-    model.learn(referenceKey(ref), present, read.revision);
+    assertShowsVersion(scenario, present.entry, format, read, what);
+    model.learn(referenceKey(ref), present, read.revision, what);
     scenario.overwriteBody(read);
   }
 }
@@ -90,17 +91,22 @@ export async function verifyList(
     model.positions.set(kind + scope, BigInt(position));
   }
   const expected = model.listed(kind, namespace);
-  assertListed(items, expected, what);
+  assertListed(
+    items,
+    expected.map(({ entry }) => entry.ref),
+    what,
+    { contents: "CORE-070", order: "CORE-072" },
+  );
   for (const [i, present] of expected.entries()) {
     const item = items[i] as Resource;
-    assertShows(
-      backend,
+    assertShowsVersion(
+      scenario,
       present.entry,
       format,
       item,
       `${what}, item ${describeReference(present.entry.ref)}`,
     );
-    model.learn(referenceKey(item.ref), present, item.revision);
+    model.learn(referenceKey(item.ref), present, item.revision, what);
     scenario.overwriteBody(item);
   }
   const { watches } = scenario;

@@ -2,8 +2,10 @@
 
 import { BackendError, type Cursor, type ResourceFormat, type StoreBackend } from "@engenho/sdk";
 import { assertEqual } from "../checkers/assertions.ts";
+import { nameWatch } from "../runner/history/call-history.ts";
 import type { Random } from "./random.ts";
-import { type OpenWatch, Reader, type SavedCursor, type WatchRequest } from "./reader.ts";
+import type { OpenWatch, SavedCursor, WatchRequest } from "./open-watch.ts";
+import { Reader } from "./reader.ts";
 import { describeReference } from "./references.ts";
 import type { WatchHost } from "./watch-host.ts";
 
@@ -86,7 +88,8 @@ export class Watches {
     const { backend } = this.#scenario;
     const { kind, namespace, format } = request;
     const place = namespace === undefined ? "" : ` in ${JSON.stringify(namespace)}`;
-    const name = `watch ${++this.#count} (${describeReference({ kind, name: "*" })}${place} as ${format}${since === undefined ? "" : `, resumed from the cursor ${since.text}`})`;
+    const number = ++this.#count;
+    const name = `watch ${number} (${describeReference({ kind, name: "*" })}${place} as ${format}${since === undefined ? "" : `, resumed from the cursor ${since.text}`})`;
     const at = this.#scenario.model.log.length;
     const abort = new AbortController();
     const options = {
@@ -98,6 +101,7 @@ export class Watches {
       name,
       backend.watch(kind, namespace, format, options),
     );
+    nameWatch(watch, `watch ${number}`);
     const opened = { backend, watch, request, name, abort, since, at, stop };
     const reader = new Reader(this.#scenario, this, opened);
     this.#readers.add(reader);
@@ -112,8 +116,8 @@ export class Watches {
   /** Ends a watch by closing or aborting it, in the given order. */
   async end(reader: Reader, ways: readonly ("close" | "abort")[]): Promise<void> {
     for (const way of ways) {
-      if (way === "abort") reader.abort.abort();
-      else await this.#scenario.awaitCall(`close of ${reader.name}`, reader.watch.close());
+      if (way === "abort") reader.abort();
+      else await this.#scenario.awaitCall(`close of ${reader.name}`, reader.close());
     }
     this.#readers.delete(reader);
     assertEqual(

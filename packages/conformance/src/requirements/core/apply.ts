@@ -16,7 +16,7 @@ import {
   revertAndRecreate,
   rewriteOne,
   scenario,
-  tryEveryPrecondition,
+  tryPreconditions,
   verifyAll,
   writeEveryFormat,
   writeSameNameEverywhere,
@@ -119,7 +119,7 @@ export const applyRequirements: readonly Requirement[] = [
     why: "Without this, a cleanup job can delete a resource that another client has just recreated.",
     fix: "Compare the revision and delete atomically, as for `apply`.",
     appliesTo: supportsPreconditions("delete"),
-    check: scenario(tryEveryPrecondition()),
+    check: scenario(tryPreconditions({ violate: ["delete"] })),
   }),
   coreMust({
     id: "CORE-083",

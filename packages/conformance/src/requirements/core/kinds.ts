@@ -149,7 +149,7 @@ async function defaultNamespacesAreAsDeclared({
         await assertRejects(
           restoring,
           "corrupt",
-          `restore of a ${kind} with and without ${namespace}`,
+          `restore of a ${kind} without a namespace and in "${namespace}", which is the same resource twice because that is the kind's defaultNamespace`,
         );
       await backend.restore(encodeSnapshot([]));
     }

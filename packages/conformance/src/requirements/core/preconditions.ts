@@ -11,7 +11,7 @@ import {
   raceOnRevision,
   repeat,
   scenario,
-  tryEveryPrecondition,
+  tryPreconditions,
 } from "../../scenarios/index.ts";
 import { coreMust } from "../chapters.ts";
 import { supportsPreconditions } from "../conditions.ts";
@@ -34,7 +34,7 @@ export const preconditionRequirements: readonly Requirement[] = [
     why: "Leader election and name reservations depend on there being exactly one creator.",
     fix: "Use the system's create-if-absent operation, or check and write under a per-resource lock. A corrupt entry counts as existing.",
     appliesTo: supportsPreconditions("create"),
-    check: scenario(tryEveryPrecondition()),
+    check: scenario(tryPreconditions({ violate: ["create"] })),
   }),
   coreMust({
     id: "CORE-046",
@@ -43,7 +43,7 @@ export const preconditionRequirements: readonly Requirement[] = [
     why: "A caller must learn that its view is stale, even if it writes what is already stored.",
     fix: "Check `ifRevision` before the shortcut for identical bytes.",
     appliesTo: supportsPreconditions("replace"),
-    check: scenario(tryEveryPrecondition()),
+    check: scenario(tryPreconditions({ violate: ["unchanged"] })),
   }),
   coreMust({
     id: "CORE-053",
@@ -70,7 +70,7 @@ export const preconditionRequirements: readonly Requirement[] = [
 ];
 
 async function conditionalReplace(context: CheckContext): Promise<void> {
-  await scenario(tryEveryPrecondition())(context);
+  await scenario(tryPreconditions({ violate: ["replace"] }))(context);
   const { format, body } = fixturesOf(context.backend).manifest({ name: "conditional" });
   await context.backend.apply(format, body);
   // An empty string is not a revision, and must not be treated as "no precondition".

@@ -105,7 +105,10 @@ async function closingVerbsReject(context: CheckContext): Promise<void> {
   // The first round always runs before `close` can resolve.
   for (let round = 0; round < 3 && isUnderWay; round++) {
     const { state } = backend.diagnostics();
-    assert(["closing", "closed"].includes(state), `the state is "${state}" during close`);
+    assert(
+      ["closing", "closed"].includes(state),
+      `diagnostics().state while close is in progress: expected "closing" or "closed", got "${state}"`,
+    );
     const late = fixtures.manifest({ name: "kept", value: "late" });
     await assertVerbsReject(backend, late, "closed", "while close is in progress");
   }
@@ -138,8 +141,16 @@ async function countsAnswerInEveryState({ backend, capabilities }: CheckContext)
 
 function assertCountsAgree(backend: StoreBackend, when: string): void {
   const { resources, subscribers } = backend.diagnostics().counts;
-  assertEqual(backend.resourceCount(), resources, `resourceCount and diagnostics ${when}`);
-  assertEqual(backend.subscriberCount(), subscribers, `subscriberCount and diagnostics ${when}`);
+  assertEqual(
+    backend.resourceCount(),
+    resources,
+    `resourceCount ${when}, compared with diagnostics`,
+  );
+  assertEqual(
+    backend.subscriberCount(),
+    subscribers,
+    `subscriberCount ${when}, compared with diagnostics`,
+  );
 }
 
 async function closedHandlesStayClosed(context: CheckContext): Promise<void> {

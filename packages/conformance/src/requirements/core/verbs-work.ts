@@ -25,7 +25,7 @@ async function callEveryVerb(backend: StoreBackend, name: string, when: string):
     const { added } = await watch.initialState(`watch ${when}`);
     const isDelivered = added.some(({ resource }) => resource.ref.name === name);
     assert(isDelivered, `watch ${when}: the resource is missing`);
-    await watch.watch.close();
+    await watch.close();
   }
   const snapshot = snapshots(capabilities) ? await backend.snapshot() : undefined;
   await backend.delete(ref);

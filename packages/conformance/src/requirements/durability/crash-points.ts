@@ -16,6 +16,8 @@ interface CrashImage {
   readonly end: Instance;
   /** Whether the write had been acknowledged by then. */
   readonly isAcknowledged: boolean;
+  /** Whether the `close` that follows the write had begun by then. */
+  readonly isClosing: boolean;
 }
 
 /** A store whose last write is interrupted at every crash point. */
@@ -48,11 +50,12 @@ export async function openCrashingStore(
   const lastWrite: CrashingStore["lastWrite"] = async (write, what, onStep) => {
     const moments: Promise<CrashImage>[] = [];
     let isDone = false;
+    let isClosing = false;
     const taken = (): void => {
-      const isAcknowledged = isDone;
+      const phase = { isAcknowledged: isDone, isClosing };
       // What a power loss leaves is random, so take two images.
       for (let time = 0; time < (by === "crash" ? 1 : 2); time++) {
-        const moment = store.left(by, onStep).then((end) => ({ end, isAcknowledged }));
+        const moment = store.left(by, onStep).then((end) => ({ end, ...phase }));
         moment.catch(() => {}); // awaited below
         moments.push(moment);
       }
@@ -70,6 +73,7 @@ export async function openCrashingStore(
       `the subject declares steps: true, but context.step() was never called during ${what}`,
     );
     taken();
+    isClosing = true;
     if (context.hasSteps) await assertResolves(store.backend.close(), `closing after ${what}`);
     take = undefined;
     return await assertResolves(

@@ -185,8 +185,13 @@ async function crashSequence(
   const after = afterWrite(before, last);
   const what = writes.map(nameOf).join(", then ");
   const moments = await lastWrite(() => perform(store.backend, last), what);
-  for (const [number, { end, isAcknowledged }] of moments.entries()) {
-    const when = `after ${nameOfCrash(by)} ${isAcknowledged ? "once the last write was acknowledged" : "during the last write"} of "${what}" (crash point ${number + 1} of ${moments.length})`;
+  for (const [number, { end, isAcknowledged, isClosing }] of moments.entries()) {
+    const phase = isClosing
+      ? "while the store was closing after"
+      : isAcknowledged
+        ? "right after"
+        : "during";
+    const when = `after ${nameOfCrash(by)} ${phase} the last write of "${what}" (crash point ${number + 1} of ${moments.length})`;
     const allowed = isAcknowledged ? [after] : between(before, last, context.capabilities);
     assertState(await stateOf(end.backend, when), allowed, `the resources ${when}`);
     // Leftovers that block a write also occur in short sequences, so long ones skip this check.

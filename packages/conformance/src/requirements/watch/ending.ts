@@ -83,13 +83,13 @@ async function openAndRead(backend: StoreBackend, options?: WatchOptions): Promi
 async function closeEndsTheIteration({ backend }: CheckContext): Promise<void> {
   const waiting = await openAndRead(backend);
   const end = waiting.expectEnd("a pending next() when the watch was closed");
-  await waiting.watch.close();
+  await waiting.close();
   await end;
   await waiting.expectEnd("next() after the watch ended");
-  await waiting.watch.close();
+  await waiting.close();
 
   const unread = await open(backend);
-  await unread.watch.close();
+  await unread.close();
   await unread.expectEnd("next() on a watch that was closed before it was read");
   await unread.expectEnd("a second next() on that watch");
 }
@@ -98,12 +98,12 @@ async function abortEndsTheIteration({ backend }: CheckContext): Promise<void> {
   const controller = new AbortController();
   const { signal } = controller;
   // The same signal is reused after its first watch has ended.
-  await (await open(backend, { signal })).watch.close();
+  await (await open(backend, { signal })).close();
   const overflowed = await openOverflowed(backend, { signal });
   const recorder = await openAndRead(backend, { signal });
   const another = await openAndRead(backend, { signal });
   const end = recorder.expectEnd("a pending next() when the signal was aborted");
-  controller.abort();
+  recorder.abort(controller);
   await end;
   await another.expectEnd("next() on a second watch with the aborted signal");
   await recorder.expectEnd("next() after the abort");
@@ -148,11 +148,11 @@ async function subscribersAreCounted({ backend }: CheckContext): Promise<void> {
   const aborted = await openAndRead(backend, { signal: controller.signal });
   const left = await open(backend);
   count(3, "with three watches open");
-  await closed.watch.close();
+  await closed.close();
   count(2, "after one was closed");
-  await closed.watch.close();
+  await closed.close();
   count(2, "after it was closed again");
-  controller.abort();
+  aborted.abort(controller);
   await aborted.expectEnd("an aborted watch");
   count(1, "after one was aborted");
   await firstOf(left.watch);

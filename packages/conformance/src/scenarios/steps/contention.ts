@@ -174,7 +174,7 @@ export function disconnectDuringWrites({
     const [place] = population.places;
     const format = bodies.fullestFormat(place.kind);
     scenario.record(
-      `break the connection during writes; another client writes ${size} resources, some several times; allow reconnecting`,
+      `break the connection during writes; another client writes ${plural(size, "resource")}, some several times; allow reconnecting`,
     );
     if (watches.readers.length === 0) await runStep(watchAll(), scenario, random);
     // Leave an empty store empty, to test a handle that has no position yet.
@@ -234,7 +234,7 @@ export function restoreWhileDisconnected({
     try {
       scenario.others.push((scenario.backend = await scenario.instance.openAgain()));
       scenario.record(
-        `while the first handle is disconnected, restore ${size} resources between the following applies`,
+        `while the first handle is disconnected, restore ${plural(size, "resource")} between the following applies`,
       );
       await runStep(applyMany({ count: appliesBefore }), scenario, random);
       await scenario.restore(buildSnapshot(scenario, random, size));

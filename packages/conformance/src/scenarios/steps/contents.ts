@@ -8,6 +8,7 @@ import { weirdNames } from "../../fixtures/weird-names.ts";
 import { describeEntry, type Entry, neighbours, trickyString, words } from "../bodies.ts";
 import { withRevision } from "../conditions.ts";
 import { needs } from "../needs.ts";
+import { plural } from "../plural.ts";
 import { describeReference, longestRefs } from "../references.ts";
 import { assertCrashImage } from "../states.ts";
 import { runStep, sizedStep, type Step, step } from "../step.ts";
@@ -38,7 +39,10 @@ export function applySimilarReferences({
     }
     const base = { kind: "ConfigMap", namespace: "n", name: "x" };
     const refs = weirdNames.slice(0, size).map((text) => ({ ...base, [field]: text }));
-    scenario.record(`apply, list and watch ${refs.length} resources with similar ${field}s`);
+    scenario.record(
+      `apply, list and watch ${plural(refs.length, "resource")} with similar ${field}s`,
+    );
+    scenario.similarReferences.push(...refs);
     const places = field === "name" ? [base] : refs;
     const format = bodies.fullestFormat(base.kind);
     const watched = watches.readers.length > 0 ? places.slice(0, 8) : [];
@@ -106,6 +110,7 @@ export function applyOrDelete({
 }): Step {
   return sizedStep(count, async (scenario, random, size) => {
     if (!scenario.bodies.acceptsAnyReference) return scenario.skipStep(needs.anyReference);
+    scenario.similarReferences.push(...refs);
     scenario.record(description);
     const entryOf = (ref: ResourceRef) =>
       scenario.model.present.has(referenceKey(ref))

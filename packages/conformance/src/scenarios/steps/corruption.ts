@@ -55,7 +55,7 @@ async function readWatch(...request: Parameters<typeof recordWatch>): Promise<vo
   try {
     await recorder.initialState("a watch on a store with a corrupt resource");
   } finally {
-    await recorder.watch.close();
+    await recorder.close();
   }
 }
 

@@ -109,5 +109,5 @@ async function assertCatchesUp(
     else if (event.type === "deleted") copy.delete(event.resource.ref.name);
     else copy.add(event.resource.ref.name);
   }
-  await recorder.watch.close();
+  await recorder.close();
 }

@@ -92,7 +92,7 @@ export function verifyPositions(): Step {
           next("the write's event", (await watch.nextChange("a watch")).position, BigInt(deletes));
         next("the list after the write", position, 0n);
       }
-      await watch?.watch.close();
+      await watch?.close();
       await runStep(end, scenario, random);
     }
   });

@@ -8,6 +8,7 @@ import { closeHandles, reopenClosed, replaceWithNewStore } from "../lifecycle.ts
 import { sameBytes } from "../model.ts";
 import { needs } from "../needs.ts";
 import { awaitedLater, type Pace, paces, pause } from "../pause.ts";
+import { plural } from "../plural.ts";
 import { describeReference } from "../references.ts";
 import type { Scenario, Write } from "../scenario.ts";
 import { runStep, sizedStep, type Step, step } from "../step.ts";
@@ -213,7 +214,9 @@ export function changeAndRevertExternally(): Step {
 export function floodExternally({ count = 1 }: { readonly count?: number } = {}): Step {
   return sizedStep(count, async (scenario, random, size) => {
     if (!hasExternalWriter(scenario)) return scenario.skipStep(needs.externalWrites);
-    scenario.record(`another client writes and removes ${size} resources without a pause`);
+    scenario.record(
+      `another client writes and removes ${plural(size, "resource")} without a pause`,
+    );
     // If reads can lag, an intermediate state could still appear later, so write each resource only once.
     const repeated = scenario.capabilities.reads === "linearizable" ? 140 : 0;
     await mapConcurrently(manyRefs(scenario, size), 40, async (ref, i) => {

@@ -9,7 +9,8 @@ import type { Random } from "../random.ts";
 import { describeReference } from "../references.ts";
 import type { Scenario, TakenSnapshot, Write } from "../scenario.ts";
 import { formatShown, showsEntry } from "../shows-entry.ts";
-import { assertAmong, describeOrigin } from "../states.ts";
+import { assertAmong } from "../states.ts";
+import { describeOrigin } from "../versions.ts";
 
 /** The states that each resource may be in, by key. `undefined` means absent. */
 export type Possible = Map<string, readonly (Entry | undefined)[]>;

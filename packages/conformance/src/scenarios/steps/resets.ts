@@ -5,6 +5,7 @@ import { assert, assertEqual, isOutage, rejection, show } from "../../checkers/a
 import { afterTimeJump } from "../../runner/time-jump.ts";
 import { closeHandles, replaceWithNewStore } from "../lifecycle.ts";
 import { needs } from "../needs.ts";
+import { plural } from "../plural.ts";
 import { assertCrashImage } from "../states.ts";
 import { runStep, sizedStep, type Step, step } from "../step.ts";
 import { catchUp, verifyState } from "../verify.ts";
@@ -34,8 +35,10 @@ export function fillWatchBuffer({
     const write = (length: number): Promise<void> =>
       scenario.writeAll(scenario.plan(random, refs(length)));
     const limit = size === defaultLimit ? undefined : size;
+    const limitText =
+      limit === undefined ? `the default bufferLimit of ${size}` : `bufferLimit ${size}`;
     scenario.record(
-      `watch 6 resources with bufferLimit ${size}; make ${size + excess} writes while the readers are stalled`,
+      `watch 6 resources with ${limitText}; make ${plural(size + excess, "write")} while the readers are stalled`,
     );
     await write(6);
     const unread = await watches.open(request, undefined, limit, "start");
@@ -50,15 +53,17 @@ export function fillWatchBuffer({
     if (excess > 0) await write(size + excess);
     for (const reader of [slow, unread]) {
       await reader.settle();
-      const what = `${reader.name}, after ${size + excess} events waited with bufferLimit ${size}`;
-      if (excess === 0)
-        assertEqual(
-          reader.received,
-          6 + size,
-          `${what}: number of changes delivered${reader.resets > 0 ? " (it was reset although the buffer had room)" : ""}`,
+      const what = `${reader.name}, after ${size + excess} events waited with ${limitText}`;
+      if (excess === 0) {
+        const changes = 6 + size;
+        assert(
+          reader.resets === 0 || reader.received === changes,
+          `${what}: expected every event, because the buffer had room, but it was reset`,
         );
-      else if (reader === slow)
+        assertEqual(reader.received, changes, `${what}: number of changes delivered`);
+      } else if (reader === slow) {
         assert(reader.resets > 0, `${what}: expected a reset, but none arrived`);
+      }
     }
     // A bookmark between queued events must not have a cursor ahead of them.
     watches.forbidsResets = false;
@@ -79,11 +84,17 @@ export function resumeExpectingReset({
     for (const cursor of cursors.length > 0 ? cursors : kept)
       for (const namespace of [undefined, own]) {
         const since = { ...unknownCursor, cursor: cursor as Cursor, text: show(cursor) };
-        const { name, recentEvents } = await scenario.watches.resume(
-          { kind, namespace, format: scenario.bodies.fullestFormat(kind) },
-          since,
+        const request = { kind, namespace, format: scenario.bodies.fullestFormat(kind) };
+        const reader = await scenario.watches.open(request, since);
+        const reason = scenario.capabilities.resume
+          ? "the store cannot resume that cursor"
+          : "the backend declares resume: false";
+        assertEqual(
+          await reader.firstEventType(),
+          "reset",
+          `${reader.name}: first event (${reason})`,
         );
-        assertEqual(recentEvents[0], "reset", `${name}: first event`);
+        await scenario.watches.finish(reader);
       }
   });
 }

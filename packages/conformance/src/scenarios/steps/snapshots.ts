@@ -53,7 +53,7 @@ export function deleteMany({ count = 1 }: { readonly count?: number } = {}): Ste
   return sizedStep(count, async (scenario, random, size) => {
     const refs = random.some(scenario.model.refs(), size);
     scenario.record(
-      `delete ${refs.length} of ${scenario.model.present.size} resources, several at a time`,
+      `delete ${refs.length} of ${plural(scenario.model.present.size, "resource")}, several at a time`,
     );
     await scenario.writeAll(scenario.plan(random, refs, 1));
   });
@@ -295,7 +295,7 @@ export function buildSnapshot(scenario: Scenario, random: Random, size: number):
   const entries = new Map(all.map((entry) => [referenceKey(entry.ref), entry]));
   // A large snapshot has exactly `size` entries, so that it can fill its last batch.
   if (size > 100) for (const key of [...entries.keys()].slice(size)) entries.delete(key);
-  const text = `a snapshot of ${entries.size} resources`;
+  const text = `a snapshot of ${plural(entries.size, "resource")}`;
   return { bytes: snapshotOf(entries.values()), entries, text };
 }
 
@@ -386,10 +386,17 @@ export function writeDuringRestore({ pace }: { readonly pace: Pace }): Step {
     }
     const inTurn = [];
     for (const ref of refs.slice(10)) inTurn.push(await attempt(ref));
-    if (inTurn.some(({ isAfter }, i, all) => !isAfter && all[i - 1]?.isAfter))
+    for (const [i, { write, isAfter }] of inTurn.entries()) {
+      const previous = inTurn[i - 1];
+      if (isAfter || previous?.isAfter !== true) continue;
+      const saw = (ref: ResourceRef, isRestored: boolean): string => {
+        const isBrought = entries.has(referenceKey(ref));
+        return `${describeReference(ref)}, which the restore ${isBrought ? "adds" : "removes"}, ${isBrought === isRestored ? "present" : "missing"}`;
+      };
       fail(
-        "of two sequential writes, the first took effect after a restore and the second before it (SNAP-015)",
+        `of two sequential writes, the first took effect after a restore and the second before it (SNAP-015): the first found ${saw(previous.write.ref, true)}, and the second found ${saw(write.ref, false)}`,
       );
+    }
     await scenario.awaitLongCall("restore during concurrent writes", restoring);
     const all = [...(await Promise.all(attempts)), ...inTurn];
     for (const { write, call, isAfter } of all) if (!isAfter) await scenario.expect(write, call);

@@ -5,7 +5,7 @@ import { recordWatch } from "../../checkers/watch-recorder.ts";
 import { nextTurn } from "../../runner/next-turn.ts";
 import { needs } from "../needs.ts";
 import { plural } from "../plural.ts";
-import type { SavedCursor } from "../reader.ts";
+import type { SavedCursor } from "../open-watch.ts";
 import { describeReference } from "../references.ts";
 import { assertCrashImage } from "../states.ts";
 import { runStep, sizedStep, type Step, step } from "../step.ts";
@@ -239,7 +239,7 @@ export function resumeFromOldCursors({ writes = 1 }: { readonly writes?: number 
     const place = { kind: scenario.population.places[0].kind, namespace: "lagging" };
     const request = { ...place, format: scenario.bodies.fullestFormat(place.kind) };
     scenario.record(
-      `make up to ${size} writes, list between them, and resume watches from those lists' cursors`,
+      `make up to ${plural(size, "write")}, list between them, and resume watches from those lists' cursors`,
     );
     const savedCursors: SavedCursor[] = [];
     const isReset = async (index: number, limit?: number): Promise<boolean> => {
@@ -329,7 +329,7 @@ export function crashAtEachEvent(): Step {
         ),
       ]);
     }
-    await recorder.watch.close();
+    await recorder.close();
   });
 }
 

@@ -74,7 +74,7 @@ export function applyAll(): Step {
   return step(async (scenario, random) => {
     const { refs } = scenario.population;
     scenario.record(
-      `apply ${refs.length} resources of ${scenario.population.kinds.length} kinds in several namespaces`,
+      `apply ${plural(refs.length, "resource")} of ${scenario.population.kinds.length} kinds in several namespaces`,
     );
     await scenario.writeAll(
       refs.map((ref) => ({ ref, entry: scenario.bodies.randomEntry(random, ref, "small") })),
@@ -90,41 +90,49 @@ export function reapplyAll(): Step {
   });
 }
 
-/** Tries every precondition, both satisfied and violated, in every format. */
-export function tryEveryPrecondition(): Step {
+/**
+ * The ways to violate a precondition: a create of an existing resource, a stale or missing revision with a new body, a
+ * stale revision with the stored body, and a delete with a stale revision.
+ */
+type Violation = "create" | "replace" | "unchanged" | "delete";
+
+/** Tries preconditions in every format: all of them satisfied, and the given ones violated. Default: all. */
+export function tryPreconditions({
+  violate = ["create", "replace", "unchanged", "delete"],
+}: { readonly violate?: readonly Violation[] } = {}): Step {
   return step(async (scenario, random) => {
     const { bodies, model } = scenario;
-    scenario.record('write with current, stale and "absent" ifRevision values, in every format');
     for (const kind of bodies.kinds())
       for (const as of bodies.formats(kind)) {
         const ref = { kind, namespace: "default", name: `conditional-${model.log.length}` };
         const [one, two] = [bodies.fresh(random, ref, as), bodies.fresh(random, ref, as)];
+        scenario.record(
+          `write ${describeReference(ref)} as ${as}, with matching and other ifRevision values`,
+        );
         const attempt = async (
           entry: Entry | undefined,
           revision: Revision | "absent",
-          holds: boolean,
+          violation?: Violation,
         ): Promise<Revision> => {
           const verb =
             entry === undefined ? "delete" : revision === "absent" ? "create" : "replace";
-          if (scenario.supports(verb, ref))
-            await scenario.write(
-              { ref, entry },
-              withRevision(
-                revision,
-                holds,
-                ` with ${holds || revision === "absent" ? "" : "the stale "}ifRevision "${revision}"`,
-              ),
-            );
+          const holds = violation === undefined;
+          const text = ` with ${holds || revision === "absent" ? "" : "the stale "}ifRevision "${revision}"`;
+          if (scenario.supports(verb, ref) && (holds || violate.includes(violation)))
+            await scenario.write({ ref, entry }, withRevision(revision, holds, text));
           else if (holds) await scenario.write({ ref, entry });
           return model.present.get(referenceKey(ref))?.revision as Revision;
         };
-        const first = await attempt(one, "absent", true);
-        const second = await attempt(two, first, true);
-        for (const entry of [one, two]) await attempt(entry, "absent", false);
-        for (const entry of [one, two, undefined]) await attempt(entry, first, false);
-        for (const entry of [two, undefined]) await attempt(entry, second, true);
-        for (const entry of [two, undefined]) await attempt(entry, second, false);
-        await attempt(one, "absent", true);
+        const first = await attempt(one, "absent");
+        const second = await attempt(two, first);
+        for (const entry of [one, two]) await attempt(entry, "absent", "create");
+        await attempt(one, first, "replace");
+        await attempt(two, first, "unchanged");
+        await attempt(undefined, first, "delete");
+        for (const entry of [two, undefined]) await attempt(entry, second);
+        await attempt(two, second, "replace");
+        await attempt(undefined, second, "delete");
+        await attempt(one, "absent");
       }
   });
 }
@@ -132,7 +140,9 @@ export function tryEveryPrecondition(): Step {
 /** Replaces every resource with a new, usually shorter, body. */
 export function replaceAll(): Step {
   return step(async (scenario, random) => {
-    scenario.record(`replace all ${scenario.model.present.size} resources with new, short bodies`);
+    scenario.record(
+      `replace all ${plural(scenario.model.present.size, "resource")} with new, short bodies`,
+    );
     await scenario.writeAll(scenario.plan(random, scenario.model.refs(), 0));
   });
 }
