@@ -1,57 +1,49 @@
-/** `explain` describes when a requirement applies by probing its `appliesTo`. These tests use known functions. */
+/** Conditions describe themselves, for `explain` and `--verbose`. */
 
-import type { Capabilities } from "@engenho/sdk";
-import { describe, expect, test } from "vitest";
-import { applicability } from "../src/cli/explain/applicability.ts";
+import { defaultCapabilities } from "@engenho/sdk";
+import { expect, test } from "vitest";
+import {
+  allOf,
+  anyOf,
+  applicability,
+  whyNotApplicable,
+} from "../src/requirements/applicability.ts";
+import { declares, hasHook, isDurable, supportsWatch } from "../src/requirements/conditions.ts";
 import { requirements } from "../src/requirements/index.ts";
-import type { Requirement } from "../src/requirements/requirement.ts";
-import { requirement } from "./support/fake-backend.ts";
+import { fakeSubject, requirement } from "./support/fake-backend.ts";
 
-const said = (appliesTo: Requirement["appliesTo"]): string =>
-  applicability(requirement("T-1", () => {}, appliesTo === undefined ? {} : { appliesTo }));
+const appliesTo = allOf(
+  supportsWatch,
+  allOf(anyOf(isDurable, hasHook("reopen")), declares("resume", false)),
+);
+const conditional = requirement("T-1", () => {}, { appliesTo });
+const subject = fakeSubject();
 
-test.each<[string, (capabilities: Capabilities, subject: object) => boolean]>([
-  ["to every backend", () => true],
-  ["to no possible backend", () => false],
-  ["where `verbs` has `watch`", ({ verbs }) => verbs.includes("watch")],
-  ["where `resume` is `false`", ({ resume }) => !resume],
-  ["where `durability` is not `none`", ({ durability }) => durability !== "none"],
-  ["where `durability` is `none`", ({ durability }) => durability === "none"],
-  ["where `durability` is `power-loss`", ({ durability }) => durability === "power-loss"],
-  ["where `sharing` is `private` or `exclusive`", ({ sharing }) => sharing !== "shared"],
-  ["where `kinds` is `any`", ({ kinds }) => kinds === "any"],
-  ["where `kinds` is a list", ({ kinds }) => kinds !== "any"],
-  [
-    "where a kind's `names` are given",
-    ({ kinds }) => kinds !== "any" && kinds.some(({ names }) => names !== undefined),
-  ],
-  ["where the subject has `fail`", (_, subject) => "fail" in subject],
-  [
-    "where `formats` has `yaml` or `json`",
-    ({ formats }) => formats.includes("yaml") || formats.includes("json"),
-  ],
-  [
-    "where `preconditions` lacks `create` or `replace` or `delete`",
-    ({ preconditions }) => preconditions.length < 3,
-  ],
-  [
-    "where `resume` is `false`, `verbs` has `watch` and `snapshot` is not `none`",
-    ({ resume, verbs, snapshot }) => !resume && verbs.includes("watch") && snapshot !== "none",
-  ],
-  [
-    "where `durability` is `none` and `resume` is `false`",
-    ({ resume, durability }) => !resume && durability === "none",
-  ],
-])("%s", (text, appliesTo) => {
-  expect(said(appliesTo)).toBe(text);
+test("a condition is described by its parts", () => {
+  expect(applicability(conditional)).toBe(
+    "where `verbs` has `watch`, and either `durability` is not `none` or the subject has `reopen`, and `resume` is `false`",
+  );
+  expect(applicability(requirement("T-2", () => {}))).toBe("to every backend");
 });
 
-describe("the suite's requirements", () => {
-  test.each(requirements)("$id applies somewhere", (each) => {
-    expect(applicability(each)).toMatch(/^(?:to every backend|where .+)$/);
-  });
+test("the reason why a requirement does not apply is its first unmet condition", () => {
+  const durable = { ...defaultCapabilities, durability: "process", resume: true } as const;
+  expect(appliesTo(durable, subject)).toBe(false);
+  expect(whyNotApplicable(conditional, durable, subject)).toBe(
+    "it applies only where `resume` is `false`",
+  );
 
-  test("a requirement without appliesTo applies to every backend", () => {
-    expect(said(undefined)).toBe("to every backend");
-  });
+  const fitting = { ...durable, resume: false };
+  expect(appliesTo(fitting, subject)).toBe(true);
+  expect(whyNotApplicable(conditional, fitting, subject)).toBeUndefined();
+});
+
+test("a plain function still works as appliesTo", () => {
+  const plain = requirement("T-1", () => {}, { appliesTo: () => false });
+  expect(whyNotApplicable(plain, defaultCapabilities, subject)).toContain("`appliesTo`");
+});
+
+test("every condition of the suite has a description", () => {
+  const undescribed = requirements.filter((each) => applicability(each).includes("`appliesTo`"));
+  expect(undescribed.map(({ id }) => id)).toEqual([]);
 });

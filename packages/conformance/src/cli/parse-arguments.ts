@@ -79,7 +79,7 @@ Size:
 Output:
   --report DIR          write conformance.html, .md, .xml (JUnit), .json, badge.svg and badge.json
   --format NAME         write only this format (repeatable): ${reportFormats.join(", ")}
-  --verbose             print every result, and the stacks of failures
+  --verbose             print every result, and the stacks and all calls of failures
   --version             print the version of the suite
   --help                print this
 

@@ -19,7 +19,7 @@ export type Replay = (subject: string, result: RequirementReport) => string | un
 const statusIntervalMs = 100;
 const logIntervalMs = 10_000;
 
-/** With `verbose`, prints every result, and the stacks of failures. */
+/** With `verbose`, prints every result, the requirements that do not apply, and the stacks and calls of failures. */
 export function createProgress(
   terminal: Terminal,
   verbose: boolean,
@@ -67,6 +67,11 @@ export function createProgress(
     if (details !== undefined) terminal.line(details.replace(/^/gm, "    "));
     if (report.status === "failed") showReplay(report);
   };
+  const showNotApplicable = (reasons: Readonly<Record<string, string>> = {}): void => {
+    for (const [id, reason] of Object.entries(reasons)) {
+      terminal.line(`${paint.yellow(outcomeWords["not-applicable"])} ${id}: ${reason}`);
+    }
+  };
 
   return {
     stop,
@@ -81,6 +86,7 @@ export function createProgress(
           started = performance.now();
           firstIds.clear();
           show();
+          if (verbose) showNotApplicable(event.notApplicableReasons);
           timer = setInterval(show, terminal.isLive ? statusIntervalMs : logIntervalMs);
           break;
         case "requirement-end": {

@@ -1,28 +1,33 @@
 /** Constructors for the requirements of each profile. */
 
-import type { Capabilities } from "@engenho/sdk";
+import { allOf, type Condition } from "./applicability.ts";
+import { declares, isDurable, supportsWatch } from "./conditions.ts";
 import type { Profile, Requirement } from "./requirement.ts";
 
-/** Creates a MUST that applies if both its profile's condition and its own `appliesTo` hold. */
-type Must = (own: Omit<Requirement, "level" | "profile"> & { readonly why: string }) => Requirement;
-
-function mustOf(profile: Profile, applies?: (capabilities: Capabilities) => boolean): Must {
-  return (own) => ({
-    ...own,
-    level: "MUST",
-    profile,
-    ...(applies && {
-      appliesTo: (...setup) => applies(setup[0]) && (own.appliesTo?.(...setup) ?? true),
-    }),
-  });
+/** A requirement as a profile's constructor accepts it. */
+interface Definition extends Omit<Requirement, "level" | "profile"> {
+  readonly why: string;
+  readonly appliesTo?: Condition;
 }
 
-/** Whether the backend supports `watch`. */
-export const watches = ({ verbs }: Capabilities): boolean => verbs.includes("watch");
+/** Creates a MUST that applies if both its profile's condition and its own `appliesTo` hold. */
+type Must = (own: Definition) => Requirement;
+
+function mustOf(profile: Profile, applies?: Condition): Must {
+  return (own) => {
+    const conditions = [applies, own.appliesTo].filter((each) => each !== undefined);
+    return {
+      ...own,
+      level: "MUST",
+      profile,
+      ...(conditions.length > 0 && { appliesTo: allOf(...conditions) }),
+    };
+  };
+}
 
 export const coreMust: Must = mustOf("core");
-export const watchMust: Must = mustOf("watch", watches);
+export const watchMust: Must = mustOf("watch", supportsWatch);
 export const snapshotMust: Must = mustOf("snapshot");
 export const concurrencyMust: Must = mustOf("concurrency");
-export const durabilityMust: Must = mustOf("durability", ({ durability }) => durability !== "none");
-export const externalMust: Must = mustOf("external", ({ externalWrites }) => externalWrites);
+export const durabilityMust: Must = mustOf("durability", isDurable);
+export const externalMust: Must = mustOf("external", declares("externalWrites", true));

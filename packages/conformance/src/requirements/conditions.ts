@@ -1,26 +1,75 @@
-/** Conditions for `appliesTo` about the kinds, names and contents that a backend accepts. */
+/** The conditions that several requirements share. */
 
 import type { Capabilities, ResourceFormat } from "@engenho/sdk";
 import { Fixtures } from "../fixtures/fixtures.ts";
-import type { Requirement } from "./requirement.ts";
+import { restores, snapshots } from "../fixtures/snapshot-claims.ts";
+import { allOf, type Condition, condition } from "./applicability.ts";
 
-/** The arguments of `appliesTo`. */
-type Setup = Parameters<NonNullable<Requirement["appliesTo"]>>;
-
-/** Whether the backend accepts any kind and any content in these formats. */
-export function takesAnything(setup: Setup, ...formats: readonly ResourceFormat[]): boolean {
-  return new Fixtures(...setup).takesAnything(...formats);
+/** The capability has this value. */
+export function declares<Name extends keyof Capabilities>(
+  name: Name,
+  value: Capabilities[Name] & (string | boolean),
+): Condition {
+  return condition(`\`${name}\` is \`${value}\``, (capabilities) => capabilities[name] === value);
 }
 
-/** Whether the subject's `manifest` hook covers a kind that supports all of these formats. */
-export function hasOwnManifests(setup: Setup, ...formats: readonly ResourceFormat[]): boolean {
-  const [, { manifest }] = setup;
-  return manifest !== undefined && new Fixtures(...setup).kindIn(...formats) !== undefined;
+/** The backend declares this verb. */
+export function hasVerb(verb: Capabilities["verbs"][number]): Condition {
+  return condition(`\`verbs\` has \`${verb}\``, ({ verbs }) => verbs.includes(verb));
 }
 
-/** Applies if the suite's first kind supports all of these preconditions. */
-export function supportsPreconditions(
-  ...needed: Capabilities["preconditions"]
-): NonNullable<Requirement["appliesTo"]> {
-  return (...setup) => needed.every((one) => new Fixtures(...setup).preconditions.includes(one));
+/** The subject has this hook. */
+export function hasHook(hook: "reopen" | "fail" | "outside" | "disconnect" | "compact"): Condition {
+  return condition(`the subject has \`${hook}\``, (_, subject) => subject[hook] !== undefined);
+}
+
+export const isDurable: Condition = condition(
+  "`durability` is not `none`",
+  ({ durability }) => durability !== "none",
+);
+
+export const supportsWatch: Condition = hasVerb("watch");
+
+export const supportsSnapshot: Condition = condition("the backend supports `snapshot`", snapshots);
+
+export const supportsRestore: Condition = condition("the backend supports `restore`", restores);
+
+export const supportsSnapshotAndRestore: Condition = allOf(supportsSnapshot, supportsRestore);
+
+/** The backend accepts any kind and any content in these formats. */
+export function acceptsAnything(...formats: readonly ResourceFormat[]): Condition {
+  return condition(`the backend accepts any kind and content${inFormats(formats)}`, (...setup) =>
+    new Fixtures(...setup).takesAnything(...formats),
+  );
+}
+
+/** The subject's `manifest` hook covers a kind that supports all of these formats. */
+export function hasOwnManifests(...formats: readonly ResourceFormat[]): Condition {
+  return condition(
+    `the subject's \`manifest\` writes a kind${inFormats(formats)}`,
+    (capabilities, subject) =>
+      subject.manifest !== undefined &&
+      new Fixtures(capabilities, subject).kindIn(...formats) !== undefined,
+  );
+}
+
+/** The suite's first kind supports all of these preconditions. */
+export function supportsPreconditions(...needed: Capabilities["preconditions"]): Condition {
+  return condition(`\`preconditions\` has ${quoted(needed)}`, (...setup) =>
+    needed.every((one) => new Fixtures(...setup).preconditions.includes(one)),
+  );
+}
+
+/** The suite's first kind supports at least one precondition. */
+export const supportsAnyPrecondition: Condition = condition(
+  "`preconditions` is not empty",
+  (...setup) => new Fixtures(...setup).preconditions.length > 0,
+);
+
+function inFormats(formats: readonly ResourceFormat[]): string {
+  return formats.length === 0 ? "" : ` in ${quoted(formats)}`;
+}
+
+function quoted(names: readonly string[]): string {
+  return names.map((name) => `\`${name}\``).join(" and ");
 }

@@ -1,15 +1,8 @@
 /** Puts a store into the failed state. */
 
-import type { Capabilities } from "@engenho/sdk";
 import { assertRejects } from "../checkers/assertions.ts";
 import { fixturesOf } from "../fixtures/fixtures.ts";
 import type { CheckContext } from "../runner/check-context.ts";
-import type { Subject } from "../runner/subject.ts";
-
-/** Whether the subject has a `fail` hook. Failing is not a capability, so without the hook nothing is skipped. */
-export function canFail(_: Capabilities, subject: Subject): boolean {
-  return subject.fail !== undefined;
-}
 
 /** Makes the system fail, and makes a write so that the store notices. */
 export async function failStore(context: CheckContext): Promise<void> {

@@ -3,6 +3,7 @@
 import { summarizeProfiles } from "../report/summarize-profiles.ts";
 import { failsRun } from "../report/provisional.ts";
 import type { RequirementReport, SubjectReport } from "../report/report.ts";
+import { whyNotApplicable } from "../requirements/applicability.ts";
 import type { Requirement } from "../requirements/requirement.ts";
 import type { LifeSettings } from "./check-settings.ts";
 import { waitUntil } from "./deadline.ts";
@@ -24,6 +25,8 @@ export type RunEvent =
       readonly count: number;
       /** The number of other selected requirements, which do not apply. */
       readonly notApplicable: number;
+      /** Why each of those does not apply, by id. */
+      readonly notApplicableReasons?: Readonly<Record<string, string>>;
     }
   | {
       /** A requirement has finished. Events come in order of completion. */
@@ -97,6 +100,12 @@ export async function runSubject(
     subject: name,
     count: chosen.length,
     notApplicable: selected.length - chosen.length,
+    notApplicableReasons: Object.fromEntries(
+      selected.flatMap((each) => {
+        const reason = whyNotApplicable(each, prepared.capabilities, prepared.subject);
+        return reason === undefined ? [] : [[each.id, reason]];
+      }),
+    ),
   });
   const reports = await runTasks(prepared, chosen, run);
   // Give uncaught errors from the last requirement time to surface.

@@ -2,10 +2,10 @@
 
 import { existsSync } from "node:fs";
 import { isProvisional } from "../../report/provisional.ts";
+import { applicability } from "../../requirements/applicability.ts";
 import type { Requirement } from "../../requirements/requirement.ts";
 import type { Paint } from "../paint.ts";
 import { wrap } from "../wrap.ts";
-import { applicability } from "./applicability.ts";
 
 /** The line width. A narrower terminal wraps the lines again. */
 const width = 92;

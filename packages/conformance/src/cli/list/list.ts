@@ -4,7 +4,7 @@ import { selectRequirements } from "../../runner/select-requirements.ts";
 import { isProvisional } from "../../report/provisional.ts";
 import { requirements } from "../../requirements/index.ts";
 import type { Requirement } from "../../requirements/requirement.ts";
-import { applicability } from "../explain/applicability.ts";
+import { applicability } from "../../requirements/applicability.ts";
 import { profileNamed, readOptions } from "../read-options.ts";
 import type { Subcommand } from "../subcommand.ts";
 import { UsageError } from "../usage-error.ts";

@@ -75,7 +75,7 @@ export const concurrencyMutants: readonly Mutant[] = [
     id: "watch-reads-bodies-late",
     title: "fills in an event's body from a later read",
     breaks: ["CONC-009"],
-    says: /"modified" .*the bytes differ/,
+    says: /"modified" .*got the newer body/,
     make: inMemory(readsEventsLate),
   },
   {

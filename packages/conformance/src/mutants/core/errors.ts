@@ -3,27 +3,27 @@
 import { BackendError, encodeEnvelope } from "@engenho/sdk";
 import { inMemory } from "../subjects/bug.ts";
 import type { Mutant } from "../mutant.ts";
+import { onRejection } from "../subjects/on-rejection.ts";
 
 export const errorMutants: readonly Mutant[] = [
   {
     id: "manifest-taken-unparsed",
     title: "accepts JSON without parsing all of it",
     breaks: ["CORE-049"],
-    make: inMemory((inner, reached) => ({
-      apply: async (format, body, options) => {
-        const kept = body instanceof Uint8Array ? new Uint8Array(body) : body;
-        try {
-          return await inner.apply(format, kept, options);
-        } catch (error) {
-          if (format !== "json" || !BackendError.is(error, "invalid_manifest")) throw error;
-          const name = /"name":"(\w+)"/.exec(new TextDecoder().decode(kept))?.[1];
+    make: inMemory(
+      onRejection(
+        "apply",
+        "invalid_manifest",
+        async ({ error, inner, reached, args: [format, body] }) => {
+          if (format !== "json") throw error;
+          const name = /"name":"(\w+)"/.exec(new TextDecoder().decode(body))?.[1];
           if (name === undefined) throw error;
           reached();
           const ref = { kind: "ConfigMap", name };
-          return inner.apply("native", encodeEnvelope({ ref, format, payload: kept }));
-        }
-      },
-    })),
+          return inner.apply("native", encodeEnvelope({ ref, format, payload: body }));
+        },
+      ),
+    ),
   },
   {
     id: "errors-thrown-synchronously",
@@ -99,38 +99,27 @@ export const errorMutants: readonly Mutant[] = [
     id: "errors-quote-values",
     title: "quotes an invalid manifest in the error message",
     breaks: ["CORE-092"],
-    make: inMemory((inner, reached) => ({
-      apply: async (format, body, options) => {
-        const kept = body instanceof Uint8Array ? new Uint8Array(body) : body;
-        try {
-          return await inner.apply(format, kept, options);
-        } catch (error) {
-          if (!BackendError.is(error, "invalid_manifest")) throw error;
-          reached();
-          const { reason, backend, verb, field, outcome } = error;
-          const text = new TextDecoder().decode(kept).slice(0, 200);
-          const details = { backend, verb, field, outcome };
-          throw new BackendError("invalid_manifest", `${reason} in ${text}`, details);
-        }
-      },
-    })),
+    make: inMemory(
+      onRejection("apply", "invalid_manifest", async ({ error, reached, args: [, body] }) => {
+        reached();
+        const { reason, backend, verb, field, outcome } = error;
+        const text = new TextDecoder().decode(body).slice(0, 200);
+        const details = { backend, verb, field, outcome };
+        throw new BackendError("invalid_manifest", `${reason} in ${text}`, details);
+      }),
+    ),
   },
   {
     id: "errors-bad-manifest-is-format",
     title: "reports an invalid manifest as unsupported_format",
     breaks: ["CORE-093", "CORE-039", "CORE-049", "CORE-050", "CORE-068"],
-    make: inMemory((inner, reached) => ({
-      apply: async (...args) => {
-        try {
-          return await inner.apply(...args);
-        } catch (error) {
-          if (!BackendError.is(error, "invalid_manifest")) throw error;
-          reached();
-          const { reason, backend, verb, field, outcome } = error;
-          const details = { backend, verb, field, outcome };
-          throw new BackendError("unsupported_format", reason, details);
-        }
-      },
-    })),
+    make: inMemory(
+      onRejection("apply", "invalid_manifest", async ({ error, reached }) => {
+        reached();
+        const { reason, backend, verb, field, outcome } = error;
+        const details = { backend, verb, field, outcome };
+        throw new BackendError("unsupported_format", reason, details);
+      }),
+    ),
   },
 ];

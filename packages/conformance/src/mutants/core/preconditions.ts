@@ -4,6 +4,7 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { type ApplyResult, BackendError, type StoreBackend } from "@engenho/sdk";
 import { type Bug, inMemory } from "../subjects/bug.ts";
 import type { Mutant } from "../mutant.ts";
+import { onRejection } from "../subjects/on-rejection.ts";
 
 export const preconditionMutants: readonly Mutant[] = [
   {
@@ -45,18 +46,17 @@ export const preconditionMutants: readonly Mutant[] = [
       "WATCH-006",
       "SNAP-011",
     ],
-    make: inMemory((inner, reached) => ({
-      apply: async (format, body, options) => {
-        const kept = body instanceof Uint8Array ? new Uint8Array(body) : body;
-        try {
-          return await inner.apply(format, kept, options);
-        } catch (error) {
-          if (options?.ifRevision === "absent" || !BackendError.is(error, "conflict")) throw error;
+    make: inMemory(
+      onRejection(
+        "apply",
+        "conflict",
+        async ({ error, inner, reached, args: [format, body, options] }) => {
+          if (options?.ifRevision === "absent") throw error;
           reached();
-          return inner.apply(format, kept);
-        }
-      },
-    })),
+          return inner.apply(format, body);
+        },
+      ),
+    ),
   },
   {
     id: "apply-announces-conflicts",
@@ -95,25 +95,19 @@ export const preconditionMutants: readonly Mutant[] = [
     title: "compares the bytes before it checks ifRevision",
     breaks: ["CORE-046", "CORE-045", "CONC-001"],
     mayFail: ["CORE-054"],
-    make: inMemory((inner, reached) => ({
-      apply: async (format, body, options) => {
-        const kept = body instanceof Uint8Array ? new Uint8Array(body) : body;
-        try {
-          return await inner.apply(format, kept, options);
-        } catch (error) {
-          if (!BackendError.is(error, "conflict")) throw error;
-          const same = await present(inner, format, kept);
-          if (same === undefined) throw error;
-          reached();
-          return same;
-        }
-      },
-    })),
+    make: inMemory(
+      onRejection("apply", "conflict", async ({ error, inner, reached, args: [format, body] }) => {
+        const same = await present(inner, format, body);
+        if (same === undefined) throw error;
+        reached();
+        return same;
+      }),
+    ),
   },
   {
     id: "apply-check-then-write",
     title: "checks the revision and then writes in a separate step",
-    breaks: ["CORE-053", "CORE-054", "CORE-044", "CORE-045", "CONC-004"],
+    breaks: ["CORE-053", "CORE-054", "CORE-045", "CONC-004"],
     make: inMemory(checksThenWrites),
   },
   {
@@ -131,18 +125,12 @@ export const preconditionMutants: readonly Mutant[] = [
       "WATCH-006",
       "SNAP-011",
     ],
-    make: inMemory((inner, reached) => ({
-      apply: async (format, body, options) => {
-        const kept = body instanceof Uint8Array ? new Uint8Array(body) : body;
-        try {
-          return await inner.apply(format, kept, options);
-        } catch (error) {
-          if (!BackendError.is(error, "conflict")) throw error;
-          reached();
-          return inner.apply(format, kept);
-        }
-      },
-    })),
+    make: inMemory(
+      onRejection("apply", "conflict", async ({ inner, reached, args: [format, body] }) => {
+        reached();
+        return inner.apply(format, body);
+      }),
+    ),
   },
   {
     id: "delete-forgets-options",

@@ -11,6 +11,7 @@ import {
 } from "@engenho/sdk";
 import { type Bug, inMemory } from "../subjects/bug.ts";
 import type { Mutant, Reached } from "../mutant.ts";
+import { onRejection } from "../subjects/on-rejection.ts";
 
 const adapters = createAdapterRegistry();
 
@@ -25,18 +26,13 @@ export const readMutants: readonly Mutant[] = [
     id: "get-missing-without-reference",
     title: "omits the reference from not_found errors",
     breaks: ["CORE-060"],
-    make: inMemory((inner, reached) => ({
-      get: async (ref, format, options) => {
-        try {
-          return await inner.get(ref, format, options);
-        } catch (error) {
-          if (!BackendError.is(error, "not_found")) throw error;
-          reached();
-          const details = { backend: inner.name, verb: "get", outcome: "none" } as const;
-          throw new BackendError("not_found", "there is no such resource", details);
-        }
-      },
-    })),
+    make: inMemory(
+      onRejection("get", "not_found", async ({ inner, reached }) => {
+        reached();
+        const details = { backend: inner.name, verb: "get", outcome: "none" } as const;
+        throw new BackendError("not_found", "there is no such resource", details);
+      }),
+    ),
   },
   {
     id: "get-drops-comments",
@@ -96,19 +92,19 @@ export const readMutants: readonly Mutant[] = [
     id: "get-wrong-format",
     title: "returns the applied format if it cannot translate",
     breaks: ["CORE-063", "CORE-067"],
-    make: inMemory((inner, reached) => ({
-      get: async (ref, format, options) => {
-        try {
-          return await inner.get(ref, format, options);
-        } catch (error) {
-          if (!BackendError.is(error, "unsupported_format") || format === "x-unknown") throw error;
+    make: inMemory(
+      onRejection(
+        "get",
+        "unsupported_format",
+        async ({ error, inner, reached, args: [ref, format, options] }) => {
+          if (format === "x-unknown") throw error;
           const native = await inner.get(ref, "native", options);
           const { format: own = "native", payload } = decodeEnvelope(native.body);
           reached();
           return { ...native, format: own, body: own === "native" ? native.body : payload };
-        }
-      },
-    })),
+        },
+      ),
+    ),
   },
   {
     id: "get-native-without-format",

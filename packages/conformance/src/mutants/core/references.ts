@@ -11,6 +11,7 @@ import {
 } from "@engenho/sdk";
 import { type Bug, inMemory } from "../subjects/bug.ts";
 import type { Mutant, Reached } from "../mutant.ts";
+import { onRejection } from "../subjects/on-rejection.ts";
 
 export const referenceMutants: readonly Mutant[] = [
   {
@@ -63,38 +64,32 @@ export const referenceMutants: readonly Mutant[] = [
     id: "traversal-checked-in-apply-only",
     title: "checks for path traversal only in apply",
     breaks: ["CORE-035", "CORE-093"],
-    make: inMemory((inner, reached) => ({
-      get: async (ref, format, options) => {
-        try {
-          return await inner.get(ref, format, options);
-        } catch (error) {
-          if (!BackendError.is(error, "invalid_reference")) throw error;
-          if (!error.message.includes("traversal")) throw error;
-          reached();
-          const details = { backend: inner.name, verb: "get", ref } as const;
-          throw new BackendError("not_found", "there is no such resource", details);
-        }
-      },
-    })),
+    make: inMemory(
+      onRejection("get", "invalid_reference", async ({ error, inner, reached, args: [ref] }) => {
+        if (!error.message.includes("traversal")) throw error;
+        reached();
+        const details = { backend: inner.name, verb: "get", ref } as const;
+        throw new BackendError("not_found", "there is no such resource", details);
+      }),
+    ),
   },
   {
     id: "traversal-taken-by-apply",
     title: "accepts a path traversal in apply",
     breaks: ["CORE-034"],
-    make: inMemory((inner, reached) => ({
-      apply: async (format, body, options) => {
-        const kept = body instanceof Uint8Array ? new Uint8Array(body) : body;
-        try {
-          return await inner.apply(format, kept, options);
-        } catch (error) {
-          if (!BackendError.is(error, "invalid_reference") || format === "native") throw error;
+    make: inMemory(
+      onRejection(
+        "apply",
+        "invalid_reference",
+        async ({ error, inner, reached, args: [format, body] }) => {
+          if (format === "native") throw error;
           if (!error.message.includes("traversal")) throw error;
           reached();
           const ref = { kind: "ConfigMap", name: "outside" };
-          return inner.apply("native", encodeEnvelope({ ref, format, payload: kept }));
-        }
-      },
-    })),
+          return inner.apply("native", encodeEnvelope({ ref, format, payload: body }));
+        },
+      ),
+    ),
   },
   {
     id: "namespace-null-is-default",

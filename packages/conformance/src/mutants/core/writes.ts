@@ -14,6 +14,7 @@ import {
 } from "@engenho/sdk";
 import { type Bug, inMemory } from "../subjects/bug.ts";
 import type { Mutant } from "../mutant.ts";
+import { onRejection } from "../subjects/on-rejection.ts";
 
 export const writeMutants: readonly Mutant[] = [
   {
@@ -207,16 +208,11 @@ export const writeMutants: readonly Mutant[] = [
       "WATCH-006",
       "SNAP-015",
     ],
-    make: inMemory((inner, reached) => ({
-      delete: async (ref, options) => {
-        try {
-          await inner.delete(ref, options);
-        } catch (error) {
-          if (!BackendError.is(error, "not_found")) throw error;
-          reached();
-        }
-      },
-    })),
+    make: inMemory(
+      onRejection("delete", "not_found", async ({ reached }) => {
+        reached();
+      }),
+    ),
   },
   {
     id: "delete-every-namespace",

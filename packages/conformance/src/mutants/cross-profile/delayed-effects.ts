@@ -87,7 +87,7 @@ export const delayedEffectMutants: readonly Mutant[] = [
     id: "aborted-write-leaves-cache",
     title: "keeps serving the old body from get after an aborted write took effect",
     breaks: ["CONC-011"],
-    says: /after an aborted write|get shows the older revision/,
+    says: /after an aborted write|returned the older revision/,
     make: durable((inner, reached) => {
       const stale = new Map<string, Resource | undefined>();
       return {

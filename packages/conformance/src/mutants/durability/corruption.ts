@@ -17,6 +17,7 @@ import { loadFiles, redoRestore } from "../subjects/disk-driver.ts";
 import { onDiskDriver } from "../subjects/disk-store.ts";
 import { type Disk, durable, putAll } from "../subjects/durable-memory.ts";
 import type { Mutant } from "../mutant.ts";
+import { onRejection } from "../subjects/on-rejection.ts";
 
 export const corruptionMutants: readonly Mutant[] = [
   {
@@ -56,33 +57,23 @@ export const corruptionMutants: readonly Mutant[] = [
     id: "damaged-is-not-found",
     title: "reports a corrupt resource as not_found",
     breaks: ["DUR-013", "DUR-018"],
-    make: durable((inner, reached) => ({
-      get: async (ref, format, options) => {
-        try {
-          return await inner.get(ref, format, options);
-        } catch (error) {
-          if (!BackendError.is(error, "corrupt")) throw error;
-          reached();
-          throw new BackendError("not_found", "there is no such resource", { ref });
-        }
-      },
-    })),
+    make: durable(
+      onRejection("get", "corrupt", async ({ reached, args: [ref] }) => {
+        reached();
+        throw new BackendError("not_found", "there is no such resource", { ref });
+      }),
+    ),
   },
   {
     id: "damaged-without-name",
     title: "does not name the corrupt resource in its error",
     breaks: ["DUR-014"],
-    make: durable((inner, reached) => ({
-      list: async (...args) => {
-        try {
-          return await inner.list(...args);
-        } catch (error) {
-          if (!BackendError.is(error, "corrupt")) throw error;
-          reached();
-          throw new BackendError("corrupt", "the store is damaged");
-        }
-      },
-    })),
+    make: durable(
+      onRejection("list", "corrupt", async ({ reached }) => {
+        reached();
+        throw new BackendError("corrupt", "the store is damaged");
+      }),
+    ),
   },
   {
     id: "list-skips-damaged",
@@ -108,17 +99,12 @@ export const corruptionMutants: readonly Mutant[] = [
     title: "omits corrupt resources from watches",
     breaks: ["DUR-014"],
     says: /watch that includes the corrupt/,
-    make: durable((inner, reached) => ({
-      watch: async (kind, ...args) => {
-        try {
-          return await inner.watch(kind, ...args);
-        } catch (error) {
-          if (!BackendError.is(error, "corrupt")) throw error;
-          reached();
-          return await inner.watch("Nothing", ...args);
-        }
-      },
-    })),
+    make: durable(
+      onRejection("watch", "corrupt", async ({ inner, reached, args: [, ...args] }) => {
+        reached();
+        return await inner.watch("Nothing", ...args);
+      }),
+    ),
   },
   {
     id: "snapshot-skips-damaged",

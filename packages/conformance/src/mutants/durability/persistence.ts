@@ -104,8 +104,6 @@ export const durabilityMutants: readonly Mutant[] = [
       "WATCH-030",
       "CORE-006",
       "CORE-100",
-
-      "CORE-116",
       "DUR-001",
       "DUR-004",
       "DUR-005",
@@ -114,6 +112,7 @@ export const durabilityMutants: readonly Mutant[] = [
     mayFail: [
       "CORE-009",
       "CORE-112",
+      "CORE-116",
       "CORE-104",
       "DUR-003",
       "DUR-012",

@@ -41,7 +41,7 @@ export const externalEdgeCaseMutants: readonly Mutant[] = [
     id: "theirs-listed-over-own",
     title: "lists another client's older body instead of its own newer write",
     breaks: ["EXT-010"],
-    says: /^list .*the bytes differ/,
+    says: /^list .*got the older body/,
     make: listsTheirs,
   },
 ];

@@ -1,7 +1,6 @@
 /** Mutants with subtly wrong reads and snapshots. */
 
 import {
-  BackendError,
   createAdapterRegistry,
   decodeEnvelope,
   decodeSnapshot,
@@ -12,28 +11,29 @@ import {
 } from "@engenho/sdk";
 import { inMemory } from "../subjects/bug.ts";
 import type { Mutant } from "../mutant.ts";
+import { onRejection } from "../subjects/on-rejection.ts";
 
 export const outsideReadMutants: readonly Mutant[] = [
   {
     id: "outside-get-falls-back",
     title: "returns the stored format from get if the requested one is impossible",
     breaks: ["CORE-063", "CORE-067"],
-    make: inMemory((inner, reached) => ({
-      get: async (ref, format, options) => {
-        try {
-          return await inner.get(ref, format, options);
-        } catch (error) {
+    make: inMemory(
+      onRejection(
+        "get",
+        "unsupported_format",
+        async ({ error, inner, reached, args: [ref, format, options] }) => {
           const isKnown = inner.capabilities.formats.includes(format);
-          if (!isKnown || !BackendError.is(error, "unsupported_format")) throw error;
+          if (!isKnown) throw error;
           reached();
           const native = await inner.get(ref, "native", options);
           const { format: label, payload } = decodeEnvelope(native.body);
           const stored = label ?? detectFormat(payload, native.ref, createAdapterRegistry());
           if (stored === undefined) return native;
           return { ...native, format: stored, body: new Uint8Array(payload) };
-        }
-      },
-    })),
+        },
+      ),
+    ),
   },
   {
     id: "outside-list-utf16-order",

@@ -10,6 +10,7 @@ import {
 } from "@engenho/sdk";
 import { type Bug, inMemory } from "../subjects/bug.ts";
 import type { Mutant } from "../mutant.ts";
+import { onRejection } from "../subjects/on-rejection.ts";
 
 export const outsideWriteMutants: readonly Mutant[] = [
   {
@@ -24,20 +25,15 @@ export const outsideWriteMutants: readonly Mutant[] = [
     title: "returns unchanged instead of conflict if the bytes are already stored",
     breaks: ["CORE-046", "CORE-045"],
     mayFail: ["CONC-001"],
-    make: inMemory((inner, reached) => ({
-      apply: async (format, body, options) => {
-        const sent = copyOf(body);
-        try {
-          return await inner.apply(format, sent, options);
-        } catch (error) {
-          if (!BackendError.is(error, "conflict") || error.ref === undefined) throw error;
-          const there = await inner.get(error.ref, format).catch(() => undefined);
-          if (there === undefined || !areEqual(there.body, sent)) throw error;
-          reached();
-          return { ref: there.ref, operation: "unchanged", revision: there.revision };
-        }
-      },
-    })),
+    make: inMemory(
+      onRejection("apply", "conflict", async ({ error, inner, reached, args: [format, body] }) => {
+        if (error.ref === undefined) throw error;
+        const there = await inner.get(error.ref, format).catch(() => undefined);
+        if (there === undefined || !areEqual(there.body, body)) throw error;
+        reached();
+        return { ref: there.ref, operation: "unchanged" as const, revision: there.revision };
+      }),
+    ),
   },
   {
     id: "outside-delete-checks-then-acts",

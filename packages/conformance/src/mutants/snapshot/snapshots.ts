@@ -19,7 +19,7 @@ export const snapshotMutants: readonly Mutant[] = [
     id: "snapshot-utf16-order",
     title: "orders a snapshot by UTF-16 units",
     breaks: ["SNAP-002"],
-    says: /order and encoding/,
+    says: /is out of order/,
     make: inMemory(changingSnapshot(orderedByUnits)),
   },
   {

@@ -1,7 +1,6 @@
 /** Concurrency requirements: the results that concurrent clients may get. */
 
 import fc, { type Arbitrary, type Scheduler } from "fast-check";
-import type { Capabilities } from "@engenho/sdk";
 import { assertProperty } from "../../checkers/assert-property.ts";
 import { fail } from "../../checkers/assertions.ts";
 import { HistoryRecorder } from "../../checkers/history-recorder.ts";
@@ -9,7 +8,6 @@ import { checkLinearizability } from "../../checkers/linearizability/check-linea
 import type { Operation } from "../../checkers/linearizability/operation.ts";
 import { showBriefly } from "../../checkers/linearizability/show-history.ts";
 import { findStaleRead, relaxReads } from "../../checkers/sessions.ts";
-import { Fixtures } from "../../fixtures/fixtures.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { isQuickLook } from "../../runner/check-settings.ts";
 import {
@@ -30,8 +28,15 @@ import {
   watchAll,
   writeWithoutWaiting,
 } from "../../scenarios/index.ts";
+import { allOf } from "../applicability.ts";
 import { concurrencyMust } from "../chapters.ts";
-import { supportsPreconditions } from "../conditions.ts";
+import {
+  declares,
+  supportsAnyPrecondition,
+  supportsPreconditions,
+  supportsSnapshot,
+  supportsWatch,
+} from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 import {
   anyProgram,
@@ -50,7 +55,7 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
     why: "Controllers that see inconsistent histories undo each other's work. Tests with a single client cannot find this.",
     fix: "Answer each read with a state from after the read was called. Never reuse the result of a read that started earlier.",
     check: historiesAreLinearizable,
-    appliesTo: ({ reads }) => reads === "linearizable",
+    appliesTo: declares("reads", "linearizable"),
   }),
   concurrencyMust({
     id: "CONC-002",
@@ -59,7 +64,7 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
     why: "A client that sees its write and then the previous state repeats the write.",
     fix: "Keep each client on one replica, or make a replica wait until it has everything that the client has seen.",
     check: sessionGuaranteesHold,
-    appliesTo: ({ reads }) => reads === "read-your-writes",
+    appliesTo: declares("reads", "read-your-writes"),
   }),
   concurrencyMust({
     id: "CONC-006",
@@ -72,7 +77,7 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
       readDuringWrites({ verb: "list", reads: 4 }),
       ...repeat(3, readDuringOneWrite({ verb: "replace" })),
     ),
-    appliesTo: isLinearizable,
+    appliesTo: declares("reads", "linearizable"),
   }),
   concurrencyMust({
     id: "CONC-007",
@@ -81,7 +86,7 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
     why: "Otherwise a caller compares versions of resources that never existed together.",
     fix: "Read all items from one version of the store: an immutable map, a read transaction or a single list call to the system.",
     check: scenario(applyAll(), ...repeat(2, readDuringWrites({ verb: "list", reads: 4 }))),
-    appliesTo: isLinearizable,
+    appliesTo: declares("reads", "linearizable"),
   }),
   concurrencyMust({
     id: "CONC-008",
@@ -94,10 +99,7 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
       readDuringWrites({ verb: "snapshot", reads: 4 }),
       ...repeat(3, readDuringOneWrite({ verb: "replace" })),
     ),
-    appliesTo: (capabilities) =>
-      isLinearizable(capabilities) &&
-      capabilities.snapshot !== "none" &&
-      capabilities.verbs.includes("snapshot"),
+    appliesTo: allOf(declares("reads", "linearizable"), supportsSnapshot),
   }),
   concurrencyMust({
     id: "CONC-004",
@@ -121,7 +123,7 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
       stallReaders(),
       ...repeat(3, writeWithoutWaiting({ count: 12 })),
     ),
-    appliesTo: ({ verbs }) => verbs.includes("watch"),
+    appliesTo: supportsWatch,
   }),
   concurrencyMust({
     id: "CONC-010",
@@ -130,7 +132,7 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
     why: "Controllers list and then watch. A change that falls between the two is never seen.",
     fix: "Get the items and the cursor from the same version of the store. If that is impossible, get the cursor first.",
     check: scenario(applyAll(), ...repeat(3, readDuringWrites({ verb: "list", reads: 6 }))),
-    appliesTo: ({ verbs, resume }) => verbs.includes("watch") && resume,
+    appliesTo: allOf(supportsWatch, declares("resume", true)),
   }),
   concurrencyMust({
     id: "CONC-005",
@@ -152,8 +154,7 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
       "In a `shared` store, when two handles concurrently write a resource with the same `ifRevision`, exactly one write takes effect. This holds for creates, replaces and deletes.",
     why: "Replicas rely on `ifRevision` to exclude each other. A lock inside one process cannot do that.",
     fix: "Let the system compare and write in one atomic operation: a transaction, a script or a conditional request. Reading the revision first and then writing leaves a gap for the other handle.",
-    appliesTo: (...setup) =>
-      setup[0].sharing === "shared" && new Fixtures(...setup).preconditions.length > 0,
+    appliesTo: allOf(declares("sharing", "shared"), supportsAnyPrecondition),
     check: scenarioNeeding("reopen", raceTwoHandles({ rounds: 40 })),
   }),
 ];
@@ -211,8 +212,4 @@ function assertOrder(history: readonly Operation[], what: string): void {
     const brief = `${what}: no order of these calls explains their results: ${showBriefly(outcome.operations)}`;
     fail([brief, ...outcome.lines].join("\n"));
   }
-}
-
-function isLinearizable({ reads }: Capabilities): boolean {
-  return reads === "linearizable";
 }

@@ -27,6 +27,7 @@ import {
 import { suiteFormats } from "../../fixtures/suite-manifest.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { scenario, writeEveryFormat } from "../../scenarios/index.ts";
+import { condition } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 
@@ -77,9 +78,12 @@ export const capabilityRequirements: readonly Requirement[] = [
       "A write with an undeclared precondition is rejected with `unsupported` and changes nothing. A kind's `preconditions` override the backend's.",
     why: "If a precondition is ignored, two clients overwrite each other while both believe that they are protected.",
     fix: "Reject an `ifRevision` that you cannot enforce before you write anything.",
-    appliesTo: ({ preconditions, kinds }) =>
-      preconditions.length < 3 ||
-      (kinds !== "any" && kinds.some((kind) => (kind.preconditions?.length ?? 3) < 3)),
+    appliesTo: condition(
+      "the backend or one of its kinds lacks a precondition",
+      ({ preconditions, kinds }) =>
+        preconditions.length < 3 ||
+        (kinds !== "any" && kinds.some((kind) => (kind.preconditions?.length ?? 3) < 3)),
+    ),
     check: undeclaredPreconditionsAreUnsupported,
   }),
   coreMust({

@@ -1,6 +1,5 @@
 /** CORE-100 to CORE-107: what an acknowledged write survives. */
 
-import type { Capabilities } from "@engenho/sdk";
 import { applySamples, assertSamples } from "../../fixtures/apply-manifests.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import {
@@ -25,12 +24,11 @@ import {
   scenarioNeeding,
   verifyAll,
 } from "../../scenarios/index.ts";
+import { allOf } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
-import { takesAnything } from "../conditions.ts";
+import { acceptsAnything, declares, isDurable } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 import { collidingReferences } from "./colliding-references.ts";
-
-const isDurable = ({ durability }: Capabilities): boolean => durability !== "none";
 
 /** One of these names exactly fills a file name. In others, an index block ends inside a multi-byte character. */
 const wide = Array.from({ length: 300 }, (_, i) => ({
@@ -54,7 +52,7 @@ export const durabilityRequirements: readonly Requirement[] = [
       "A durable store keeps references that are not valid file names or database identifiers when it is closed and reopened.",
     why: "A reference can work in memory and still be lost because of the name that it gets in storage.",
     fix: "Name stored objects by a hash of `referenceKey`, and read the reference from the envelope.",
-    appliesTo: (...setup) => isDurable(setup[0]) && takesAnything(setup, "native"),
+    appliesTo: allOf(isDurable, acceptsAnything("native")),
     check: scenarioNeeding(
       "reopen",
       applySimilarReferences({ field: "name", count: 100 }),
@@ -119,7 +117,7 @@ export const durabilityRequirements: readonly Requirement[] = [
       "References that become equal when their fields are joined with a common separator, or truncated, are stored separately. Each survives a reopen, and deleting one leaves the others.",
     why: "`a/b` + `c` and `a` + `b/c` produce the same joined key, so one resource overwrites the other.",
     fix: "Escape the separator inside fields, or store the fields in separate columns or directories. Hash keys that exceed a length limit, and store the reference in the value.",
-    appliesTo: (...setup) => isDurable(setup[0]) && takesAnything(setup, "native"),
+    appliesTo: allOf(isDurable, acceptsAnything("native")),
     check: scenarioNeeding(
       "reopen",
       applyOrDelete({
@@ -143,7 +141,7 @@ export const durabilityRequirements: readonly Requirement[] = [
       'With `durability: "power-loss"`, an `apply` or `delete` that has resolved survives a power loss.',
     why: "Data in the operating system's cache is lost when the power fails, even if it was acknowledged.",
     fix: 'Call fsync on the file and on its directory before resolving, or declare `durability: "process"`.',
-    appliesTo: ({ durability }) => durability === "power-loss",
+    appliesTo: declares("durability", "power-loss"),
     check: scenarioNeeding("cutPower", ...repeat(6, crashAtAcknowledgements({ writes: 3 }))),
   }),
   coreMust({
@@ -153,7 +151,7 @@ export const durabilityRequirements: readonly Requirement[] = [
     why: "`createBackend` serves reads from its cache. A driver that loses writes looks correct until the SDK has to read from it.",
     fix: "Make `put` and `remove` change the same storage that `load` and `read` return, and resolve only after the change. A store that needs no storage can use `createInMemoryBackend`.",
     // For durable stores, reopening tests the same thing.
-    appliesTo: (capabilities) => !isDurable(capabilities),
+    appliesTo: declares("durability", "none"),
     check: scenario(
       applyAll(),
       auditDriver(),

@@ -20,8 +20,9 @@ import {
   verifyAll,
   writeEveryFormat,
 } from "../../scenarios/index.ts";
+import { allOf, anyOf, condition } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
-import { hasOwnManifests, takesAnything } from "../conditions.ts";
+import { acceptsAnything, declares, hasOwnManifests } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 import { unusualEnvelope } from "../unusual-envelope.ts";
 import { trickyJson, trickyReference, trickyYaml } from "./tricky-manifests.ts";
@@ -35,8 +36,13 @@ export const envelopeRequirements: readonly Requirement[] = [
       "`get` as `native` returns the envelope: the full reference, the applied format and the applied bytes.",
     why: "Resources move between backends as envelopes, so an envelope must be self-describing.",
     fix: "Store the envelope, or build it from the full reference and the original format and bytes.",
-    appliesTo: (...setup) =>
-      setup[0].fidelity === "bytes" && alsoNative(setup[0], new Fixtures(...setup)).length > 0,
+    appliesTo: allOf(
+      declares("fidelity", "bytes"),
+      condition(
+        "a kind supports `native` and another format",
+        (...setup) => alsoNative(setup[0], new Fixtures(...setup)).length > 0,
+      ),
+    ),
     check: scenario(writeEveryFormat({ readBy: "reads" })),
   }),
   coreMust({
@@ -45,9 +51,10 @@ export const envelopeRequirements: readonly Requirement[] = [
       "An applied native envelope is preserved byte for byte, including its CBOR encoding and any unknown keys.",
     why: "Other implementations add their own keys to envelopes and verify the bytes that they wrote.",
     fix: "Store a native body as received. Decode it only to validate it, and do not re-encode it.",
-    appliesTo: (...setup) =>
-      setup[0].fidelity === "bytes" &&
-      (takesAnything(setup, "native") || hasOwnManifests(setup, "native")),
+    appliesTo: allOf(
+      declares("fidelity", "bytes"),
+      anyOf(acceptsAnything("native"), hasOwnManifests("native")),
+    ),
     check: nativeBytesArePreserved,
   }),
   coreMust({
@@ -56,10 +63,12 @@ export const envelopeRequirements: readonly Requirement[] = [
       "If an envelope has no format and its payload is a manifest with the same reference, the resource can be read in the payload's format.",
     why: "Envelopes from older writers have no format, and their manifests must stay readable.",
     fix: "Call the SDK's `detectFormat` when reading. Do not write the result into the envelope.",
-    appliesTo: (...setup) =>
-      ["json", "yaml"].some(
-        (text) => takesAnything(setup, "native", text) || hasOwnManifests(setup, "native", text),
-      ),
+    appliesTo: anyOf(
+      ...["json", "yaml"].flatMap((text) => [
+        acceptsAnything("native", text),
+        hasOwnManifests("native", text),
+      ]),
+    ),
     check: unlabelledPayloadIsRecognised,
   }),
   coreMust({
@@ -68,7 +77,7 @@ export const envelopeRequirements: readonly Requirement[] = [
       "If an envelope has no format and its payload is not a manifest with the same reference, the resource can be read only as `native`.",
     why: "Otherwise arbitrary data, or another resource's manifest, is returned as this resource's manifest.",
     fix: "Compare the detected manifest's reference with the envelope's before rendering it.",
-    appliesTo: (...setup) => ["json", "yaml"].some((text) => takesAnything(setup, "native", text)),
+    appliesTo: anyOf(acceptsAnything("native", "json"), acceptsAnything("native", "yaml")),
     check: otherPayloadsAreOpaque,
   }),
   coreMust({
@@ -77,7 +86,7 @@ export const envelopeRequirements: readonly Requirement[] = [
       "A native body that is not a well-formed envelope (duplicate keys, a date tag, invalid UTF-8, trailing bytes) is rejected with `invalid_manifest`.",
     why: "Different readers would interpret such an envelope differently.",
     fix: "Decode with the SDK's `decodeEnvelope`. General CBOR libraries accept duplicate keys, tags and trailing bytes.",
-    appliesTo: (...setup) => takesAnything(setup, "native") || hasOwnManifests(setup, "native"),
+    appliesTo: anyOf(acceptsAnything("native"), hasOwnManifests("native")),
     check: malformedEnvelopesAreRejected,
   }),
   coreMust({
@@ -101,7 +110,7 @@ export const envelopeRequirements: readonly Requirement[] = [
     title: "A native envelope with an empty payload is a valid resource.",
     why: "An empty payload is legal. A truthiness check on its length makes the resource disappear.",
     fix: "Compare with `undefined` explicitly. Check whether your system treats an empty value as a missing one.",
-    appliesTo: (...setup) => takesAnything(setup, "native"),
+    appliesTo: acceptsAnything("native"),
     check: emptyPayloadIsAResource,
   }),
   coreMust({
@@ -109,7 +118,7 @@ export const envelopeRequirements: readonly Requirement[] = [
     title: "The payload of a native envelope may be any bytes, and is returned exactly.",
     why: "Converting a payload to a string corrupts bytes that are not valid UTF-8.",
     fix: "Store binary data (a BLOB, or base64 if the system needs text). Do not pass it through `TextDecoder`.",
-    appliesTo: (...setup) => takesAnything(setup, "native") && setup[0].fidelity === "bytes",
+    appliesTo: allOf(acceptsAnything("native"), declares("fidelity", "bytes")),
     check: scenario(applyManySizes({ maxKiB: 5 })),
   }),
 ];

@@ -8,7 +8,8 @@ import type { Manifest } from "../../fixtures/fixtures.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { withResultTimeout } from "../../runner/result-timeout.ts";
 import { coreMust } from "../chapters.ts";
-import { canFail, failStore } from "../fail-store.ts";
+import { hasHook } from "../conditions.ts";
+import { failStore } from "../fail-store.ts";
 import type { Requirement } from "../requirement.ts";
 import { assertVerbsWork } from "./verbs-work.ts";
 
@@ -19,7 +20,7 @@ export const failureRequirements: readonly Requirement[] = [
       "Once a store has failed, every verb rejects with `unavailable`, outcome `none` and `retryable: false`.",
     why: "After a failure the stored state is unknown, and further writes can make it worse.",
     fix: "Throw a `StoreFailedError` from the driver, or set a failed state that every verb checks first.",
-    appliesTo: canFail,
+    appliesTo: hasHook("fail"),
     check: failedVerbsReject,
   }),
   coreMust({
@@ -28,7 +29,7 @@ export const failureRequirements: readonly Requirement[] = [
       "After a store has failed, `diagnostics` reports the state `failed` and a `lastError`, and the counts still work.",
     why: "Operators need to see that the store must be reopened.",
     fix: "When the store fails, save the state and the error message for `diagnostics`.",
-    appliesTo: canFail,
+    appliesTo: hasHook("fail"),
     check: failureIsReported,
   }),
   coreMust({
@@ -37,7 +38,7 @@ export const failureRequirements: readonly Requirement[] = [
       "A failed store can be closed. After it is reopened, it has every acknowledged write and every verb works.",
     why: "If a failed store cannot be closed, recovery requires killing the process.",
     fix: "Make `close` release everything without writing, and make `open` recover acknowledged writes.",
-    appliesTo: canFail,
+    appliesTo: hasHook("fail"),
     check: failedStoresReopen,
   }),
 ];

@@ -9,8 +9,9 @@ import { keepsBytes } from "../../fixtures/kind-claims.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { scenario, writeEveryFormat } from "../../scenarios/index.ts";
 import { notApplicable } from "../../scenarios/not-applicable.ts";
+import { anyOf } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
-import { hasOwnManifests, takesAnything } from "../conditions.ts";
+import { acceptsAnything, hasOwnManifests } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 import {
   assertSameValue,
@@ -48,8 +49,7 @@ export const getRequirements: readonly Requirement[] = [
       "`get` translates between YAML and JSON without loss. Integers above 2^53, long decimals, strings that look like numbers, key order and unusual keys are preserved.",
     why: "A rounded number, or a string that turns into a boolean, changes what gets deployed.",
     fix: "Use the SDK's `transcode`. `JSON.parse` rounds integers above 2^53, and Kubernetes reads an unquoted `on` as true.",
-    appliesTo: (...setup) =>
-      takesAnything(setup, "yaml", "json") || hasOwnManifests(setup, "yaml", "json"),
+    appliesTo: anyOf(acceptsAnything("yaml", "json"), hasOwnManifests("yaml", "json")),
     check: translationIsLossless,
   }),
   coreMust({
@@ -58,7 +58,7 @@ export const getRequirements: readonly Requirement[] = [
       "`get` returns a body only in the requested format. If the body cannot be translated, it rejects with `unsupported_format` and gives the reason.",
     why: "A caller parses the format that it requested, so any other format fails later and far from the cause.",
     fix: "Reject with `unsupported_format` when translation fails. Do not fall back to the stored body.",
-    appliesTo: (...setup) => takesAnything(setup, "yaml", "json"),
+    appliesTo: acceptsAnything("yaml", "json"),
     check: untranslatableIsUnsupported,
   }),
 ];

@@ -10,17 +10,21 @@ import {
 import { Fixtures } from "../../fixtures/fixtures.ts";
 import { keepsBytes, maxBodyBytesOf, takesClusterScope } from "../../fixtures/kind-claims.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
+import { allOf, type Condition, condition } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 
 const encoder = new TextEncoder();
-type AppliesTo = NonNullable<Requirement["appliesTo"]>;
 
-const takesJobs: AppliesTo = (...setup) => new Fixtures(...setup).takes("hcl");
+const acceptsJobs: Condition = condition("the backend accepts jobs in `hcl`", (...setup) =>
+  new Fixtures(...setup).takes("hcl"),
+);
 
 /** Whether the backend also accepts jobs that could not run. */
-const takesAnyJob: AppliesTo = (...setup) =>
-  takesJobs(...setup) && !new Fixtures(...setup).isBrought;
+const acceptsAnyJob: Condition = allOf(
+  acceptsJobs,
+  condition("the subject has no `manifest`", (...setup) => !new Fixtures(...setup).isBrought),
+);
 
 export const jobRequirements: readonly Requirement[] = [
   coreMust({
@@ -29,7 +33,7 @@ export const jobRequirements: readonly Requirement[] = [
       "A Nomad job in HCL has the kind `Job`, its `id` (or else its label) as the name, and its `namespace`. Text in nested blocks, strings, heredocs and comments does not affect the reference.",
     why: "A job stored under a name taken from a task or a comment cannot be found again.",
     fix: "Use the SDK's HCL adapter, or read `id` and `namespace` only from the top level of the `job` block.",
-    appliesTo: takesAnyJob,
+    appliesTo: acceptsAnyJob,
     check: jobsAreFound,
   }),
   coreMust({
@@ -38,7 +42,7 @@ export const jobRequirements: readonly Requirement[] = [
       "A job in HCL whose `id` or `namespace` is an expression is rejected with `invalid_manifest`, with that argument as `field`, and nothing is written.",
     why: "Nomad evaluates the expression later. Guessing its value would store the job under the wrong name.",
     fix: "Reject an `id` or `namespace` that is not a plain string or null.",
-    appliesTo: takesJobs,
+    appliesTo: acceptsJobs,
     check: expressionsAreRejected,
   }),
   coreMust({
@@ -47,7 +51,12 @@ export const jobRequirements: readonly Requirement[] = [
       "A job in HCL is returned with its comments, whitespace, line endings and byte order mark unchanged.",
     why: "People write and review jobs, and their comments and layout matter.",
     fix: "Keep the original bytes. Do not trim, reformat, convert line endings or strip the byte order mark.",
-    appliesTo: (...setup) => takesAnyJob(...setup) && keepsBytes(setup[0], "Job"),
+    appliesTo: allOf(
+      acceptsAnyJob,
+      condition("the `fidelity` of jobs is `bytes`", (capabilities) =>
+        keepsBytes(capabilities, "Job"),
+      ),
+    ),
     check: jobsComeBackExactly,
   }),
 ];

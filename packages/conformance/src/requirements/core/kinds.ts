@@ -27,6 +27,7 @@ import { restores } from "../../fixtures/snapshot-claims.ts";
 import { snapshotEntry } from "../../fixtures/snapshot-entry.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { nextTurn } from "../../runner/next-turn.ts";
+import { condition } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 
@@ -37,7 +38,10 @@ export const kindRequirements: readonly Requirement[] = [
       "A `cluster` kind rejects references with a namespace. A `namespaced` kind without a `defaultNamespace` rejects references without one. `apply`, `get` and `delete` fail with `invalid_reference` and field `namespace`, and write nothing.",
     why: "Clients use `scope` to locate a resource. They must not find it elsewhere, or find two copies.",
     fix: "Check every reference against the kind's `scope` first. `createBackend` does this from `kinds`.",
-    appliesTo: (...setup) => narrowed(setup[0], new Fixtures(...setup), misplaced).length > 0,
+    appliesTo: condition(
+      "a kind's `scope` is `cluster` or `namespaced`",
+      (...setup) => narrowed(setup[0], new Fixtures(...setup), misplaced).length > 0,
+    ),
     check: scopesAreAsDeclared,
   }),
   coreMust({
@@ -46,8 +50,10 @@ export const kindRequirements: readonly Requirement[] = [
       "If a kind has a `defaultNamespace`, a reference without a namespace and one with that namespace identify the same resource in every verb.",
     why: "The system treats both references as one object. If the backend does not, `get` misses what `apply` wrote.",
     fix: "Fill in the `defaultNamespace` in every reference, including the ones that you return. `createBackend` does this from `kinds`.",
-    appliesTo: (...setup) =>
-      narrowed(setup[0], new Fixtures(...setup), defaultNamespaceOf).length > 0,
+    appliesTo: condition(
+      "a kind has a `defaultNamespace`",
+      (...setup) => narrowed(setup[0], new Fixtures(...setup), defaultNamespaceOf).length > 0,
+    ),
     check: defaultNamespacesAreAsDeclared,
   }),
   coreMust({
@@ -56,7 +62,10 @@ export const kindRequirements: readonly Requirement[] = [
       "`apply`, `get` and `delete` reject a name that does not match the kind's `names` with `invalid_reference` and field `name`, and write nothing.",
     why: "Otherwise the system rejects the name later with its own error, or confuses it with another name.",
     fix: "Match the whole name against `names`, with the `u` flag, before writing. `createBackend` does this from `kinds`.",
-    appliesTo: (...setup) => narrowed(setup[0], new Fixtures(...setup), disallowedName).length > 0,
+    appliesTo: condition(
+      "a kind's `names` rule out a name",
+      (...setup) => narrowed(setup[0], new Fixtures(...setup), disallowedName).length > 0,
+    ),
     check: namesAreAsDeclared,
   }),
 ];

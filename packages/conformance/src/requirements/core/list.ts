@@ -19,8 +19,9 @@ import {
   writeEveryFormat,
   writeRandomly,
 } from "../../scenarios/index.ts";
+import { anyOf } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
-import { hasOwnManifests, takesAnything } from "../conditions.ts";
+import { acceptsAnything, declares, hasOwnManifests } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 
 export const listRequirements: readonly Requirement[] = [
@@ -48,7 +49,7 @@ export const listRequirements: readonly Requirement[] = [
       "With `selection`, `list` returns at most `limit` items that match `labelSelector` and sort after `after`, and `more` says whether further items follow.",
     why: "A caller that trusts this capability does not filter again, and may delete everything that it receives.",
     fix: "Filter before you apply the limit. A wrapper must forward the options and `more`, or declare `selection: false`.",
-    appliesTo: ({ selection }) => selection === true,
+    appliesTo: declares("selection", true),
     check: scenario(applyAll(), listInPages({ limit: 2 }), listInPages({ limit: 3 })),
   },
   coreMust({
@@ -57,7 +58,7 @@ export const listRequirements: readonly Requirement[] = [
       "With `position`, every change has a higher position than all earlier changes, and a list's position is at least that of its items. This also holds after a delete, a crash and a reopen.",
     why: "A client discards a change whose position it has already passed.",
     fix: "Persist the counter itself. The highest position among the resources decreases when the newest one is deleted.",
-    appliesTo: ({ position }) => position === true,
+    appliesTo: declares("position", true),
     check: scenario(verifyPositions()),
   }),
   coreMust({
@@ -66,7 +67,7 @@ export const listRequirements: readonly Requirement[] = [
       "`list` with a namespace returns the kind's resources in that namespace. Without one, it returns those in all namespaces and the cluster-scoped ones.",
     why: "Controllers list a kind to decide what to do, and tear down whatever is missing from the list.",
     fix: "Without a namespace, include all namespaces and cluster-scoped resources. In SQL, `namespace = NULL` matches nothing.",
-    appliesTo: (...setup) => takesAnything(setup) || hasOwnManifests(setup),
+    appliesTo: anyOf(acceptsAnything(), hasOwnManifests()),
     check: scenario(applyAll(), saveListCursors()),
   }),
   coreMust({
@@ -75,7 +76,7 @@ export const listRequirements: readonly Requirement[] = [
       "`list` never returns resources of another kind or namespace, however similar the names are.",
     why: "A prefix that matches too much shows one tenant's resources to another.",
     fix: "Compare fields for equality, or end the prefix with the separator. In SQL, `LIKE` treats `_` and `%` as wildcards.",
-    appliesTo: (...setup) => takesAnything(setup, "native"),
+    appliesTo: acceptsAnything("native"),
     check: scenario(
       applySimilarReferences({ field: "kind", count: 12 }),
       applySimilarReferences({ field: "namespace", count: 12 }),
@@ -87,7 +88,7 @@ export const listRequirements: readonly Requirement[] = [
       "`list` orders items by namespace (cluster-scoped first) and then by name, comparing UTF-8 bytes.",
     why: "Clients compare, page and hash lists across backends, which requires one order.",
     fix: "Sort with the SDK's `compareReferences`. JavaScript sorts by UTF-16 code units, and databases sort by collation.",
-    appliesTo: (...setup) => takesAnything(setup, "native") || hasOwnManifests(setup),
+    appliesTo: anyOf(acceptsAnything("native"), hasOwnManifests()),
     check: scenario(
       applyAll(),
       applyMany({ count: 12 }),
@@ -113,7 +114,7 @@ export const listRequirements: readonly Requirement[] = [
       "A list item that cannot be translated to the requested format is returned in its own format, with `format` set accordingly. Other items are unaffected.",
     why: "One manifest that cannot be expressed in JSON must not make the whole list fail.",
     fix: "Catch translation errors for each item, and return that item in its stored format.",
-    appliesTo: (...setup) => ["json", "yaml"].some((text) => takesAnything(setup, "native", text)),
+    appliesTo: anyOf(acceptsAnything("native", "json"), acceptsAnything("native", "yaml")),
     check: scenario(writeEveryFormat({ readBy: "reads" })),
   }),
   coreMust({

@@ -13,8 +13,9 @@ import {
   scenario,
 } from "../../scenarios/index.ts";
 import { unique } from "../../scenarios/references.ts";
+import { anyOf } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
-import { hasOwnManifests, takesAnything } from "../conditions.ts";
+import { acceptsAnything, hasOwnManifests } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 
 export const referenceRequirements: readonly Requirement[] = [
@@ -24,7 +25,7 @@ export const referenceRequirements: readonly Requirement[] = [
       "Distinct well-formed names of up to 253 code points never collide. This includes names with slashes, percent signs, different case, combining marks, reserved words and control characters.",
     why: "Names come from users and other systems. If two names collide, one resource is lost.",
     fix: "Encode names reversibly before using them in paths, keys or queries. Encode the escape character too, and hash long names.",
-    appliesTo: (...setup) => takesAnything(setup, "native"),
+    appliesTo: acceptsAnything("native"),
     check: scenario(applySimilarReferences({ field: "name", count: 100 }), deletePrefixNames()),
   }),
   coreMust({
@@ -33,7 +34,7 @@ export const referenceRequirements: readonly Requirement[] = [
       "Distinct well-formed namespaces of up to 253 code points never collide. `_cluster` is an ordinary namespace and does not mean cluster scope.",
     why: "If a namespace is confused with another one, or with no namespace, a resource becomes visible to the wrong tenant.",
     fix: "Store cluster-scoped resources under a key that no encoded namespace can produce.",
-    appliesTo: (...setup) => takesAnything(setup, "native"),
+    appliesTo: acceptsAnything("native"),
     check: scenario(
       applySimilarReferences({ field: "namespace", count: 100 }),
       deletePrefixNames(),
@@ -45,7 +46,7 @@ export const referenceRequirements: readonly Requirement[] = [
       "Distinct well-formed kinds of up to 253 code points never collide. A kind that looks like an internal file, such as `_meta.json` or `_cluster`, is an ordinary kind.",
     why: "A kind named like one of the store's internal files or tables would overwrite it.",
     fix: "Keep internal data under names that no encoded kind can produce.",
-    appliesTo: (...setup) => takesAnything(setup, "native"),
+    appliesTo: acceptsAnything("native"),
     check: scenario(applySimilarReferences({ field: "kind", count: 100 }), deletePrefixNames()),
   }),
   coreMust({
@@ -53,7 +54,7 @@ export const referenceRequirements: readonly Requirement[] = [
     title: "Two different references never share a stored object.",
     why: "Two resources in one stored object silently overwrite each other.",
     fix: "Join the fields of a key with a separator that the encoding never produces. Check whether the system folds case or normalises Unicode.",
-    appliesTo: (...setup) => takesAnything(setup, "native"),
+    appliesTo: acceptsAnything("native"),
     check: arbitraryReferences,
   }),
   coreMust({
@@ -62,7 +63,7 @@ export const referenceRequirements: readonly Requirement[] = [
       '`apply` rejects a manifest whose kind, name or namespace has a `..` segment with `invalid_reference`, mentions "traversal" in the message, and writes nothing.',
     why: "An untrusted manifest with `..` in its name could be written outside the store.",
     fix: "Validate the reference after decoding the body and before building a path. The SDK's `checkReference` does this.",
-    appliesTo: (...setup) => takesAnything(setup, "json") || hasOwnManifests(setup, "json"),
+    appliesTo: anyOf(acceptsAnything("json"), hasOwnManifests("json")),
     check: traversalIsRejectedInApply,
   }),
   coreMust({
@@ -79,7 +80,7 @@ export const referenceRequirements: readonly Requirement[] = [
       "A manifest with an empty or null namespace has no namespace: the resource is cluster-scoped.",
     why: 'Templates write `namespace: ""` for cluster-scoped resources. Treating that as a name creates a second copy that no client finds.',
     fix: "Treat an empty or null namespace as missing.",
-    appliesTo: (...setup) => takesAnything(setup, "json"),
+    appliesTo: acceptsAnything("json"),
     check: emptyNamespaceIsNone,
   }),
   coreMust({
@@ -88,7 +89,7 @@ export const referenceRequirements: readonly Requirement[] = [
       "A manifest from an API group outside Kubernetes has the kind `Kind.group`, so equal kind names in different groups do not collide.",
     why: "An Ingress in one API group is unrelated to an Ingress in another, and must not replace it.",
     fix: "Get the kind from the SDK's `manifestReference`, not from the manifest's `kind` field alone.",
-    appliesTo: (...setup) => takesAnything(setup, "json"),
+    appliesTo: acceptsAnything("json"),
     check: groupsAreKeptApart,
   }),
 ];

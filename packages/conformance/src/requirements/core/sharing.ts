@@ -14,7 +14,9 @@ import {
   watchAll,
   writeThroughAllHandles,
 } from "../../scenarios/index.ts";
+import { allOf, anyOf, condition } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
+import { declares, hasHook, isDurable } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 import { assertVerbsWork } from "./verbs-work.ts";
 
@@ -25,7 +27,7 @@ export const sharingRequirements: readonly Requirement[] = [
       'A store with `durability: "none"` may lose resources when it is reopened, but every verb works and any remaining resource is intact.',
     why: "Users of such a store expect to lose data. They do not expect half a manifest or a store that cannot be opened.",
     fix: "In `load`, drop entries that cannot be read completely, or always start empty.",
-    appliesTo: ({ durability }) => durability === "none",
+    appliesTo: declares("durability", "none"),
     check: remainingResourcesAreIntact,
   }),
   coreMust({
@@ -34,7 +36,7 @@ export const sharingRequirements: readonly Requirement[] = [
       "Opening an `exclusive` store that is already open fails with `locked`. After `close`, it can be opened again.",
     why: "Two writers corrupt a store that was designed for one.",
     fix: "Acquire a lock from the system in `open`, such as a kernel lock or an exclusive transaction. Throw `locked` if it is held. Release it in `close` and when `open` fails.",
-    appliesTo: ({ sharing }) => sharing === "exclusive",
+    appliesTo: declares("sharing", "exclusive"),
     check: scenarioNeeding(
       "reopen",
       openHandleDuringWrites(),
@@ -48,7 +50,7 @@ export const sharingRequirements: readonly Requirement[] = [
       "A `shared` store can be opened twice, and each handle sees the other's writes: immediately if `reads` is `linearizable`, otherwise eventually.",
     why: "Replicas share a store in order to see each other's writes. With stale caches they undo each other's work.",
     fix: 'Read from the system or follow its changes. Otherwise declare `sharing: "exclusive"` or `reads: "read-your-writes"`.',
-    appliesTo: ({ sharing }) => sharing === "shared",
+    appliesTo: declares("sharing", "shared"),
     check: scenarioNeeding(
       "reopen",
       openHandleDuringWrites(),
@@ -62,8 +64,13 @@ export const sharingRequirements: readonly Requirement[] = [
     why: "A controller that misses other clients' changes acts on outdated state.",
     fix: "Feed the system's change notifications into reads and watches, or declare `externalWrites: false`.",
     // If the store is not shared, only the `outside` hook can write to it, and the external profile tests that.
-    appliesTo: ({ externalWrites, sharing }, { outside }) =>
-      externalWrites && (sharing === "shared" || outside === undefined),
+    appliesTo: allOf(
+      declares("externalWrites", true),
+      anyOf(
+        declares("sharing", "shared"),
+        condition("the subject has no `outside`", (_, { outside }) => outside === undefined),
+      ),
+    ),
     check: scenarioNeeding(
       "outside",
       optional(watchAll()),
@@ -78,8 +85,7 @@ export const sharingRequirements: readonly Requirement[] = [
       "Opening a `private` store that is already open either fails with `locked` or creates a separate store. Neither handle sees, changes or loses the other's writes.",
     why: "Two programs that use one unlocked directory silently overwrite each other's files.",
     fix: 'If handles use the same directory or table, take a lock in `open`, throw `new BackendError("locked", …)` while it is held, and declare `sharing: "exclusive"`. If handles follow each other\'s writes, declare `shared`.',
-    appliesTo: ({ sharing, durability }, subject) =>
-      sharing === "private" && (subject.reopen !== undefined || durability !== "none"),
+    appliesTo: allOf(declares("sharing", "private"), anyOf(hasHook("reopen"), isDurable)),
     check: privateStoresAreApart,
   }),
 ];

@@ -27,7 +27,9 @@ import {
   verifyAllHandles,
   watchAll,
 } from "../../scenarios/index.ts";
+import { anyOf } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
+import { declares } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 import { assertVerbsWork } from "./verbs-work.ts";
 
@@ -79,7 +81,7 @@ export const stateRequirements: readonly Requirement[] = [
       "Opening or closing a second handle, or failing to open one, does not affect the first handle's verbs and watches.",
     why: "A second process must not disturb the one that is already using the store.",
     fix: "Check what a failed `open` cleans up (locks, temporary files), and look for shared resources without reference counts.",
-    appliesTo: ({ sharing }) => sharing !== "private",
+    appliesTo: anyOf(declares("sharing", "exclusive"), declares("sharing", "shared")),
     check: scenarioNeeding(
       "reopen",
       optional(watchAll()),

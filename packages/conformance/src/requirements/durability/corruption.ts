@@ -2,7 +2,6 @@
 
 import { assertRejects } from "../../checkers/assertions.ts";
 import { applyNamed } from "../../fixtures/apply-manifests.ts";
-import { restores } from "../../fixtures/snapshot-claims.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import type { Damage } from "../../runner/subject.ts";
 import {
@@ -15,18 +14,21 @@ import {
   listOtherScopes,
   scenarioNeeding,
 } from "../../scenarios/index.ts";
+import { type Condition, condition } from "../applicability.ts";
 import { durabilityMust } from "../chapters.ts";
-import { supportsPreconditions } from "../conditions.ts";
+import { isDurable, supportsPreconditions, supportsRestore } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 
 /**
  * Applies if the subject has this optional `damage` hook. No capability requires it, so nothing is skipped without
  * it.
  */
-const offers =
-  (way: keyof Damage): NonNullable<Requirement["appliesTo"]> =>
-  (_, subject) =>
-    subject.damage?.[way] !== undefined;
+function hasDamageHook(way: keyof Damage): Condition {
+  return condition(
+    `the subject's \`damage\` has \`${way}\``,
+    (_, { damage }) => damage?.[way] !== undefined,
+  );
+}
 
 export const corruptionRequirements: readonly Requirement[] = [
   durabilityMust({
@@ -39,7 +41,7 @@ export const corruptionRequirements: readonly Requirement[] = [
       "reopen",
       corruptAndRepair({ repair: "apply", probes: [getCorrupt, listCorrupt], hook: "block" }),
     ),
-    appliesTo: offers("block"),
+    appliesTo: hasDamageHook("block"),
   }),
   durabilityMust({
     id: "DUR-022",
@@ -51,7 +53,7 @@ export const corruptionRequirements: readonly Requirement[] = [
       "reopen",
       corruptAndRepair({ repair: "apply", probes: [getCorrupt, listCorrupt], hook: "alter" }),
     ),
-    appliesTo: offers("alter"),
+    appliesTo: hasDamageHook("alter"),
   }),
   durabilityMust({
     id: "DUR-023",
@@ -59,7 +61,7 @@ export const corruptionRequirements: readonly Requirement[] = [
     why: "An older release that writes to a newer layout corrupts it.",
     fix: "Read the version first, and reject unknown versions with an error that names the version.",
     check: unknownVersionsStayClosed,
-    appliesTo: offers("outdate"),
+    appliesTo: hasDamageHook("outdate"),
   }),
   durabilityMust({
     id: "DUR-012",
@@ -96,7 +98,7 @@ export const corruptionRequirements: readonly Requirement[] = [
       "damage",
       corruptAndRepair({ repair: "apply", probes: [listOtherScopes] }),
     ),
-    appliesTo: ({ durability }) => durability !== "none",
+    appliesTo: isDurable,
   },
   durabilityMust({
     id: "DUR-016",
@@ -140,7 +142,7 @@ export const corruptionRequirements: readonly Requirement[] = [
     why: "Backups are restored when corruption is widespread.",
     fix: "Treat corrupt entries like others in a restore: overwrite those in the snapshot and remove the rest.",
     check: scenarioNeeding("damage", applyRandom(), corruptAndRepair({ repair: "restore" })),
-    appliesTo: restores,
+    appliesTo: supportsRestore,
   }),
 ];
 

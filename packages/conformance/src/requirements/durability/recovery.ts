@@ -7,6 +7,7 @@ import { isQuickLook } from "../../runner/check-settings.ts";
 import { crashThenWrite, scenarioNeeding } from "../../scenarios/index.ts";
 import { notApplicable } from "../../scenarios/not-applicable.ts";
 import { awaitedLater } from "../../scenarios/pause.ts";
+import { type Condition, condition } from "../applicability.ts";
 import { durabilityMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 import { type CrashingStore, openCrashingStore } from "./crash-points.ts";
@@ -21,7 +22,7 @@ import {
   type Write,
 } from "./store-state.ts";
 
-const hasSteps: NonNullable<Requirement["appliesTo"]> = (_, { steps }) => steps === true;
+const hasSteps: Condition = condition("the subject has `steps`", (_, { steps }) => steps === true);
 
 export const recoveryRequirements: readonly Requirement[] = [
   durabilityMust({

@@ -23,7 +23,9 @@ import {
   saveListCursors,
   scenarioNeeding,
 } from "../../scenarios/index.ts";
+import { anyOf, condition } from "../applicability.ts";
 import { durabilityMust } from "../chapters.ts";
+import { declares, supportsRestore, supportsWatch } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 import { type CrashHook, nameOf as nameOfCrash, openCrashingStore } from "./crash-points.ts";
 import {
@@ -54,7 +56,7 @@ export const durabilitySequenceRequirements: readonly Requirement[] = [
     fix: "Sync the file, then rename it, then sync the directory.",
     // Power loss takes two images per crash point, so only a full run uses three writes.
     check: crashEverySequence("cutPower", (full) => (full ? 3 : 2)),
-    appliesTo: ({ durability }) => durability === "power-loss",
+    appliesTo: declares("durability", "power-loss"),
   }),
   durabilityMust({
     id: "DUR-003",
@@ -75,7 +77,10 @@ export const durabilitySequenceRequirements: readonly Requirement[] = [
       optional(restoreWithDuplicate({ count: 3 })),
       crashAndRecover(),
     ),
-    appliesTo: (capabilities) => capabilities.preconditions.length > 0 || restores(capabilities),
+    appliesTo: anyOf(
+      condition("`preconditions` is not empty", ({ preconditions }) => preconditions.length > 0),
+      supportsRestore,
+    ),
   }),
   durabilityMust({
     id: "DUR-006",
@@ -108,7 +113,7 @@ export const durabilitySequenceRequirements: readonly Requirement[] = [
       rewriteOne({ times: 8 }),
       resumeSavedCursors({ count: 2 }),
     ),
-    appliesTo: ({ verbs }) => verbs.includes("watch"),
+    appliesTo: supportsWatch,
   }),
 ];
 

@@ -1,4 +1,7 @@
-/** A minimal model for the exhaustive crash checks: each resource's value by name. */
+/**
+ * The states of the exhaustive crash checks: each resource's value by name. These checks branch at every write and
+ * crash point, so their states are immutable values. The scenarios' model follows a single timeline.
+ */
 
 import { BackendError, encodeSnapshot, type StoreBackend } from "@engenho/sdk";
 import { assertEqual, assertResolves, fail, rejection } from "../../checkers/assertions.ts";

@@ -35,6 +35,7 @@ import {
 } from "../../scenarios/index.ts";
 import { paces } from "../../scenarios/pause.ts";
 import { externalMust } from "../chapters.ts";
+import { hasHook } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 
 export const externalStressRequirements: readonly Requirement[] = [
@@ -128,7 +129,7 @@ export const externalStressRequirements: readonly Requirement[] = [
       "After its connection breaks and recovers, a handle shows what other clients wrote in the meantime. Its watches deliver those changes, reset, or reject with `unavailable` or `timeout`.",
     why: "Notifications sent while a client is disconnected are lost, which would leave its cache wrong permanently.",
     fix: "After reconnecting, continue from the last position seen, or reload everything.",
-    appliesTo: (_, subject) => subject?.disconnect !== undefined,
+    appliesTo: hasHook("disconnect"),
     check: scenario(
       applyAll(),
       optional(watchAll()),

@@ -1,7 +1,5 @@
 /** External requirements: reads, watches and writes while other clients write to the system. */
 
-import { Fixtures } from "../../fixtures/fixtures.ts";
-import { doesBoth } from "../../fixtures/snapshot-claims.ts";
 import {
   alternateWithExternalWrites,
   applyAll,
@@ -32,7 +30,16 @@ import {
   writeExternallyUnseen,
   writeWithStaleRevision,
 } from "../../scenarios/index.ts";
-import { externalMust, watches } from "../chapters.ts";
+import { allOf } from "../applicability.ts";
+import { externalMust } from "../chapters.ts";
+import {
+  declares,
+  hasHook,
+  supportsAnyPrecondition,
+  supportsRestore,
+  supportsSnapshotAndRestore,
+  supportsWatch,
+} from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 
 export const externalWriteRequirements: readonly Requirement[] = [
@@ -43,7 +50,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
     why: "Preconditions exist for competing writers. Checking only the handle's cache lets a stale writer win.",
     fix: "Compare in the system, in the same operation that writes: a transaction condition, a `resourceVersion` or a check-and-set index.",
     check: scenarioNeeding("outside", writeWithStaleRevision()),
-    appliesTo: (...setup) => new Fixtures(...setup).preconditions.length > 0,
+    appliesTo: supportsAnyPrecondition,
   }),
   externalMust({
     id: "EXT-009",
@@ -67,7 +74,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
       alternateWithExternalWrites({ times: 8 }),
       waitForLateEffects(),
     ),
-    appliesTo: watches,
+    appliesTo: supportsWatch,
   }),
   externalMust({
     id: "EXT-011",
@@ -83,10 +90,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
       optional(createExternallyDuringRestore({ count: 6 })),
       writeExternally({ count: 3 }),
     ),
-    appliesTo: (capabilities) =>
-      watches(capabilities) &&
-      capabilities.verbs.includes("restore") &&
-      capabilities.restore !== "none",
+    appliesTo: allOf(supportsWatch, supportsRestore),
   }),
   externalMust({
     id: "EXT-001",
@@ -108,7 +112,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
       ...repeat(3, writeExternally({ count: 12 })),
       changeAndRevertExternally(),
     ),
-    appliesTo: watches,
+    appliesTo: supportsWatch,
   }),
   externalMust({
     id: "EXT-003",
@@ -123,7 +127,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
       takeSnapshot(),
       moveToNewStore(),
     ),
-    appliesTo: doesBoth,
+    appliesTo: supportsSnapshotAndRestore,
   }),
   externalMust({
     id: "EXT-004",
@@ -137,7 +141,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
       watchAll(),
       ...repeat(2, writeExternally({ count: 12 })),
     ),
-    appliesTo: watches,
+    appliesTo: supportsWatch,
   }),
   externalMust({
     id: "EXT-005",
@@ -151,7 +155,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
       watchAll(),
       ...repeat(2, writeAlongsideExternalClient({ count: 15 })),
     ),
-    appliesTo: watches,
+    appliesTo: supportsWatch,
   }),
   externalMust({
     id: "EXT-006",
@@ -165,7 +169,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
       floodExternally({ count: 8 }),
       writeExternally({ count: 12 }),
     ),
-    appliesTo: watches,
+    appliesTo: supportsWatch,
   }),
   externalMust({
     id: "EXT-007",
@@ -184,7 +188,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
       resumeSavedCursors({ count: 2 }),
       resumeFromEachEvent(),
     ),
-    appliesTo: (capabilities) => watches(capabilities) && capabilities.resume,
+    appliesTo: allOf(supportsWatch, declares("resume", true)),
   }),
   externalMust({
     id: "EXT-015",
@@ -192,7 +196,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
       "If the system discards its change history while a handle is disconnected, the handle still shows every change after it reconnects. Its watches deliver those changes, reset, or reject with `unavailable` or `timeout`.",
     why: "A trimmed log or stream often continues silently from its oldest remaining entry, which leaves the handle's cache wrong permanently.",
     fix: 'In `changes`, check that the history still reaches back to `from`. If it does not, yield a `{ type: "gap" }` event, so that the SDK reloads.',
-    appliesTo: (_, { compact, disconnect }) => compact !== undefined && disconnect !== undefined,
+    appliesTo: allOf(hasHook("compact"), hasHook("disconnect")),
     check: scenarioNeeding(
       "outside",
       applyAll(),
@@ -211,8 +215,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
       "With `externalWrites: false`, the reads and watches of an open store show only its own writes, whatever other clients do to the system.",
     why: "If reads show changes that watches do not deliver, callers get two different views of the store.",
     fix: "Serve reads and watches from the same state, or follow the system and declare `externalWrites`.",
-    appliesTo: ({ externalWrites, verbs }, subject) =>
-      !externalWrites && subject.outside !== undefined && verbs.includes("watch"),
+    appliesTo: allOf(declares("externalWrites", false), hasHook("outside"), supportsWatch),
     check: scenario(
       forbidResets(),
       applyAll(),

@@ -5,9 +5,9 @@ import { assert, assertBytes, assertEqual } from "../../checkers/assertions.ts";
 import { CborSpelling } from "../../fixtures/cbor-spellings.ts";
 import { fixturesOf, type Manifest } from "../../fixtures/fixtures.ts";
 import { formatsOf, keepsBytes, takesClusterScope } from "../../fixtures/kind-claims.ts";
-import { restores } from "../../fixtures/snapshot-claims.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { snapshotMust } from "../chapters.ts";
+import { supportsRestore } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 
 export const snapshotEncodingRequirements: readonly Requirement[] = [
@@ -17,7 +17,7 @@ export const snapshotEncodingRequirements: readonly Requirement[] = [
       "A restore accepts every well-formed CBOR encoding (bytes as integer arrays, indefinite or oversized lengths, tag 64 on bytes, an empty string for no namespace) and ignores unknown keys. Envelopes are preserved byte for byte.",
     why: "The Rust implementation and older writers encode the same content differently, and their checksums cover the bytes.",
     fix: "Use the SDK's `decodeSnapshot`, and do not re-encode envelopes.",
-    appliesTo: restores,
+    appliesTo: supportsRestore,
     check: everyEncodingIsRead,
   }),
 ];

@@ -12,7 +12,6 @@ import { CborSpelling, concat } from "../../fixtures/cbor-spellings.ts";
 import { Fixtures, fixturesOf, nativeManifest } from "../../fixtures/fixtures.ts";
 import { maxBodyBytesOf, takesClusterScope } from "../../fixtures/kind-claims.ts";
 import { largestTriedBody, limitedKinds } from "../../fixtures/large-manifests.ts";
-import { restores } from "../../fixtures/snapshot-claims.ts";
 import { snapshotEntry } from "../../fixtures/snapshot-entry.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import {
@@ -24,7 +23,9 @@ import {
   scenario,
   watchAll,
 } from "../../scenarios/index.ts";
+import { allOf, condition } from "../applicability.ts";
 import { snapshotMust } from "../chapters.ts";
+import { supportsRestore } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 import { hostileSnapshots } from "./hostile-bytes.ts";
 
@@ -35,7 +36,7 @@ export const snapshotRejectionRequirements: readonly Requirement[] = [
       "A restore rejects bytes that are not a snapshot (empty, truncated, with trailing data, of the wrong shape, or tagged) with `corrupt` and outcome `none`. Nothing changes and no event is sent.",
     why: "Restoring a truncated download must not leave the store empty or half restored.",
     fix: "Decode and validate the whole snapshot before the first change.",
-    appliesTo: restores,
+    appliesTo: supportsRestore,
     check: otherBytesAreRejected,
   }),
   snapshotMust({
@@ -44,7 +45,7 @@ export const snapshotRejectionRequirements: readonly Requirement[] = [
       "A snapshot with one invalid entry (a duplicate reference, a mismatched or unreadable envelope, a path traversal) is rejected as a whole, and the error names the entry.",
     why: "Replacing a complete store with part of a backup loses data.",
     fix: "Before writing anything, validate each entry's reference and envelope, and check for duplicates.",
-    appliesTo: restores,
+    appliesTo: supportsRestore,
     check: oneBadEntryIsRejected,
   }),
   snapshotMust({
@@ -53,7 +54,7 @@ export const snapshotRejectionRequirements: readonly Requirement[] = [
       "If a snapshot has a few invalid entries, the error names all of them, not only the first.",
     why: "A person who repairs a snapshot needs to see all of its problems at once.",
     fix: "Collect the invalid entries, and name up to ten in the message.",
-    appliesTo: restores,
+    appliesTo: supportsRestore,
     check: everyBadEntryIsNamed,
   }),
   snapshotMust({
@@ -62,7 +63,7 @@ export const snapshotRejectionRequirements: readonly Requirement[] = [
       "A snapshot with an entry in an undeclared format is rejected as a whole with `unsupported_format`.",
     why: "The store would contain a resource that no client can read or write.",
     fix: "Check each envelope's format against `capabilities.formats` before writing anything.",
-    appliesTo: restores,
+    appliesTo: supportsRestore,
     check: unknownFormatsAreRejected,
   }),
   snapshotMust({
@@ -71,9 +72,13 @@ export const snapshotRejectionRequirements: readonly Requirement[] = [
       "A snapshot with a payload larger than `maxBodyBytes` is rejected as a whole with `too_large`.",
     why: "A restore must not bypass the limit that `apply` enforces.",
     fix: "Check the payload length of every entry. Use the kind's own limit if it has one.",
-    appliesTo: (...setup) =>
-      restores(setup[0]) &&
-      maxBodyBytesOf(setup[0], new Fixtures(...setup).kind) <= largestTriedBody,
+    appliesTo: allOf(
+      supportsRestore,
+      condition(
+        `\`maxBodyBytes\` is at most ${largestTriedBody}`,
+        (...setup) => maxBodyBytesOf(setup[0], new Fixtures(...setup).kind) <= largestTriedBody,
+      ),
+    ),
     check: largePayloadsAreRejected,
   }),
   snapshotMust({
@@ -82,7 +87,7 @@ export const snapshotRejectionRequirements: readonly Requirement[] = [
       "A restore promptly rejects malicious input (huge declared lengths, deep nesting, reserved or unterminated values) with `corrupt`, wherever it appears in the snapshot.",
     why: "A few untrusted bytes must not exhaust the process's memory or CPU time.",
     fix: "Decode with the SDK's reader. Or compare declared lengths with the remaining input, and limit the nesting depth.",
-    appliesTo: restores,
+    appliesTo: supportsRestore,
     check: hostileBytesAreRejected,
   }),
 ];

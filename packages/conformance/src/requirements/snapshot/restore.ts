@@ -2,7 +2,6 @@
 
 import { applySamples, assertSamples } from "../../fixtures/apply-manifests.ts";
 import { Fixtures } from "../../fixtures/fixtures.ts";
-import { doesBoth, restores, snapshots } from "../../fixtures/snapshot-claims.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { isQuickLook } from "../../runner/check-settings.ts";
 import {
@@ -31,8 +30,16 @@ import {
   writeRandomly,
 } from "../../scenarios/index.ts";
 import { paces } from "../../scenarios/pause.ts";
+import { allOf, anyOf, condition } from "../applicability.ts";
 import { snapshotMust } from "../chapters.ts";
-import { hasOwnManifests } from "../conditions.ts";
+import {
+  declares,
+  hasOwnManifests,
+  isDurable,
+  supportsRestore,
+  supportsSnapshot,
+  supportsSnapshotAndRestore,
+} from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 
 export const snapshotRestoreRequirements: readonly Requirement[] = [
@@ -42,7 +49,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
       "Restoring a snapshot into another store gives that store the same resources and the same snapshot.",
     why: "Snapshots are how a store is moved.",
     fix: "Restore the envelopes unchanged, including their formats.",
-    appliesTo: doesBoth,
+    appliesTo: supportsSnapshotAndRestore,
     check: scenario(applyAll(), moveToNewStore(), takeSnapshot()),
   }),
   snapshotMust({
@@ -51,7 +58,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
       "A restore replaces the whole store: resources in the snapshot are written, and all others are removed.",
     why: "After a rollback, resources created since the snapshot must not keep running.",
     fix: "Remove resources that are not in the snapshot. A loop of `apply` calls only merges.",
-    appliesTo: restores,
+    appliesTo: supportsRestore,
     check: scenario(applyAll(), restoreWhileReading({ count: 6 })),
   }),
   snapshotMust({
@@ -59,7 +66,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     title: "A restore accepts a snapshot's entries in any order.",
     why: "Other implementations and repair tools order entries differently.",
     fix: "Read all entries first. Do not rely on their order to find parents, kinds or duplicates.",
-    appliesTo: restores,
+    appliesTo: supportsRestore,
     check: scenario(applyAll(), ...repeat(2, restoreShuffled({ count: 8 }))),
   }),
   snapshotMust({
@@ -68,7 +75,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
       "A resource changed by a restore gets a revision that it never had. Conditional writes with its earlier revisions reject with `conflict`.",
     why: "A client that read before the restore could overwrite the restored content.",
     fix: "Issue new revisions during a restore. Do not take them from the snapshot or reset the counter.",
-    appliesTo: restores,
+    appliesTo: supportsRestore,
     check: scenario(
       rewriteOne(),
       optional(takeSnapshot()),
@@ -85,7 +92,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
       "The bytes that `snapshot` returns belong to the caller, and `restore` copies its input. Overwriting either buffer does not affect the store.",
     why: "Callers stream, encrypt and reuse these buffers.",
     fix: "Return a copy from `snapshot`. In `restore`, copy the input before the first `await`.",
-    appliesTo: doesBoth,
+    appliesTo: supportsSnapshotAndRestore,
     check: scenario(
       applyAll(),
       overwriteBuffers(),
@@ -102,7 +109,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
       "After a restore and a reopen, a durable store has exactly the restored resources. Resources from earlier runs do not reappear.",
     why: "A restore that only changes memory is undone by the next restart.",
     fix: "Persist restored and removed resources in the same way as `apply` and `delete`.",
-    appliesTo: (capabilities) => restores(capabilities) && capabilities.durability !== "none",
+    appliesTo: allOf(supportsRestore, isDurable),
     check: scenarioNeeding(
       "reopen",
       applyAll(),
@@ -117,7 +124,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
       "Every sample manifest reads the same after it is moved to another store through a snapshot.",
     why: "Real manifests must survive a migration.",
     fix: "Compare the sample named in the failure in both stores.",
-    appliesTo: doesBoth,
+    appliesTo: supportsSnapshotAndRestore,
     check: samplesTravel,
   }),
   snapshotMust({
@@ -125,7 +132,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     title: "Restoring an empty snapshot empties the store.",
     why: "An empty snapshot is valid, and restoring it is not a no-op.",
     fix: "Do not return early when the snapshot has no entries.",
-    appliesTo: restores,
+    appliesTo: supportsRestore,
     check: scenario(applyAll(), restoreLastSnapshot()),
   }),
   snapshotMust({
@@ -134,7 +141,10 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
       "A snapshot preserves each manifest's format, even if the body would also parse in another format.",
     why: "JSON is valid YAML, so detecting the format after a restore can change it.",
     fix: "Keep the envelope's `format` key.",
-    appliesTo: (...setup) => doesBoth(setup[0]) && new Fixtures(...setup).takes("yaml"),
+    appliesTo: allOf(
+      supportsSnapshotAndRestore,
+      condition("the backend accepts `yaml`", (...setup) => new Fixtures(...setup).takes("yaml")),
+    ),
     check: scenario(applyAll(), applyOtherEncodings(), moveToNewStore()),
   }),
   snapshotMust({
@@ -142,7 +152,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     title: "The snapshot of an empty store is the empty CBOR array, the single byte 0x80.",
     why: "A backup of an empty store must be valid, and must restore to an empty store.",
     fix: "Return the empty array, not zero bytes.",
-    appliesTo: snapshots,
+    appliesTo: supportsSnapshot,
     check: scenario(takeSnapshot(), rewriteOne(), deleteOne(), takeSnapshot()),
   }),
   snapshotMust({
@@ -151,7 +161,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
       "A snapshot is a deterministically encoded CBOR array of `[ref, envelope]`, ordered by kind, namespace (cluster-scoped first) and name, comparing UTF-8 bytes. Each envelope is what `get` returns as `native`.",
     why: "Snapshots are compared by hash across backends and implementations, which requires one encoding and one order.",
     fix: "Use the SDK's `encodeSnapshot`, which also sorts. CBOR libraries are rarely deterministic by default.",
-    appliesTo: snapshots,
+    appliesTo: supportsSnapshot,
     check: scenario(
       applyAll(),
       writeEveryFormat({ readBy: "reads" }),
@@ -166,7 +176,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
       "Stores with the same resources produce identical snapshot bytes, regardless of their history.",
     why: "Replicas compare snapshots to prove that they agree.",
     fix: "Keep revisions, timestamps and insertion order out of the snapshot.",
-    appliesTo: snapshots,
+    appliesTo: supportsSnapshot,
     check: scenario(
       writeRandomly({ times: 20 }),
       takeSnapshot(),
@@ -180,10 +190,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
       'With `restore: "atomic"`, a crash during a restore leaves the complete old state or the complete new state. Once the restore has resolved, it leaves the new state.',
     why: "A machine that crashes during a rollback must not restart with a mixture of two states.",
     fix: 'Write the new state separately and switch to it in one step, such as a transaction or a rename. Or declare `restore: "resumable"`.',
-    appliesTo: (capabilities) =>
-      restores(capabilities) &&
-      capabilities.restore === "atomic" &&
-      capabilities.durability !== "none",
+    appliesTo: allOf(supportsRestore, declares("restore", "atomic"), isDurable),
     check: scenarioNeeding(
       "crash",
       applyAll(),
@@ -197,7 +204,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
       'With `restore: "atomic"`, reads during a restore see the complete old state or the complete new state.',
     why: "A controller that lists a half-restored store deletes objects that only appear to be unneeded.",
     fix: 'Switch reads to the new state in one step after everything is written, or declare `restore: "resumable"`.',
-    appliesTo: (capabilities) => restores(capabilities) && capabilities.restore === "atomic",
+    appliesTo: allOf(supportsRestore, declares("restore", "atomic")),
     check: scenario(
       applyAll(),
       restoreWhileReading({ count: 20 }),
@@ -210,7 +217,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
       "A write called during a restore takes effect entirely before or after the restore, and its result is consistent with that order.",
     why: "Otherwise the restore can discard a write that was acknowledged as coming after it.",
     fix: "Make a restore exclude writes: earlier writes finish first, and later writes wait.",
-    appliesTo: restores,
+    appliesTo: supportsRestore,
     check: scenario(...paces.flatMap((pace) => repeat(2, writeDuringRestore({ pace })))),
   }),
   snapshotMust({
@@ -219,8 +226,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
       'A snapshot taken during writes shows a single point in time: for the whole store with `snapshot: "consistent"`, and for each kind with `"per-kind"`.',
     why: "A backup that mixes two points in time can refer to resources that it does not contain.",
     fix: 'Take the snapshot from an immutable view or in one read transaction, or declare `snapshot: "per-kind"`.',
-    appliesTo: (...setup) =>
-      snapshots(setup[0]) && (setup[0].kinds === "any" || hasOwnManifests(setup)),
+    appliesTo: allOf(supportsSnapshot, anyOf(declares("kinds", "any"), hasOwnManifests())),
     check: scenario(applyAll(), ...repeat(2, readDuringWrites({ verb: "snapshot", reads: 4 }))),
   }),
 ];

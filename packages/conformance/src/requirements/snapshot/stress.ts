@@ -1,6 +1,5 @@
 /** The long scenarios of the snapshot profile. Sizes slightly exceed common page, batch and log sizes: 128, 1,024 and 2,048. */
 
-import { restores } from "../../fixtures/snapshot-claims.ts";
 import {
   applyAll,
   applyMany,
@@ -32,6 +31,7 @@ import {
 } from "../../scenarios/index.ts";
 import { paces } from "../../scenarios/pause.ts";
 import { snapshotMust } from "../chapters.ts";
+import { supportsRestore } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 
 export const snapshotStressRequirements: readonly Requirement[] = [
@@ -41,7 +41,7 @@ export const snapshotStressRequirements: readonly Requirement[] = [
       "Lists, snapshots and counts stay correct in large stores and across any sequence of restores, deletes and recreations.",
     why: "Paging, batching and caching that work for ten resources often fail beyond a thousand.",
     fix: "Check everything that is split into parts: list pages, restore batches, and the cleanup of the previous state.",
-    appliesTo: restores,
+    appliesTo: supportsRestore,
     isBroad: true,
     check: stressScenarios({
       scripts: [

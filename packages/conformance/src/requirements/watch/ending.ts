@@ -7,7 +7,8 @@ import { applyNamed } from "../../fixtures/apply-manifests.ts";
 import { fixturesOf } from "../../fixtures/fixtures.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { watchMust } from "../chapters.ts";
-import { canFail, failStore } from "../fail-store.ts";
+import { hasHook } from "../conditions.ts";
+import { failStore } from "../fail-store.ts";
 import type { Requirement } from "../requirement.ts";
 
 export const watchEndingRequirements: readonly Requirement[] = [
@@ -56,7 +57,7 @@ export const watchEndingRequirements: readonly Requirement[] = [
     why: "Otherwise a reader waits forever and assumes that nothing has changed.",
     fix: "Reject the pending `next()` of every watch with the failure, and remove the watches from the count.",
     check: failureRejectsEveryWatch,
-    appliesTo: canFail,
+    appliesTo: hasHook("fail"),
   }),
   watchMust({
     id: "WATCH-037",

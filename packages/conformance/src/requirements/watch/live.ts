@@ -1,6 +1,5 @@
 /** Watch requirements about what a watch delivers: the initial state, live events, resuming and resets. */
 
-import type { Capabilities } from "@engenho/sdk";
 import { Fixtures } from "../../fixtures/fixtures.ts";
 import {
   applyAll,
@@ -42,11 +41,17 @@ import {
   writeSameNameEverywhere,
   writeWithoutWaiting,
 } from "../../scenarios/index.ts";
+import { allOf, condition } from "../applicability.ts";
 import { watchMust } from "../chapters.ts";
-import { takesAnything } from "../conditions.ts";
+import {
+  acceptsAnything,
+  declares,
+  hasHook,
+  hasVerb,
+  isDurable,
+  supportsRestore,
+} from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
-
-const resumes = (capabilities: Capabilities): boolean => capabilities.resume;
 
 export const watchLiveRequirements: readonly Requirement[] = [
   watchMust({
@@ -150,7 +155,7 @@ export const watchLiveRequirements: readonly Requirement[] = [
     why: "Controllers read a resource when they are notified of it. If they see the old state, they undo the change.",
     fix: "Update the state that serves reads before you notify watches.",
     check: scenario(forbidResets(), watchAll(), rewriteOne({ times: 10 }), deleteOne()),
-    appliesTo: ({ verbs }) => verbs.includes("get"),
+    appliesTo: hasVerb("get"),
   }),
   watchMust({
     id: "WATCH-030",
@@ -159,7 +164,7 @@ export const watchLiveRequirements: readonly Requirement[] = [
     why: "Otherwise a reader acts on a change that a restart undoes.",
     fix: "Notify watches once the write is as durable as declared, not while it is buffered.",
     check: scenarioNeeding("crash", crashAtEachEvent()),
-    appliesTo: ({ durability }) => durability !== "none",
+    appliesTo: isDurable,
   }),
   watchMust({
     id: "WATCH-007",
@@ -168,7 +173,10 @@ export const watchLiveRequirements: readonly Requirement[] = [
     why: "A reader that requests JSON parses every event as JSON.",
     fix: "Render all events with one function. `deleted` events are the most often forgotten.",
     check: scenario(writeEveryFormat({ readBy: "watches" }), optional(translateTrickyStrings())),
-    appliesTo: (...setup) => new Fixtures(...setup).kindIn("yaml", "json") !== undefined,
+    appliesTo: condition(
+      "a kind supports `yaml` and `json`",
+      (...setup) => new Fixtures(...setup).kindIn("yaml", "json") !== undefined,
+    ),
   }),
   watchMust({
     id: "WATCH-008",
@@ -177,7 +185,10 @@ export const watchLiveRequirements: readonly Requirement[] = [
     why: "Dropping an event that cannot be translated leaves a gap.",
     fix: "Fall back to the stored format, and set the resource's `format` to it.",
     check: scenario(writeEveryFormat({ readBy: "watches" })),
-    appliesTo: (...setup) => takesAnything(setup, "native") && setup[0].formats.length > 1,
+    appliesTo: allOf(
+      acceptsAnything("native"),
+      condition("`formats` has another format", ({ formats }) => formats.length > 1),
+    ),
   }),
   watchMust({
     id: "WATCH-009",
@@ -217,7 +228,7 @@ export const watchLiveRequirements: readonly Requirement[] = [
       resumeSavedCursors({ count: 2 }),
       resumeSavedCursors({ count: 2 }),
     ),
-    appliesTo: resumes,
+    appliesTo: declares("resume", true),
   }),
   watchMust({
     id: "WATCH-015",
@@ -233,7 +244,7 @@ export const watchLiveRequirements: readonly Requirement[] = [
       deleteOne(),
       resumeFromEachEvent(),
     ),
-    appliesTo: resumes,
+    appliesTo: declares("resume", true),
   }),
   watchMust({
     id: "WATCH-016",
@@ -249,7 +260,7 @@ export const watchLiveRequirements: readonly Requirement[] = [
       rewriteOne(),
       resumeFromEachEvent(),
     ),
-    appliesTo: resumes,
+    appliesTo: declares("resume", true),
   }),
   watchMust({
     id: "WATCH-017",
@@ -276,7 +287,7 @@ export const watchLiveRequirements: readonly Requirement[] = [
       saveListCursors(),
       resumeExpectingReset(),
     ),
-    appliesTo: (capabilities) => !capabilities.resume,
+    appliesTo: declares("resume", false),
   }),
   watchMust({
     id: "WATCH-031",
@@ -293,7 +304,7 @@ export const watchLiveRequirements: readonly Requirement[] = [
       rewriteOne({ times: 8 }),
       resumeSavedCursors({ count: 2 }),
     ),
-    appliesTo: ({ durability }) => durability !== "none",
+    appliesTo: isDurable,
   }),
   watchMust({
     id: "WATCH-032",
@@ -307,7 +318,7 @@ export const watchLiveRequirements: readonly Requirement[] = [
       forbidResets(),
       resumeFromEachEvent(),
     ),
-    appliesTo: resumes,
+    appliesTo: declares("resume", true),
   }),
   watchMust({
     id: "WATCH-035",
@@ -354,7 +365,7 @@ export const watchLiveRequirements: readonly Requirement[] = [
     why: "A restore can invalidate everything that a reader knows, and the reader cannot detect that by itself.",
     fix: "Once the restored state is in place, send a reset and the full state to every watch.",
     check: scenario(applyAll(), restoreExpectingOneReset(), restoreExpectingOneReset()),
-    appliesTo: ({ restore, verbs }) => restore !== "none" && verbs.includes("restore"),
+    appliesTo: supportsRestore,
   }),
   watchMust({
     id: "WATCH-039",
@@ -362,7 +373,7 @@ export const watchLiveRequirements: readonly Requirement[] = [
       "After the system discards its change history, a watch resumed from an earlier cursor delivers the missed changes, or a `reset` and the current state. It never leaves a gap.",
     why: "Logs and streams are trimmed, and many systems silently continue from the oldest change that is left.",
     fix: "Before replaying, check that the history still reaches back to the cursor. If it does not, send a reset and the state.",
-    appliesTo: (_, subject) => subject.compact !== undefined,
+    appliesTo: hasHook("compact"),
     check: scenario(
       applyAll(),
       rewriteOne(),
