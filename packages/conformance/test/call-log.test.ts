@@ -1,7 +1,7 @@
 import { createInMemoryBackend } from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
 import { CallLog } from "../src/runner/call-log.ts";
-import { fakeBackend, fakeSubject, judge, requirement } from "./support/fake-backend.ts";
+import { fakeBackend, fakeSubject, runAll, requirement } from "./support/fake-backend.ts";
 
 const never = (): Promise<never> => new Promise(() => {});
 const manifest = (name: string): Uint8Array =>
@@ -16,7 +16,7 @@ async function messageOf(
   check: Parameters<typeof requirement>[1],
 ): Promise<string | undefined> {
   const subject = fakeSubject({ open: async () => fakeBackend(parts) });
-  return (await judge([requirement("T-1", check)], subject, limit)).requirements[0]?.message;
+  return (await runAll([requirement("T-1", check)], subject, limit)).requirements[0]?.message;
 }
 
 describe("a check that times out", () => {

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import inMemory from "../subjects/in-memory.ts";
-import { judge, requirement } from "./support/fake-backend.ts";
+import { runAll, requirement } from "./support/fake-backend.ts";
 
 test("each store is cleaned up once, after its close, also where the check fails", async () => {
   const stores = new Map<string, Awaited<ReturnType<typeof inMemory.open>>>();
@@ -11,7 +11,7 @@ test("each store is cleaned up once, after its close, also where the check fails
     await (await context.openAnother()).discard();
     throw new Error("wrong");
   });
-  await judge([check], {
+  await runAll([check], {
     name: "elsewhere",
     open: async (context) => {
       const store = await inMemory.open(context);
@@ -25,6 +25,6 @@ test("each store is cleaned up once, after its close, also where the check fails
 
 test("a cleanup that fails is named", async () => {
   const subject = { ...inMemory, cleanup: () => Promise.reject(new Error("in use")) };
-  const { requirements } = await judge([requirement("T-1", async () => {})], subject);
+  const { requirements } = await runAll([requirement("T-1", async () => {})], subject);
   expect(requirements).toMatchObject([{ status: "failed", message: "cleanup() failed: in use" }]);
 });

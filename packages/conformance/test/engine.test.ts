@@ -8,7 +8,7 @@ import { deriveSeed } from "../src/runner/derive-seed.ts";
 import { runSuite } from "../src/runner/run-suite.ts";
 import type { RunEvent } from "../src/runner/run-subject.ts";
 import type { StoreContext } from "../src/runner/subject.ts";
-import { fakeBackend, fakeSubject, judge, judgeOne, requirement } from "./support/fake-backend.ts";
+import { fakeBackend, fakeSubject, runAll, runOne, requirement } from "./support/fake-backend.ts";
 
 describe("isolation", () => {
   test("every requirement gets an empty directory of its own, gone when it ends", async () => {
@@ -26,7 +26,7 @@ describe("isolation", () => {
       throw new Error("falls short");
     });
     const another = requirement("T-2", async (context) => void (await context.openAnother()));
-    await judge([requirement("T-1", () => {}), another, failing], subject);
+    await runAll([requirement("T-1", () => {}), another, failing], subject);
 
     const directories = contexts.map(({ directory }) => directory);
     // One to read the capabilities, one per requirement, and one for openAnother.
@@ -42,7 +42,7 @@ describe("isolation", () => {
       const number = opened++;
       return fakeBackend({ close: async () => void closed.push(number) });
     };
-    const report = await judgeOne(
+    const report = await runOne(
       async (context) => {
         await context.openAnother();
         await context.openAgain();
@@ -58,7 +58,7 @@ describe("isolation", () => {
     const steps: string[] = [];
     const backendNamed = (name: string) =>
       fakeBackend({ name, close: async () => void steps.push(`close ${name}`) });
-    const report = await judgeOne(
+    const report = await runOne(
       async (context) => {
         const reopened = await context.reopen();
         if (context.backend !== reopened) throw new Error("the context still has the old backend");
@@ -76,7 +76,7 @@ describe("isolation", () => {
   test.each(["reopen", "openAgain", "crash", "fail"] as const)(
     "%s skips if the subject lacks the hook",
     async (way) => {
-      const report = await judgeOne(async (context) => void (await context[way]()));
+      const report = await runOne(async (context) => void (await context[way]()));
       expect(report).toMatchObject({
         status: "skipped",
         message: `the subject has no ${way === "openAgain" ? "reopen" : way}()`,
@@ -88,7 +88,7 @@ describe("isolation", () => {
 describe("limits", () => {
   test("a check that never settles times out, and its backend is closed", async () => {
     let closes = 0;
-    const report = await judgeOne(
+    const report = await runOne(
       () => new Promise(() => {}),
       fakeSubject({ open: async () => fakeBackend({ close: async () => void closes++ }) }),
       { timeoutMs: 30 },
@@ -104,13 +104,13 @@ describe("limits", () => {
     let opened = 0;
     const open = async () =>
       fakeBackend({ close: () => (opened++ === 0 ? Promise.resolve() : new Promise(() => {})) });
-    const report = await judgeOne(() => {}, fakeSubject({ open }), { timeoutMs: 30 });
+    const report = await runOne(() => {}, fakeSubject({ open }), { timeoutMs: 30 });
     expect(report.message).toBe("close() did not settle within 30 ms");
   });
 
   test("a close that rejects is a failure", async () => {
     const open = async () => fakeBackend({ close: () => Promise.reject(new Error("stuck")) });
-    const report = await judgeOne(() => {}, fakeSubject({ open }));
+    const report = await runOne(() => {}, fakeSubject({ open }));
     expect(report).toMatchObject({ status: "failed", message: "close() failed: stuck" });
   });
 
@@ -123,7 +123,7 @@ describe("limits", () => {
       await late;
       return fakeBackend({ close: async () => noteClose() });
     };
-    const report = await judgeOne(
+    const report = await runOne(
       async (context) => void (await context.openAnother()),
       fakeSubject({ open }),
       { timeoutMs: 30 },
@@ -144,7 +144,7 @@ describe("limits", () => {
       await rm(place, { recursive: true });
     });
     const directories: string[] = [];
-    const report = await judgeOne(
+    const report = await runOne(
       async (context) => {
         await over;
         noteLate(await context.openAnother().catch((error: unknown) => error));
@@ -173,7 +173,7 @@ describe("seeds", () => {
       const list = ["T-1", "T-2", "T-3"].map((id) =>
         requirement(id, (context) => void seeds.set(id, context.seed)),
       );
-      await judge(list, fakeSubject(), { seed: 99, filter, concurrency });
+      await runAll(list, fakeSubject(), { seed: 99, filter, concurrency });
       return seeds.get("T-2");
     };
     const seed = await seedOf(undefined, 8);
@@ -205,8 +205,8 @@ describe("order and events", () => {
       }),
     );
     const events: RunEvent[] = [];
-    const judged = await judge(list, fakeSubject(), { observe: (event) => events.push(event) });
-    expect(judged.requirements.map(({ id, status }) => `${id} ${status}`)).toEqual([
+    const result = await runAll(list, fakeSubject(), { observe: (event) => events.push(event) });
+    expect(result.requirements.map(({ id, status }) => `${id} ${status}`)).toEqual([
       "T-0 passed",
       "T-1 passed",
       "T-2 passed",
@@ -237,7 +237,7 @@ describe("order and events", () => {
         running--;
       }),
     );
-    await judge(list, fakeSubject(), { concurrency: 3 });
+    await runAll(list, fakeSubject(), { concurrency: 3 });
     expect(most).toBe(3);
   });
 
@@ -246,10 +246,10 @@ describe("order and events", () => {
       appliesTo: ({ resume }) => !resume,
       profile: "watch",
     });
-    const judged = await judge([requirement("T-1", () => {}), outside]);
-    expect(judged.requirements.map(({ id }) => id)).toEqual(["T-1"]);
-    expect(judged.notApplicable).toBe(1);
-    expect(Object.keys(judged.profiles)).toEqual(["core"]);
+    const result = await runAll([requirement("T-1", () => {}), outside]);
+    expect(result.requirements.map(({ id }) => id)).toEqual(["T-1"]);
+    expect(result.notApplicable).toBe(1);
+    expect(Object.keys(result.profiles)).toEqual(["core"]);
   });
 
   test.each([
@@ -261,8 +261,8 @@ describe("order and events", () => {
     const list = ["T-1", "T-2", "T-3"].map((id) =>
       requirement(id, () => {}, { profile: id === "T-3" ? "watch" : "core" }),
     );
-    const judged = await judge(list, fakeSubject(), selection);
-    expect(judged.requirements.map(({ id }) => id)).toEqual(expected);
+    const result = await runAll(list, fakeSubject(), selection);
+    expect(result.requirements.map(({ id }) => id)).toEqual(expected);
   });
 });
 

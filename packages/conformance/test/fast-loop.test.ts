@@ -14,7 +14,7 @@ import { inProcessExecutor } from "../src/runner/executor.ts";
 import { runSuite, runSuiteOn } from "../src/runner/run-suite.ts";
 import { basicIds, schedule, sleepingIds, slowIds } from "../src/runner/schedule.ts";
 import { splittable } from "../src/runner/splittable.ts";
-import { fakeBackend, fakeSubject, judge, requirement } from "./support/fake-backend.ts";
+import { fakeBackend, fakeSubject, runAll, requirement } from "./support/fake-backend.ts";
 import { runCommand } from "./support/run-command.ts";
 
 const pass = (): void => {};
@@ -84,7 +84,7 @@ describe("bail", () => {
       requirement("T-3", pass),
     ];
     const subject = fakeSubject({ knownFailures: { "T-1": "known" } });
-    const report = await judge(suite, subject, { bail: true, concurrency: 1 });
+    const report = await runAll(suite, subject, { bail: true, concurrency: 1 });
     expect(report.requirements.at(-1)?.status).toBe("passed");
   });
 });

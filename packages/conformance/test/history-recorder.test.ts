@@ -11,11 +11,11 @@ test.each([
   ["none", "refused"],
   ["unknown", "unknown"],
 ] as const)("a write that fails with outcome %s is %s", async (outcome, type) => {
-  await using sound = await createInMemoryBackend();
+  await using correct = await createInMemoryBackend();
   const apply = async (): Promise<never> => {
     throw new BackendError("unavailable", "away", { outcome });
   };
-  const backend = delegate(sound, { apply });
+  const backend = delegate(correct, { apply });
   const recorder = new HistoryRecorder({ trouble: "told" });
   expect(await recorder.write(1, backend, { ref, value: "v1" })).toEqual({ type });
   expect(recorder.history).toMatchObject([{ result: { type } }]);
@@ -25,11 +25,11 @@ test.each([
 });
 
 test("a read that fails is left out", async () => {
-  await using sound = await createInMemoryBackend();
+  await using correct = await createInMemoryBackend();
   const get = async (): Promise<never> => {
     throw new BackendError("unavailable", "away");
   };
-  const backend = delegate(sound, { get });
+  const backend = delegate(correct, { get });
   const recorder = new HistoryRecorder({ trouble: "told" });
   expect(await recorder.get(1, backend, ref)).toEqual({ type: "unknown" });
   expect(recorder.history).toEqual([]);

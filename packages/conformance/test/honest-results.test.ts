@@ -10,7 +10,7 @@ import { verdictOf } from "../src/report/verdict.ts";
 import type { CheckContext } from "../src/runner/check-context.ts";
 import { runSuite } from "../src/runner/run-suite.ts";
 import { afterTimeJump } from "../src/runner/time-jump.ts";
-import { fakeBackend, fakeSubject, judge, judgeOne, requirement } from "./support/fake-backend.ts";
+import { fakeBackend, fakeSubject, runAll, runOne, requirement } from "./support/fake-backend.ts";
 
 const pass = (): void => {};
 
@@ -24,7 +24,7 @@ describe("a check that finds its requirement not applicable", () => {
   const idle = requirement("T-1", (context) => context.notApplicable?.("there is no kinds()"));
 
   test("is counted as that, and not as passed", async () => {
-    const report = await judge([idle, requirement("T-2", pass)]);
+    const report = await runAll([idle, requirement("T-2", pass)]);
     expect(report.profiles.core).toMatchObject({
       result: "conformant",
       passed: 1,
@@ -64,7 +64,7 @@ test.concurrent.each([
   };
   const subject = fakeSubject({ open: async () => fakeBackend({ snapshot }) });
   const check = async ({ backend }: CheckContext): Promise<void> => void (await backend.snapshot());
-  const report = await judgeOne(check, subject, { measureSlowness: () => slowness });
+  const report = await runOne(check, subject, { measureSlowness: () => slowness });
   expect(report.status).toBe(status);
 });
 
@@ -74,7 +74,7 @@ test("a time jump is skipped if Node's timers lack the private fields that it ne
     delay === 3_600_000 ? {} : real(callback, delay);
   vi.stubGlobal("setTimeout", withoutFields);
   onTestFinished(() => void vi.unstubAllGlobals());
-  const report = await judgeOne(() => afterTimeJump(0, 1_000, async () => {}));
+  const report = await runOne(() => afterTimeJump(0, 1_000, async () => {}));
   expect(report.status).toBe("skipped");
 });
 
@@ -85,7 +85,7 @@ describe("failures with one cause", () => {
     const leak = (count: number) => (): void => {
       for (let i = 0; i < count; i++) timers.push(setTimeout(pass, 60_000));
     };
-    const report = await judge([1, 2, 3].map((count) => requirement(`T-${count}`, leak(count))));
+    const report = await runAll([1, 2, 3].map((count) => requirement(`T-${count}`, leak(count))));
     expect(groupFailures(report.requirements)).toHaveLength(1);
     expect(report.requirements[2]?.message?.match(/leaked/g)).toHaveLength(1);
   });

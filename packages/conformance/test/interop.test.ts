@@ -26,19 +26,19 @@ import { rustSnapshot } from "../src/interop/rust-snapshot.ts";
 import { delegate } from "./support/delegate.ts";
 import { runCommand } from "./support/run-command.ts";
 
-const sound: Subject = { name: "sound", open: () => createInMemoryBackend() };
+const correct: Subject = { name: "sound", open: () => createInMemoryBackend() };
 
 /** An in-memory backend with some members replaced. */
 function subjectWith(
   name: string,
   parts: (inner: StoreBackend) => Partial<StoreBackend>,
-  claims: Partial<Capabilities> = {},
+  declared: Partial<Capabilities> = {},
 ): Subject {
   return {
     name,
     open: async () => {
       const inner = await createInMemoryBackend();
-      const capabilities = { ...inner.capabilities, ...claims };
+      const capabilities = { ...inner.capabilities, ...declared };
       return delegate(inner, { capabilities, ...parts(inner) });
     },
   };
@@ -65,7 +65,7 @@ const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 
 test("backends that lose nothing are identical, each with itself and with what Rust wrote", async () => {
-  const cells = await cellsOf(sound, { ...sound, name: "another" });
+  const cells = await cellsOf(correct, { ...correct, name: "another" });
   expect(cells.map(({ from, to, result }) => `${from} ${to} ${result}`)).toEqual([
     "sound sound identical",
     "sound another identical",
@@ -90,7 +90,7 @@ describe("a loss is reported at the step where it happens", () => {
       const { payload, ...rest } = decodeEnvelope(envelope);
       return { ref, envelope: encodeEnvelope({ ...rest, payload: payload.slice(0, -1) }) };
     });
-    const cells = await cellsOf(sound, subjectWith("cuts", cut));
+    const cells = await cellsOf(correct, subjectWith("cuts", cut));
     const there = between(cells, "sound", "cuts");
     expect(there.result).toBe("differs");
     expect(there.aspects).toEqual({
@@ -114,7 +114,7 @@ describe("a loss is reported at the step where it happens", () => {
     const drops = subjectWith("drops", (inner) => ({
       restore: (bytes) => inner.restore(encodeSnapshot(decodeSnapshot(bytes).slice(1))),
     }));
-    const there = between(await cellsOf(sound, drops), "sound", "drops");
+    const there = between(await cellsOf(correct, drops), "sound", "drops");
     expect(there.aspects.references).toBe("different");
     expect(there.problems[0]).toMatch(/^references, there: lists: item 0 of the list should be/);
   });
@@ -130,7 +130,7 @@ describe("a loss is reported at the step where it happens", () => {
         return Buffer.concat([head, ...all.map((entry) => part([entry]))]);
       },
     }));
-    const there = between(await cellsOf(sound, disorderly), "sound", "disorderly");
+    const there = between(await cellsOf(correct, disorderly), "sound", "disorderly");
     expect(there.aspects).toMatchObject({ content: "same", snapshot: "different", back: "same" });
   });
 
@@ -138,7 +138,7 @@ describe("a loss is reported at the step where it happens", () => {
     const refusing = subjectWith("refusing", () => ({
       restore: () => Promise.reject(new BackendError("corrupt", "not one of mine")),
     }));
-    const there = between(await cellsOf(sound, refusing), "sound", "refusing");
+    const there = between(await cellsOf(correct, refusing), "sound", "refusing");
     expect(there).toMatchObject({
       result: "differs",
       problems: [expect.stringContaining("not one of mine")],
@@ -197,7 +197,7 @@ describe("capabilities decide what is compared", () => {
 
   test("where fields are promised, fields are compared, and the snapshot may hold more", async () => {
     const cells = await cellsOf(
-      sound,
+      correct,
       subjectWith("adds", adding(live), { fidelity: "semantic", formats }),
     );
     expect(between(cells, "sound", "adds")).toMatchObject({ result: "equal", problems: [] });
@@ -210,7 +210,7 @@ describe("capabilities decide what is compared", () => {
   });
 
   test("where bytes are promised, more fields are a difference", async () => {
-    const cells = await cellsOf(sound, subjectWith("adds", adding(live), { formats }));
+    const cells = await cellsOf(correct, subjectWith("adds", adding(live), { formats }));
     expect(between(cells, "sound", "adds").result).toBe("differs");
   });
 
@@ -218,12 +218,12 @@ describe("capabilities decide what is compared", () => {
     const lossy = (body: Uint8Array): Uint8Array =>
       encoder.encode(decoder.decode(body).replace(/"(?:data|zeta)":[^,}]*\}?,?/, ""));
     const subject = subjectWith("loses", adding(lossy), { fidelity: "semantic", formats });
-    expect(between(await cellsOf(sound, subject), "sound", "loses").result).toBe("differs");
+    expect(between(await cellsOf(correct, subject), "sound", "loses").result).toBe("differs");
   });
 
   test("an unsupported operation is impossible, not a difference", async () => {
     const none = subjectWith("none", () => ({}), { snapshot: "none", restore: "none" });
-    const report = await runInterop([sound, none], { seed: 1, full: false });
+    const report = await runInterop([correct, none], { seed: 1, full: false });
     expect(isInteroperable(report)).toBe(true);
     expect(report.cells.map(({ from, to, result }) => `${from} ${to} ${result}`)).toEqual([
       "sound sound identical",
@@ -240,7 +240,7 @@ describe("capabilities decide what is compared", () => {
 
   test("a backend that cannot restore can still be a source", async () => {
     const source = subjectWith("source", () => ({}), { restore: "none" });
-    const there = between(await cellsOf(sound, source), "source", "sound");
+    const there = between(await cellsOf(correct, source), "source", "sound");
     expect(there).toMatchObject({ result: "identical", problems: [] });
     expect(there.aspects.back).toBeUndefined();
   });
@@ -268,9 +268,9 @@ describe("capabilities decide what is compared", () => {
     ["a scope", { kinds: [{ kind: "Job", scope: "cluster" }] }, "stores Job without namespaces"],
     ["names", { kinds: [{ kind: "Job", names: "b|aa" }] }, "restricts the names of Job"],
     ["its name", { kinds: [{ kind: "Job", names: "a|b" }] }, undefined],
-  ])("%s", async (_, claims, reason) => {
+  ])("%s", async (_, declared, reason) => {
     const { capabilities } = await createInMemoryBackend();
-    expect(refusal({ ...capabilities, ...claims }, config)).toBe(reason);
+    expect(refusal({ ...capabilities, ...declared }, config)).toBe(reason);
   });
 
   test.each<[Omit<KindDomain, "kind">, string | undefined]>([

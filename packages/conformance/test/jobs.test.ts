@@ -7,12 +7,12 @@ import { createInMemoryBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { suiteManifest } from "../src/fixtures/suite-manifest.ts";
 import { requirements } from "../src/requirements/index.ts";
-import { judge } from "./support/fake-backend.ts";
+import { runAll } from "./support/fake-backend.ts";
 
 test("the job requirements do not apply to a backend without hcl", async () => {
   const filter = "/^CORE-0(02|38|39|69)$/";
   const without = () => createInMemoryBackend({ capabilities: { formats: ["yaml", "json"] } });
-  const report = await judge(requirements, { name: "without", open: without }, { filter });
+  const report = await runAll(requirements, { name: "without", open: without }, { filter });
   expect(report.requirements.map(({ id }) => id)).toEqual(["CORE-002"]);
 });
 

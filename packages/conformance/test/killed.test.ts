@@ -18,12 +18,12 @@ import type { Subject } from "../src/runner/subject.ts";
 import { wrapSubject } from "../src/runner/wrap-subject.ts";
 import hangs from "./fixtures/killed/hangs.ts";
 import locksByFile from "./fixtures/killed/locks-by-file.ts";
-import sound from "./fixtures/killed/sound.ts";
+import correct from "./fixtures/killed/correct.ts";
 import writesLater from "./fixtures/killed/writes-later.ts";
 import { delegate } from "./support/delegate.ts";
 import { durableMemory } from "./support/durable-memory.ts";
 import { expectFailure } from "./support/expect-failure.ts";
-import { fakeSubject, judge, judgeOne } from "./support/fake-backend.ts";
+import { fakeSubject, runAll, runOne } from "./support/fake-backend.ts";
 
 const killed = requirements.filter(({ id }) => ["DUR-001", "DUR-002"].includes(id));
 
@@ -31,8 +31,8 @@ const killed = requirements.filter(({ id }) => ["DUR-001", "DUR-002"].includes(i
 const unhurried = { timeoutMs: 100_000 };
 
 test("a correct store passes without a crash()", async () => {
-  const { requirements: judged } = await judge(killed, sound, unhurried);
-  expect(judged.map(({ status, message }) => message ?? status)).toEqual(["passed", "passed"]);
+  const { requirements: tested } = await runAll(killed, correct, unhurried);
+  expect(tested.map(({ status, message }) => message ?? status)).toEqual(["passed", "passed"]);
 });
 
 test("a store that writes later fails, because acknowledged writes are missing", async () => {
@@ -44,7 +44,7 @@ test("a store that stays locked after its process dies fails", async () => {
 });
 
 test("the calls that were acknowledged before the kill are counted per client", async () => {
-  const report = await judgeOne(async (context) => {
+  const report = await runOne(async (context) => {
     const { format, body, ref } = podOf("a");
     const create = { verb: "apply", format, body } as const;
     const script = {
@@ -59,7 +59,7 @@ test("the calls that were acknowledged before the kill are counted per client", 
     expect(acknowledged).toEqual([3, 1]);
     const { backend } = await open();
     expect(backend.resourceCount()).toBe(2);
-  }, sound);
+  }, correct);
   expect(report.message).toBeUndefined();
 });
 
@@ -70,14 +70,14 @@ test("a process that hangs is killed when the requirement times out", async () =
   // Time out only after the child hangs, however long it takes to start.
   vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
   try {
-    const judging = judgeOne(async (context) => {
+    const checking = runOne(async (context) => {
       const script = { clients: [], acknowledged: 1, turns: 0 };
       await context.killed(script);
     }, hangs);
     while ((await readFile(note, "utf8").catch(() => "")) === "") await sleep(10);
     vi.advanceTimersByTime(60_000);
     vi.useRealTimers();
-    expect((await judging).message).toMatch(/timed out/);
+    expect((await checking).message).toMatch(/timed out/);
     const pid = Number(await readFile(note, "utf8"));
     expect(pid).toBeGreaterThan(0);
     expect(() => process.kill(pid, 0)).toThrow(/ESRCH/);
@@ -116,8 +116,8 @@ test("names of writers begin with a letter, as some systems require", async () =
       },
     }),
   );
-  const { requirements: judged } = await judge(killed, choosy, unhurried);
-  expect(judged.map(({ status, message }) => message ?? status)).toEqual(["passed", "passed"]);
+  const { requirements: tested } = await runAll(killed, choosy, unhurried);
+  expect(tested.map(({ status, message }) => message ?? status)).toEqual(["passed", "passed"]);
 });
 
 function podOf(name: string) {
@@ -136,17 +136,17 @@ describe("a child process that cannot run reports why", () => {
   test.each([
     [
       "a module that cannot be imported",
-      { ...sound, module: new URL("fixtures/throws.ts", import.meta.url).href },
+      { ...correct, module: new URL("fixtures/throws.ts", import.meta.url).href },
       /cannot be imported: broken on import/,
     ],
-    ["a crash point that is never reached", sound, /the script finished before its crash point/],
+    ["a crash point that is never reached", correct, /the script finished before its crash point/],
     [
       "neither a module nor a crash()",
-      { name: sound.name, open: sound.open },
+      { name: correct.name, open: correct.open },
       /the subject has no crash\(\)/,
     ],
   ])("%s", async (_, subject, message) => {
-    const report = await judgeOne(async (context) => void (await context.killed(never)), subject);
+    const report = await runOne(async (context) => void (await context.killed(never)), subject);
     expect(report.message).toMatch(message);
   });
 });
@@ -161,7 +161,7 @@ describe("steps", () => {
       return await fakeSubject().open({ directory, step, seed: 1 });
     };
     const subject = fakeSubject({ open, steps: true, crash: (_, survivor) => open(survivor) });
-    const report = await judgeOne(async (context) => {
+    const report = await runOne(async (context) => {
       const store = await context.openAnother(() => void steps.push("first"));
       const survivor = await store.left("crash", () => void steps.push("survivor"));
       await survivor.left("crash");
@@ -172,13 +172,21 @@ describe("steps", () => {
   });
 
   test("may be absent while a store is created", async () => {
-    const silent: Subject = { ...sound, crash: (_, survivor) => sound.open(survivor), steps: true };
-    const { notApplicableReasons } = await judge(requirements, silent, { filter: "DUR-009" });
+    const silent: Subject = {
+      ...correct,
+      crash: (_, survivor) => correct.open(survivor),
+      steps: true,
+    };
+    const { notApplicableReasons } = await runAll(requirements, silent, { filter: "DUR-009" });
     expect(notApplicableReasons).toHaveProperty("DUR-009");
   });
 
   test("that a subject declares but never reports are a failure", async () => {
-    const liar: Subject = { ...sound, crash: (_, survivor) => sound.open(survivor), steps: true };
+    const liar: Subject = {
+      ...correct,
+      crash: (_, survivor) => correct.open(survivor),
+      steps: true,
+    };
     await expectFailure(
       requirements,
       "DUR-008",

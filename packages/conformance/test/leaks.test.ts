@@ -10,7 +10,7 @@ import { Worker } from "node:worker_threads";
 import * as fc from "fast-check";
 import { afterEach, describe, expect, test } from "vitest";
 import type { StoreContext } from "../src/runner/subject.ts";
-import { fakeBackend, fakeSubject, judge, judgeOne, requirement } from "./support/fake-backend.ts";
+import { fakeBackend, fakeSubject, runAll, runOne, requirement } from "./support/fake-backend.ts";
 
 /** Creates a handle in a store's directory, and returns a function that closes it. */
 type Maker = (directory: string) => Promise<() => unknown>;
@@ -129,12 +129,12 @@ describe.each(Object.entries(makers))("%s", (_, { what, make }) => {
   const place = what.startsWith("the open file") ? undefined : /leaks\.test\.ts:\d+:\d+/;
 
   test("closed with the backend is not a leak", async () => {
-    const report = await judgeOne(() => {}, subjectOver(make, true));
+    const report = await runOne(() => {}, subjectOver(make, true));
     expect(report).toMatchObject({ status: "passed" });
   });
 
   test("left behind is a leak, and the message says where it was made", async () => {
-    const report = await judgeOne(() => {}, subjectOver(make, false));
+    const report = await runOne(() => {}, subjectOver(make, false));
     expect(report.status).toBe("failed");
     expect(report.message).toContain(`leaked ${what}${place === undefined ? ":" : " made at "}`);
     expect(report.message).toMatch(place ?? "");
@@ -151,14 +151,14 @@ describe("attribution", () => {
       const timer = setTimeout(() => {}, 60_000);
       leftovers.push(() => clearTimeout(timer));
     });
-    const judged = await judge([bystander("T-1"), leaking, bystander("T-3")]);
-    expect(judged.requirements.map(({ status }) => status)).toEqual(["passed", "failed", "passed"]);
+    const result = await runAll([bystander("T-1"), leaking, bystander("T-3")]);
+    expect(result.requirements.map(({ status }) => status)).toEqual(["passed", "failed", "passed"]);
   });
 });
 
 describe("no false alarms", () => {
   test("Node's own timers are not leaks", async () => {
-    const report = await judgeOne(async () => {
+    const report = await runOne(async () => {
       // A backend cannot clear either: Node owns the first timer, and the second refreshes its
       // cached date.
       AbortSignal.timeout(60_000);
@@ -174,7 +174,7 @@ describe("no false alarms", () => {
   });
 
   test("fast-check's time limits are not leaks", async () => {
-    const report = await judgeOne(async () => {
+    const report = await runOne(async () => {
       const property = fc.asyncProperty(fc.nat(), async () => {
         await new Promise((resolve) => setImmediate(resolve));
       });
@@ -184,7 +184,7 @@ describe("no false alarms", () => {
   });
 
   test("files that were closed, renamed and removed are not leaks", async () => {
-    const report = await judgeOne(
+    const report = await runOne(
       () => {},
       fakeSubject({
         open: async ({ directory }) => {

@@ -19,7 +19,7 @@ import { assertEqual } from "../src/checkers/assertions.ts";
 import { recordWatch } from "../src/checkers/watch-recorder.ts";
 import { isConformant } from "../src/report/report.ts";
 import { isUndecided } from "../src/report/verdict.ts";
-import { fakeBackend, fakeSubject, judge, judgeOne, requirement } from "./support/fake-backend.ts";
+import { fakeBackend, fakeSubject, runAll, runOne, requirement } from "./support/fake-backend.ts";
 
 const never = (): Promise<never> => new Promise(() => {});
 const later = (milliseconds: number): Promise<void> =>
@@ -36,7 +36,7 @@ const backendWith = (methods: Partial<StoreBackend>) =>
 describe("a check may take any time while", () => {
   test("calls end", async () => {
     const get = async (): Promise<never> => later(part) as Promise<never>;
-    const report = await judgeOne(
+    const report = await runOne(
       async ({ backend }) => {
         for (let i = 0; i < parts; i++) await backend.get({ kind: "Pod", name: "a" }, "json");
       },
@@ -49,7 +49,7 @@ describe("a check may take any time while", () => {
 
   test("events come", async () => {
     const watch = async (): Promise<Watch> => slowWatch();
-    const report = await judgeOne(
+    const report = await runOne(
       async ({ backend }) => {
         const recorder = await recordWatch(backend, "Pod", undefined, "json");
         for (let i = 0; i < parts; i++) await recorder.next("a slow watch");
@@ -74,7 +74,7 @@ describe("a check may take any time while", () => {
     const openMore = async (context: CheckContext): Promise<void> => {
       await context.openAnother();
     };
-    const report = await judgeOne(openMore, fakeSubject({ open }), { timeoutMs });
+    const report = await runOne(openMore, fakeSubject({ open }), { timeoutMs });
     expect(opened).toBe(3);
     expect(report).toMatchObject({ status: "passed" });
   });
@@ -83,7 +83,7 @@ describe("a check may take any time while", () => {
 describe("a check times out if", () => {
   test("a call hangs while other clients keep reading", async () => {
     const get = async (): Promise<never> => later(1) as Promise<never>;
-    const report = await judgeOne(
+    const report = await runOne(
       async ({ backend }) => {
         let isWriting = true;
         const write = backend.delete({ kind: "Pod", name: "a" }).then(() => (isWriting = false));
@@ -104,7 +104,7 @@ describe("a check times out if", () => {
     // Many in each turn of the event loop.
     const pause = async (): Promise<void> => void (++events % 500 === 0 && (await nextTurn()));
     const watch = async (): Promise<Watch> => slowWatch(pause);
-    const report = await judgeOne(
+    const report = await runOne(
       async ({ backend }) => {
         const recorder = await recordWatch(backend, "Pod", undefined, "json");
         await recorder.drain("a watch");
@@ -138,7 +138,7 @@ describe("on a slow machine", () => {
     ],
   ])("%s: inconclusive, with the measured slowdown", async (_, check, message) => {
     const patient = { ...options, timeoutMs: check === never ? 60 : 10_000 };
-    const report = await judgeOne(check, undefined, patient);
+    const report = await runOne(check, undefined, patient);
     expect(report).toMatchObject({
       status: "skipped",
       notJudged: true,
@@ -150,12 +150,12 @@ describe("on a slow machine", () => {
     let closes = 0;
     const close = (): Promise<void> => (++closes % 2 === 1 ? Promise.resolve() : never());
     const subject = backendWith({ close });
-    expect(await judgeOne(() => {}, subject, options)).toMatchObject({
+    expect(await runOne(() => {}, subject, options)).toMatchObject({
       notJudged: true,
       message: `close() did not settle within 60 ms; ${measured}`,
     });
     const failing = () => assertEqual(1, 2, "a count");
-    const report = await judgeOne(failing, subject, options);
+    const report = await runOne(failing, subject, options);
     expect(report).toMatchObject({ status: "failed" });
     expect(report.message).toMatch(/^a count: expected 2, got 1; close\(\) did not settle/);
   });
@@ -181,7 +181,7 @@ describe("on a slow machine", () => {
   });
 
   test("an inconclusive SHOULD does not affect the verdict", async () => {
-    const { profiles } = await judge(
+    const { profiles } = await runAll(
       [requirement("T-1", () => {}), requirement("T-2", never, { level: "SHOULD" })],
       fakeSubject(),
       options,

@@ -3,7 +3,7 @@
 import { createInMemoryBackend } from "@engenho/sdk";
 import { afterAll, expect, test } from "vitest";
 import { defineSubject, requirements } from "../src/index.ts";
-import { judge } from "./support/fake-backend.ts";
+import { runAll } from "./support/fake-backend.ts";
 import { SchemaServer } from "./support/schema-store/server.ts";
 import { schemaSubject } from "./support/schema-store/subject.ts";
 
@@ -12,7 +12,7 @@ afterAll(() => server[Symbol.asyncDispose]());
 const subject = schemaSubject(server);
 
 test("a store with a schema conforms in every profile, and nothing is skipped", async () => {
-  const report = await judge(requirements, subject, { thoroughSeconds: 1, timeoutMs: 120_000 });
+  const report = await runAll(requirements, subject, { thoroughSeconds: 1, timeoutMs: 120_000 });
   expect(report.requirements.filter(({ status }) => status !== "passed")).toEqual([]);
   const results = Object.values(report.profiles).map(({ result }) => result);
   expect(results).toEqual(Array(6).fill("conformant"));
@@ -21,8 +21,8 @@ test("a store with a schema conforms in every profile, and nothing is skipped", 
 test("without the manifest hook, the store rejects the suite's manifests", async () => {
   const { manifest: _, ...without } = subject;
   const chosen = requirements.filter(({ id }) => ["CORE-040", "SNAP-005"].includes(id));
-  const { requirements: judged } = await judge(chosen, without);
-  expect(judged).toMatchObject([
+  const { requirements: tested } = await runAll(chosen, without);
+  expect(tested).toMatchObject([
     { status: "failed", message: expect.stringMatching(/invalid_manifest.*(spec|apiVersion)/) },
     { status: "failed", message: expect.stringMatching(/invalid_manifest.*(spec|apiVersion)/) },
   ]);
@@ -40,6 +40,6 @@ test("a backend of one kind is asked for that kind only", async () => {
     },
   });
   const chosen = requirements.filter(({ profile }) => profile === "core");
-  const report = await judge(chosen, one);
+  const report = await runAll(chosen, one);
   expect(report.requirements.filter(({ status }) => status === "failed")).toEqual([]);
 });

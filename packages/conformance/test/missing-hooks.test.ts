@@ -5,7 +5,7 @@ import type { Requirement } from "../src/requirements/requirement.ts";
 import { missingHooks } from "../src/runner/missing-hooks.ts";
 import type { Subject } from "../src/runner/subject.ts";
 import { wrapSubject } from "../src/runner/wrap-subject.ts";
-import { fakeBackend, fakeSubject, judge, requirement } from "./support/fake-backend.ts";
+import { fakeBackend, fakeSubject, runAll, requirement } from "./support/fake-backend.ts";
 
 const never = (): Promise<never> => Promise.reject(new Error("not called in this test"));
 
@@ -46,7 +46,7 @@ test("the report names compact(), also if the requirement lacks a second hook", 
   const needsBoth = requirement("T-2", () => {}, {
     appliesTo: (_, { compact, disconnect }) => compact !== undefined && disconnect !== undefined,
   });
-  const { notJudged } = await judge([requirement("T-1", () => {}), needsBoth]);
+  const { notJudged } = await runAll([requirement("T-1", () => {}), needsBoth]);
   expect(notJudged).toEqual([
     expect.stringContaining("disconnect()"),
     expect.stringContaining("compact()"),
@@ -56,7 +56,7 @@ test("the report names compact(), also if the requirement lacks a second hook", 
 test("a check reaches compact() through a wrapped subject", async () => {
   let calls = 0;
   const subject = wrapSubject(fakeSubject({ compact: async () => void calls++ }), (same) => same);
-  await judge([requirement("T-1", (context) => context.compact?.())], subject);
+  await runAll([requirement("T-1", (context) => context.compact?.())], subject);
   expect(calls).toBe(1);
 });
 
@@ -64,10 +64,10 @@ test("a cutPower that is the same function as crash does not test power loss", a
   const crash = async () => fakeBackend();
   const powerLoss = requirement("T-1", async (context) => void (await context.cutPower()));
   const subject = fakeSubject({ crash, cutPower: crash });
-  const report = await judge([powerLoss], subject);
+  const report = await runAll([powerLoss], subject);
   expect(report.requirements).toMatchObject([{ status: "skipped" }]);
   expect(report.notJudged).toEqual([expect.stringContaining("differs from crash()")]);
-  const wrapped = await judge(
+  const wrapped = await runAll(
     [powerLoss],
     wrapSubject(subject, (same) => same),
   );

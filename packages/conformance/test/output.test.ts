@@ -5,7 +5,7 @@ import { createPaint } from "../src/cli/paint.ts";
 import { createProgress } from "../src/cli/progress.ts";
 import { summaryLines } from "../src/cli/summary.ts";
 import { createTerminal } from "../src/cli/terminal.ts";
-import { StoryError } from "../src/runner/story-error.ts";
+import { ScenarioError } from "../src/runner/scenario-error.ts";
 import { runSuite } from "../src/runner/run-suite.ts";
 import { kitVersion } from "../src/report/kit-version.ts";
 import { asCommanded } from "./support/as-commanded.ts";
@@ -34,8 +34,8 @@ function stream(isTTY: boolean, columns = 80) {
 
 describe("the summary", () => {
   test("lists what did not pass, counts everything and ends with the verdict", async () => {
-    const judged = await runSuite([subject], suite, { seed: 5, full: false });
-    const report = asCommanded(judged, "npx conformance", ["./my backend.ts"]);
+    const result = await runSuite([subject], suite, { seed: 5, full: false });
+    const report = asCommanded(result, "npx conformance", ["./my backend.ts"]);
     const options = { paint: createPaint(false), reportPath: "out/conformance.html" };
     expect(summaryLines(report, options)).toEqual([
       "",
@@ -60,12 +60,12 @@ describe("the summary", () => {
 test("of failed scenarios with one cause, the shortest is shown", async () => {
   const failing = [3, 1, 2].map((steps, i) =>
     requirement(`T-${i}`, () => {
-      throw new StoryError(`wrong ${i}`, Array<string>(steps).fill("a step"), "0:1x1");
+      throw new ScenarioError(`wrong ${i}`, Array<string>(steps).fill("a step"), "0:1x1");
     }),
   );
-  const judged = await runSuite([fakeSubject()], failing, { seed: 5, full: false });
+  const result = await runSuite([fakeSubject()], failing, { seed: 5, full: false });
   const options = { paint: createPaint(false), reportPath: undefined };
-  expect(summaryLines(judged, options).slice(2, 6)).toEqual([
+  expect(summaryLines(result, options).slice(2, 6)).toEqual([
     "  failed T-1 MUST title of T-1",
     "    wrong 1",
     "      1. a step",
@@ -79,8 +79,8 @@ test("failures with the same message are shown once, with the ids of the others"
       throw new Error(i === 5 ? "another line" : "one and the same");
     }),
   );
-  const judged = await runSuite([fakeSubject()], failing, { seed: 5, full: false });
-  const report = asCommanded(judged, "conformance", ["./my.ts"]);
+  const result = await runSuite([fakeSubject()], failing, { seed: 5, full: false });
+  const report = asCommanded(result, "conformance", ["./my.ts"]);
   const options = { paint: createPaint(false), reportPath: undefined };
   expect(summaryLines(report, options).slice(2, -5)).toEqual([
     "  failed T-0 MUST title of T-0",
@@ -99,8 +99,8 @@ test("a provisional failure is marked as such, and not grouped with a binding on
   };
   const since = `${kitVersion().split(".")[0]}.99.0`;
   const both = [requirement("T-1", falls, { since }), requirement("T-2", falls)];
-  const judged = await runSuite([fakeSubject()], both, { seed: 5, full: false });
-  const report = asCommanded(judged, "conformance", ["./my.ts"]);
+  const result = await runSuite([fakeSubject()], both, { seed: 5, full: false });
+  const report = asCommanded(result, "conformance", ["./my.ts"]);
   const options = { paint: createPaint(false), reportPath: undefined };
   expect(summaryLines(report, options).slice(2, -5)).toEqual([
     "  failed T-1 MUST title of T-1",

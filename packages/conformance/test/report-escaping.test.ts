@@ -20,7 +20,7 @@ const plain = sampleReport(
 const [subject] = plain.subjects as [SubjectReport];
 
 /** A report with these texts as its subject names and messages. */
-function told(name: string, message: string, module: string): Report {
+function reported(name: string, message: string, module: string): Report {
   const requirements = subject.requirements.map((each) => ({
     ...each,
     ...(each.message === undefined ? {} : { message }),
@@ -38,7 +38,7 @@ test("JUnit is well-formed XML 1.0 with the texts in their places", () => {
   const all = (xml: XmlDocument, path: string) => xml.find(path).map(({ content }) => content);
   fc.assert(
     fc.property(...texts, (name, message, module) => {
-      using xml = XmlDocument.fromString(renderJUnit(told(name, message, module)));
+      using xml = XmlDocument.fromString(renderJUnit(reported(name, message, module)));
       const [seenName, seen] = [visible(name), visible(message)];
       expect(all(xml, "/testsuites/testsuite/@name")[0]).toBe(seenName);
       expect(all(xml, "//error/@message")).toEqual([seen]);
@@ -47,7 +47,7 @@ test("JUnit is well-formed XML 1.0 with the texts in their places", () => {
       const skipped = all(xml, "//skipped/@message");
       expect(skipped).toEqual([seen, `known failure: ${seenName}: ${seen}`]);
       expect(all(xml, "//*").length).toBe(
-        XmlDocument.fromString(renderJUnit(told("a", "b", "c"))).find("//*").length,
+        XmlDocument.fromString(renderJUnit(reported("a", "b", "c"))).find("//*").length,
       );
     }),
     { numRuns: 100 },
@@ -64,10 +64,10 @@ test("Markdown has the texts as code, without interpreting them", () => {
   const tags = (text: string) => text.match(/<[^>]*>/g);
   const codes = (text: string) =>
     [...text.matchAll(/<code>([^<]*)<\/code>/g)].map(([, code = ""]) => decode(code));
-  const benign = tags(html(told("a", "b", "c")));
+  const benign = tags(html(reported("a", "b", "c")));
   fc.assert(
     fc.property(...texts, (name, message, module) => {
-      const written = html(told(name, message, module));
+      const written = html(reported(name, message, module));
       expect(tags(written)).toEqual(benign);
       const seen = codes(written);
       // It appears in the verdict, the table, the heading and the known failure's reason.
@@ -79,7 +79,7 @@ test("Markdown has the texts as code, without interpreting them", () => {
 });
 
 test("equal reports make equal files", () => {
-  const report = told("a", "b", "c");
+  const report = reported("a", "b", "c");
   expect(renderJUnit(structuredClone(report))).toBe(renderJUnit(report));
   expect(renderMarkdown(structuredClone(report))).toBe(renderMarkdown(report));
 });

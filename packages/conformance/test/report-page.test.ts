@@ -84,11 +84,11 @@ function matches(page: Page): Promise<string | null> {
 
 /** The ids of the requirements with this outcome, in report order. */
 function withStatus(status: string, subject?: string): readonly string[] {
-  const judged = report.subjects.filter(({ name }) => subject === undefined || name === subject);
+  const result = report.subjects.filter(({ name }) => subject === undefined || name === subject);
   return report.requirements
     .map(({ id }) => id)
     .filter((id) =>
-      judged.some(({ requirements }) =>
+      result.some(({ requirements }) =>
         requirements.some((each) => each.id === id && each.status === status),
       ),
     );
@@ -269,7 +269,7 @@ describe.skipIf(noBrowser !== undefined)(
     });
 
     test("names and messages stay plain text", async () => {
-      const told = (texts: readonly string[]): Report => ({
+      const reported = (texts: readonly string[]): Report => ({
         ...sampleReport(texts, 10, () => "failed"),
         subjects: sampleReport(texts, 10, () => "failed").subjects.map((each, index) => ({
           ...each,
@@ -283,7 +283,7 @@ describe.skipIf(noBrowser !== undefined)(
       const elements = async (page: Page) => page.locator("*").count();
       const generated = fc.sample(hostileText, { numRuns: 30, seed: 4711 });
       const texts = [...new Set([...hostileTexts, ...generated])];
-      const page = await open(told(texts));
+      const page = await open(reported(texts));
       const seen = texts.map(visible);
       expect(await page.locator(".requirements thead bdi").allTextContents()).toEqual(seen);
       expect(await page.locator(".errors code").allTextContents()).toEqual(seen);
@@ -294,7 +294,7 @@ describe.skipIf(noBrowser !== undefined)(
         .locator("#subject option")
         .evaluateAll((options) => options.slice(1).map((each) => each.textContent));
       expect(names).toEqual(seen);
-      const plain = await open(told(texts.map((_, index) => `subject ${index}`)));
+      const plain = await open(reported(texts.map((_, index) => `subject ${index}`)));
       expect(await elements(page)).toBe(await elements(plain));
     });
 

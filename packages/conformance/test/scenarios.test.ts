@@ -6,7 +6,7 @@ import { rejection } from "../src/checkers/assertions.ts";
 import { applyNamed } from "../src/fixtures/apply-manifests.ts";
 import { requirements, type StoreContext, wrapSubject } from "../src/index.ts";
 import { diskStore } from "../src/mutants/subjects/disk-store.ts";
-import { assertLiving } from "../src/runner/check-context.ts";
+import { assertRunnerContext } from "../src/runner/check-context.ts";
 import { nextTurn } from "../src/runner/next-turn.ts";
 import { afterTimeJump } from "../src/runner/time-jump.ts";
 import {
@@ -29,7 +29,7 @@ import { Scenario } from "../src/scenarios/scenario.ts";
 import { variation } from "../src/scenarios/scripts.ts";
 import inMemory from "../subjects/in-memory.ts";
 import { delegate } from "./support/delegate.ts";
-import { judge, requirement } from "./support/fake-backend.ts";
+import { runAll, requirement } from "./support/fake-backend.ts";
 import { laggingHandles } from "./support/unusual/lagging-handles.ts";
 
 /** Drops the last byte of a resource that was deleted and recreated. */
@@ -68,11 +68,11 @@ test("a failing scenario is shrunk to a few steps, and its selector repeats it",
       }),
     ),
   ];
-  const { requirements: found } = await judge(suite, subject);
+  const { requirements: found } = await runAll(suite, subject);
   expect(found).toMatchObject([{ status: "failed", life: expect.any(String) }]);
   const [{ story = [], life, message } = {}] = found;
   expect(story.length).toBeLessThan(6);
-  const again = await judge(suite, subject, { life });
+  const again = await runAll(suite, subject, { life });
   expect(again.requirements).toMatchObject([
     { status: "failed", message, story: [...story.slice(0, -1), expect.any(String)] },
   ]);
@@ -90,7 +90,7 @@ test("random choices depend only on the seed", () => {
 
 test("a reader expects no event for a version that is identical to the one it has", async () => {
   const check = requirement("WATCH-034", async (context) => {
-    assertLiving(context);
+    assertRunnerContext(context);
     const random = new Random(1);
     const life = await Scenario.begin(context, random);
     const ref = life.ref(random);
@@ -109,7 +109,7 @@ test("a reader expects no event for a version that is identical to the one it ha
     await reader.settle();
     await discardStore(life);
   });
-  const { requirements: found } = await judge([check], inMemory, { timeoutMs: 2_000 });
+  const { requirements: found } = await runAll([check], inMemory, { timeoutMs: 2_000 });
   expect(found).toMatchObject([{ status: "passed" }]);
 });
 
@@ -126,7 +126,7 @@ test("a failure names the smallest failing size, and the writes of its resource"
     "T-1",
     stressScenarios({ scripts: [[applyMany({ count: 9 })]], stepPool: [] }),
   );
-  const [{ story } = {}] = (await judge([check], subject)).requirements;
+  const [{ story } = {}] = (await runAll([check], subject)).requirements;
   expect(story).toEqual([
     expect.stringMatching(/^apply 6 resources/),
     expect.stringMatching(/r-5: step 1 wrote revision/),
@@ -156,21 +156,21 @@ test("a requirement is not applicable if the backend cannot run one of its steps
       }),
   );
   const suite = requirements.filter(({ id }) => ["CORE-002", "CORE-077"].includes(id));
-  const report = await judge(suite, withoutKinds);
+  const report = await runAll(suite, withoutKinds);
   expect(report.requirements).toMatchObject([{ id: "CORE-002", status: "passed" }]);
   expect(report.notApplicableReasons).toEqual({ "CORE-077": expect.stringContaining("kinds()") });
 });
 
 test("an optional step that cannot run is noted, and the requirement still passes", async () => {
   const check = requirement("T-1", scenario(rewriteOne(), optional(crashAndRecover())));
-  expect((await judge([check], inMemory)).requirements).toMatchObject([
+  expect((await runAll([check], inMemory)).requirements).toMatchObject([
     { status: "passed", notes: [expect.stringContaining("crash()")] },
   ]);
 });
 
 test("a step that cannot run hides no failure of the other steps", async () => {
   const script = [crashAndRecover(), rewriteOne(), deleteOne(), rewriteOne(), rewriteOne()];
-  const report = await judge(
+  const report = await runAll(
     [requirement("T-1", scenario(...script))],
     wrapSubject(inMemory, forgetful),
   );
@@ -179,7 +179,7 @@ test("a step that cannot run hides no failure of the other steps", async () => {
 
 test("CORE-105 is skipped, not passed, if the subject has cutPower but no crash", async () => {
   const { crash: _, ...subject } = diskStore();
-  const report = await judge(
+  const report = await runAll(
     requirements.filter(({ id }) => id === "CORE-105"),
     subject,
   );
@@ -191,7 +191,7 @@ test("quick mode reports how many scenarios it ran", async () => {
     "T-1",
     stressScenarios({ scripts: [[rewriteOne()]], stepPool: [deleteOne()] }),
   );
-  const [{ notes } = {}] = (await judge([check], inMemory, { thoroughSeconds: 1 })).requirements;
+  const [{ notes } = {}] = (await runAll([check], inMemory, { thoroughSeconds: 1 })).requirements;
   expect(notes).toContainEqual(expect.stringContaining("ran 1 of 3 scenarios"));
 });
 
@@ -215,7 +215,7 @@ test("a time jump fires only its own requirement's timers", async () => {
     seen.resolve();
     expect(ahead).toBeGreaterThan(3_000_000);
   });
-  const { requirements: found } = await judge([own, other], inMemory);
+  const { requirements: found } = await runAll([own, other], inMemory);
   expect(found).toMatchObject([{ status: "passed" }, { status: "passed" }]);
   expect(fired).toEqual(["own"]);
   expect(Date.now).toBe(now);
@@ -239,7 +239,7 @@ test("watches may reject after a long idle period while reads keep working", asy
       close: () => backend.close().finally(() => clearTimeout(timer)),
     });
   });
-  const { requirements: found } = await judge(
+  const { requirements: found } = await runAll(
     requirements.filter(({ id }) => id === "WATCH-038"),
     subject,
   );
@@ -249,12 +249,12 @@ test("watches may reject after a long idle period while reads keep working", asy
 test("cutPower and damage are not used on a store that another handle has written", async () => {
   const refuse = () => Promise.reject(new Error("it was called"));
   const shared = laggingHandles();
-  const claiming = wrapSubject(shared, (backend) =>
+  const declaring = wrapSubject(shared, (backend) =>
     delegate(backend, { capabilities: { ...backend.capabilities, durability: "power-loss" } }),
   );
   const subject = {
-    ...claiming,
-    crash: (context: StoreContext) => claiming.open(context),
+    ...declaring,
+    crash: (context: StoreContext) => declaring.open(context),
     cutPower: refuse,
     damage: { truncate: refuse },
   };
@@ -262,7 +262,7 @@ test("cutPower and damage are not used on a store that another handle has writte
     "T-1",
     scenario(writeExternally(), optional(corruptAndRepair({ repair: "apply" })), crashAndRecover()),
   );
-  const { requirements: found } = await judge([check], subject);
+  const { requirements: found } = await runAll([check], subject);
   expect(found.map(({ status, message }) => message ?? status)).toEqual(["passed"]);
 });
 
@@ -288,7 +288,7 @@ test("a store may stay locked until a write that close abandoned has ended", asy
       await Promise.all([writing, context.reopen()]);
     });
   const suite = [reopening("T-1", true), reopening("T-2", false)];
-  expect((await judge(suite, { name: "slow", open, reopen: open })).requirements).toMatchObject([
+  expect((await runAll(suite, { name: "slow", open, reopen: open })).requirements).toMatchObject([
     { status: "passed" },
     { status: "failed", message: expect.stringContaining("[locked]") },
   ]);

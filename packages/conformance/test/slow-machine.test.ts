@@ -38,7 +38,7 @@ test("a timeout on an overloaded machine is inconclusive, in the exit status and
   const read = (name: string): Promise<string> => readFile(join(reports, name), "utf8");
   expect(await read("conformance.md")).toMatch(/^- \*\*inconclusive\*\* `CORE-060` MUST: /m);
   expect(await read("conformance.xml")).toMatch(/<skipped message="inconclusive: timed out after/);
-  expect(await read("conformance.html")).toMatch(/<td class="not-judged">inconclusive /);
+  expect(await read("conformance.html")).toMatch(/<td class="inconclusive">inconclusive /);
   expect(JSON.parse(await read("conformance.json"))).toMatchObject({
     subjects: [
       {

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { fakeBackend, fakeSubject, judge, requirement } from "./support/fake-backend.ts";
+import { fakeBackend, fakeSubject, runAll, requirement } from "./support/fake-backend.ts";
 
 /** Ways to produce an uncaught error. */
 const ways: Readonly<Record<string, (error: Error) => void>> = {
@@ -38,10 +38,10 @@ describe.each(Object.entries(ways))("%s", (_, drop) => {
       await new Promise((resolve) => setTimeout(resolve, 10));
       both.resolve();
     });
-    const judged = await judge([bystander("T-1"), dropping, bystander("T-3")]);
-    expect(judged.requirements.map(({ status }) => status)).toEqual(["passed", "failed", "passed"]);
-    expect(judged.requirements[1]?.message).toBe("uncaught error: dropped by T-2");
-    expect(judged.errors).toEqual([]);
+    const tested = await runAll([bystander("T-1"), dropping, bystander("T-3")]);
+    expect(tested.requirements.map(({ status }) => status)).toEqual(["passed", "failed", "passed"]);
+    expect(tested.requirements[1]?.message).toBe("uncaught error: dropped by T-2");
+    expect(tested.errors).toEqual([]);
   });
 });
 
@@ -55,11 +55,11 @@ describe("an error outside any requirement", () => {
       reject(new Error("too late"));
       await turns(3);
     });
-    const judged = await judge([first, second], fakeSubject(), { concurrency: 1 });
-    expect(judged.requirements.map(({ status }) => status)).toContain("passed");
-    const said = [...judged.errors, ...judged.requirements.map(({ message }) => message ?? "")];
+    const tested = await runAll([first, second], fakeSubject(), { concurrency: 1 });
+    expect(tested.requirements.map(({ status }) => status)).toContain("passed");
+    const said = [...tested.errors, ...tested.requirements.map(({ message }) => message ?? "")];
     expect(said.filter((line) => line.includes("too late"))).toHaveLength(1);
-    expect(judged.profiles.core?.result).toBe("not-conformant");
+    expect(tested.profiles.core?.result).toBe("not-conformant");
   });
 
   test("is an error of the subject: dropped while it was first opened", async () => {
@@ -73,9 +73,9 @@ describe("an error outside any requirement", () => {
         return fakeBackend();
       },
     });
-    const judged = await judge([requirement("T-1", () => {})], subject);
-    expect(judged.errors).toEqual(["uncaught error outside any requirement: dropped by open"]);
-    expect(judged.profiles.core?.result).toBe("not-conformant");
+    const tested = await runAll([requirement("T-1", () => {})], subject);
+    expect(tested.errors).toEqual(["uncaught error outside any requirement: dropped by open"]);
+    expect(tested.profiles.core?.result).toBe("not-conformant");
   });
 });
 
@@ -90,7 +90,7 @@ describe("the process's own listeners", () => {
 
   test("are not called during the run, and are restored afterwards", async () => {
     const before = process.listeners("unhandledRejection");
-    await judge([requirement("T-1", () => void Promise.reject(new Error("dropped")))]);
+    await runAll([requirement("T-1", () => void Promise.reject(new Error("dropped")))]);
     expect(heard).toEqual([]);
     expect(process.listeners("unhandledRejection")).toEqual(before);
   });

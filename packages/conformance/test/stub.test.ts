@@ -13,15 +13,15 @@ test("a stub fails core and concurrency with its name in the message, passes wha
   const subject = defineSubject({ name: "stub", open: async () => raftStub() });
   const report = await runSuite([subject], requirements, { seed: 1, full: false });
   expect(isConformant(report)).toBe(false);
-  const [judged] = report.subjects;
-  expect(judged?.profiles).toEqual({
+  const [tested] = report.subjects;
+  expect(tested?.profiles).toEqual({
     core: expect.objectContaining({ result: "not-conformant", skipped: 0 }),
     concurrency: expect.objectContaining({ result: "not-conformant", passed: 0, skipped: 0 }),
   });
-  expect(judged?.errors).toEqual([]);
-  const passed = judged?.requirements.filter(({ status }) => status === "passed") ?? [];
+  expect(tested?.errors).toEqual([]);
+  const passed = tested?.requirements.filter(({ status }) => status === "passed") ?? [];
   expect(passed.map(({ id }) => id)).toEqual(expect.arrayContaining(kept));
-  const failures = judged?.requirements.filter(({ status }) => status === "failed") ?? [];
+  const failures = tested?.requirements.filter(({ status }) => status === "failed") ?? [];
   const otherwise = failures.filter(
     ({ message }) => !/etcd-raft: \w+: this is a stub/.test(message ?? ""),
   );

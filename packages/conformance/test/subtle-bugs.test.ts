@@ -6,19 +6,19 @@ import { expect, test } from "vitest";
 import { type CheckOptions, requirements, wrapSubject } from "../src/index.ts";
 import { readConcurrently, repeat, scenario } from "../src/scenarios/index.ts";
 import { delegate } from "./support/delegate.ts";
-import { judge, requirement } from "./support/fake-backend.ts";
+import { runAll, requirement } from "./support/fake-backend.ts";
 import { laggingHandles } from "./support/unusual/lagging-handles.ts";
 
 type Bug = (inner: StoreBackend) => Partial<StoreBackend>;
 
-async function judged(id: string, bug: Bug, options: CheckOptions = {}) {
+async function result(id: string, bug: Bug, options: CheckOptions = {}) {
   const open = async () => {
     const inner = await createInMemoryBackend({ capabilities: { maxBodyBytes: 2 ** 19 } });
     return delegate(inner, bug(inner));
   };
   const suite = requirements.filter((each) => each.id === id);
   const settings = { full: false, timeoutMs: 120_000, ...options };
-  return (await judge(suite, { name: "buggy", open }, settings)).requirements[0];
+  return (await runAll(suite, { name: "buggy", open }, settings)).requirements[0];
 }
 
 const reparsesLargeJson: Bug = (inner) => ({
@@ -90,7 +90,7 @@ test.for([
   ["CONC-011", "a buffer that the caller overwrote", sharesSnapshots],
   ["CORE-092", "restore of an invalid snapshot: the message of cause 1", quotesSnapshots],
 ] as const)("%s finds: %s", async ([id, message, bug]) => {
-  expect(await judged(id, bug)).toMatchObject({
+  expect(await result(id, bug)).toMatchObject({
     status: "failed",
     message: expect.stringContaining(message),
   });
@@ -100,9 +100,9 @@ test("a watch that misses an abort while it opens is found", async () => {
   const script = scenario(...repeat(6, readConcurrently()));
   const subject = wrapSubject(inMemory, (one) => delegate(one, missesAnAbortWhileItOpens(one)));
   const options = { timeoutMs: 15_000, measureSlowness: () => undefined };
-  expect((await judge([requirement("T-1", script)], subject, options)).requirements).toMatchObject([
-    { status: "failed", message: expect.stringContaining("aborted while opening") },
-  ]);
+  expect((await runAll([requirement("T-1", script)], subject, options)).requirements).toMatchObject(
+    [{ status: "failed", message: expect.stringContaining("aborted while opening") }],
+  );
 });
 
 test("a lost last event is a failure on a slow machine too", async () => {
@@ -120,7 +120,7 @@ test("a lost last event is a failure on a slow machine too", async () => {
     },
   });
   const options = { timeoutMs: 15_000, measureSlowness: () => "a slow machine" };
-  expect(await judged("WATCH-004", losesDeletions, options)).toMatchObject({
+  expect(await result("WATCH-004", losesDeletions, options)).toMatchObject({
     status: "failed",
     message: expect.stringContaining("the reader already has that resource"),
   });
@@ -153,7 +153,7 @@ test("a handle that stops following its system when it is left alone is found", 
   const subject = wrapSubject(laggingHandles(), (inner) => delegate(inner, sleepsWhenIdle(inner)));
   const suite = requirements.filter(({ id }) => id === "WATCH-038");
   const options = { timeoutMs: 15_000, measureSlowness: () => undefined };
-  expect((await judge(suite, subject, options)).requirements).toMatchObject([
+  expect((await runAll(suite, subject, options)).requirements).toMatchObject([
     {
       status: "failed",
       message: expect.stringMatching(/did not deliver an event that adds .*theirs/),

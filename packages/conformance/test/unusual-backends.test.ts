@@ -6,7 +6,7 @@ import { requirements, type Subject, wrapSubject } from "../src/index.ts";
 import inMemory from "../subjects/in-memory.ts";
 import { delegate } from "./support/delegate.ts";
 import { durableMemory } from "./support/durable-memory.ts";
-import { judge } from "./support/fake-backend.ts";
+import { runAll } from "./support/fake-backend.ts";
 import { laggingHandles } from "./support/unusual/lagging-handles.ts";
 import { unorderedWatches } from "./support/unusual/unordered-watches.ts";
 
@@ -14,12 +14,12 @@ const isSoak = process.env["SOAK"] === "true";
 
 /** @param bearsOn The requirements that the unusual behavior affects. A soak run uses all of them. */
 async function failuresOf(subject: Subject, bearsOn: string): Promise<readonly string[]> {
-  const { errors, requirements: judged } = await judge(requirements, subject, {
+  const { errors, requirements: result } = await runAll(requirements, subject, {
     thoroughSeconds: 0.3,
     filter: isSoak ? undefined : bearsOn,
   });
-  expect(judged.length).toBeGreaterThan(isSoak ? 100 : 10);
-  const failures = judged.filter(({ status }) => status !== "passed");
+  expect(result.length).toBeGreaterThan(isSoak ? 100 : 10);
+  const failures = result.filter(({ status }) => status !== "passed");
   return [...errors, ...failures.map(({ id, message }) => `${id} ${message}`)];
 }
 

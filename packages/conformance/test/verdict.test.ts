@@ -4,7 +4,7 @@ import { kitVersion } from "../src/report/kit-version.ts";
 import { isProvisional } from "../src/report/provisional.ts";
 import { isConformant } from "../src/report/report.ts";
 import type { Requirement } from "../src/requirements/requirement.ts";
-import { fakeSubject, judge, judgeOne, requirement } from "./support/fake-backend.ts";
+import { fakeSubject, runAll, runOne, requirement } from "./support/fake-backend.ts";
 
 const passing = (id: string, parts?: Partial<Requirement>) => requirement(id, () => {}, parts);
 const failing = (id: string, parts?: Partial<Requirement>) =>
@@ -40,7 +40,7 @@ describe("the result of a profile", () => {
   });
 
   test("each profile gets its result from its own requirements", async () => {
-    const { profiles } = await judge([passing("T-1"), failing("T-2", { profile: "watch" })]);
+    const { profiles } = await runAll([passing("T-1"), failing("T-2", { profile: "watch" })]);
     expect(profiles).toEqual({
       core: {
         result: "conformant",
@@ -64,13 +64,13 @@ describe("the result of a profile", () => {
 
 describe("a provisional requirement", () => {
   test("is counted and marked", async () => {
-    const judged = await judge([
+    const tested = await runAll([
       passing("T-1"),
       failing("T-2", newcomer),
       passing("T-3", newcomer),
     ]);
-    expect(judged.profiles.core).toMatchObject({ result: "conformant", passed: 2, failed: 1 });
-    expect(judged.requirements.map(({ id, provisional }) => [id, provisional])).toEqual([
+    expect(tested.profiles.core).toMatchObject({ result: "conformant", passed: 2, failed: 1 });
+    expect(tested.requirements.map(({ id, provisional }) => [id, provisional])).toEqual([
       ["T-1", undefined],
       ["T-2", true],
       ["T-3", true],
@@ -78,9 +78,9 @@ describe("a provisional requirement", () => {
   });
 
   test("can be a known failure, and makes nothing partial", async () => {
-    const judged = await judge([passing("T-1"), failing("T-2", newcomer)], listing("T-2"));
-    expect(judged.requirements[1]?.status).toBe("known-failure");
-    expect(judged.profiles.core?.result).toBe("conformant");
+    const tested = await runAll([passing("T-1"), failing("T-2", newcomer)], listing("T-2"));
+    expect(tested.requirements[1]?.status).toBe("known-failure");
+    expect(tested.profiles.core?.result).toBe("conformant");
   });
 
   test.each([
@@ -101,13 +101,13 @@ describe("a provisional requirement", () => {
 
 describe("known failures", () => {
   test("one that fails is known, and makes the profile partial", async () => {
-    const judged = await judge([passing("T-1"), failing("T-2")], listing("T-2"));
-    expect(judged.requirements[1]).toMatchObject({
+    const tested = await runAll([passing("T-1"), failing("T-2")], listing("T-2"));
+    expect(tested.requirements[1]).toMatchObject({
       status: "known-failure",
       message: "falls short",
       reason: "the author knows",
     });
-    expect(judged.profiles.core).toEqual({
+    expect(tested.profiles.core).toEqual({
       result: "partial",
       passed: 1,
       failed: 0,
@@ -118,12 +118,12 @@ describe("known failures", () => {
   });
 
   test.each(["MUST", "SHOULD"] as const)("a %s that passes is a failure", async (level) => {
-    const judged = await judge([passing("T-1", { level })], listing("T-1"));
-    expect(judged.requirements[0]).toMatchObject({
+    const tested = await runAll([passing("T-1", { level })], listing("T-1"));
+    expect(tested.requirements[0]).toMatchObject({
       status: "failed",
       message: "passes although listed in knownFailures: remove it",
     });
-    expect(judged.profiles.core?.result).toBe("not-conformant");
+    expect(tested.profiles.core?.result).toBe("not-conformant");
   });
 
   test.each([
@@ -131,26 +131,28 @@ describe("known failures", () => {
     ["does not apply to a backend with these capabilities", "T-2"],
   ])("one that %s is an error of the subject", async (why, id) => {
     const list = [passing("T-1"), passing("T-2", { appliesTo: () => false })];
-    const judged = await judge(list, listing(id));
-    expect(judged.errors).toEqual([`knownFailures lists ${id}, which ${why}: remove it`]);
-    expect(judged.profiles.core?.result).toBe("not-conformant");
+    const tested = await runAll(list, listing(id));
+    expect(tested.errors).toEqual([`knownFailures lists ${id}, which ${why}: remove it`]);
+    expect(tested.profiles.core?.result).toBe("not-conformant");
   });
 
   test("one that was not selected is not an error", async () => {
-    const judged = await judge([passing("T-1"), failing("T-2")], listing("T-2"), { filter: "T-1" });
-    expect(judged.errors).toEqual([]);
-    expect(judged.profiles.core?.result).toBe("conformant");
+    const tested = await runAll([passing("T-1"), failing("T-2")], listing("T-2"), {
+      filter: "T-1",
+    });
+    expect(tested.errors).toEqual([]);
+    expect(tested.profiles.core?.result).toBe("conformant");
   });
 });
 
 describe("skips", () => {
   test("carry their reason", async () => {
-    const report = await judgeOne((context) => context.skip("cannot be seen from here"));
+    const report = await runOne((context) => context.skip("cannot be seen from here"));
     expect(report).toMatchObject({ status: "skipped", message: "cannot be seen from here" });
   });
 
   test("hold even where the check catches what skip throws", async () => {
-    const report = await judgeOne((context) => {
+    const report = await runOne((context) => {
       try {
         context.skip("cannot be seen from here");
       } catch {
@@ -161,7 +163,7 @@ describe("skips", () => {
   });
 
   test("do not hide a failure in the same check", async () => {
-    const report = await judgeOne(async (context) => {
+    const report = await runOne(async (context) => {
       void Promise.reject(new Error("dropped"));
       context.skip("cannot be seen from here");
     });

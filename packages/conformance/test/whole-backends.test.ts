@@ -14,10 +14,10 @@ import { malformedManifests } from "../src/requirements/core/malformed-manifests
 import type { Subject } from "../src/runner/subject.ts";
 import { delegate } from "./support/delegate.ts";
 import { expectFailure } from "./support/expect-failure.ts";
-import { judge } from "./support/fake-backend.ts";
+import { runAll } from "./support/fake-backend.ts";
 
 /** The members that replace those of a correct backend. */
-type Parts = (sound: StoreBackend) => Partial<StoreBackend>;
+type Parts = (correct: StoreBackend) => Partial<StoreBackend>;
 
 const formatPairs = [["json", "native"] as const, ["yaml", "native"] as const];
 
@@ -26,29 +26,29 @@ function subject(formats: readonly string[] | undefined, parts: Parts = () => ({
   return {
     name: "whole",
     open: async () => {
-      const sound = await createInMemoryBackend({ capabilities });
-      return delegate(sound, parts(sound));
+      const correct = await createInMemoryBackend({ capabilities });
+      return delegate(correct, parts(correct));
     },
   };
 }
 
 async function statusOf(id: string, whole: Subject): Promise<string | undefined> {
   const chosen = requirements.filter((each) => each.id === id);
-  return (await judge(chosen, whole)).requirements[0]?.status;
+  return (await runAll(chosen, whole)).requirements[0]?.status;
 }
 
 test("CORE-090 leaves open which of two faults is found first", async () => {
-  const bodiesFirst: Parts = (sound) => ({
+  const bodiesFirst: Parts = (correct) => ({
     apply: async (format, body, options) => {
       if (body instanceof Uint8Array && typeof format === "string") {
         await using another = await createInMemoryBackend();
         await another.apply(format, body);
       }
-      return sound.apply(format, body, options);
+      return correct.apply(format, body, options);
     },
     delete: async (ref, options) => {
-      await sound.get(ref, "native");
-      return sound.delete(ref, options);
+      await correct.get(ref, "native");
+      return correct.delete(ref, options);
     },
   });
   expect(await statusOf("CORE-090", subject(undefined, bodiesFirst))).toBe("passed");
@@ -57,14 +57,14 @@ test("CORE-090 leaves open which of two faults is found first", async () => {
 test.each(formatPairs)(
   "CORE-066 finds a backend of %s and %s that recognises nothing",
   async (...formats) => {
-    const blind: Parts = (sound) => ({
+    const blind: Parts = (correct) => ({
       get: async (ref, format, options) => {
-        const envelope = decodeEnvelope((await sound.get(ref, "native", options)).body);
+        const envelope = decodeEnvelope((await correct.get(ref, "native", options)).body);
         if (format === "native" || envelope.format !== undefined)
-          return sound.get(ref, format, options);
+          return correct.get(ref, format, options);
         throw new BackendError("unsupported_format", "it is opaque", {
           verb: "get",
-          backend: sound.name,
+          backend: correct.name,
         });
       },
     });
@@ -101,11 +101,11 @@ test.each(formatPairs)(
 
 /** Treats every payload without a `format` as being in this format. */
 function labelling(format: string): Parts {
-  return (sound) => ({
-    apply: (asked, body, options) => {
-      if (asked !== "native") return sound.apply(asked, body, options);
+  return (correct) => ({
+    apply: (requested, body, options) => {
+      if (requested !== "native") return correct.apply(requested, body, options);
       const { ref, format: own = format, payload } = decodeEnvelope(body);
-      return sound.apply("native", encodeEnvelope({ ref, format: own, payload }), options);
+      return correct.apply("native", encodeEnvelope({ ref, format: own, payload }), options);
     },
   });
 }
@@ -121,12 +121,12 @@ test.each([
   const malformed = malformedManifests().find(
     (each) => each.format === "json" && each.what === what,
   );
-  const taking: Parts = (sound) => ({
+  const taking: Parts = (correct) => ({
     apply: (format, body, options) => {
       const isTaken = malformed !== undefined && Buffer.compare(body, malformed.body) === 0;
-      if (format !== "json" || !isTaken) return sound.apply(format, body, options);
-      const { ref } = new Fixtures(sound.capabilities).manifest({ name: "taken" });
-      return sound.apply("native", encodeEnvelope({ ref, format, payload: body }), options);
+      if (format !== "json" || !isTaken) return correct.apply(format, body, options);
+      const { ref } = new Fixtures(correct.capabilities).manifest({ name: "taken" });
+      return correct.apply("native", encodeEnvelope({ ref, format, payload: body }), options);
     },
   });
   const message = new RegExp(`${what} as json: .* resolved`);

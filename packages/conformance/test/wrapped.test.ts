@@ -6,32 +6,32 @@ import { type BackendWrapper, requirements, type Subject, wrapSubject } from "..
 import inMemory from "../subjects/in-memory.ts";
 import { delegate } from "./support/delegate.ts";
 import { durableMemory } from "./support/durable-memory.ts";
-import { fakeBackend, fakeSubject, judge, judgeOne } from "./support/fake-backend.ts";
+import { fakeBackend, fakeSubject, runAll, runOne } from "./support/fake-backend.ts";
 import { shareOf } from "./support/share.ts";
 
 test("tracing with subscribers, around a pass-through wrapper, keeps the contract", async () => {
-  const told = new Set<string>();
+  const reported = new Set<string>();
   const stops = [
-    followVerbs({ start: ({ verb }) => void told.add(verb), asyncEnd: () => {} }),
+    followVerbs({ start: ({ verb }) => void reported.add(verb), asyncEnd: () => {} }),
     followWatches({
-      event: ({ type }) => void told.add(type),
-      end: ({ reason }) => void told.add(reason),
+      event: ({ type }) => void reported.add(type),
+      end: ({ reason }) => void reported.add(reason),
     }),
   ];
   const subject = wrapSubject(durableMemory(), (backend) => traceBackend(delegate(backend)));
   // The wrapper must be notified however a watch ends.
   const share = shareOf(requirements, 0);
-  const asked = requirements.filter((one) => one.profile === "watch" || share.includes(one));
+  const requested = requirements.filter((one) => one.profile === "watch" || share.includes(one));
   try {
-    const { requirements: judged } = await judge(asked, subject, {
+    const { requirements: result } = await runAll(requested, subject, {
       thoroughSeconds: 0.3,
     });
-    expect(judged.length).toBeGreaterThan(40);
-    expect(judged.filter(({ status }) => status !== "passed")).toEqual([]);
+    expect(result.length).toBeGreaterThan(40);
+    expect(result.filter(({ status }) => status !== "passed")).toEqual([]);
   } finally {
     for (const stop of stops) stop();
   }
-  expect([...told]).toEqual(
+  expect([...reported]).toEqual(
     expect.arrayContaining([
       ...["apply", "get", "list", "delete", "watch", "snapshot", "restore", "close"],
       ...["added", "modified", "deleted", "bookmark", "reset"],
@@ -43,10 +43,10 @@ test("tracing with subscribers, around a pass-through wrapper, keeps the contrac
 test("a wrapper that forgets the options of apply fails the precondition requirements", async () => {
   const forgetful: BackendWrapper = (backend) =>
     delegate(backend, { apply: (format, body) => backend.apply(format, body) });
-  const { requirements: judged } = await judge(requirements, wrapSubject(inMemory, forgetful), {
+  const { requirements: result } = await runAll(requirements, wrapSubject(inMemory, forgetful), {
     filter: "CORE-044",
   });
-  expect(judged).toMatchObject([{ id: "CORE-044", status: "failed" }]);
+  expect(result).toMatchObject([{ id: "CORE-044", status: "failed" }]);
 });
 
 describe("wrapSubject", () => {
@@ -74,7 +74,7 @@ describe("wrapSubject", () => {
         return delegate(backend);
       },
     );
-    const report = await judgeOne(async (context) => {
+    const report = await runOne(async (context) => {
       await context.fail();
       expect(await context.outside()).toBe(outside);
       await context.openAgain();
@@ -110,7 +110,7 @@ describe("wrapSubject", () => {
     }
     const subject = wrapSubject(new Own(), traceBackend, "traced");
     expect(Object.keys(subject)).toEqual(["name", "open"]);
-    expect(await judgeOne(() => {}, subject)).toMatchObject({ status: "passed" });
+    expect(await runOne(() => {}, subject)).toMatchObject({ status: "passed" });
   });
 
   test("closes the backend if wrapping fails", async () => {
@@ -121,7 +121,7 @@ describe("wrapSubject", () => {
     const broken = wrapSubject(subject, () => {
       throw new Error("no wrapping today");
     });
-    await expect(judge(requirements, broken)).rejects.toThrow(/no wrapping today/);
+    await expect(runAll(requirements, broken)).rejects.toThrow(/no wrapping today/);
     expect(closes).toBe(1);
   });
 });

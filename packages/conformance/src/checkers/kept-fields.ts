@@ -11,7 +11,7 @@ import {
 } from "@engenho/sdk";
 import { assertBytes, assertEqual, fail } from "./assertions.ts";
 import { fixturesOf } from "../fixtures/fixtures.ts";
-import { keepsBytes } from "../fixtures/kind-claims.ts";
+import { keepsBytes } from "../fixtures/kind-capabilities.ts";
 import type { Sample } from "../runner/subject.ts";
 
 /** Fails unless the bytes are those applied or, with `semantic` fidelity, every applied field has its value. */

@@ -84,7 +84,7 @@ function otherResults(report: Report, subject: SubjectReport, paint: Paint): str
     lines.push(`  ${paint.yellow("known failure")} ${headline(each)}`);
     lines.push(`    ${each.reason}: ${each.message}`);
   }
-  for (const each of byOutcome.get("not-judged") ?? []) {
+  for (const each of byOutcome.get("inconclusive") ?? []) {
     lines.push(`  ${paint.yellow("inconclusive")} ${headline(each)}`, `    ${each.message}`);
     lines.push(...replayLine(report, subject, each, paint));
   }

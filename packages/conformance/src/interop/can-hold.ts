@@ -2,7 +2,7 @@
 
 import type { Capabilities, KindDomain } from "@engenho/sdk";
 import type { Manifest } from "../fixtures/fixtures.ts";
-import { domainOf, takesClusterScope, takesName } from "../fixtures/kind-claims.ts";
+import { domainOf, acceptsClusterScope, acceptsName } from "../fixtures/kind-capabilities.ts";
 
 /**
  * Returns the reason that it cannot, phrased to follow the backend's name, or undefined if it can.
@@ -19,7 +19,7 @@ export function refusal(capabilities: Capabilities, manifest: Manifest): string 
   const reason = domain === undefined ? undefined : outsideDomain(domain, manifest);
   const { kind, namespace } = manifest.ref;
   // The backend would store it under a different reference than the other backend does.
-  const getsNamespace = namespace === undefined && !takesClusterScope(capabilities, kind);
+  const getsNamespace = namespace === undefined && !acceptsClusterScope(capabilities, kind);
   return reason ?? (getsNamespace ? `gives ${kind} a default namespace` : undefined);
 }
 
@@ -30,5 +30,5 @@ function outsideDomain(domain: KindDomain, { ref }: Manifest): string | undefine
     return `stores ${kind} without namespaces`;
   if (scope === "namespaced" && ref.namespace === undefined)
     return `stores ${kind} in namespaces only`;
-  return takesName(domain, ref.name) ? undefined : `restricts the names of ${kind}`;
+  return acceptsName(domain, ref.name) ? undefined : `restricts the names of ${kind}`;
 }

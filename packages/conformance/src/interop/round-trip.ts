@@ -3,8 +3,8 @@
 import { decodeSnapshot, type SnapshotEntry, type StoreBackend } from "@engenho/sdk";
 import { applyAtOnce } from "../fixtures/apply-manifests.ts";
 import type { Manifest } from "../fixtures/fixtures.ts";
-import { keepsBytes } from "../fixtures/kind-claims.ts";
-import { restores, snapshots } from "../fixtures/snapshot-claims.ts";
+import { keepsBytes } from "../fixtures/kind-capabilities.ts";
+import { restores, snapshots } from "../fixtures/snapshot-capabilities.ts";
 import { contentProblems, manifestsOf, referenceProblems } from "./compare-store.ts";
 import type { Aspect } from "./interop-report.ts";
 

@@ -18,7 +18,7 @@ import { captureStrayErrors } from "../runner/stray-errors.ts";
 import type { Subject } from "../runner/subject.ts";
 import { currentEnvironment } from "../report/environment.ts";
 import { kitVersion } from "../report/kit-version.ts";
-import { restores, snapshots } from "../fixtures/snapshot-claims.ts";
+import { restores, snapshots } from "../fixtures/snapshot-capabilities.ts";
 import { refusal } from "./can-hold.ts";
 import type { CellResult, InteropCell, InteropReport, LeftOut } from "./interop-report.ts";
 import { rustSnapshot } from "./rust-snapshot.ts";

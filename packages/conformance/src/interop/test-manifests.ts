@@ -37,9 +37,9 @@ const tricky: readonly Manifest[] = [
   ]),
   { ref: trickyReference, format: "yaml", body: encoder.encode(trickyYaml) },
   {
-    ref: { ...trickyReference, name: "told-in-json" },
+    ref: { ...trickyReference, name: "tricky-in-json" },
     format: "json",
-    body: encoder.encode(trickyJson.replace('"told"', '"told-in-json"')),
+    body: encoder.encode(trickyJson.replace('"tricky"', '"tricky-in-json"')),
   },
   nativeManifest({ kind: "ConfigMap", name: "an empty payload" }, new Uint8Array()),
   nativeManifest(

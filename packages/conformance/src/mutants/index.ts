@@ -37,7 +37,7 @@ export {
   type MutantFailure,
   type MutantOptions,
   type MutantVerdict,
-} from "./judge-mutant.ts";
+} from "./test-mutant.ts";
 export type { Mutant, Reached } from "./mutant.ts";
 export { outsideMutants } from "./outside/index.ts";
 export { soundSubjects } from "./subjects/correct-subjects.ts";

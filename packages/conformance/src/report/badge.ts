@@ -2,7 +2,7 @@
 
 import { markup } from "./markup.ts";
 import type { ProfileReport, Report } from "./report.ts";
-import { isNarrowed, verdictOf } from "./verdict.ts";
+import { isPartialRun, verdictOf } from "./verdict.ts";
 
 /** What a badge says, and its colour for shields.io. */
 interface Badge {
@@ -54,7 +54,7 @@ function badgeOf(report: Report): Badge {
   const { isConformant, words } = verdictOf(report);
   const results = report.subjects.flatMap(({ profiles }) => Object.values(profiles));
   const passing = results.filter(({ result }) => result === "conformant").length;
-  const isPart = isNarrowed(report);
+  const isPart = isPartialRun(report);
   if (isConformant && passing === results.length)
     return { message: words.toLowerCase(), color: isPart ? "yellow" : "brightgreen" };
   return {

@@ -1,6 +1,6 @@
 /** Describes how much a run tested. */
 
-import { isQuickLook } from "../runner/check-settings.ts";
+import { isQuickMode } from "../runner/check-settings.ts";
 import type { Report, SubjectReport } from "./report.ts";
 
 /** For example `default size`, or `full size (because CI=true)`. */
@@ -10,7 +10,7 @@ export function describeSize({ full, settings }: Pick<Report, "full" | "settings
   const seconds = settings?.scenarioSeconds;
   if (settings?.scenario !== undefined) return `${size}, one replayed scenario`;
   if (seconds === undefined) return size;
-  if (!isQuickLook({ seconds })) return `${size}, ${seconds} s of scenarios per stress requirement`;
+  if (!isQuickMode({ seconds })) return `${size}, ${seconds} s of scenarios per stress requirement`;
   return `${full ? `${size}, ` : ""}quick mode (a few small scenarios)`;
 }
 

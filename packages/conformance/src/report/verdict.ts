@@ -13,19 +13,19 @@ import {
 } from "./report.ts";
 
 /** A requirement's status, with a separate value for each reason for `skipped`. */
-export type Outcome = RequirementStatus | "not-judged" | "not-run" | "not-applicable";
+export type Outcome = RequirementStatus | "inconclusive" | "not-run" | "not-applicable";
 
 /** The outcome of a result. A requirement without a result does not apply. */
 export function outcomeOf(result: RequirementReport | undefined): Outcome {
   if (result === undefined || result.notApplicable === true) return "not-applicable";
   if (result.notRun === true) return "not-run";
-  return result.notJudged === true ? "not-judged" : result.status;
+  return result.notJudged === true ? "inconclusive" : result.status;
 }
 
 /** The label of each outcome. */
 export const outcomeWords: Readonly<Record<Outcome, string>> = {
   failed: "failed",
-  "not-judged": "inconclusive",
+  inconclusive: "inconclusive",
   "known-failure": "known failure",
   skipped: "skipped",
   "not-run": "not run",
@@ -60,7 +60,7 @@ export interface Verdict {
 }
 
 export function verdictOf(report: Report): Verdict {
-  const scope = isNarrowed(report) ? " in what was selected" : "";
+  const scope = isPartialRun(report) ? " in what was selected" : "";
   const { subjects } = report;
   const undecided = (words: string, named = subjects): Verdict => ({
     isConformant: false,
@@ -122,7 +122,7 @@ export function isUndecided({ subjects }: Report): boolean {
       .every(
         (outcome) =>
           outcome === "passed" ||
-          outcome === "not-judged" ||
+          outcome === "inconclusive" ||
           (outcome === "skipped" && address !== undefined),
       );
   return (
@@ -137,7 +137,7 @@ export function profilesOf(report: Report): readonly Profile[] {
 }
 
 /** Whether only a part of the suite was selected. */
-export function isNarrowed(report: Report): boolean {
+export function isPartialRun(report: Report): boolean {
   return selectionWords(report) !== undefined;
 }
 

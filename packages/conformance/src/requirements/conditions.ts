@@ -2,7 +2,7 @@
 
 import type { Capabilities, ResourceFormat } from "@engenho/sdk";
 import { Fixtures } from "../fixtures/fixtures.ts";
-import { restores, snapshots } from "../fixtures/snapshot-claims.ts";
+import { restores, snapshots } from "../fixtures/snapshot-capabilities.ts";
 import { allOf, type Condition, condition } from "./applicability.ts";
 
 /** The capability has this value. */
@@ -39,7 +39,7 @@ export const supportsSnapshotAndRestore: Condition = allOf(supportsSnapshot, sup
 /** The backend accepts any kind and any content in these formats. */
 export function acceptsAnything(...formats: readonly ResourceFormat[]): Condition {
   return condition(`the backend accepts any kind and content${inFormats(formats)}`, (...setup) =>
-    new Fixtures(...setup).takesAnything(...formats),
+    new Fixtures(...setup).acceptsAnything(...formats),
   );
 }
 

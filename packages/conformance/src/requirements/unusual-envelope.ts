@@ -1,11 +1,11 @@
 /** A valid envelope in an unusual encoding. */
 
 import { decodeEnvelope, type StoreBackend } from "@engenho/sdk";
-import { CborSpelling } from "../fixtures/cbor-spellings.ts";
+import { CborEncoder } from "../fixtures/cbor-encodings.ts";
 import { fixturesOf, type Manifest } from "../fixtures/fixtures.ts";
 
-const plain = new CborSpelling();
-const long = new CborSpelling({ long: true });
+const plain = new CborEncoder();
+const long = new CborEncoder({ long: true });
 
 /** A well-formed native body with indefinite and oversized lengths, unsorted keys and unknown keys. */
 export function unusualEnvelope(backend: StoreBackend): Manifest {

@@ -103,7 +103,7 @@ export class CallLog {
     return false;
   }
 
-  #note(verb: Verb, args: readonly unknown[], act: () => unknown): unknown {
+  #note(verb: Verb, args: readonly unknown[], action: () => unknown): unknown {
     const call: Call = { verb, args, since: performance.now() };
     this.#pending.add(call);
     noteLastCall(verb);
@@ -118,7 +118,7 @@ export class CallLog {
       sum.milliseconds += performance.now() - call.since;
     };
     try {
-      const answer = act();
+      const answer = action();
       // The caller gets the backend's own promise.
       Promise.resolve(answer).then(end, end);
       return answer;

@@ -93,10 +93,10 @@ export interface CheckContext extends Instance {
 }
 
 /** A context created by the runner. Contexts built by older programs lack these members. */
-export type LivingContext = CheckContext & Required<Pick<CheckContext, "subject" | "lives">>;
+export type RunnerContext = CheckContext & Required<Pick<CheckContext, "subject" | "lives">>;
 
 /** Skips the requirement if the context cannot run scenarios. */
-export function assertLiving(context: CheckContext): asserts context is LivingContext {
+export function assertRunnerContext(context: CheckContext): asserts context is RunnerContext {
   if (context.subject === undefined || context.lives === undefined)
     context.skip("this check needs a context created by the suite's runner");
 }

@@ -59,7 +59,7 @@ const quickModeSeconds = 10;
 const randomScenarios = 2;
 
 /** Whether the run is in quick mode. */
-export function isQuickLook({ seconds = 0 }: Partial<LifeSettings> = {}): boolean {
+export function isQuickMode({ seconds = 0 }: Partial<LifeSettings> = {}): boolean {
   return seconds > 0 && seconds < quickModeSeconds;
 }
 

@@ -5,8 +5,8 @@ import { BackendError } from "@engenho/sdk";
 import { causeChain, errorDetails, errorLine } from "./error-line.ts";
 import type { HistoryPosition } from "./history/call-history.ts";
 import type { MeasureSlowness } from "./requirement-scope.ts";
-import { NotApplicableSignal, NotJudgedSignal, skipIn } from "./skip-signal.ts";
-import { StoryError } from "./story-error.ts";
+import { NotApplicableSignal, InconclusiveSignal, skipIn } from "./skip-signal.ts";
+import { ScenarioError } from "./scenario-error.ts";
 
 /**
  * How a requirement failed: an `assertion` of its check, the `rejection` of a call that should
@@ -32,7 +32,7 @@ export class Findings {
   /** Remarks from `context.note`. */
   readonly notes: Set<string> = new Set();
   /** The trace of a failed scenario. */
-  trace: Pick<StoryError, "story" | "life"> | undefined;
+  trace: Pick<ScenarioError, "story" | "life"> | undefined;
   /** Where in the history of calls the check failed or timed out. */
   failedAt: HistoryPosition | undefined;
   /** Why the check was skipped. */
@@ -68,7 +68,7 @@ export class Findings {
     measureSlowness: MeasureSlowness,
   ): void {
     const skip = skipIn(error);
-    if (skip instanceof NotJudgedSignal) this.inconclusive = skip.message;
+    if (skip instanceof InconclusiveSignal) this.inconclusive = skip.message;
     else if (skip instanceof NotApplicableSignal) this.notApplicable = skip.message;
     else if (skip !== undefined) this.skipped ??= skip.message;
     if (skip !== undefined) return;
@@ -79,7 +79,7 @@ export class Findings {
     if (isTimeout) this.addTimeouts(kindOf(error), [line], measureSlowness);
     else this.add(kindOf(error), [line]);
     this.details.push(errorDetails(error));
-    if (error instanceof StoryError) this.trace = { story: error.story, life: error.life };
+    if (error instanceof ScenarioError) this.trace = { story: error.story, life: error.life };
   }
 
   /** The distinct problems on one line. */

@@ -3,7 +3,7 @@
 import { type Capabilities, formatReference } from "@engenho/sdk";
 import { errorLine } from "./error-line.ts";
 import { Fixtures, type ManifestOptions } from "../fixtures/fixtures.ts";
-import { namedKinds, takesNamespaces } from "../fixtures/kind-claims.ts";
+import { namedKinds, acceptsNamespaces } from "../fixtures/kind-capabilities.ts";
 import type { Subject } from "./subject.ts";
 
 /** Describes what is wrong with the hook. Returns undefined if it works or is absent. */
@@ -27,7 +27,7 @@ function eachKind({ kinds }: Capabilities, fixtures: Fixtures): readonly Manifes
     .map((domain) => ({
       name: "first",
       kind: domain.kind,
-      ...(takesNamespaces(domain) ? {} : { namespace: null }),
+      ...(acceptsNamespaces(domain) ? {} : { namespace: null }),
     }));
 }
 

@@ -49,7 +49,7 @@ export class OpenStores {
         return opening;
       },
       forget: (backend) => this.#forget(backend),
-      whileOpen: (act) => this.#whileOpen(act),
+      whileOpen: (action) => this.#whileOpen(action),
       openInstance: (opening, onStep) => this.#openInstance(opening, onStep),
       removeDirectory: async (directory) => {
         await this.#cleanUp(directory);
@@ -183,8 +183,8 @@ export class OpenStores {
     return backend;
   }
 
-  async #whileOpen<T>(act: (signal: AbortSignal) => Promise<T>): Promise<T> {
-    const done = act(this.#ending.signal);
+  async #whileOpen<T>(action: (signal: AbortSignal) => Promise<T>): Promise<T> {
+    const done = action(this.#ending.signal);
     this.#childProcesses.add(done);
     return await done.finally(() => this.#childProcesses.delete(done));
   }

@@ -4,7 +4,7 @@ import { AssertionError } from "node:assert";
 import { formatDuration, settleUnlessIdle, timedOut } from "./deadline.ts";
 import { measureSlowness } from "./machine.ts";
 import { currentScope } from "./requirement-scope.ts";
-import { NotJudgedSignal } from "./skip-signal.ts";
+import { InconclusiveSignal } from "./skip-signal.ts";
 
 /** A check failed because something that it waited for did not happen in time. */
 export class LimitError extends AssertionError {}
@@ -40,6 +40,6 @@ export async function withResultTimeout<T>(
  */
 export function hitLimit(message: string): never {
   const slowness = (currentScope()?.measureSlowness ?? measureSlowness)();
-  if (slowness !== undefined) throw new NotJudgedSignal(`${message}; ${slowness}`);
+  if (slowness !== undefined) throw new InconclusiveSignal(`${message}; ${slowness}`);
   throw new LimitError({ message: `${message} (if it is only slow, raise --timeout)` });
 }

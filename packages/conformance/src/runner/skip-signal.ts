@@ -6,7 +6,7 @@ export class SkipSignal extends Error {
 }
 
 /** Thrown when a timeout expires on an overloaded machine. The result is inconclusive. */
-export class NotJudgedSignal extends SkipSignal {}
+export class InconclusiveSignal extends SkipSignal {}
 
 /** Thrown when a check finds that its requirement does not apply to this backend. */
 export class NotApplicableSignal extends SkipSignal {}

@@ -30,7 +30,7 @@ export interface StoreOwner {
   /** Opens an instance in a new directory. */
   openInstance(opening: Opening, onStep: StepListener | undefined): Promise<Instance>;
   /** Runs work that is aborted and awaited when the requirement ends. */
-  whileOpen<T>(act: (signal: AbortSignal) => Promise<T>): Promise<T>;
+  whileOpen<T>(action: (signal: AbortSignal) => Promise<T>): Promise<T>;
   /** Removes an instance's directory and calls the subject's `cleanup`. */
   removeDirectory(directory: string): Promise<void>;
 }
@@ -215,13 +215,13 @@ export class StoreInstance implements Instance {
   async #damaged(
     way: keyof Damage,
     args: readonly unknown[],
-    act: (damage: Damage) => Promise<void> | undefined,
+    action: (damage: Damage) => Promise<void> | undefined,
   ): Promise<void> {
     const { damage } = this.#owner.subject;
     if (damage === undefined) throw new SkipSignal("the subject has no damage");
     this.#reopenHook();
     await this.backend.close();
-    const done = act(damage);
+    const done = action(damage);
     if (done === undefined) throw new SkipSignal(`the subject's damage has no ${way}()`);
     await this.#history.hook(`damage.${way}`, args, () => done);
   }

@@ -53,7 +53,7 @@ function shiftClocks(): () => void {
 export async function afterTimeJump(
   realMs: number,
   jumpMs: number,
-  act: () => Promise<void>,
+  action: () => Promise<void>,
   shiftsClocks: boolean = true,
 ): Promise<void> {
   if (!(await canFireTimersEarly())) {
@@ -76,7 +76,7 @@ export async function afterTimeJump(
       fireEarly(timer, delay);
     }
     await sleep(20);
-    await act();
+    await action();
   } finally {
     jumps.delete(scope);
     if (jumps.size === 0) restoreClocks();

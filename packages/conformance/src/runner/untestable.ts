@@ -2,7 +2,11 @@
 
 import type { Capabilities } from "@engenho/sdk";
 import { Fixtures, leastBodyBytes } from "../fixtures/fixtures.ts";
-import { longestName, takesNamespaces, takesPlainNames } from "../fixtures/kind-claims.ts";
+import {
+  longestName,
+  acceptsNamespaces,
+  acceptsPlainNames,
+} from "../fixtures/kind-capabilities.ts";
 import { suiteFormats } from "../fixtures/suite-manifest.ts";
 import type { Subject } from "./subject.ts";
 
@@ -23,10 +27,10 @@ export function whyUntestable(capabilities: Capabilities, subject: Subject): str
 /** Explains why the suite cannot write any of the declared kinds. */
 function whatIsMissing(kinds: Capabilities["kinds"]): string {
   const listed = kinds === "any" ? [] : kinds;
-  const namespaced = listed.filter(takesNamespaces);
+  const namespaced = listed.filter(acceptsNamespaces);
   if (listed.length > 0 && namespaced.length === 0)
     return "every kind is cluster-scoped, and the suite's manifests have namespaces";
-  if (namespaced.length > 0 && !namespaced.some(takesPlainNames))
+  if (namespaced.length > 0 && !namespaced.some(acceptsPlainNames))
     return `no namespaced kind accepts the suite's names (up to ${longestName} lower-case letters, digits and hyphens)`;
   return `no namespaced kind accepts a format that the suite writes (${suiteFormats.join(", ")}; hcl for Job only)`;
 }

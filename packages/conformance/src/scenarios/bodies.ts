@@ -12,7 +12,12 @@ import {
   type StoreBackend,
 } from "@engenho/sdk";
 import { type Fixtures, fixturesOf } from "../fixtures/fixtures.ts";
-import { formatsOf, keepsBytes, maxBodyBytesOf, textFormatsOf } from "../fixtures/kind-claims.ts";
+import {
+  formatsOf,
+  keepsBytes,
+  maxBodyBytesOf,
+  textFormatsOf,
+} from "../fixtures/kind-capabilities.ts";
 import { Random } from "./random.ts";
 import { describeReference } from "./references.ts";
 
@@ -149,20 +154,20 @@ export class BodyFactory {
     this.#backend = backend;
     this.#fixtures = fixturesOf(backend);
     const isExact = backend.capabilities.fidelity === "bytes";
-    this.acceptsAnyReference = this.#fixtures.takesAnything("native");
+    this.acceptsAnyReference = this.#fixtures.acceptsAnything("native");
     this.acceptsAnyBytes = isExact && this.acceptsAnyReference;
-    this.acceptsAnyText = isExact && this.#fixtures.takesAnything("json", "yaml");
+    this.acceptsAnyText = isExact && this.#fixtures.acceptsAnything("json", "yaml");
   }
 
   /** The formats that a kind can be applied and read in. */
   formats(kind: string): readonly ResourceFormat[] {
     const { formats } = this.#fixtures;
-    const isAny = this.#fixtures.takesAnything();
+    const isAny = this.#fixtures.acceptsAnything();
     const taken =
       this.#formats.get(kind) ??
       formatsOf(this.#backend.capabilities, kind).filter(
         (format) =>
-          this.#fixtures.takes(format, kind) ||
+          this.#fixtures.accepts(format, kind) ||
           (isAny && format !== "hcl" && formats.includes(format)),
       );
     this.#formats.set(kind, taken);
@@ -193,7 +198,7 @@ export class BodyFactory {
     const value = String(random.below(extent === "small" ? 1_000_000 : 6));
     const limit = maxBodyBytesOf(this.#backend.capabilities, ref.kind);
     const extra = this.#extra(random, extent, limit);
-    const native = as === "native" && this.#fixtures.takesAnything("native");
+    const native = as === "native" && this.#fixtures.acceptsAnything("native");
     const built = native
       ? this.#envelope(random, ref, value, extra)
       : this.#fixtures.manifestOf(ref, { value, format: as, ...(extra !== "" && { extra }) }).body;

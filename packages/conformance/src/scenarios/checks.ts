@@ -1,7 +1,7 @@
 /** Turns scripts into the checks of requirements. */
 
-import { assertLiving, type CheckContext } from "../runner/check-context.ts";
-import { isQuickLook } from "../runner/check-settings.ts";
+import { assertRunnerContext, type CheckContext } from "../runner/check-context.ts";
+import { isQuickMode } from "../runner/check-settings.ts";
 import { splittable } from "../runner/splittable.ts";
 import { notApplicable } from "./not-applicable.ts";
 import { Random } from "./random.ts";
@@ -44,8 +44,8 @@ export function scenarioNeeding(
 
 /** Returns what a required step needed in order to run; undefined if every required step ran. */
 async function runFocused(context: CheckContext, script: Script): Promise<string | undefined> {
-  assertLiving(context);
-  const isReduced = isQuickLook(context.lives) && script.some(({ size }) => size > 1_000);
+  assertRunnerContext(context);
+  const isReduced = isQuickMode(context.lives) && script.some(({ size }) => size > 1_000);
   const sized = isReduced ? resized(script, (size) => (size > 1_000 ? quickSize : size)) : script;
   const { unmetRequirement, notes } = await runScenario(context, 0, [...sized, verifyAll()]);
   if (isReduced) context.note?.(`quick mode reduced step sizes above 1,000 to ${quickSize}`);
@@ -67,10 +67,10 @@ interface StressScenarios {
  */
 export function stressScenarios({ scripts, stepPool }: StressScenarios): Check {
   const check: Check = async (context) => {
-    assertLiving(context);
+    assertRunnerContext(context);
     const { count, seconds, only, scenario: assigned } = context.lives;
     const perRound = scripts.length + count;
-    const isQuick = isQuickLook(context.lives);
+    const isQuick = isQuickMode(context.lives);
     const deadline = performance.now() + 1_000 * (seconds ?? 0);
     const notes = new Set<string>();
     const run = async (number: number): Promise<void> => {

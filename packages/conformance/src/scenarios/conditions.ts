@@ -7,7 +7,7 @@ import {
   type Revision,
   type WriteOptions,
 } from "@engenho/sdk";
-import { preconditionsOf } from "../fixtures/kind-claims.ts";
+import { preconditionsOf } from "../fixtures/kind-capabilities.ts";
 import type { Model } from "./model.ts";
 import type { Random } from "./random.ts";
 

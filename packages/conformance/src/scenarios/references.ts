@@ -5,7 +5,7 @@
 
 import { type Capabilities, formatReference, referenceKey, type ResourceRef } from "@engenho/sdk";
 import type { Fixtures } from "../fixtures/fixtures.ts";
-import { takesClusterScope } from "../fixtures/kind-claims.ts";
+import { acceptsClusterScope } from "../fixtures/kind-capabilities.ts";
 import type { Random } from "./random.ts";
 
 const long = (letter: string, last: string): string => letter.repeat(252) + last;
@@ -66,7 +66,7 @@ export function populate(
   isStress: boolean,
 ): Population {
   // Long references also need room in the body.
-  if (!fixtures.takesAnything() || capabilities.maxBodyBytes < 8_192)
+  if (!fixtures.acceptsAnything() || capabilities.maxBodyBytes < 8_192)
     return plainPopulation(random, capabilities, fixtures);
   // Only stress scenarios use long kinds: they make failures hard to read, and one bug would fail every focused
   // requirement.
@@ -129,7 +129,7 @@ function placesOf(
     namespaces.flatMap((namespace): Place[] =>
       namespace !== undefined
         ? [{ kind, namespace }]
-        : takesClusterScope(capabilities, kind)
+        : acceptsClusterScope(capabilities, kind)
           ? [{ kind }]
           : [],
     ),

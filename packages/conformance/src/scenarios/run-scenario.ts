@@ -5,7 +5,7 @@ import { nextTurn } from "../runner/next-turn.ts";
 import { LimitError } from "../runner/result-timeout.ts";
 import { currentScope } from "../runner/requirement-scope.ts";
 import { isSkip } from "../runner/skip-signal.ts";
-import { StoryError } from "../runner/story-error.ts";
+import { ScenarioError } from "../runner/scenario-error.ts";
 import { failureContext } from "./failure-context.ts";
 import { abandonStore, discardStore } from "./lifecycle.ts";
 import { needs } from "./needs.ts";
@@ -38,7 +38,7 @@ export interface Coverage {
 /** After a step larger than this, other requirements get a turn. An in-memory store would otherwise starve them. */
 const largeStep = 24;
 
-/** Runs a script on a new store. If it fails, throws a `StoryError` with the shortest failing form that was found. */
+/** Runs a script on a new store. If it fails, throws a `ScenarioError` with the shortest failing form that was found. */
 export async function runScenario(
   context: ScenarioContext,
   number: number,
@@ -52,7 +52,7 @@ export async function runScenario(
   if (!("error" in result)) return result;
   const { error, steps, trace } = only === undefined ? await shrink(context, seed, result) : result;
   const selection = steps.map(({ index, size }) => `${index}x${size}`).join(",");
-  throw Object.assign(new StoryError(errorLine(error), trace, `${number}:${selection}`), {
+  throw Object.assign(new ScenarioError(errorLine(error), trace, `${number}:${selection}`), {
     cause: error,
   });
 }

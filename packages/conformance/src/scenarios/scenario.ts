@@ -22,8 +22,8 @@ import {
   show,
 } from "../checkers/assertions.ts";
 import { fixturesOf } from "../fixtures/fixtures.ts";
-import { preconditionsOf } from "../fixtures/kind-claims.ts";
-import type { Instance, LivingContext } from "../runner/check-context.ts";
+import { preconditionsOf } from "../fixtures/kind-capabilities.ts";
+import type { Instance, RunnerContext } from "../runner/check-context.ts";
 import { settleWithin, timedOut } from "../runner/deadline.ts";
 import { mapConcurrently } from "../runner/map-concurrently.ts";
 import { withResultTimeout } from "../runner/result-timeout.ts";
@@ -58,7 +58,7 @@ interface StorageSteps {
 }
 
 /** A stress scenario checks more at every step. A focused one checks little else, so that one bug fails few requirements. */
-export type ScenarioContext = LivingContext & { readonly isStress?: boolean };
+export type ScenarioContext = RunnerContext & { readonly isStress?: boolean };
 
 /** Says how the stored version relates to a new one, which decides an apply's `operation`. */
 function describeStored(stored: Entry | undefined, next: Entry): string {

@@ -11,7 +11,7 @@ import {
 import { assertBytes, assertEqual, assertReference, fail, show } from "../checkers/assertions.ts";
 import { assertManifestKept } from "../checkers/kept-fields.ts";
 import { fixturesOf } from "../fixtures/fixtures.ts";
-import { keepsBytes } from "../fixtures/kind-claims.ts";
+import { keepsBytes } from "../fixtures/kind-capabilities.ts";
 import type { Entry } from "./bodies.ts";
 
 const isText = (format: ResourceFormat | undefined): boolean =>
@@ -20,11 +20,11 @@ const isText = (format: ResourceFormat | undefined): boolean =>
 /** The format that a list returns an entry in. If it differs from the requested one, `get` must reject. */
 export function formatShown(
   { format, isUntranslatable }: Entry,
-  asked: ResourceFormat,
+  requested: ResourceFormat,
 ): ResourceFormat {
-  const isOwn = asked === "native" || asked === format;
-  return isOwn || (isText(asked) && isText(format) && !isUntranslatable)
-    ? asked
+  const isOwn = requested === "native" || requested === format;
+  return isOwn || (isText(requested) && isText(format) && !isUntranslatable)
+    ? requested
     : (format ?? "native");
 }
 
@@ -32,13 +32,13 @@ export function formatShown(
 export function assertShows(
   backend: StoreBackend,
   entry: Entry,
-  asked: ResourceFormat,
+  requested: ResourceFormat,
   read: Resource,
   what: string,
 ): void {
   const { ref, payload, envelope } = entry;
   assertReference(read.ref, ref, what);
-  const format = formatShown(entry, asked);
+  const format = formatShown(entry, requested);
   assertEqual(read.format, format, `${what}: format`);
   if (!keepsBytes(backend.capabilities, ref.kind)) {
     const applied = { format, body: payload };
@@ -78,8 +78,8 @@ function assertSameValue(read: unknown, applied: unknown, path: string): void {
 
 /** Like `assertShows`, but returns a boolean. */
 export function showsEntry(...given: Parameters<typeof assertShows>): boolean {
-  const [{ capabilities }, { ref, envelope }, asked, { body }] = given;
-  if (asked === "native" && keepsBytes(capabilities, ref.kind)) return isKnown(envelope, body);
+  const [{ capabilities }, { ref, envelope }, requested, { body }] = given;
+  if (requested === "native" && keepsBytes(capabilities, ref.kind)) return isKnown(envelope, body);
   try {
     assertShows(...given);
     return true;

@@ -9,7 +9,7 @@ import {
 } from "@engenho/sdk";
 import { assertEqual, fail } from "../checkers/assertions.ts";
 import { eventually } from "../checkers/eventually.ts";
-import { snapshots } from "../fixtures/snapshot-claims.ts";
+import { snapshots } from "../fixtures/snapshot-capabilities.ts";
 import { refOf } from "./model.ts";
 import type { Random } from "./random.ts";
 import { describeReference } from "./references.ts";

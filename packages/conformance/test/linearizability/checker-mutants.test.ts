@@ -5,7 +5,7 @@ import type { Operation } from "../../src/checkers/linearizability/operation.ts"
 import {
   type Checker,
   checkerMutants,
-  soundChecker,
+  correctChecker,
 } from "../support/linearizability/checker-mutants.ts";
 import { illegalHistories, legalHistories } from "../support/linearizability/examples.ts";
 
@@ -27,7 +27,7 @@ const wrong = (check: Checker): { readonly legal: number; readonly illegal: numb
 });
 
 test("the real checker gives the right verdict on all of them", () => {
-  expect(wrong(soundChecker)).toEqual({ legal: 0, illegal: 0 });
+  expect(wrong(correctChecker)).toEqual({ legal: 0, illegal: 0 });
 });
 
 describe("a checker that", () => {

@@ -29,8 +29,8 @@ describe.each(Object.entries(plants))("%s", (_, plant) => {
     let planted = 0;
     for (let seed = 0; planted < 100; seed++) {
       const deletes = plant === plants["two creates that win"] ? 0 : 10;
-      const sound = legal(seed, { uniqueBodies: true, deletes });
-      const history = plant(sound, new Random(seed));
+      const correct = legal(seed, { uniqueBodies: true, deletes });
+      const history = plant(correct, new Random(seed));
       if (history === undefined) continue;
       planted++;
       const verdict = checkLinearizability(history);
@@ -92,17 +92,17 @@ test("the verdict matches the oracle's on 6,000 small histories", () => {
 });
 
 test("the reported part of an illegal history is illegal by itself, and minimal", () => {
-  let judged = 0;
+  let tested = 0;
   for (const seed of seeds(3_000)) {
     const history = uncertain(seed);
     if (searchOrder(history, { initial: absent, maxSteps: 100_000 }).verdict !== "illegal")
       continue;
-    judged++;
+    tested++;
     const { operations, startsEmpty } = shortestIllegal(history, 100_000);
     expect(hasOrder(operations, !startsEmpty), `seed ${seed}`).toBe(false);
     expect(shortestIllegal(history.toReversed(), 100_000).operations).toEqual(operations);
   }
-  expect(judged).toBeGreaterThan(500);
+  expect(tested).toBeGreaterThan(500);
 });
 
 describe("16 clients with 1,000 operations each over 20 resources", () => {
@@ -125,9 +125,9 @@ describe("16 clients with 1,000 operations each over 20 resources", () => {
 
   test("are illegal with a planted violation, which is reported briefly", () => {
     const calls = process.env["SOAK"] === "true" ? size.calls : size.calls / 5;
-    const sound = simulate(new Random(8), { ...size, calls, unknown: 0, uniqueBodies: true });
+    const correct = simulate(new Random(8), { ...size, calls, unknown: 0, uniqueBodies: true });
     for (const [name, plant] of Object.entries(plants)) {
-      const history = plant(sound, new Random(8));
+      const history = plant(correct, new Random(8));
       if (history === undefined) continue;
       const verdict = checkLinearizability(history);
       if (verdict.verdict !== "illegal") throw new Error(`${name}: ${verdict.verdict}`);

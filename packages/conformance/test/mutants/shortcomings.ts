@@ -13,9 +13,9 @@ export async function shortcomings(
     full: false,
     thoroughSeconds: 1,
   });
-  const judged = subjects.flatMap(({ requirements }) => requirements);
-  expect(judged.length).toBeGreaterThan(8);
-  return judged
+  const result = subjects.flatMap(({ requirements }) => requirements);
+  expect(result.length).toBeGreaterThan(8);
+  return result
     .filter(({ status }) => status !== "passed")
     .map(({ id, status, message }) => [id, status, message]);
 }

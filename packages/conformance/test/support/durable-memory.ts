@@ -12,13 +12,13 @@ import {
 import { defineSubject, type Subject } from "../../src/index.ts";
 
 /** Capabilities to declare. */
-export type Claims = NonNullable<BackendOptions["capabilities"]>;
+export type Declared = NonNullable<BackendOptions["capabilities"]>;
 
 /** Waits one event loop turn, the minimum latency of a real system. */
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 /** A store in this process's memory that outlives the backends opened on it. */
-export function durableMemory(claims: Claims = {}): Subject {
+export function durableMemory(declared: Declared = {}): Subject {
   const places = new Map<string, Map<string, LoadedEntry>>();
   const locked = new Set<string>();
   const openAt = async (directory: string): Promise<StoreBackend> => {
@@ -38,7 +38,7 @@ export function durableMemory(claims: Claims = {}): Subject {
     };
     return createBackend(driver, {
       name: "durable",
-      capabilities: { durability: "process", ...claims },
+      capabilities: { durability: "process", ...declared },
     });
   };
   return defineSubject({

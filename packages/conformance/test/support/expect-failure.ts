@@ -3,7 +3,7 @@
 import { expect } from "vitest";
 import type { Subject } from "../../src/runner/subject.ts";
 import type { Requirement } from "../../src/requirements/requirement.ts";
-import { judge } from "./fake-backend.ts";
+import { runAll } from "./fake-backend.ts";
 
 /** Asserts that the subject fails the requirement with this message. */
 export async function expectFailure(
@@ -14,7 +14,7 @@ export async function expectFailure(
 ): Promise<void> {
   const requirement = chapter.find((each) => each.id === id);
   if (requirement === undefined) throw new Error(`there is no ${id}`);
-  const { requirements } = await judge([requirement], subject);
+  const { requirements } = await runAll([requirement], subject);
   expect(requirements).toEqual([expect.objectContaining({ id, status: "failed" })]);
   expect(requirements[0]?.message).toMatch(message);
 }

@@ -61,7 +61,7 @@ export function requirement(
 }
 
 /** Runs these requirements against one subject. Timeouts always fail, as on an idle machine. */
-export async function judge(
+export async function runAll(
   requirements: readonly Requirement[],
   subject: Subject = fakeSubject(),
   options: RunOptions = {},
@@ -72,19 +72,19 @@ export async function judge(
     measureSlowness: () => undefined,
     ...options,
   });
-  const [judged] = report.subjects;
-  if (judged === undefined) throw new Error("the report has no subject");
-  return judged;
+  const [result] = report.subjects;
+  if (result === undefined) throw new Error("the report has no subject");
+  return result;
 }
 
 /** Runs one check against one subject. */
-export async function judgeOne(
+export async function runOne(
   check: (context: CheckContext) => Promise<void> | void,
   subject?: Subject,
   options?: RunOptions,
 ): Promise<RequirementReport> {
-  const judged = await judge([requirement("T-1", check)], subject, options);
-  const [report] = judged.requirements;
+  const result = await runAll([requirement("T-1", check)], subject, options);
+  const [report] = result.requirements;
   if (report === undefined) throw new Error("the requirement was not run");
   return report;
 }

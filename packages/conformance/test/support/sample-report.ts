@@ -50,7 +50,7 @@ export function sampleReport(
     selection: { profiles: null, filter: null },
     environment: { node: "24.1.0", platform: "linux", arch: "x64", cpus: 2 },
     requirements,
-    subjects: subjects.map((name, index) => judged(name, index, requirements, outcomes)),
+    subjects: subjects.map((name, index) => result(name, index, requirements, outcomes)),
   };
 }
 
@@ -64,7 +64,7 @@ function selected(index: number, count: number): SelectedRequirement {
   return { id: isAgain ? `${id}-${index}` : id, level: "MUST", profile, title };
 }
 
-function judged(
+function result(
   name: string,
   index: number,
   suiteOfRun: readonly SelectedRequirement[],
@@ -74,7 +74,7 @@ function judged(
     const status = outcomes(place, index);
     return status === undefined
       ? []
-      : [{ ...each, durationMs: (place * 13) % 97, ...told(status) }];
+      : [{ ...each, durationMs: (place * 13) % 97, ...reported(status) }];
   });
   return {
     name,
@@ -89,7 +89,7 @@ function judged(
   };
 }
 
-function told(
+function reported(
   status: RequirementStatus,
 ): Pick<RequirementReport, "status" | "message" | "reason" | "seed"> {
   if (status === "passed") return { status };

@@ -66,14 +66,14 @@ test("resources may share a revision, and a missing event for one of them is sti
     input: { verb: "apply", body: resource } as const,
     result: { type: "created", revision: "r1" } as const,
   }));
-  const told = ["a", "b"].map(
+  const reported = ["a", "b"].map(
     (resource) => ({ type: "added", at: 6, ...shared(resource) }) as const,
   );
   const begin = { type: "bookmark", at: 1 } as const;
   const final = ["a", "b"].map(shared);
-  const all = { name: "all", events: [begin, ...told], final };
+  const all = { name: "all", events: [begin, ...reported], final };
   expect(checkWatches(history, [all])).toMatchObject({ verdict: "ok" });
-  const half = { name: "half", events: [begin, ...told.slice(0, 1)] };
+  const half = { name: "half", events: [begin, ...reported.slice(0, 1)] };
   expect(checkWatches(history, [all, { ...half, final }])).toMatchObject({
     violations: [
       { rule: "reliable", resource: "b" },
@@ -88,12 +88,12 @@ test("a watch that has lost half of 100,000 changes costs little more than one t
     input: { verb: "apply", body: `${i}` } as const,
     result: { type: i === 0 ? "created" : "replaced", revision: `r${i}` } as const,
   }));
-  const told = history
+  const reported = history
     .filter((_, i) => i % 2 === 0)
     .map(({ resource, input: { body }, result: { revision }, return: end }, i) => {
       return { type: i === 0 ? "added" : "modified", resource, body, revision, at: end } as const;
     });
-  const events = [{ type: "bookmark", at: 0 } as const, ...told];
+  const events = [{ type: "bookmark", at: 0 } as const, ...reported];
   const verdict = checkWatches(history, [{ name: "half", events, final: [] }]);
   const violations = verdict.verdict === "illegal" ? verdict.violations : [];
   expect(violations).toHaveLength(50_001);

@@ -16,7 +16,7 @@ const longestText = 32;
 export function showHistory(operations: readonly Operation[]): readonly string[] {
   const sorted = operations.toSorted(byCall);
   // At equal times, calls sort before returns, so that those operations overlap.
-  const moments = sorted
+  const points = sorted
     .flatMap((each) => [
       { at: each.call, order: 0 },
       { at: each.return, order: 1 },
@@ -25,8 +25,8 @@ export function showHistory(operations: readonly Operation[]): readonly string[]
     .sort((a, b) => a.at - b.at || a.order - b.order);
   const columnOf = (at: number, order: number): number =>
     at === Infinity
-      ? moments.length
-      : moments.findIndex((each) => each.at === at && each.order === order);
+      ? points.length
+      : points.findIndex((each) => each.at === at && each.order === order);
   const bars = sorted.map((each) => {
     const [start, end] = [columnOf(each.call, 0), columnOf(each.return, 1)];
     const isOpen = each.return === Infinity;

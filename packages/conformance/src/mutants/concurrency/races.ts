@@ -83,7 +83,7 @@ export const concurrencyMutants: readonly Mutant[] = [
     title: "gets a list's cursor after reading its items",
     breaks: ["CONC-010"],
     says: /from the cursor of a list taken during concurrent writes/,
-    make: inMemory(takesCursorsLate),
+    make: inMemory(readsCursorsLate),
   },
 ];
 
@@ -186,7 +186,7 @@ function comparesBodies(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
     const { items } = await inner.list(ref.kind, ref.namespace, "native");
     return items.find(({ ref: other }) => JSON.stringify(other) === JSON.stringify(ref));
   };
-  const told = new Map<string, ResourceRef>();
+  const reported = new Map<string, ResourceRef>();
   const condition = async <O extends WriteOptions>(ref: ResourceRef, options: O): Promise<O> => {
     const now = await present(ref);
     const { ifRevision } = options;
@@ -198,12 +198,12 @@ function comparesBodies(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   return {
     apply: async (format, body, options) => {
       const key = body instanceof Uint8Array ? Buffer.from(body).toString("base64") : "";
-      const known = told.get(key);
+      const known = reported.get(key);
       const isConditional = known !== undefined && typeof options?.ifRevision === "string";
       const copy = isConditional ? new Uint8Array(body) : body;
       const given = isConditional ? await condition(known, options) : options;
       const result = await inner.apply(format, copy, given);
-      told.set(key, result.ref);
+      reported.set(key, result.ref);
       const now = await present(result.ref);
       if (now?.revision === result.revision)
         bodies.set(now.revision, Buffer.from(now.body).toString("base64"));
@@ -298,7 +298,7 @@ function readsEventsLate(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> 
   };
 }
 
-function takesCursorsLate(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function readsCursorsLate(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   return {
     list: async (kind, namespace, format, options) => {
       const { items, cursor: own } = await inner.list(kind, namespace, format, options);

@@ -113,11 +113,11 @@ export const jobMutants: readonly Mutant[] = [
 /** Returns the envelope instead if the resource is a job in HCL that was requested in another format. */
 async function inNative(
   inner: StoreBackend,
-  asked: string,
+  requested: string,
   resource: Resource,
   reached: Reached,
 ): Promise<Resource> {
-  if (resource.format === asked || resource.format !== "hcl") return resource;
+  if (resource.format === requested || resource.format !== "hcl") return resource;
   reached();
   return inner.get(resource.ref, "native");
 }

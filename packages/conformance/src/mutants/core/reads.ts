@@ -300,7 +300,7 @@ function translating(change: (body: Uint8Array) => Uint8Array): Bug {
 function listing(
   change: (
     items: readonly Resource[],
-    asked: { readonly namespace: string | undefined },
+    requested: { readonly namespace: string | undefined },
   ) => readonly Resource[],
 ): Bug {
   return (inner: StoreBackend, reached) => ({

@@ -86,9 +86,9 @@ export const corruptionMutants: readonly Mutant[] = [
         } catch (error) {
           if (!BackendError.is(error, "corrupt")) throw error;
           reached();
-          const isAsked = ({ ref }: LoadedEntry): boolean =>
+          const isRequested = ({ ref }: LoadedEntry): boolean =>
             ref.kind === kind && (namespace === undefined || ref.namespace === namespace);
-          const items = await readable(inner, disk, format, isAsked);
+          const items = await readable(inner, disk, format, isRequested);
           return { items, cursor: "1" as Cursor };
         }
       },
@@ -336,10 +336,10 @@ async function readable(
   inner: StoreBackend,
   disk: Disk,
   format: string,
-  isAsked: (entry: LoadedEntry) => boolean,
+  isRequested: (entry: LoadedEntry) => boolean,
 ): Promise<readonly Resource[]> {
   const items: Resource[] = [];
   for (const entry of disk.values())
-    if (isAsked(entry) && !isDamaged(entry)) items.push(await inner.get(entry.ref, format));
+    if (isRequested(entry) && !isDamaged(entry)) items.push(await inner.get(entry.ref, format));
   return items;
 }

@@ -22,8 +22,8 @@ function emptiesLogFirst(
 ): ReturnType<DiskDriverBug> {
   const logged = new Map<string, StoredEntry>();
   let last: Promise<unknown> = Promise.resolve();
-  const alone = <T>(act: () => Promise<T>): Promise<T> => {
-    const turn = last.then(act);
+  const alone = <T>(action: () => Promise<T>): Promise<T> => {
+    const turn = last.then(action);
     last = turn.catch(() => {});
     return turn;
   };

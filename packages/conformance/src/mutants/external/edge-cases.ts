@@ -102,9 +102,9 @@ function resumesCreations(reached: Reached): Subject {
 
 function deliversElsewhereLate(): Bug {
   return opening(async (inner, [kind, namespace, format, options], reached) => {
-    const asked = await inner.watch(kind, namespace, format, options);
-    if (namespace === undefined) return asked;
-    await asked.close();
+    const requested = await inner.watch(kind, namespace, format, options);
+    if (namespace === undefined) return requested;
+    await requested.close();
     const watch = await inner.watch(kind, undefined, format, options);
     const late = async function* (): AsyncGenerator<WatchEvent> {
       const elsewhere: WatchEvent[] = [];

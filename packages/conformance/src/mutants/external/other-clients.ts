@@ -43,7 +43,7 @@ export const externalMutants: readonly Mutant[] = [
     id: "theirs-numbered-anew",
     title: "restarts a resource's revisions when another client recreates it",
     breaks: ["EXT-002"],
-    make: followed(undefined, numbersAnew),
+    make: followed(undefined, restartsRevisions),
   },
   {
     id: "theirs-not-in-snapshots",
@@ -143,7 +143,7 @@ export const externalMutants: readonly Mutant[] = [
     id: "theirs-told-late",
     title: "delivers other clients' changes after its own later ones",
     breaks: ["EXT-010"],
-    make: followed(tellsOthersLate()),
+    make: followed(deliversOthersLate()),
   },
   {
     id: "theirs-survive-restore",
@@ -156,7 +156,7 @@ export const externalMutants: readonly Mutant[] = [
     title: "shows external writes although it does not declare them",
     breaks: ["EXT-012"],
     mayFail: ["CORE-021"],
-    make: followed(deniesOthers, tellsOfOthers),
+    make: followed(deniesOthers, showsOthers),
   },
   {
     id: "revision-compared-in-client",
@@ -238,7 +238,9 @@ function keepsRevisions(...[system, , reached]: Parameters<FollowedBug>): Return
   };
 }
 
-function numbersAnew(...[system, , reached]: Parameters<FollowedBug>): ReturnType<FollowedBug> {
+function restartsRevisions(
+  ...[system, , reached]: Parameters<FollowedBug>
+): ReturnType<FollowedBug> {
   return {
     outside: {
       put: async (envelope) => {
@@ -284,9 +286,9 @@ function everyTenth(instead: (event: WatchEvent) => readonly WatchEvent[]): Bug 
 
 function ignoresNamespaceOfOthers(): Bug {
   return opening(async (inner, [kind, namespace, format, options], reached) => {
-    const asked = await inner.watch(kind, namespace, format, options);
-    if (namespace === undefined) return asked;
-    await asked.close();
+    const requested = await inner.watch(kind, namespace, format, options);
+    if (namespace === undefined) return requested;
+    await requested.close();
     const watch = await inner.watch(kind, undefined, format, options);
     const kept = async function* (): AsyncGenerator<WatchEvent> {
       for await (const event of watch) {
@@ -394,7 +396,7 @@ function remembersBodies(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> 
 }
 
 /** Delays an external event by a few turns, so that the handle's own event can overtake it. */
-function tellsOthersLate(): Bug {
+function deliversOthersLate(): Bug {
   const isChange = (event: WatchEvent, by: "own" | "theirs"): boolean =>
     "resource" in event && isExternal(event.resource.revision) === (by === "theirs");
   return distorting(async function* (events, reached) {
@@ -489,7 +491,7 @@ function deniesOthers(inner: StoreBackend): ReturnType<Bug> {
   return { capabilities: { ...inner.capabilities, sharing: "private", externalWrites: false } };
 }
 
-function tellsOfOthers(...[system, , reached]: Parameters<FollowedBug>): ReturnType<FollowedBug> {
+function showsOthers(...[system, , reached]: Parameters<FollowedBug>): ReturnType<FollowedBug> {
   return {
     outside: {
       put: async (envelope) => {

@@ -85,13 +85,13 @@ export const outsideReadMutants: readonly Mutant[] = [
     make: inMemory((inner, reached) => {
       let writes = 0;
       let kept: Uint8Array | undefined;
-      const forgetting = async <T>(act: Promise<T>): Promise<T> => {
+      const forgetting = async <T>(action: Promise<T>): Promise<T> => {
         const forget = (): void => {
           writes++;
           kept = undefined;
         };
         forget();
-        return act.finally(forget);
+        return action.finally(forget);
       };
       return {
         apply: (...args) => forgetting(inner.apply(...args)),

@@ -97,8 +97,8 @@ export const outsideWriteMutants: readonly Mutant[] = [
 function unchangedByPayload(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   const registry = createAdapterRegistry();
   let lane: Promise<unknown> = Promise.resolve();
-  const queued = <T>(act: () => Promise<T>): Promise<T> => {
-    const result = lane.then(act);
+  const queued = <T>(action: () => Promise<T>): Promise<T> => {
+    const result = lane.then(action);
     lane = result.catch(() => {});
     return result;
   };

@@ -270,9 +270,9 @@ function repairsOnCorrupt(repair: (bytes: Uint8Array) => Uint8Array): Bug {
   });
 }
 
-function attempt<T>(act: () => T): T | undefined {
+function attempt<T>(action: () => T): T | undefined {
   try {
-    return act();
+    return action();
   } catch {
     return undefined;
   }

@@ -52,11 +52,11 @@ function handleOf(backend: StoreBackend, release: () => Promise<void>): StoreBac
   let state: Diagnostics["state"] = "open";
   let closing: Promise<void> | undefined;
   let lastCount = 0;
-  const guarded = <A extends unknown[], R>(verb: Verb, act: (...args: A) => Promise<R>) => {
+  const guarded = <A extends unknown[], R>(verb: Verb, action: (...args: A) => Promise<R>) => {
     return async (...args: A): Promise<R> => {
       if (state !== "open")
         throw new BackendError("closed", "the handle is closed", { verb, backend: backend.name });
-      const result = act(...args);
+      const result = action(...args);
       pending.add(result);
       return result.finally(() => pending.delete(result));
     };

@@ -8,13 +8,13 @@ import type { Reached } from "../mutant.ts";
 export type Events = AsyncIterable<WatchEvent>;
 
 /** The options that a watch was opened with. */
-interface Asked {
+interface Requested {
   readonly isResumed: boolean;
   readonly bufferLimit: number;
 }
 
 /** What a bug does to the events of a watch. */
-export type Distortion = (events: Events, reached: Reached, asked: Asked) => Events;
+export type Distortion = (events: Events, reached: Reached, requested: Requested) => Events;
 
 /** A bug in what every watch delivers. */
 export function distorting(distort: Distortion): Bug {
@@ -22,8 +22,8 @@ export function distorting(distort: Distortion): Bug {
     watch: async (kind, namespace, format, options = {}) => {
       const { since, bufferLimit = 1_024 } = options;
       const watch = await inner.watch(kind, namespace, format, options);
-      const asked = { isResumed: since !== undefined, bufferLimit };
-      return watchWith(watch, distort(watch, reached, asked));
+      const requested = { isResumed: since !== undefined, bufferLimit };
+      return watchWith(watch, distort(watch, reached, requested));
     },
   });
 }

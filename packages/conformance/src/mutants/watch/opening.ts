@@ -46,7 +46,7 @@ export const watchOpeningMutants: readonly Mutant[] = [
     title: "matches a watch's kind by prefix",
     breaks: ["WATCH-009"],
     says: /is outside the watched kind or namespace/,
-    make: inMemory(opening(takesKindsByPrefix)),
+    make: inMemory(opening(matchesKindsByPrefix)),
   },
   {
     id: "watch-registers-late",
@@ -285,7 +285,7 @@ async function* losesFirstMissed(
 }
 
 /** Also delivers the resources of a kind with a longer name. */
-async function takesKindsByPrefix(
+async function matchesKindsByPrefix(
   ...[inner, [kind, namespace, format, options], reached]: Parameters<Parameters<typeof opening>[0]>
 ): ReturnType<StoreBackend["watch"]> {
   const watch = await inner.watch(kind, namespace, format, options);

@@ -68,7 +68,7 @@ function header(report: Report): readonly Markup[] {
     ...(selection === undefined ? {} : { "narrowed to": selection }),
     ...(incomplete === undefined ? {} : { incomplete }),
   };
-  const outcome = isConformant ? "passed" : isUndecided ? "not-judged" : "failed";
+  const outcome = isConformant ? "passed" : isUndecided ? "inconclusive" : "failed";
   const verdict = markup`<strong class="${outcome}">${words}</strong>`;
   const names = subjects.map(({ name }) => markup`<bdi>${name}</bdi>`);
   return [

@@ -9,7 +9,7 @@ import type { Operation } from "../../checkers/linearizability/operation.ts";
 import { showBriefly } from "../../checkers/linearizability/show-history.ts";
 import { findStaleRead, relaxReads } from "../../checkers/sessions.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
-import { isQuickLook } from "../../runner/check-settings.ts";
+import { isQuickMode } from "../../runner/check-settings.ts";
 import {
   abortAtEveryDelay,
   abortOneWrite,
@@ -194,7 +194,7 @@ async function forPrograms(
       await runProgram(program, scheduler, { backends, refs, recorder });
       checkHistory(recorder.history);
     },
-    { seed, numRuns, timeLimitMs: isQuickLook(lives) ? 10_000 : Infinity },
+    { seed, numRuns, timeLimitMs: isQuickMode(lives) ? 10_000 : Infinity },
   );
   if (completed < numRuns) note?.(`quick mode ran ${completed} of ${numRuns} random programs`);
 }

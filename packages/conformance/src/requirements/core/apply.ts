@@ -1,7 +1,7 @@
 /** Core requirements for `apply` and `delete`. */
 
 import { assertEqual, assertRejects } from "../../checkers/assertions.ts";
-import { maxBodyBytesOf } from "../../fixtures/kind-claims.ts";
+import { maxBodyBytesOf } from "../../fixtures/kind-capabilities.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import {
   applyAll,

@@ -16,8 +16,8 @@ import {
   maxBodyBytesOf,
   namedKinds,
   preconditionsOf,
-  takesOtherKinds,
-} from "../../fixtures/kind-claims.ts";
+  acceptsOtherKinds,
+} from "../../fixtures/kind-capabilities.ts";
 import {
   largestManifest,
   largestTriedBody,
@@ -236,7 +236,7 @@ async function bodySizeIsLimited({ backend, capabilities, note }: CheckContext):
         `apply of a ${own.kind} in ${as} that exceeds its kind's maxBodyBytes`,
       );
     }
-  for (const as of ["json", "yaml"].filter((text) => fixtures.takesAnything(text))) {
+  for (const as of ["json", "yaml"].filter((text) => fixtures.acceptsAnything(text))) {
     const wide = fixtures.manifestOf(ref, { format: as, value: "\u20ac".repeat(limit / 3) });
     await assertRejects(
       backend.apply(as, wide.body),
@@ -250,7 +250,7 @@ async function bodySizeIsLimited({ backend, capabilities, note }: CheckContext):
 async function kindsAreAsDeclared({ backend, capabilities }: CheckContext): Promise<void> {
   const fixtures = fixturesOf(backend);
   const { kinds } = capabilities;
-  if (kinds === "any" || takesOtherKinds(kinds)) {
+  if (kinds === "any" || acceptsOtherKinds(kinds)) {
     const { ref, format, body } = fixtures.manifest({ kind: "NeverHeardOf", name: "one" });
     await assertResolves(
       backend.apply(format, body),
@@ -271,7 +271,7 @@ async function kindsAreAsDeclared({ backend, capabilities }: CheckContext): Prom
     });
     await backend.apply(format, body);
   }
-  if (takesOtherKinds(kinds)) return;
+  if (acceptsOtherKinds(kinds)) return;
   const { format } = fixtures;
   const ref = fixtures.ref("one", "default", "NeverHeardOf");
   // HCL can only express the kind Job.
@@ -296,13 +296,13 @@ async function undeclaredPreconditionsAreUnsupported({
 }: CheckContext): Promise<void> {
   const fixtures = fixturesOf(backend);
   const listed = capabilities.kinds === "any" ? [] : namedKinds(capabilities.kinds);
-  const narrowed = listed.filter(
+  const restricted = listed.filter(
     (each) => each.preconditions && each.scope !== "cluster" && fixtures.canWrite(each),
   );
   for (const kind of new Set([
     fixtures.kind,
     fixtures.otherKind,
-    ...narrowed.map((each) => each.kind),
+    ...restricted.map((each) => each.kind),
   ])) {
     const { ref, format, body } = fixtures.manifest({ kind, name: "one" });
     const other = (name: string): Uint8Array => fixtures.manifest({ kind, name, value: 2 }).body;

@@ -10,7 +10,7 @@ import {
 } from "../../checkers/assertions.ts";
 import { assertKept } from "../../checkers/kept-fields.ts";
 import { Fixtures, fixturesOf, type Manifest } from "../../fixtures/fixtures.ts";
-import { formatsOf, textFormatsOf } from "../../fixtures/kind-claims.ts";
+import { formatsOf, textFormatsOf } from "../../fixtures/kind-capabilities.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import {
   applyAll,

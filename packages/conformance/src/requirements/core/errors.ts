@@ -15,7 +15,7 @@ import {
   rejection,
   show,
 } from "../../checkers/assertions.ts";
-import { concat } from "../../fixtures/cbor-spellings.ts";
+import { concat } from "../../fixtures/cbor-encodings.ts";
 import { fixturesOf, type Manifest } from "../../fixtures/fixtures.ts";
 import { snapshotEntry } from "../../fixtures/snapshot-entry.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
@@ -196,7 +196,7 @@ async function messagesKeepSecrets(context: CheckContext): Promise<void> {
     "a large apply",
     backend.apply(format, concat([body, new Uint8Array(room).fill(10)])),
   );
-  if (fixturesOf(backend).takesAnything("native", "yaml", "json"))
+  if (fixturesOf(backend).acceptsAnything("native", "yaml", "json"))
     for (const [own, text, other] of [
       ["yaml", `{p: ${secret}, q: .inf}`, "json"],
       ["json", `{"p":${secret}}`, "yaml"],

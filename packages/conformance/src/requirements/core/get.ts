@@ -5,7 +5,7 @@ import { assertBytes, assertEqual, assertRejects } from "../../checkers/assertio
 import { assertKept } from "../../checkers/kept-fields.ts";
 import { applyNamed, applySamples, assertSamples } from "../../fixtures/apply-manifests.ts";
 import { fixturesOf } from "../../fixtures/fixtures.ts";
-import { keepsBytes } from "../../fixtures/kind-claims.ts";
+import { keepsBytes } from "../../fixtures/kind-capabilities.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { scenario, writeEveryFormat } from "../../scenarios/index.ts";
 import { notApplicable } from "../../scenarios/not-applicable.ts";
@@ -78,7 +78,7 @@ async function translationIsLossless({ backend, capabilities }: CheckContext): P
   ] as const;
   for (const [own, text, other] of pairs) {
     const what = `${own.format} read as ${other.format}`;
-    if (fixtures.takesAnything()) {
+    if (fixtures.acceptsAnything()) {
       await backend.apply(own.format, encoder.encode(text));
       const translated = await backend.get(ref, other.format);
       assertEqual(translated.format, other.format, "format of the translation");
@@ -90,7 +90,7 @@ async function translationIsLossless({ backend, capabilities }: CheckContext): P
     }
     const kind = fixtures.kindIn("yaml", "json") ?? fixtures.kind;
     for (const value of misleadingTexts) {
-      const manifest = fixtures.manifest({ name: "told", kind, value, format: own.format });
+      const manifest = fixtures.manifest({ name: "tricky", kind, value, format: own.format });
       await backend.apply(own.format, manifest.body);
       const translated = await backend.get(manifest.ref, other.format);
       assertEqual(translated.format, other.format, "format of the translation");

@@ -8,7 +8,11 @@ import {
   show,
 } from "../../checkers/assertions.ts";
 import { Fixtures } from "../../fixtures/fixtures.ts";
-import { keepsBytes, maxBodyBytesOf, takesClusterScope } from "../../fixtures/kind-claims.ts";
+import {
+  keepsBytes,
+  maxBodyBytesOf,
+  acceptsClusterScope,
+} from "../../fixtures/kind-capabilities.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { allOf, type Condition, condition } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
@@ -17,7 +21,7 @@ import type { Requirement } from "../requirement.ts";
 const encoder = new TextEncoder();
 
 const acceptsJobs: Condition = condition("the backend accepts jobs in `hcl`", (...setup) =>
-  new Fixtures(...setup).takes("hcl"),
+  new Fixtures(...setup).accepts("hcl"),
 );
 
 /** Whether the backend also accepts jobs that could not run. */
@@ -98,7 +102,7 @@ const jobs: readonly (readonly [body: string, name: string, namespace: string | 
 
 async function jobsAreFound({ backend, capabilities }: CheckContext): Promise<void> {
   for (const [body, name, namespace] of jobs) {
-    if (namespace === null && !takesClusterScope(capabilities, "Job")) continue;
+    if (namespace === null && !acceptsClusterScope(capabilities, "Job")) continue;
     if (body.length > maxBodyBytesOf(capabilities, "Job")) continue;
     const expected = { kind: "Job", name, ...(namespace === null ? {} : { namespace }) };
     const { ref } = await backend.apply("hcl", encoder.encode(body));

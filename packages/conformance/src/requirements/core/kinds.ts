@@ -21,9 +21,9 @@ import {
   keepsBytes,
   maxBodyBytesOf,
   namedKinds,
-  takesName,
-} from "../../fixtures/kind-claims.ts";
-import { restores } from "../../fixtures/snapshot-claims.ts";
+  acceptsName,
+} from "../../fixtures/kind-capabilities.ts";
+import { restores } from "../../fixtures/snapshot-capabilities.ts";
 import { snapshotEntry } from "../../fixtures/snapshot-entry.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { nextTurn } from "../../runner/next-turn.ts";
@@ -40,7 +40,7 @@ export const kindRequirements: readonly Requirement[] = [
     fix: "Check every reference against the kind's `scope` first. `createBackend` does this from `kinds`.",
     appliesTo: condition(
       "a kind's `scope` is `cluster` or `namespaced`",
-      (...setup) => narrowed(setup[0], new Fixtures(...setup), misplaced).length > 0,
+      (...setup) => restricted(setup[0], new Fixtures(...setup), misplaced).length > 0,
     ),
     check: scopesAreAsDeclared,
   }),
@@ -52,7 +52,7 @@ export const kindRequirements: readonly Requirement[] = [
     fix: "Fill in the `defaultNamespace` in every reference, including the ones that you return. `createBackend` does this from `kinds`.",
     appliesTo: condition(
       "a kind has a `defaultNamespace`",
-      (...setup) => narrowed(setup[0], new Fixtures(...setup), defaultNamespaceOf).length > 0,
+      (...setup) => restricted(setup[0], new Fixtures(...setup), defaultNamespaceOf).length > 0,
     ),
     check: defaultNamespacesAreAsDeclared,
   }),
@@ -64,14 +64,14 @@ export const kindRequirements: readonly Requirement[] = [
     fix: "Match the whole name against `names`, with the `u` flag, before writing. `createBackend` does this from `kinds`.",
     appliesTo: condition(
       "a kind's `names` rule out a name",
-      (...setup) => narrowed(setup[0], new Fixtures(...setup), disallowedName).length > 0,
+      (...setup) => restricted(setup[0], new Fixtures(...setup), disallowedName).length > 0,
     ),
     check: namesAreAsDeclared,
   }),
 ];
 
 /** The kinds that declare a restriction, each with the value to test. */
-function narrowed<T>(
+function restricted<T>(
   capabilities: Capabilities,
   fixtures: Fixtures,
   capability: (domain: KindDomain) => T | undefined,
@@ -98,12 +98,12 @@ function defaultNamespaceOf({ defaultNamespace }: KindDomain): string | undefine
 /** A well-formed name that the kind does not allow; undefined if it allows every candidate. */
 function disallowedName(domain: KindDomain): string | undefined {
   const tried = ["Upper", "under_score", "a b", "a/b", "\u00fcml\u00e4ut", "-", "n".repeat(200)];
-  return tried.find((name) => !takesName(domain, name));
+  return tried.find((name) => !acceptsName(domain, name));
 }
 
 async function scopesAreAsDeclared(context: CheckContext): Promise<void> {
   const fixtures = fixturesOf(context.backend);
-  for (const { kind, declared } of narrowed(context.capabilities, fixtures, misplaced)) {
+  for (const { kind, declared } of restricted(context.capabilities, fixtures, misplaced)) {
     const manifest = fixtures.manifest({ kind, name: "misplaced", namespace: declared });
     await assertRejected(context, manifest, "namespace");
   }
@@ -112,7 +112,7 @@ async function scopesAreAsDeclared(context: CheckContext): Promise<void> {
 async function namesAreAsDeclared(context: CheckContext): Promise<void> {
   const { capabilities } = context;
   const fixtures = fixturesOf(context.backend);
-  for (const { kind, declared } of narrowed(capabilities, fixtures, disallowedName)) {
+  for (const { kind, declared } of restricted(capabilities, fixtures, disallowedName)) {
     const isCluster = domainOf(capabilities.kinds, kind)?.scope === "cluster";
     const place = isCluster ? { namespace: null } : {};
     await assertRejected(context, fixtures.manifest({ kind, name: declared, ...place }), "name");
@@ -141,7 +141,7 @@ async function defaultNamespacesAreAsDeclared({
   capabilities,
 }: CheckContext): Promise<void> {
   const fixtures = fixturesOf(backend);
-  for (const { kind, declared: namespace } of narrowed(
+  for (const { kind, declared: namespace } of restricted(
     capabilities,
     fixtures,
     defaultNamespaceOf,

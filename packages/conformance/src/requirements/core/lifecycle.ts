@@ -11,10 +11,10 @@ import {
 import { assertVerbsReject, isRead, verbCalls } from "../../checkers/verb-calls.ts";
 import { applyNamed } from "../../fixtures/apply-manifests.ts";
 import { fixturesOf, type Manifest } from "../../fixtures/fixtures.ts";
-import { restores } from "../../fixtures/snapshot-claims.ts";
+import { restores } from "../../fixtures/snapshot-capabilities.ts";
 import { snapshotEntry } from "../../fixtures/snapshot-entry.ts";
 import type { CheckContext, Instance } from "../../runner/check-context.ts";
-import { isQuickLook } from "../../runner/check-settings.ts";
+import { isQuickMode } from "../../runner/check-settings.ts";
 import { withResultTimeout } from "../../runner/result-timeout.ts";
 import { optional, rewriteOne, scenario, verifyAll, watchAll } from "../../scenarios/index.ts";
 import { coreMust } from "../chapters.ts";
@@ -146,7 +146,7 @@ async function diagnosticsAreTrue(context: CheckContext): Promise<void> {
 }
 
 async function closeWaitsForWrites(context: CheckContext): Promise<void> {
-  const length = isQuickLook(context.lives) ? 20 : 140;
+  const length = isQuickMode(context.lives) ? 20 : 140;
   const names = Array.from({ length }, (_, i) => `accepted-${i}`);
   for (const store of [context, await context.openAnother()]) {
     const writes = names.map((name) => applyNamed(store.backend, name));

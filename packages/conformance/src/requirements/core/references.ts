@@ -155,7 +155,7 @@ async function invalidReferencesAreRejected({
 }: CheckContext): Promise<void> {
   const fixtures = fixturesOf(backend);
   // Store and cache the resources that an empty namespace or a lone surrogate could be confused with.
-  for (const namespace of fixtures.takesAnything() ? [null, "\ufffd"] : []) {
+  for (const namespace of fixtures.acceptsAnything() ? [null, "\ufffd"] : []) {
     const { ref, format, body } = fixtures.manifest({ name: "harmless", namespace });
     await backend.apply(format, body);
     await Promise.all([backend.get(ref, format), backend.list(ref.kind, ref.namespace, format)]);

@@ -3,7 +3,7 @@
 import { BackendError, type StoreBackend } from "@engenho/sdk";
 import { assertBytes, assertEqual, fail, rejection, show } from "../../checkers/assertions.ts";
 import { fixturesOf } from "../../fixtures/fixtures.ts";
-import { keepsBytes } from "../../fixtures/kind-claims.ts";
+import { keepsBytes } from "../../fixtures/kind-capabilities.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import {
   floodExternally,

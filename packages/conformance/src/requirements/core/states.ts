@@ -6,7 +6,7 @@ import { assertVerbsReject } from "../../checkers/verb-calls.ts";
 import { recordWatch } from "../../checkers/watch-recorder.ts";
 import { applyNamed, assertSamples } from "../../fixtures/apply-manifests.ts";
 import { fixturesOf } from "../../fixtures/fixtures.ts";
-import { keepsBytes } from "../../fixtures/kind-claims.ts";
+import { keepsBytes } from "../../fixtures/kind-capabilities.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import {
   applyAll,

@@ -6,18 +6,18 @@ import { assertEqual } from "../../checkers/assertions.ts";
 /** The reference of both manifests. */
 export const trickyReference: ResourceRef = {
   kind: "ConfigMap",
-  name: "told",
+  name: "tricky",
   namespace: "default",
 };
 
-export const trickyJson: string = `{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"told","namespace":"default"},"zeta":1,"alpha":2,
+export const trickyJson: string = `{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"tricky","namespace":"default"},"zeta":1,"alpha":2,
 "big":9007199254740993,"huge":18446744073709551615,"long":0.30000000000000004,"small":1e-7,"negative":-0.5,
 "yes":"yes","on":"on","octal":"0o17","date":"2026-11-21","null":"null","number":"1e3","empty":"","space":" a ","lines":"a\\nb\\n\\nc",
 "crlf":"a\\r\\nb","unicode":"\\u00fc \\ud83d\\ude00","__proto__":{"polluted":true},"a/b: c":"#","list":[null,true,[],{}]}`;
 
 export const trickyYaml: string = `apiVersion: v1
 kind: ConfigMap
-metadata: {name: told, namespace: default}
+metadata: {name: tricky, namespace: default}
 zeta: 1
 alpha: 2
 big: 9007199254740993 # above 2^53

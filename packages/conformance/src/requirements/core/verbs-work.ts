@@ -4,7 +4,7 @@ import type { StoreBackend } from "@engenho/sdk";
 import { assert, assertEqual, assertRejects, assertResolves } from "../../checkers/assertions.ts";
 import { recordWatch } from "../../checkers/watch-recorder.ts";
 import { fixturesOf } from "../../fixtures/fixtures.ts";
-import { doesBoth, snapshots } from "../../fixtures/snapshot-claims.ts";
+import { doesBoth, snapshots } from "../../fixtures/snapshot-capabilities.ts";
 
 /** Writes, reads and removes one resource, and fails unless each verb has the expected effect. */
 export async function assertVerbsWork(backend: StoreBackend, when: string): Promise<void> {

@@ -36,7 +36,7 @@ export interface CrashingStore {
 }
 
 /** Without `steps`, the first crash points are consecutive event loop turns. Later ones are increasingly far apart. */
-const momentsAtEachTurn = 8;
+const pointsAtEachTurn = 8;
 
 /** Opens a fresh store. */
 export async function openCrashingStore(
@@ -48,28 +48,28 @@ export async function openCrashingStore(
     if (by === "cutPower" || kind === "change") take?.();
   });
   const lastWrite: CrashingStore["lastWrite"] = async (write, what, onStep) => {
-    const moments: Promise<CrashImage>[] = [];
+    const points: Promise<CrashImage>[] = [];
     let isDone = false;
     let isClosing = false;
     const taken = (): void => {
       const phase = { isAcknowledged: isDone, isClosing };
       // What a power loss leaves is random, so take two images.
       for (let time = 0; time < (by === "crash" ? 1 : 2); time++) {
-        const moment = store.left(by, onStep).then((end) => ({ end, ...phase }));
-        moment.catch(() => {}); // awaited below
-        moments.push(moment);
+        const point = store.left(by, onStep).then((end) => ({ end, ...phase }));
+        point.catch(() => {}); // awaited below
+        points.push(point);
       }
     };
     if (context.hasSteps) take = taken;
     const written = write().finally(() => (isDone = true));
     written.catch(() => {}); // awaited below
-    for (let moment = 0; !context.hasSteps && !isDone; moment++) {
+    for (let point = 0; !context.hasSteps && !isDone; point++) {
       taken();
-      await pause(moment, written);
+      await pause(point, written);
     }
     await written;
     assert(
-      moments.length > 0,
+      points.length > 0,
       `the subject declares steps: true, but context.step() was never called during ${what}`,
     );
     taken();
@@ -77,7 +77,7 @@ export async function openCrashingStore(
     if (context.hasSteps) await assertResolves(store.backend.close(), `closing after ${what}`);
     take = undefined;
     return await assertResolves(
-      Promise.all(moments),
+      Promise.all(points),
       `opening the store after ${nameOf(by)} during ${what}`,
     );
   };
@@ -85,13 +85,13 @@ export async function openCrashingStore(
 }
 
 /** Waits for the next crash point: one turn at first, later 1, 2, 4, … ms, but no longer than the write takes. */
-async function pause(moment: number, written: Promise<unknown>): Promise<void> {
-  if (moment < momentsAtEachTurn) return nextTurn();
+async function pause(point: number, written: Promise<unknown>): Promise<void> {
+  if (point < pointsAtEachTurn) return nextTurn();
   const done = written.then(
     () => {},
     () => {},
   );
-  await settleWithin(done, 2 ** (moment - momentsAtEachTurn));
+  await settleWithin(done, 2 ** (point - pointsAtEachTurn));
 }
 
 /** The name of a crash kind in messages. */

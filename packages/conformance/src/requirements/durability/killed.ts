@@ -39,13 +39,13 @@ const writesEach = 12;
 /** Each round continues with the store that the previous round left. */
 async function writersAreKilled(context: CheckContext): Promise<void> {
   const { seed, full } = context;
-  const moment = fc.record({
+  const point = fc.record({
     acknowledged: fc.integer({ min: 1, max: clients * writesEach - 8 }),
     turns: fc.integer({ min: 0, max: 6 }),
   });
   let store: Instance = context;
   let before: State = new Map();
-  for (const [round, end] of fc.sample(moment, { seed, numRuns: full ? 10 : 3 }).entries()) {
+  for (const [round, end] of fc.sample(point, { seed, numRuns: full ? 10 : 3 }).entries()) {
     const writes = Array.from({ length: clients }, (_, client) => ownWrites(client, round, before));
     const { acknowledged, open } = await store.killed(scriptOf(store.backend, writes, end));
     const count = acknowledged.reduce((sum, each) => sum + each, 0);

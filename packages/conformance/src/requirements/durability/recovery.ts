@@ -1,9 +1,9 @@
 /** Durability requirements about crashes while a store is being created or recovered. */
 
 import { assertResolves } from "../../checkers/assertions.ts";
-import { restores } from "../../fixtures/snapshot-claims.ts";
+import { restores } from "../../fixtures/snapshot-capabilities.ts";
 import type { CheckContext, Instance } from "../../runner/check-context.ts";
-import { isQuickLook } from "../../runner/check-settings.ts";
+import { isQuickMode } from "../../runner/check-settings.ts";
 import { crashThenWrite, scenarioNeeding } from "../../scenarios/index.ts";
 import { notApplicable } from "../../scenarios/not-applicable.ts";
 import { awaitedLater } from "../../scenarios/pause.ts";
@@ -111,8 +111,8 @@ async function crashWhileRecovering(context: CheckContext): Promise<void> {
     isOpening = false;
     crashPoints += ends.length;
     for (const { end } of opened) await end.discard();
-    for (const [moment, opening] of ends.entries()) {
-      const what = `after a crash during "${nameOf(write)}" and a second crash at step ${moment + 1} of ${ends.length} of recovery`;
+    for (const [point, opening] of ends.entries()) {
+      const what = `after a crash during "${nameOf(write)}" and a second crash at step ${point + 1} of ${ends.length} of recovery`;
       const end = await assertResolves(opening, `opening the store ${what}`);
       const allowed = [start, afterWrite(start, write)];
       assertState(await stateOf(end.backend, what), allowed, `the resources ${what}`);
@@ -133,4 +133,4 @@ async function openStarted(context: CheckContext): Promise<CrashingStore> {
 }
 
 const reopens = ({ subject, lives }: CheckContext): boolean =>
-  subject?.reopen !== undefined && !isQuickLook(lives);
+  subject?.reopen !== undefined && !isQuickMode(lives);

@@ -4,11 +4,11 @@
 
 import type { Capabilities } from "@engenho/sdk";
 import { fixturesOf } from "../../fixtures/fixtures.ts";
-import { maxBodyBytesOf } from "../../fixtures/kind-claims.ts";
+import { maxBodyBytesOf } from "../../fixtures/kind-capabilities.ts";
 import { longestValue } from "../../fixtures/large-manifests.ts";
-import { restores } from "../../fixtures/snapshot-claims.ts";
+import { restores } from "../../fixtures/snapshot-capabilities.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
-import { isQuickLook } from "../../runner/check-settings.ts";
+import { isQuickMode } from "../../runner/check-settings.ts";
 import { mapConcurrently } from "../../runner/map-concurrently.ts";
 import { splittable } from "../../runner/splittable.ts";
 import {
@@ -130,7 +130,7 @@ async function crashLargeWrites(context: CheckContext): Promise<void> {
     value: letter.repeat(longestValue(backend, "a", Math.min(size, room))),
   });
   await crashSequence(context, "crash", [large("a", 2 ** 20), large("b", 2 ** 20)]);
-  if (isQuickLook(context.lives)) return context.note?.("quick mode tested only the largest body");
+  if (isQuickMode(context.lives)) return context.note?.("quick mode tested only the largest body");
   await crashSequence(context, "crash", [large("a", 150_000)]);
   await crashSequence(context, "crash", [large("a", 150_000)], large("b", 1_000));
   for (const last of possibleWrites(capabilities, new Map([["a", ""]]), "short"))
@@ -153,7 +153,7 @@ function crashEverySequence(
   maxWrites: (full: boolean) => number,
 ): Requirement["check"] {
   const check: Requirement["check"] = async (context) => {
-    const deadline = isQuickLook(context.lives) ? performance.now() + quickModeLimitMs : Infinity;
+    const deadline = isQuickMode(context.lives) ? performance.now() + quickModeLimitMs : Infinity;
     const shard = context.lives?.scenario;
     const shortestFirst = sequences(context.capabilities, maxWrites(context.full))
       .toSorted((one, other) => one.length - other.length)
@@ -189,14 +189,14 @@ async function crashSequence(
   }
   const after = afterWrite(before, last);
   const what = writes.map(nameOf).join(", then ");
-  const moments = await lastWrite(() => perform(store.backend, last), what);
-  for (const [number, { end, isAcknowledged, isClosing }] of moments.entries()) {
+  const points = await lastWrite(() => perform(store.backend, last), what);
+  for (const [number, { end, isAcknowledged, isClosing }] of points.entries()) {
     const phase = isClosing
       ? "while the store was closing after"
       : isAcknowledged
         ? "right after"
         : "during";
-    const when = `after ${nameOfCrash(by)} ${phase} the last write of "${what}" (crash point ${number + 1} of ${moments.length})`;
+    const when = `after ${nameOfCrash(by)} ${phase} the last write of "${what}" (crash point ${number + 1} of ${points.length})`;
     const allowed = isAcknowledged ? [after] : between(before, last, context.capabilities);
     assertState(await stateOf(end.backend, when), allowed, `the resources ${when}`);
     // Leftovers that block a write also occur in short sequences, so long ones skip this check.

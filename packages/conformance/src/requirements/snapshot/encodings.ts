@@ -2,9 +2,9 @@
 
 import { formatReference, type ResourceRef } from "@engenho/sdk";
 import { assert, assertBytes, assertEqual } from "../../checkers/assertions.ts";
-import { CborSpelling } from "../../fixtures/cbor-spellings.ts";
+import { CborEncoder } from "../../fixtures/cbor-encodings.ts";
 import { fixturesOf, type Manifest } from "../../fixtures/fixtures.ts";
-import { formatsOf, keepsBytes, takesClusterScope } from "../../fixtures/kind-claims.ts";
+import { formatsOf, keepsBytes, acceptsClusterScope } from "../../fixtures/kind-capabilities.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { snapshotMust } from "../chapters.ts";
 import { supportsRestore } from "../conditions.ts";
@@ -32,12 +32,12 @@ interface Encoding {
   ) => Uint8Array;
 }
 
-const plain = new CborSpelling();
-const long = new CborSpelling({ long: true });
+const plain = new CborEncoder();
+const long = new CborEncoder({ long: true });
 
 type Pairs = readonly (readonly [string, Uint8Array])[];
 
-function envelopePairs(cbor: CborSpelling, { ref, format }: Manifest, payload: Uint8Array): Pairs {
+function envelopePairs(cbor: CborEncoder, { ref, format }: Manifest, payload: Uint8Array): Pairs {
   return [
     ["ref", cbor.reference(ref)],
     ["format", cbor.text(format)],
@@ -132,7 +132,7 @@ async function everyEncodingIsRead({ backend, capabilities }: CheckContext): Pro
     fixtures.format === "native"
       ? (formats.find((one) => one !== "native") ?? "native")
       : fixtures.format;
-  const scopes = takesClusterScope(capabilities, fixtures.kind) ? [null] : [];
+  const scopes = acceptsClusterScope(capabilities, fixtures.kind) ? [null] : [];
   const manifests = [...scopes, "default"].map((namespace) =>
     fixtures.manifest({ name: "spelt", namespace, value: "a value of more than 23 bytes", format }),
   );

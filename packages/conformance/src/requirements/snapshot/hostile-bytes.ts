@@ -1,13 +1,13 @@
 /** Small inputs designed to make a decoder allocate too much, recurse too deeply or never finish. */
 
 import type { ResourceRef } from "@engenho/sdk";
-import { CborSpelling, concat } from "../../fixtures/cbor-spellings.ts";
+import { CborEncoder, concat } from "../../fixtures/cbor-encodings.ts";
 
 /** The nesting depth, far beyond what a recursive decoder's stack allows. */
 const depth = 100_000;
 
 const giant = new Uint8Array(8).fill(0xff);
-const cbor = new CborSpelling();
+const cbor = new CborEncoder();
 
 function repeated(...bytes: readonly number[]): Uint8Array {
   const whole = new Uint8Array(depth * bytes.length);

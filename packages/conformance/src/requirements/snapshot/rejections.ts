@@ -8,9 +8,9 @@ import {
   type SnapshotEntry,
   type StoreBackend,
 } from "@engenho/sdk";
-import { CborSpelling, concat } from "../../fixtures/cbor-spellings.ts";
+import { CborEncoder, concat } from "../../fixtures/cbor-encodings.ts";
 import { Fixtures, fixturesOf, nativeManifest } from "../../fixtures/fixtures.ts";
-import { maxBodyBytesOf, takesClusterScope } from "../../fixtures/kind-claims.ts";
+import { maxBodyBytesOf, acceptsClusterScope } from "../../fixtures/kind-capabilities.ts";
 import { largestTriedBody, limitedKinds } from "../../fixtures/large-manifests.ts";
 import { snapshotEntry } from "../../fixtures/snapshot-entry.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
@@ -92,7 +92,7 @@ export const snapshotRejectionRequirements: readonly Requirement[] = [
   }),
 ];
 
-const cbor = new CborSpelling();
+const cbor = new CborEncoder();
 
 /** Fails unless every snapshot is rejected without any effect on reads or watches. */
 function assertAllRejected(
@@ -167,7 +167,7 @@ async function oneBadEntryIsRejected(context: CheckContext): Promise<void> {
   const stranger = snapshotEntry(fixtures.manifest({ name: "stranger" }));
   const ref = fixtures.ref("offender/../../x");
   const { kind, name } = offender.ref;
-  const bare = takesClusterScope(context.capabilities, kind) ? { kind, name } : offender.ref;
+  const bare = acceptsClusterScope(context.capabilities, kind) ? { kind, name } : offender.ref;
   const having = (envelope: Uint8Array): readonly SnapshotEntry[] => [{ ...offender, envelope }];
   const bad: readonly (readonly [string, readonly SnapshotEntry[], ErrorCode])[] = [
     ["a reference twice", [offender, offender], "corrupt"],

@@ -3,7 +3,7 @@
 import { applySamples, assertSamples } from "../../fixtures/apply-manifests.ts";
 import { Fixtures } from "../../fixtures/fixtures.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
-import { isQuickLook } from "../../runner/check-settings.ts";
+import { isQuickMode } from "../../runner/check-settings.ts";
 import {
   applyAll,
   applyOtherEncodings,
@@ -143,7 +143,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     fix: "Keep the envelope's `format` key.",
     appliesTo: allOf(
       supportsSnapshotAndRestore,
-      condition("the backend accepts `yaml`", (...setup) => new Fixtures(...setup).takes("yaml")),
+      condition("the backend accepts `yaml`", (...setup) => new Fixtures(...setup).accepts("yaml")),
     ),
     check: scenario(applyAll(), applyOtherEncodings(), moveToNewStore()),
   }),
@@ -234,7 +234,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
 async function samplesTravel(context: CheckContext): Promise<void> {
   if (!context.samples.some(({ format }) => context.capabilities.formats.includes(format)))
     context.skip("the subject has no sample in a format of the backend");
-  const samples = await applySamples(context, !isQuickLook(context.lives));
+  const samples = await applySamples(context, !isQuickMode(context.lives));
   const { backend } = await context.openAnother();
   await backend.restore(await context.backend.snapshot());
   await assertSamples(backend, samples, " in the other store");

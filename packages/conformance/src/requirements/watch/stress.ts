@@ -1,6 +1,6 @@
 /** The long scenarios of the watch profile. Sizes slightly exceed common page, batch and log sizes: 128, 1,024 and 2,048. */
 
-import { isQuickLook } from "../../runner/check-settings.ts";
+import { isQuickMode } from "../../runner/check-settings.ts";
 import {
   applyAll,
   applyMany,
@@ -48,7 +48,7 @@ export const watchStressRequirements: readonly Requirement[] = [
     fix: "Check idle timeouts and anything that expires with age. After reconnecting, continue from the last position.",
     check: (context) => {
       const isThorough = (context.lives?.seconds ?? 0) >= 120;
-      const seconds = isQuickLook(context.lives) ? 1 : isThorough ? 65 : 5;
+      const seconds = isQuickMode(context.lives) ? 1 : isThorough ? 65 : 5;
       return scenario(
         applyAll(),
         saveListCursors(),

@@ -2,8 +2,8 @@
 
 import { BackendError, referenceKey } from "@engenho/sdk";
 import { fail, isOutage, rejection } from "../../checkers/assertions.ts";
-import { keepsBytes } from "../../fixtures/kind-claims.ts";
-import { restores } from "../../fixtures/snapshot-claims.ts";
+import { keepsBytes } from "../../fixtures/kind-capabilities.ts";
+import { restores } from "../../fixtures/snapshot-capabilities.ts";
 import { settleWithin } from "../../runner/deadline.ts";
 import { errorLine } from "../../runner/error-line.ts";
 import { nextTurn } from "../../runner/next-turn.ts";
@@ -24,23 +24,23 @@ import { watchAll } from "./watches.ts";
 /** Makes conditional writes right after another client has made their revision stale, without a read in between. */
 export function writeWithStaleRevision(): Step {
   return step(async (scenario, random) => {
-    for (const act of ["replaces", "removes", "changes and changes back"])
+    for (const action of ["replaces", "removes", "changes and changes back"])
       for (const verb of ["replace", "delete", "create"] as const) {
         const [ref] = random.some(
           scenario.population.refs.filter((each) => scenario.supports(verb, each)),
           1,
         );
-        if (ref === undefined || (verb === "create" && act !== "replaces")) continue;
+        if (ref === undefined || (verb === "create" && action !== "replaces")) continue;
         const revision = () => scenario.model.present.get(referenceKey(ref))?.revision ?? "absent";
         const own = scenario.change(random, ref, 0);
-        const what = `a conditional ${verb} of ${describeReference(ref)}, which another client ${verb === "create" ? "creates" : act} first`;
+        const what = `a conditional ${verb} of ${describeReference(ref)}, which another client ${verb === "create" ? "creates" : action} first`;
         scenario.record(what);
         await (verb === "create" ? scenario.delete(ref) : scenario.write(own));
         const ifRevision = revision();
         const write = scenario.change(random, ref, verb === "delete" ? 1 : 0);
-        await externalWrite(scenario, scenario.change(random, ref, act === "removes" ? 1 : 0));
-        if (act.endsWith("back")) await externalWrite(scenario, own);
-        const isGone = verb === "delete" && act === "removes";
+        await externalWrite(scenario, scenario.change(random, ref, action === "removes" ? 1 : 0));
+        if (action.endsWith("back")) await externalWrite(scenario, own);
+        const isGone = verb === "delete" && action === "removes";
         await scenario.assertRejected(
           what,
           scenario.issue(write, { ifRevision }),
@@ -51,7 +51,7 @@ export function writeWithStaleRevision(): Step {
         if (
           verb !== "create" &&
           !isGone &&
-          scenario.supports(act === "removes" ? "create" : verb, ref)
+          scenario.supports(action === "removes" ? "create" : verb, ref)
         )
           await scenario.write(
             write,

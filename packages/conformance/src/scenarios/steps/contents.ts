@@ -2,8 +2,8 @@
 
 import { BackendError, referenceKey, type ResourceRef } from "@engenho/sdk";
 import { rejection } from "../../checkers/assertions.ts";
-import { maxBodyBytesOf } from "../../fixtures/kind-claims.ts";
-import { snapshots } from "../../fixtures/snapshot-claims.ts";
+import { maxBodyBytesOf } from "../../fixtures/kind-capabilities.ts";
+import { snapshots } from "../../fixtures/snapshot-capabilities.ts";
 import { weirdNames } from "../../fixtures/weird-names.ts";
 import { describeEntry, type Entry, neighbours, trickyString, words } from "../bodies.ts";
 import { withRevision } from "../conditions.ts";

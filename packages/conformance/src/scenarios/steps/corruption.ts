@@ -4,7 +4,7 @@ import { type ApplyResult, referenceKey, type Revision } from "@engenho/sdk";
 import { assertEqual, assertRejects, rejection } from "../../checkers/assertions.ts";
 import { recordWatch } from "../../checkers/watch-recorder.ts";
 import { fixturesOf } from "../../fixtures/fixtures.ts";
-import { restores, snapshots } from "../../fixtures/snapshot-claims.ts";
+import { restores, snapshots } from "../../fixtures/snapshot-capabilities.ts";
 import type { Damage } from "../../runner/subject.ts";
 import type { Entry } from "../bodies.ts";
 import { withRevision } from "../conditions.ts";

@@ -4,7 +4,7 @@ import { BackendError } from "@engenho/sdk";
 import { assertEqual, fail, rejection } from "../../checkers/assertions.ts";
 import { assertVerbsReject } from "../../checkers/verb-calls.ts";
 import { fixturesOf } from "../../fixtures/fixtures.ts";
-import { restores } from "../../fixtures/snapshot-claims.ts";
+import { restores } from "../../fixtures/snapshot-capabilities.ts";
 import type { Instance } from "../../runner/check-context.ts";
 import { nextTurn } from "../../runner/next-turn.ts";
 import { closeAndReopen, continueWithImage, replaceWithNewStore } from "../lifecycle.ts";
@@ -72,10 +72,11 @@ export function crashDuring({
         ? buildSnapshot(scenario, random, size)
         : undefined;
     const finest = scenario.context.hasSteps && scenario.isOriginal ? "step" : "turn";
-    const moment = at === undefined && random.chance(0.3) ? "answer" : finest;
-    const index = at ?? random.below(moment === "turn" ? 6 : moment === "step" ? 3 * size : size);
+    const crashPoint = at === undefined && random.chance(0.3) ? "answer" : finest;
+    const index =
+      at ?? random.below(crashPoint === "turn" ? 6 : crashPoint === "step" ? 3 * size : size);
     const point = { answer: "acknowledgement", turn: "event loop turn", step: "storage step" }[
-      moment
+      crashPoint
     ];
     scenario.record(
       `${built ? `restore ${built.text}` : `start ${plural(size, "concurrent write")}`}; ${by === "crash" ? "crash" : "lose power"} at ${point} ${index + 1}; open the crash image`,
@@ -83,7 +84,8 @@ export function crashDuring({
     let left: Promise<Instance> | undefined;
     let pointsPassed = 0;
     const end = (): Promise<Instance> => (left ??= awaitedLater(scenario.instance.left(by)));
-    const reach = (one: string): void => void (one === moment && pointsPassed++ === index && end());
+    const reach = (one: string): void =>
+      void (one === crashPoint && pointsPassed++ === index && end());
     scenario.steps.listener = () => reach("step");
     const possible: Possible = new Map();
     const calls = issueAll(
@@ -97,7 +99,7 @@ export function crashDuring({
       if (built === undefined) reach("answer");
     });
     const all = awaitedLater(Promise.all(calls));
-    for (let turn = 0; moment === "turn" && turn <= index; turn++)
+    for (let turn = 0; crashPoint === "turn" && turn <= index; turn++)
       await nextTurn().then(() => reach("turn"));
     await scenario.awaitLongCall("writes before a crash", all);
     scenario.steps.listener = undefined;

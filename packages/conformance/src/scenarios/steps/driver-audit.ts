@@ -2,7 +2,7 @@
 
 import type { ResourceRef } from "@engenho/sdk";
 import { assertBytes, fail } from "../../checkers/assertions.ts";
-import { keepsBytes } from "../../fixtures/kind-claims.ts";
+import { keepsBytes } from "../../fixtures/kind-capabilities.ts";
 import { refOf } from "../model.ts";
 import { describeReference } from "../references.ts";
 import { type Step, step } from "../step.ts";

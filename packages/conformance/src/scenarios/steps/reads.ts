@@ -2,7 +2,7 @@
 
 import { BackendError, compareReferences, referenceKey, type ResourceRef } from "@engenho/sdk";
 import { assertBytes } from "../../checkers/assertions.ts";
-import { restores, snapshots } from "../../fixtures/snapshot-claims.ts";
+import { restores, snapshots } from "../../fixtures/snapshot-capabilities.ts";
 import { refOf, snapshotOf } from "../model.ts";
 import { needs } from "../needs.ts";
 import { awaitedLater, paces, pause } from "../pause.ts";
@@ -183,9 +183,9 @@ export function readDuringOneWrite({
     // A long body is slow to read, which lets the write overtake the read.
     const old = bodies.randomEntry(random, ref, random.pick(["small", "small", "large"]));
     const entry = verb === "delete" ? undefined : bodies.fresh(random, ref, old.as);
-    const asked = scenario.format(random, ref.kind);
-    const format = [old, entry ?? old].every((each) => formatShown(each, asked) === asked)
-      ? asked
+    const requested = scenario.format(random, ref.kind);
+    const format = [old, entry ?? old].every((each) => formatShown(each, requested) === requested)
+      ? requested
       : old.as;
     scenario.record(
       `${verb} ${describeReference(ref)} while gets and lists as ${format} are in flight, and read it again`,

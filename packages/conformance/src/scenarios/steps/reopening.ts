@@ -2,7 +2,7 @@
 
 import { BackendError, referenceKey, type ResourceRef } from "@engenho/sdk";
 import { assertEqual, fail, rejection, show } from "../../checkers/assertions.ts";
-import { restores } from "../../fixtures/snapshot-claims.ts";
+import { restores } from "../../fixtures/snapshot-capabilities.ts";
 import type { Entry } from "../bodies.ts";
 import { withRevision } from "../conditions.ts";
 import { closeAndReopen, continueWithImage, replaceWithNewStore } from "../lifecycle.ts";

@@ -8,8 +8,8 @@ import {
   type ResourceRef,
 } from "@engenho/sdk";
 import { fail, rejection, show } from "../../checkers/assertions.ts";
-import { CborSpelling } from "../../fixtures/cbor-spellings.ts";
-import { doesBoth, restores, snapshots } from "../../fixtures/snapshot-claims.ts";
+import { CborEncoder } from "../../fixtures/cbor-encodings.ts";
+import { doesBoth, restores, snapshots } from "../../fixtures/snapshot-capabilities.ts";
 import { settleWithin } from "../../runner/deadline.ts";
 import { nextTurn } from "../../runner/next-turn.ts";
 import type { Entry } from "../bodies.ts";
@@ -76,15 +76,15 @@ export function takeSnapshot(): Step {
 /** Calls `look` on each of the first event loop turns of a call, then at growing intervals, until the call settles. */
 async function during(
   call: Promise<unknown>,
-  check: (moment: number) => Promise<unknown>,
+  check: (point: number) => Promise<unknown>,
   turns = 5,
 ): Promise<void> {
   let isOver = false;
   const settled = rejection(call).finally(() => (isOver = true));
   const checks = [];
-  for (let moment = 0; !isOver && moment < turns + 11; moment++) {
-    checks.push(awaitedLater(check(moment)));
-    await (moment < turns ? nextTurn() : settleWithin(settled, 3 ** (moment - turns)));
+  for (let point = 0; !isOver && point < turns + 11; point++) {
+    checks.push(awaitedLater(check(point)));
+    await (point < turns ? nextTurn() : settleWithin(settled, 3 ** (point - turns)));
     // Limit concurrent reads, because a server has a limited number of connections.
     await checks.at(-25);
   }
@@ -105,9 +105,9 @@ export function restoreWhileReading({ count = 1 }: { readonly count?: number } =
       (scenario.others.length === 0 && !capabilities.externalWrites);
     const states = [model.entries(), built.entries];
     const { kind } = scenario.population.places[0];
-    const check = async (moment: number): Promise<void> => {
+    const check = async (point: number): Promise<void> => {
       if (capabilities.restore !== "atomic" || !isAlone) return;
-      if (moment === 1 && scenario.canWatch)
+      if (point === 1 && scenario.canWatch)
         await scenario.watches.open({
           kind,
           namespace: undefined,
@@ -117,7 +117,7 @@ export function restoreWhileReading({ count = 1 }: { readonly count?: number } =
         const reading = await readMany(scenario, verb, kind, "during a restore (SNAP-018)");
         assertAmong(scenario, { ...reading, isInstant: true }, states);
       };
-      await Promise.all([read("list"), snapshots(capabilities) && moment < 4 && read("snapshot")]);
+      await Promise.all([read("list"), snapshots(capabilities) && point < 4 && read("snapshot")]);
     };
     const calls = Promise.all([check(0), during(scenario.restore(built), check)]);
     // Read through another handle, because the restoring handle may hide intermediate states.
@@ -332,7 +332,7 @@ export function restoreShuffled({ count = 1 }: { readonly count?: number } = {})
 }
 
 function inOrder(entries: readonly Entry[]): Uint8Array {
-  return new CborSpelling().array(entries.map((entry) => encodeSnapshot([entry]).subarray(1)));
+  return new CborEncoder().array(entries.map((entry) => encodeSnapshot([entry]).subarray(1)));
 }
 
 /**

@@ -1,8 +1,8 @@
 /** Steps of a single client that waits for each result. */
 
 import { encodeEnvelope, type ErrorCode, referenceKey, type Revision } from "@engenho/sdk";
-import { preconditionsOf } from "../../fixtures/kind-claims.ts";
-import { restores, snapshots } from "../../fixtures/snapshot-claims.ts";
+import { preconditionsOf } from "../../fixtures/kind-capabilities.ts";
+import { restores, snapshots } from "../../fixtures/snapshot-capabilities.ts";
 import { describeEntry, type Entry } from "../bodies.ts";
 import { anyCondition, unconditional, withRevision } from "../conditions.ts";
 import { plural } from "../plural.ts";

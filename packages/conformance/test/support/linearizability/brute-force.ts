@@ -41,15 +41,15 @@ export function hasOrder(operations: readonly Operation[], anyStart = false): bo
     }
     return false;
   };
-  const telling = operations.filter(
+  const reporting = operations.filter(
     ({ input, result }) =>
       result.type !== "refused" && !(input.verb === "get" && result.type === "unknown"),
   );
-  if (explore(telling, undefined, new Set(), -Infinity)) return true;
+  if (explore(reporting, undefined, new Set(), -Infinity)) return true;
   if (!anyStart) return false;
   return [...bodies].some((body) =>
     [...mentioned, "another revision"].some((revision) =>
-      explore(telling, { body, revision }, new Set([revision]), -Infinity),
+      explore(reporting, { body, revision }, new Set([revision]), -Infinity),
     ),
   );
 }

@@ -7,7 +7,7 @@ import type { Operation } from "../../../src/checkers/linearizability/operation.
 export type Checker = (history: readonly Operation[]) => "ok" | "illegal" | "unknown";
 
 /** The real checker. */
-export const soundChecker: Checker = (history) => checkLinearizability(history).verdict;
+export const correctChecker: Checker = (history) => checkLinearizability(history).verdict;
 
 /** A bug, and whether it gives wrong verdicts on legal or on illegal histories. */
 export interface CheckerMutant {
@@ -94,18 +94,18 @@ export const checkerMutants: readonly CheckerMutant[] = [
     title: "checks only the first resource",
     isWrongAbout: "illegal",
     check: (history) =>
-      soundChecker(history.filter(({ resource }) => resource === history[0]?.resource)),
+      correctChecker(history.filter(({ resource }) => resource === history[0]?.resource)),
   },
   {
     title: "accepts a history with a legal prefix",
     isWrongAbout: "illegal",
-    check: (history) => soundChecker(history.slice(0, -1)),
+    check: (history) => correctChecker(history.slice(0, -1)),
   },
 ];
 
 function changing(change: (each: Operation) => Operation | undefined): Checker {
   return (history) =>
-    soundChecker(
+    correctChecker(
       history.flatMap((each) => {
         const changed = change(each);
         return changed === undefined ? [] : [changed];

@@ -20,7 +20,7 @@ export interface Simulation {
   /** Whether every body is unique. Default: bodies repeat, so that some applies are `unchanged`. */
   readonly uniqueBodies?: boolean;
   /** Called for every change, when it takes effect. */
-  readonly tell?: (change: SimulatedChange) => void;
+  readonly report?: (change: SimulatedChange) => void;
 }
 
 /** A change of a resource. A delete has the last body and revision. */
@@ -85,7 +85,7 @@ export function simulate(random: Random, options: Simulation): readonly Operatio
     const state = register.present ?? before;
     if (register.present !== before && state !== undefined) {
       const type = before === undefined ? "added" : register.present ? "modified" : "deleted";
-      options.tell?.({ type, resource: `resource ${each.resource}`, ...state, at: now });
+      options.report?.({ type, resource: `resource ${each.resource}`, ...state, at: now });
     }
     // A client knows only the results that it received.
     if ("revision" in each.result && !late.includes(each))

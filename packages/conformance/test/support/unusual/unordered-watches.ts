@@ -83,7 +83,7 @@ class UnorderedReader {
         this.#seen.add(read.value.cursor);
         if (!this.#ahead.has(read.value.cursor)) this.#held.push(read.value);
       } else if (this.#held.length > 0) {
-        return { done: false, value: this.#tell() };
+        return { done: false, value: this.#report() };
       } else if (read !== undefined) {
         this.#reading = undefined;
         return read.done === true ? read : { done: false, value: this.#passOn(read.value) };
@@ -103,7 +103,7 @@ class UnorderedReader {
   }
 
   /** The oldest change of the resource that was written last. */
-  #tell(): WatchEvent {
+  #report(): WatchEvent {
     const key = ({ resource }: ChangeEvent): string => referenceKey(resource.ref);
     const last = this.#held.at(-1) as ChangeEvent;
     const event = this.#held.find((each) => key(each) === key(last)) as ChangeEvent;

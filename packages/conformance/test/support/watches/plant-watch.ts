@@ -48,7 +48,7 @@ function atChange(
 /** Removes a superseded modification from a single, unfinished watch, so that only the history reveals the gap. */
 const lostAlone: WatchPlant["plant"] = ({ history, watches: [whole] }) => {
   if (whole === undefined) return undefined;
-  const told = livePlaces(whole).map((place) => ({ place, event: whole.events[place] }));
+  const reported = livePlaces(whole).map((place) => ({ place, event: whole.events[place] }));
   const writeOf = (event: ObservedEvent | undefined): Operation | undefined =>
     history.find(
       ({ result }) =>
@@ -56,9 +56,9 @@ const lostAlone: WatchPlant["plant"] = ({ history, watches: [whole] }) => {
         event?.type === "modified" &&
         result.revision === event.revision,
     );
-  const lost = told.find(({ event }) => {
+  const lost = reported.find(({ event }) => {
     const write = writeOf(event);
-    return told.some(({ event: other }) => {
+    return reported.some(({ event: other }) => {
       const later = writeOf(other);
       return (
         write?.resource === later?.resource && (later?.call ?? 0) > (write?.return ?? Infinity)

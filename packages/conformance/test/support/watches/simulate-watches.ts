@@ -20,7 +20,7 @@ export function simulateWatches(random: Random): Watched {
   const changes: SimulatedChange[] = [];
   const history = simulate(random, {
     ...{ clients: 2 + random.below(4), calls: 20, resources: 2, unknown: 10, uniqueBodies: true },
-    tell: (change) => changes.push(change),
+    report: (change) => changes.push(change),
   });
   const story = new Story(changes);
   const whole = story.watch("whole", random, { from: 0 });

@@ -35,21 +35,21 @@ export async function refuseSecond(backend: string): Promise<never> {
 }
 
 /** A change that a handle has yet to report. */
-export interface Told {
+export interface Reported {
   readonly change: StoreChange;
   /** Whether this handle made the change. Its caller then waits until readers see it. */
   readonly isOwn: boolean;
 }
 
 /** How a handle reports the changes of its system. */
-export interface Telling {
+export interface Reporting {
   /** The delay of external changes, in steps of 5 ms. */
   readonly lag: number;
   /** Combines all pending changes into one event. */
-  readonly arrange: (told: readonly Told[]) => readonly StoreChange[];
+  readonly arrange: (reported: readonly Reported[]) => readonly StoreChange[];
 }
 
-const atOnce: Telling = { lag: 0, arrange: (told) => told.map(({ change }) => change) };
+const atOnce: Reporting = { lag: 0, arrange: (reported) => reported.map(({ change }) => change) };
 
 /** A system that several handles and external clients write to. Its nth change has position n. */
 export class SharedSystem {
@@ -73,7 +73,7 @@ export class SharedSystem {
   }
 
   /** A handle of the system. */
-  driver(closed: () => void, telling: Telling = atOnce): Driver {
+  driver(closed: () => void, reporting: Reporting = atOnce): Driver {
     const driver: Driver = {
       load: async () => ({
         position: BigInt(this.#log.length),
@@ -82,7 +82,7 @@ export class SharedSystem {
       put: async (entry, expected) => this.put(entry, expected, driver),
       remove: async (ref, expected) => this.remove(ref, expected, driver),
       sync: async () => BigInt(this.#log.length),
-      changes: async (from, signal) => this.#follow(from, signal, driver, telling),
+      changes: async (from, signal) => this.#follow(from, signal, driver, reporting),
       close: async () => closed(),
     };
     return driver;
@@ -92,9 +92,9 @@ export class SharedSystem {
     from: bigint,
     signal: AbortSignal,
     reader: Driver,
-    { lag, arrange }: Telling,
+    { lag, arrange }: Reporting,
   ): AsyncGenerator<FeedEvent> {
-    const since = (position: bigint): Told[] =>
+    const since = (position: bigint): Reported[] =>
       this.#log
         .slice(Number(position))
         .map(({ change, writer }) => ({ change, isOwn: writer === reader }));
@@ -106,9 +106,9 @@ export class SharedSystem {
       }
       for (let waited = 0; waited < lag && !since(position).some(({ isOwn }) => isOwn); waited++)
         await sleep(5);
-      const told = since(position);
+      const reported = since(position);
       position = BigInt(this.#log.length);
-      yield { type: "changes", position, changes: arrange(told) };
+      yield { type: "changes", position, changes: arrange(reported) };
     }
   }
 

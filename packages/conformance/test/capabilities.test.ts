@@ -12,11 +12,11 @@ import {
   wrapSubject,
 } from "../src/index.ts";
 import { delegate } from "./support/delegate.ts";
-import { type Claims, durableMemory } from "./support/durable-memory.ts";
+import { type Declared, durableMemory } from "./support/durable-memory.ts";
 import { shareOf } from "./support/share.ts";
 
 /** The weaker values of each capability. */
-const denials: Readonly<Record<string, Claims>> = {
+const denials: Readonly<Record<string, Declared>> = {
   "no snapshot, no restore": {
     snapshot: "none",
     restore: "none",
@@ -50,16 +50,19 @@ const denials: Readonly<Record<string, Claims>> = {
   "read-your-writes": { reads: "read-your-writes" },
 };
 
-const memory = (claims: Claims): Subject =>
-  defineSubject({ name: "in-memory", open: () => createInMemoryBackend({ capabilities: claims }) });
+const memory = (declared: Declared): Subject =>
+  defineSubject({
+    name: "in-memory",
+    open: () => createInMemoryBackend({ capabilities: declared }),
+  });
 
 const failuresOf = async (
   subject: Subject,
   filter?: string,
-  asked: readonly Requirement[] = requirements,
+  requested: readonly Requirement[] = requirements,
 ): Promise<string[]> => {
   const lives = { seed: 1, thoroughSeconds: 0.3 };
-  const report = await runSuite([subject], asked, { ...lives, full: false, filter });
+  const report = await runSuite([subject], requested, { ...lives, full: false, filter });
   const failed = report.subjects[0]?.requirements.filter(({ status }) => status !== "passed") ?? [];
   expect(isConformant(report)).toBe(failed.length === 0);
   return failed.map(({ id, message }) => `${id} ${message}`);
@@ -82,24 +85,24 @@ const bearsOn: Readonly<Record<string, string>> = {
   "preconditions for the second kind only": "/^(CORE|CONC)-/",
   "no preconditions for the first kind": "/^(CORE|CONC)-/",
   "read-your-writes": "CONC-",
-  // sound-backends.test.ts judges backends with these.
+  // correct-backends.test.ts tests backends with these.
   "native only": "CORE-01",
   "json only": "CORE-01",
   "small bodies": "CORE-01",
 };
 
 describe("claiming less is conformant", () => {
-  test.each(Object.entries(denials))("%s", async (name, claims) => {
+  test.each(Object.entries(denials))("%s", async (name, declared) => {
     const filter = process.env["SOAK"] === "true" ? undefined : bearsOn[name];
-    const asked = shareOf(requirements, Object.keys(denials).indexOf(name));
-    expect(await failuresOf(memory(claims), filter, asked)).toEqual([]);
+    const requested = shareOf(requirements, Object.keys(denials).indexOf(name));
+    expect(await failuresOf(memory(declared), filter, requested)).toEqual([]);
   });
 });
 
 /** The same backends with different declared capabilities. */
-function claiming(subject: Subject, claims: Claims): Subject {
+function declaring(subject: Subject, declared: Declared): Subject {
   return wrapSubject(subject, (backend) =>
-    delegate(backend, { capabilities: { ...backend.capabilities, ...claims } }),
+    delegate(backend, { capabilities: { ...backend.capabilities, ...declared } }),
   );
 }
 
@@ -111,7 +114,7 @@ type Fields = Record<string, unknown>;
 const addStatus = (live: Fields): Fields => ({ ...live, status: { ready: true } });
 
 /** A system that modifies its objects, so the JSON that is read differs from what was applied. */
-function altered(claims: Claims, alter: (live: Fields) => Fields): Subject {
+function altered(declared: Declared, alter: (live: Fields) => Fields): Subject {
   const open = async (): Promise<StoreBackend> => {
     const backend = await createInMemoryBackend({ capabilities: { formats: ["json"] } });
     const get: StoreBackend["get"] = async (...args) => {
@@ -121,7 +124,7 @@ function altered(claims: Claims, alter: (live: Fields) => Fields): Subject {
     };
     return delegate(backend, { get });
   };
-  return claiming({ name: "altered", open }, { formats: ["json"], ...claims });
+  return declaring({ name: "altered", open }, { formats: ["json"], ...declared });
 }
 
 test("requirements that need a missing reopen hook are skipped", async () => {
@@ -141,23 +144,23 @@ test("a system that adds fields of its own conforms if it declares semantic fide
 });
 
 describe("a capability that cannot be tested is skipped, not passed", () => {
-  const untried: readonly (readonly [claim: string, subject: Subject, id: string])[] = [
+  const untried: readonly (readonly [capability: string, subject: Subject, id: string])[] = [
     [
       "power-loss durability without a cutPower hook",
-      claiming(durableMemory({}), { durability: "power-loss" }),
+      declaring(durableMemory({}), { durability: "power-loss" }),
       "CORE-105",
     ],
     [
       "external writes without a way to make one",
-      claiming(memory({}), { externalWrites: true }),
+      declaring(memory({}), { externalWrites: true }),
       "CORE-020",
     ],
   ];
 
   test.each(untried)("%s", async (_, subject, id) => {
     const report = await runSuite([subject], requirements, { seed: 1, full: false, filter: id });
-    const [judged] = report.subjects[0]?.requirements ?? [];
-    expect(judged?.status).not.toBe("passed");
+    const [tested] = report.subjects[0]?.requirements ?? [];
+    expect(tested?.status).not.toBe("passed");
     expect(report.subjects[0]?.profiles.core?.result).not.toBe("conformant");
   });
 });

@@ -11,19 +11,19 @@ import { variantOf } from "./variants.ts";
 async function openStore(): Promise<StoreBackend> {
   const inner = await createInMemoryBackend();
   let due: (() => void)[] = [];
-  const tellAll = (): void => {
+  const emitAll = (): void => {
     const answers = due.reverse();
     due = [];
     for (const answer of answers) answer();
   };
-  const tellLater = (answer: () => void): void => {
-    if (due.push(answer) === 1) setTimeout(tellAll, 2);
+  const emitLater = (answer: () => void): void => {
+    if (due.push(answer) === 1) setTimeout(emitAll, 2);
   };
   const late = <T>(answer: Promise<T>): Promise<T> =>
     new Promise((resolve, reject) => {
       answer.then(
-        (value) => tellLater(() => resolve(value)),
-        (error: unknown) => tellLater(() => reject(error)),
+        (value) => emitLater(() => resolve(value)),
+        (error: unknown) => emitLater(() => reject(error)),
       );
     });
   return variantOf(inner, {

@@ -8,7 +8,7 @@
 
 import { defineSubject, type StoreContext } from "@engenho/conformance";
 import { createBackend, referenceKey, type StoreBackend, type StoreChange } from "@engenho/sdk";
-import { SharedSystem, type Told } from "./systems.ts";
+import { SharedSystem, type Reported } from "./systems.ts";
 
 /** The systems with open handles, by directory. Closing the last handle removes the system. */
 const systems = new Map<string, { readonly system: SharedSystem; handles: number }>();
@@ -27,8 +27,8 @@ async function openHandle({ directory }: StoreContext): Promise<StoreBackend> {
 }
 
 /** Groups changes by resource in reverse order, and drops external puts that a later one replaces. */
-function arrange(told: readonly Told[]): StoreChange[] {
-  const byResource = Map.groupBy(told, ({ change }) => keyOf(change));
+function arrange(reported: readonly Reported[]): StoreChange[] {
+  const byResource = Map.groupBy(reported, ({ change }) => keyOf(change));
   return [...byResource.values()]
     .toReversed()
     .flatMap((changes) =>
@@ -38,8 +38,8 @@ function arrange(told: readonly Told[]): StoreChange[] {
     );
 }
 
-function isOthersPut(told: Told | undefined): boolean {
-  return told !== undefined && !told.isOwn && told.change.type === "put";
+function isOthersPut(reported: Reported | undefined): boolean {
+  return reported !== undefined && !reported.isOwn && reported.change.type === "put";
 }
 
 function keyOf(change: StoreChange): string {

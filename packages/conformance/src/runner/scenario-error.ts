@@ -3,7 +3,7 @@
 import { AssertionError } from "node:assert";
 
 /** A failure together with the trace of steps that led to it. */
-export class StoryError extends AssertionError {
+export class ScenarioError extends AssertionError {
   /** One line per step. The last step is the one that failed. */
   readonly story: readonly string[];
   /** The argument of `--scenario` that repeats exactly these steps. */

@@ -14,7 +14,7 @@ import {
 } from "../src/scenarios/index.ts";
 import { Random } from "../src/scenarios/random.ts";
 import { variation } from "../src/scenarios/scripts.ts";
-import { judge, requirement } from "./support/fake-backend.ts";
+import { runAll, requirement } from "./support/fake-backend.ts";
 import { shareOf } from "./support/share.ts";
 
 const files = globSync("[0-9]*.ts", { cwd: `${import.meta.dirname}/sound` }).toSorted();
@@ -37,19 +37,19 @@ test("all twenty backends are tested", () => {
 });
 
 test.for(files)("%s", async (file) => {
-  const module = (await import(`${import.meta.dirname}/sound/${file}`)) as {
+  const module = (await import(`${import.meta.dirname}/correct/${file}`)) as {
     readonly default: Subject;
   };
   const thoroughSeconds = isSoak ? 60 : 0.3;
   const number = Number.parseInt(file, 10);
   const touched = requirements.filter(({ profile }) => isSoak || oddIn[profile].includes(number));
-  const asked = shareOf(touched, number);
+  const requested = shareOf(touched, number);
   const lives = { seed: Number(process.env["SEED"]), thoroughSeconds, full: false };
   const options = { ...lives, timeoutMs: 120_000 };
-  const { errors, requirements: judged } = await judge(asked, module.default, options);
-  const failures = judged.filter(({ status }) => status === "failed");
+  const { errors, requirements: result } = await runAll(requested, module.default, options);
+  const failures = result.filter(({ status }) => status === "failed");
   expect([...errors, ...failures.map(({ id, message }) => `${id} ${message}`)]).toEqual([]);
-  expect(judged.filter(({ status }) => status === "passed").length).toBeGreaterThan(
+  expect(result.filter(({ status }) => status === "passed").length).toBeGreaterThan(
     isSoak ? 50 : 2,
   );
 });
@@ -57,7 +57,7 @@ test.for(files)("%s", async (file) => {
 test.for(files.filter((file) => /^1[256]/.test(file)))(
   "%s, with external writes between the steps",
   async (file) => {
-    const module = (await import(`${import.meta.dirname}/sound/${file}`)) as {
+    const module = (await import(`${import.meta.dirname}/correct/${file}`)) as {
       readonly default: Subject;
     };
     const script = [
@@ -68,7 +68,7 @@ test.for(files.filter((file) => /^1[256]/.test(file)))(
     const seed = Number(process.env["SEED"]);
     const scripts = [1, 2, 3, 4].map((i) => variation(script, 1, new Random(seed + i)));
     const check = requirement("T-1", stressScenarios({ scripts, stepPool: [] }));
-    const { requirements: judged } = await judge([check], module.default, { timeoutMs: 120_000 });
-    expect(judged, `seed ${seed}`).toMatchObject([{ status: "passed" }]);
+    const { requirements: result } = await runAll([check], module.default, { timeoutMs: 120_000 });
+    expect(result, `seed ${seed}`).toMatchObject([{ status: "passed" }]);
   },
 );

@@ -5,27 +5,27 @@ import { expect, test } from "vitest";
 import { defineSubject, requirements, runSuite, type SubjectReport } from "../src/index.ts";
 import { shareOf } from "./support/share.ts";
 
-type Claims = NonNullable<BackendOptions["capabilities"]>;
+type Declared = NonNullable<BackendOptions["capabilities"]>;
 
 const isSoak = process.env["SOAK"] === "true";
 
 /** These capabilities decide which manifests the suite generates. The core profile and the stress scenarios cover all of them. */
-const asked = requirements.filter(
+const requested = requirements.filter(
   ({ profile, isBroad }) => isSoak || profile === "core" || isBroad,
 );
 
-async function judged(capabilities: Claims, turn = 0): Promise<SubjectReport | undefined> {
+async function result(capabilities: Declared, turn = 0): Promise<SubjectReport | undefined> {
   const open = (): ReturnType<typeof createInMemoryBackend> =>
     createInMemoryBackend({ capabilities });
   const subject = defineSubject({ name: "odd", open });
   const options = { seed: 1, full: false, thoroughSeconds: 0.3 };
-  const report = await runSuite([subject], shareOf(asked, turn), options);
+  const report = await runSuite([subject], shareOf(requested, turn), options);
   return report.subjects[0];
 }
 
 const formats = ["yaml", "json", "native"];
 
-const conformant: readonly (readonly [string, Claims])[] = [
+const conformant: readonly (readonly [string, Declared])[] = [
   [
     "formats that differ from kind to kind",
     {
@@ -81,7 +81,7 @@ const conformant: readonly (readonly [string, Claims])[] = [
 ];
 
 test.for(conformant)("%s: conformant", async (one) => {
-  const report = await judged(one[1], conformant.indexOf(one));
+  const report = await result(one[1], conformant.indexOf(one));
   expect(report?.errors).toEqual([]);
   expect(report?.requirements.length).toBeGreaterThan(isSoak ? 80 : 15);
   expect(
@@ -91,7 +91,7 @@ test.for(conformant)("%s: conformant", async (one) => {
   ).toEqual([]);
 });
 
-test.each<[string, Claims, RegExp]>([
+test.each<[string, Declared, RegExp]>([
   [
     "cluster-scoped kinds only",
     { kinds: [{ kind: "Node", scope: "cluster" }] },
@@ -127,6 +127,6 @@ test.each<[string, Claims, RegExp]>([
     { kinds: [{ kind: "Widget" }, { kind: "Tiny", maxBodyBytes: 1_023 }] },
     /cannot test them yet: maxBodyBytes is 1023/,
   ],
-])("%s: cannot be tested, which is not a failure", async (_, claims, message) => {
-  await expect(judged(claims)).rejects.toThrow(message);
+])("%s: cannot be tested, which is not a failure", async (_, declared, message) => {
+  await expect(result(declared)).rejects.toThrow(message);
 });

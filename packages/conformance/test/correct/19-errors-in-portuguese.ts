@@ -59,19 +59,19 @@ function namesIn({ reason }: OurError, snapshot: Uint8Array): string[] {
 
 async function openStore(): Promise<StoreBackend> {
   const inner = await createInMemoryBackend({ name: "memória" });
-  const told = <T>(answer: Promise<T>, snapshot?: Uint8Array): Promise<T> =>
+  const reported = <T>(answer: Promise<T>, snapshot?: Uint8Array): Promise<T> =>
     answer.catch((error: unknown) => {
       if (!OurError.is(error)) throw error;
       throw new BackendError(error, snapshot === undefined ? [] : namesIn(error, snapshot));
     });
   return variantOf(inner, {
-    apply: (...request) => told(inner.apply(...request)),
-    get: (...request) => told(inner.get(...request)),
-    list: (...request) => told(inner.list(...request)),
-    delete: (...request) => told(inner.delete(...request)),
-    watch: (...request) => told(inner.watch(...request)),
-    snapshot: (...request) => told(inner.snapshot(...request)),
-    restore: (snapshot, options) => told(inner.restore(snapshot, options), snapshot),
+    apply: (...request) => reported(inner.apply(...request)),
+    get: (...request) => reported(inner.get(...request)),
+    list: (...request) => reported(inner.list(...request)),
+    delete: (...request) => reported(inner.delete(...request)),
+    watch: (...request) => reported(inner.watch(...request)),
+    snapshot: (...request) => reported(inner.snapshot(...request)),
+    restore: (snapshot, options) => reported(inner.restore(snapshot, options), snapshot),
   });
 }
 

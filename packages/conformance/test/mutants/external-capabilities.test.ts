@@ -28,27 +28,27 @@ test.each<[string, Partial<Capabilities>]>([
 });
 
 /** Its counts lag behind other clients' changes by one call. */
-const countsLate: Bug = (sound) => {
-  let count = sound.resourceCount();
+const countsLate: Bug = (correct) => {
+  let count = correct.resourceCount();
   const counting = async <T>(write: Promise<T>): Promise<T> => {
     const result = await write;
-    count = sound.resourceCount();
+    count = correct.resourceCount();
     return result;
   };
   return {
-    apply: (...args) => counting(sound.apply(...args)),
-    delete: (...args) => counting(sound.delete(...args)),
-    restore: (...args) => counting(sound.restore(...args)),
+    apply: (...args) => counting(correct.apply(...args)),
+    delete: (...args) => counting(correct.delete(...args)),
+    restore: (...args) => counting(correct.restore(...args)),
     resourceCount: () => {
       const before = count;
-      count = sound.resourceCount();
+      count = correct.resourceCount();
       return before;
     },
   };
 };
 
 /** Merges two consecutive external replaces into one event. */
-const tellsTheLast: Bug = distorting(async function* (events) {
+const deliversTheLast: Bug = distorting(async function* (events) {
   const iterator = events[Symbol.asyncIterator]();
   let next = iterator.next();
   for (;;) {
@@ -69,7 +69,7 @@ const tellsTheLast: Bug = distorting(async function* (events) {
 
 test.each<[string, Parameters<typeof followedMemory>[0]]>([
   ["counts late what others do", { bug: countsLate, hasSync: false }],
-  ["tells two replacements as one", { bug: tellsTheLast }],
+  ["tells two replacements as one", { bug: deliversTheLast }],
 ])("a backend that %s", async (_, parts) => {
   expect(await shortcomings(followedMemory(parts), external)).toEqual([]);
 });
