@@ -1,4 +1,7 @@
-/** The conformance subject for the etcd backend, on a real three-member cluster. */
+/**
+ * The conformance subject for the etcd backend, on a real three-member cluster. etcd compacts all stores at once, which
+ * would reset the watches of concurrent checks, so the subject with `compact` is in test/disconnect.test.ts.
+ */
 
 import { createHash } from "node:crypto";
 import { defineSubject, samplesFrom, type StoreContext, type Subject } from "@engenho/conformance";

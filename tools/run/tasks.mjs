@@ -175,10 +175,7 @@ export const tasks = {
     [fuzz([])],
     [faults(["raft", "--minutes", "10"])],
   ],
-  spec: () => [
-    [{ name: "lists of docs/specification.md", command: SPEC }],
-    [{ name: "format", command: ["oxfmt", "packages/conformance/src/cli/explain"] }],
-  ],
+  spec: () => [[{ name: "lists of docs/specification.md", command: SPEC }]],
   testbed: (passedArguments) => [
     [{ name: "testbed", command: ["node", TESTBED, ...passedArguments], live: true }],
   ],

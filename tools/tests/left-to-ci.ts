@@ -56,6 +56,7 @@ const longest: Readonly<Record<string, readonly string[]>> = {
   "packages/conformance": [
     "test/capabilities.test.ts",
     "test/command.test.ts",
+    "test/correct-backends.test.ts",
     "test/init.test.ts",
     "test/interop.test.ts",
     "test/killed.test.ts",
@@ -64,7 +65,6 @@ const longest: Readonly<Record<string, readonly string[]>> = {
     "test/mutants/mutants.test.ts",
     "test/odd-capabilities.test.ts",
     "test/report-page.test.ts",
-    "test/correct-backends.test.ts",
     "test/subtle-bugs.test.ts",
     "test/unusual-backends.test.ts",
     "test/wrapped.test.ts",

@@ -1,4 +1,4 @@
-/** Runs the suite with connections to a real etcd that break and recover. Each handle has its own proxy. */
+/** Runs the suite with connections to a real etcd that break and recover, and with a compacted history. Each handle has its own proxy. */
 
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
@@ -8,6 +8,7 @@ import { conformance } from "@engenho/conformance/vitest";
 import { etcd, serverForTests, startEtcd } from "@engenho/testbed";
 import { afterAll, expect, test } from "vitest";
 import { createRaftBackend } from "../src/index.ts";
+import { gateway } from "./support.ts";
 
 const server = await serverForTests(etcd);
 const cluster = server && (await startEtcd({ server }));
@@ -58,17 +59,24 @@ const subject = defineSubject({
     for (const proxy of present) proxy.cut();
     return async () => present.forEach((proxy) => proxy.mend());
   },
+  async compact() {
+    const endpoint = cluster?.endpoints[0] ?? "";
+    const { header } = (await gateway(endpoint, "kv/range", { key: btoa("any") })) as {
+      readonly header: { readonly revision: string };
+    };
+    await gateway(endpoint, "kv/compaction", { revision: header.revision, physical: true });
+  },
   async cleanup({ directory }) {
     for (const proxy of proxies.get(directory) ?? []) await proxy.close();
     proxies.delete(directory);
   },
 });
 
+// etcd compacts all stores at once, so these run one after another.
 if (cluster !== undefined)
-  conformance(subject, {
-    timeoutMs: 120_000,
-    requirements: requirements.filter(({ id }) => id === "EXT-014"),
-  });
+  for (const requirement of requirements)
+    if (["EXT-014", "EXT-015", "WATCH-039"].includes(requirement.id))
+      conformance(subject, { timeoutMs: 120_000, requirements: [requirement] });
 
 test.skipIf(cluster === undefined)("every store was cleaned up", () => {
   expect([...proxies.keys()]).toEqual([]);

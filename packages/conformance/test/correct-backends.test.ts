@@ -17,7 +17,7 @@ import { variation } from "../src/scenarios/scripts.ts";
 import { runAll, requirement } from "./support/fake-backend.ts";
 import { shareOf } from "./support/share.ts";
 
-const files = globSync("[0-9]*.ts", { cwd: `${import.meta.dirname}/sound` }).toSorted();
+const files = globSync("[0-9]*.ts", { cwd: `${import.meta.dirname}/correct` }).toSorted();
 
 const isSoak = process.env["SOAK"] === "true";
 

@@ -26,7 +26,7 @@ import { rustSnapshot } from "../src/interop/rust-snapshot.ts";
 import { delegate } from "./support/delegate.ts";
 import { runCommand } from "./support/run-command.ts";
 
-const correct: Subject = { name: "sound", open: () => createInMemoryBackend() };
+const correct: Subject = { name: "correct", open: () => createInMemoryBackend() };
 
 /** An in-memory backend with some members replaced. */
 function subjectWith(
@@ -67,11 +67,11 @@ const decoder = new TextDecoder();
 test("backends that lose nothing are identical, each with itself and with what Rust wrote", async () => {
   const cells = await cellsOf(correct, { ...correct, name: "another" });
   expect(cells.map(({ from, to, result }) => `${from} ${to} ${result}`)).toEqual([
-    "sound sound identical",
-    "sound another identical",
-    "another sound identical",
+    "correct correct identical",
+    "correct another identical",
+    "another correct identical",
     "another another identical",
-    "rust sound identical",
+    "rust correct identical",
     "rust another identical",
   ]);
   expect(cells[0]?.aspects).toEqual({
@@ -91,7 +91,7 @@ describe("a loss is reported at the step where it happens", () => {
       return { ref, envelope: encodeEnvelope({ ...rest, payload: payload.slice(0, -1) }) };
     });
     const cells = await cellsOf(correct, subjectWith("cuts", cut));
-    const there = between(cells, "sound", "cuts");
+    const there = between(cells, "correct", "cuts");
     expect(there.result).toBe("differs");
     expect(there.aspects).toEqual({
       references: "same",
@@ -101,20 +101,20 @@ describe("a loss is reported at the step where it happens", () => {
     });
     expect(there.problems[0]).toMatch(/^content, there: .*: the bytes differ at offset \d+/);
     // In this cell the lossy backend restores only on the trip back.
-    expect(between(cells, "cuts", "sound").aspects).toMatchObject({
+    expect(between(cells, "cuts", "correct").aspects).toMatchObject({
       references: "same",
       content: "same",
       back: "different",
     });
     expect(between(cells, "rust", "cuts").result).toBe("differs");
-    expect(between(cells, "sound", "sound").result).toBe("identical");
+    expect(between(cells, "correct", "correct").result).toBe("identical");
   });
 
   test("one resource", async () => {
     const drops = subjectWith("drops", (inner) => ({
       restore: (bytes) => inner.restore(encodeSnapshot(decodeSnapshot(bytes).slice(1))),
     }));
-    const there = between(await cellsOf(correct, drops), "sound", "drops");
+    const there = between(await cellsOf(correct, drops), "correct", "drops");
     expect(there.aspects.references).toBe("different");
     expect(there.problems[0]).toMatch(/^references, there: lists: item 0 of the list should be/);
   });
@@ -130,7 +130,7 @@ describe("a loss is reported at the step where it happens", () => {
         return Buffer.concat([head, ...all.map((entry) => part([entry]))]);
       },
     }));
-    const there = between(await cellsOf(correct, disorderly), "sound", "disorderly");
+    const there = between(await cellsOf(correct, disorderly), "correct", "disorderly");
     expect(there.aspects).toMatchObject({ content: "same", snapshot: "different", back: "same" });
   });
 
@@ -138,7 +138,7 @@ describe("a loss is reported at the step where it happens", () => {
     const refusing = subjectWith("refusing", () => ({
       restore: () => Promise.reject(new BackendError("corrupt", "not one of mine")),
     }));
-    const there = between(await cellsOf(correct, refusing), "sound", "refusing");
+    const there = between(await cellsOf(correct, refusing), "correct", "refusing");
     expect(there).toMatchObject({
       result: "differs",
       problems: [expect.stringContaining("not one of mine")],
@@ -200,10 +200,10 @@ describe("capabilities decide what is compared", () => {
       correct,
       subjectWith("adds", adding(live), { fidelity: "semantic", formats }),
     );
-    expect(between(cells, "sound", "adds")).toMatchObject({ result: "equal", problems: [] });
-    expect(between(cells, "adds", "sound")).toMatchObject({ problems: [] });
-    expect(between(cells, "sound", "adds").aspects.snapshot).toBeUndefined();
-    expect(between(cells, "sound", "adds").leftOut).toContainEqual({
+    expect(between(cells, "correct", "adds")).toMatchObject({ result: "equal", problems: [] });
+    expect(between(cells, "adds", "correct")).toMatchObject({ problems: [] });
+    expect(between(cells, "correct", "adds").aspects.snapshot).toBeUndefined();
+    expect(between(cells, "correct", "adds").leftOut).toContainEqual({
       why: "adds does not accept native",
       count: expect.any(Number),
     });
@@ -211,14 +211,14 @@ describe("capabilities decide what is compared", () => {
 
   test("where bytes are promised, more fields are a difference", async () => {
     const cells = await cellsOf(correct, subjectWith("adds", adding(live), { formats }));
-    expect(between(cells, "sound", "adds").result).toBe("differs");
+    expect(between(cells, "correct", "adds").result).toBe("differs");
   });
 
   test("where fields are promised, a lost one is a difference", async () => {
     const lossy = (body: Uint8Array): Uint8Array =>
       encoder.encode(decoder.decode(body).replace(/"(?:data|zeta)":[^,}]*\}?,?/, ""));
     const subject = subjectWith("loses", adding(lossy), { fidelity: "semantic", formats });
-    expect(between(await cellsOf(correct, subject), "sound", "loses").result).toBe("differs");
+    expect(between(await cellsOf(correct, subject), "correct", "loses").result).toBe("differs");
   });
 
   test("an unsupported operation is impossible, not a difference", async () => {
@@ -226,21 +226,21 @@ describe("capabilities decide what is compared", () => {
     const report = await runInterop([correct, none], { seed: 1, full: false });
     expect(isInteroperable(report)).toBe(true);
     expect(report.cells.map(({ from, to, result }) => `${from} ${to} ${result}`)).toEqual([
-      "sound sound identical",
-      "sound none impossible",
-      "none sound impossible",
+      "correct correct identical",
+      "correct none impossible",
+      "none correct impossible",
       "none none impossible",
-      "rust sound identical",
+      "rust correct identical",
       "rust none impossible",
     ]);
-    expect(between(report.cells, "sound", "none").problems).toEqual([
+    expect(between(report.cells, "correct", "none").problems).toEqual([
       "none cannot restore snapshots",
     ]);
   });
 
   test("a backend that cannot restore can still be a source", async () => {
     const source = subjectWith("source", () => ({}), { restore: "none" });
-    const there = between(await cellsOf(correct, source), "source", "sound");
+    const there = between(await cellsOf(correct, source), "source", "correct");
     expect(there).toMatchObject({ result: "identical", problems: [] });
     expect(there.aspects.back).toBeUndefined();
   });

@@ -9,6 +9,7 @@ import { ScenarioError } from "../src/runner/scenario-error.ts";
 import { runSuite } from "../src/runner/run-suite.ts";
 import { kitVersion } from "../src/report/kit-version.ts";
 import { asCommanded } from "./support/as-commanded.ts";
+import { hasHook } from "../src/requirements/conditions.ts";
 import type { Requirement } from "../src/requirements/requirement.ts";
 import { fakeSubject, requirement } from "./support/fake-backend.ts";
 
@@ -203,6 +204,14 @@ describe("progress", () => {
     const written = await run(false, {}, true);
     for (const { id } of suite) expect(written).toContain(` ${id} MUST `);
     expect(written).toContain("and how");
+  });
+
+  test("verbose: the requirements that do not apply, with the reason", async () => {
+    const others = [requirement("T-5", () => {}, { appliesTo: hasHook("compact") })];
+    expect(await run(false, {}, true, others)).toContain(
+      "not applicable T-5: it applies only where the subject has `compact`",
+    );
+    expect(await run(false, {}, false, others)).not.toContain("T-5");
   });
 
   test("a status line never outgrows the terminal", () => {

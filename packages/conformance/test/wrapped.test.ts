@@ -1,7 +1,7 @@
 /** The suite through wrappers: one that keeps the contract passes, one that loses something does not. */
 
 import { followVerbs, followWatches, traceBackend } from "@engenho/sdk/tracing";
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { type BackendWrapper, requirements, type Subject, wrapSubject } from "../src/index.ts";
 import inMemory from "../subjects/in-memory.ts";
 import { delegate } from "./support/delegate.ts";
@@ -54,7 +54,7 @@ describe("wrapSubject", () => {
     const wrapped: string[] = [];
     const opening = (name: string) => () => Promise.resolve(fakeBackend({ name }));
     const fails: string[] = [];
-    const outside = { put: async () => {}, remove: async () => {} };
+    const outside = { put: async () => {}, remove: vi.fn<() => Promise<void>>(async () => {}) };
     const subject = wrapSubject(
       fakeSubject({
         open: opening("open"),
@@ -76,7 +76,8 @@ describe("wrapSubject", () => {
     );
     const report = await runOne(async (context) => {
       await context.fail();
-      expect(await context.outside()).toBe(outside);
+      await (await context.outside()).remove({ kind: "ConfigMap", name: "a" });
+      expect(outside.remove).toHaveBeenCalledOnce();
       await context.openAgain();
       await context.crash();
       await context.cutPower();

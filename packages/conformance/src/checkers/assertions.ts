@@ -1,6 +1,7 @@
 /** Assertions for checks. Each failure is one line that says what was expected and what happened. */
 
 import { AssertionError } from "node:assert";
+import { inspect } from "node:util";
 import {
   BackendError,
   decodeEnvelope,
@@ -198,7 +199,7 @@ export function show(value: unknown): string {
   const text = JSON.stringify(value, (_, part: unknown) =>
     part === undefined ? null : part instanceof Uint8Array ? showBytes(part) : part,
   );
-  return cut(text ?? String(value), 160);
+  return cut(text ?? inspect(value), 160);
 }
 
 function showBytes(bytes: Uint8Array): string {

@@ -13,6 +13,7 @@ const textFields: ReadonlySet<string> = new Set([
   "message",
   "notes",
   "story",
+  "text",
 ]);
 
 /** From now on, {@link redact} masks the secrets of this address. */

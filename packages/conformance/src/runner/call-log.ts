@@ -10,7 +10,8 @@ import {
   type StoreBackend,
 } from "@engenho/sdk";
 import { formatDuration } from "./deadline.ts";
-import { CallHistory, type HistoryEntry } from "./history/call-history.ts";
+import { CallHistory, type StoreHistory } from "./history/call-history.ts";
+import type { HistoryEntry } from "./history/history-entry.ts";
 import { noteLastCall } from "./last-call.ts";
 import { noteProgress } from "./requirement-scope.ts";
 
@@ -45,8 +46,11 @@ export class CallLog {
   /** Every call with its arguments and result. */
   readonly history: CallHistory = new CallHistory();
 
-  /** Returns a proxy for the backend that records its calls here, and in the history of the call that opened it. */
-  observe(backend: StoreBackend, opening?: HistoryEntry): StoreBackend {
+  /** Returns a proxy for the backend that records its calls here, and in the history of its store. */
+  observe(
+    backend: StoreBackend,
+    opening?: { readonly store: StoreHistory; readonly entry: HistoryEntry },
+  ): StoreBackend {
     const noted = new Map<unknown, unknown>();
     // Proxy a new object, because a proxy cannot replace the methods of a frozen target.
     return new Proxy(Object.create(backend) as StoreBackend, {
@@ -61,7 +65,8 @@ export class CallLog {
           const tracked = verb === undefined ? invoke : () => this.#note(verb, args, invoke);
           if (opening === undefined) return tracked();
           const name = key === Symbol.asyncDispose ? "asyncDispose" : String(key);
-          return opening.store.follow(opening.store.start("call", name, args, opening), tracked);
+          const { store, entry } = opening;
+          return store.follow(store.start("call", name, args, entry), tracked);
         };
         noted.set(own, call);
         return call;

@@ -175,7 +175,7 @@ export class OpenStores {
       );
     }
     noteProgress();
-    const backend = this.#calls.observe(opened, entry);
+    const backend = this.#calls.observe(opened, { store, entry });
     rememberSubject(backend, this.#subject);
     // The requirement ended while this store was opening, so close it here.
     if (this.#ended) await backend.close();

@@ -128,6 +128,9 @@ function traceCalls(findings: Findings, stores: OpenStores): Pick<RequirementRep
   const { failedAt, problems, inconclusive } = findings;
   if (failedAt === undefined || problems.length === 0 || inconclusive !== undefined) return {};
   const lines = historyLines(failedAt);
+  // A store that was only opened has nothing to show.
+  if (lines.every(({ entry, outcome }) => entry.name === "open" && outcome === "resolved"))
+    return {};
   const calls = excerpt(lines, findings.summary());
   if (calls.length < lines.length) {
     findings.details.push(["All calls:", ...lines.map(({ text }) => text)].join("\n"));

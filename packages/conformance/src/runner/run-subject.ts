@@ -95,17 +95,16 @@ export async function runSubject(
   const started = performance.now();
   errors.push(...staleKnownFailures(prepared, run.suite));
   const chosen = applicable(selected, prepared);
+  const unmet = selected.flatMap((each) => {
+    const reason = whyNotApplicable(each, prepared.capabilities, prepared.subject);
+    return reason === undefined ? [] : [[each.id, reason] as const];
+  });
   observe({
     type: "subject-start",
     subject: name,
     count: chosen.length,
     notApplicable: selected.length - chosen.length,
-    notApplicableReasons: Object.fromEntries(
-      selected.flatMap((each) => {
-        const reason = whyNotApplicable(each, prepared.capabilities, prepared.subject);
-        return reason === undefined ? [] : [[each.id, reason]];
-      }),
-    ),
+    ...(unmet.length > 0 && { notApplicableReasons: Object.fromEntries(unmet) }),
   });
   const reports = await runTasks(prepared, chosen, run);
   // Give uncaught errors from the last requirement time to surface.

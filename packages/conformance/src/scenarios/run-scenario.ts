@@ -71,7 +71,9 @@ async function runSteps(
   steps: readonly SeededStep[],
 ): Promise<Failure | Coverage> {
   const scope = currentScope();
-  if (scope?.history !== undefined) scope.history.step = 0;
+  const history = scope?.history;
+  const startedAt = history?.position.time ?? 0;
+  if (history !== undefined) history.step = 0;
   const scenario = await Scenario.begin(context, new Random(seed));
   const { trace, unmetNeeds } = scenario;
   // Keyed by `run`, so that the repetitions of a step count as one step.
@@ -97,7 +99,8 @@ async function runSteps(
   } catch (error) {
     if (isSkip(error)) throw error;
     // Shrinking goes on to use other stores.
-    scope?.history?.markFailure(error);
+    history?.markFailure(error);
+    history?.abandonStoresSince(startedAt);
     const lines = [...trace, ...failureContext(scenario, errorLine(error))];
     abandonStore(scenario);
     return { error, steps: steps.slice(0, started), trace: lines };

@@ -47,7 +47,7 @@ function describeVersion(
   if (change === undefined) {
     const entry = bodies.generatedFor(read.ref).find(isShown);
     if (entry === undefined) return undefined;
-    return `the body (${entry.text}) of a write or restore that was rejected or never acknowledged`;
+    return `the body (${entry.text}) of a write or restore that was rejected or had not been acknowledged`;
   }
   const isNewer = history.slice(at).every(({ entry }) => entry !== expected);
   const age = expected === undefined ? "" : isNewer ? "newer " : "older ";

@@ -234,8 +234,8 @@ function rememberingFirstBodies(...[inner, reached]: Parameters<Bug>): ReturnTyp
   const first = new Map<string, Uint8Array>();
   const bug = changing((event) => {
     if (!("resource" in event)) return event;
-    const { ref, body } = event.resource;
-    const key = `${ref.namespace}/${ref.name}`;
+    const { ref, format, body } = event.resource;
+    const key = JSON.stringify([ref.kind, ref.namespace, ref.name, format]);
     if (event.type === "added" || !first.has(key)) first.set(key, body.slice());
     return event.type === "deleted" ? withResource(event, { body: first.get(key) ?? body }) : event;
   });

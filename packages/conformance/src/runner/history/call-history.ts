@@ -2,28 +2,8 @@
 
 import type { ResourceList } from "@engenho/sdk";
 import { captureArgument, captureResult } from "./capture.ts";
+import type { HistoryEntry } from "./history-entry.ts";
 import { rememberResult, suspectOf } from "./suspects.ts";
-
-/** A call on a handle or a watch, a hook of the subject, or an event that a watch delivered. */
-export interface HistoryEntry {
-  readonly type: "call" | "open" | "hook" | "event";
-  readonly name: string;
-  readonly args: readonly unknown[];
-  readonly store: StoreHistory;
-  /** The entry that opened the handle or watch. Hooks have none. */
-  readonly target: HistoryEntry | undefined;
-  /** The number of the scenario's step; 0 outside a scenario. */
-  readonly step: number;
-  /** Logical time, which advances whenever a call starts or settles. */
-  readonly startedAt: number;
-  settledAt: number | undefined;
-  isRejected: boolean;
-  result: unknown;
-  /** When the call's signal was aborted, if it was before the call settled. */
-  aborted: "before" | "during" | undefined;
-  /** For a watch, the name that messages use. */
-  label?: string;
-}
 
 /** A point in the history, and the store that was last active then. */
 export interface HistoryPosition {
@@ -42,6 +22,7 @@ export class CallHistory {
   step = 0;
   #time = 0;
   #lastActive: StoreHistory | undefined;
+  readonly #abandoned = { from: Infinity, to: 0 };
   readonly #failures = new WeakMap<object, HistoryPosition>();
 
   get position(): HistoryPosition {
@@ -50,8 +31,16 @@ export class CallHistory {
 
   /** Advances the clock for an action on this store. */
   tick(store: StoreHistory): number {
-    this.#lastActive = store;
+    const isAbandoned =
+      store.createdAt >= this.#abandoned.from && store.createdAt < this.#abandoned.to;
+    if (!isAbandoned) this.#lastActive = store;
     return ++this.#time;
+  }
+
+  /** Marks the stores created since this time as belonging to a failed scenario. They go on closing in the background. */
+  abandonStoresSince(time: number): void {
+    this.#abandoned.from = Math.min(this.#abandoned.from, time);
+    this.#abandoned.to = ++this.#time;
   }
 
   /** Remembers when an error arose. A check may go on to use other stores before it throws the error. */
@@ -74,6 +63,7 @@ export class CallHistory {
 export class StoreHistory {
   /** The store that this one is a crash image of. */
   readonly original: StoreHistory | undefined;
+  readonly createdAt: number;
   entries: HistoryEntry[] = [];
   /** The number of entries that were dropped to bound memory. */
   forgotten = 0;
@@ -83,6 +73,7 @@ export class StoreHistory {
   constructor(clock: CallHistory, original?: StoreHistory) {
     this.#clock = clock;
     this.original = original;
+    this.createdAt = clock.position.time;
   }
 
   /** Records the start of a call. */
@@ -97,7 +88,6 @@ export class StoreHistory {
       type,
       name,
       args: args.map(captureArgument),
-      store: this,
       target,
       step: this.#clock.step,
       startedAt: this.#clock.tick(this),
@@ -122,7 +112,7 @@ export class StoreHistory {
     if (entry.name === "list") rememberResult((result as ResourceList | undefined)?.items, entry);
     if (entry.name === "next" || entry.name === "snapshot") rememberResult(result, entry);
     if (entry.name === "watch" && typeof result === "object" && result !== null) {
-      watches.set(result, entry);
+      watches.set(result, { store: this, entry });
     }
   }
 
@@ -159,26 +149,29 @@ export class StoreHistory {
   }
 }
 
-/** The call that opened each watch. */
-const watches = new WeakMap<object, HistoryEntry>();
+/** The call that opened each watch, and its store. */
+const watches = new WeakMap<
+  object,
+  { readonly store: StoreHistory; readonly entry: HistoryEntry }
+>();
 
 /** Makes the trace use the same name for a watch as the messages. */
 export function nameWatch(watch: object, label: string): void {
   const opened = watches.get(watch);
-  if (opened !== undefined) opened.label = label;
+  if (opened !== undefined) opened.entry.label = label;
 }
 
 /** Runs and records a call on a watch, such as `close`. */
 export function recordWatchCall<T>(watch: object, name: string, call: () => T): T {
   const opened = watches.get(watch);
   if (opened === undefined) return call();
-  return opened.store.follow(opened.store.start("call", name, [], opened), call);
+  return opened.store.follow(opened.store.start("call", name, [], opened.entry), call);
 }
 
 /** Records what a watch's iterator produced: an event, undefined at its end, or an error. */
 export function recordWatchEvent(watch: object, result: unknown, isError = false): void {
   const opened = watches.get(watch);
-  opened?.store.settle(opened.store.start("event", "next", [], opened), result, isError);
+  opened?.store.settle(opened.store.start("event", "next", [], opened.entry), result, isError);
 }
 
 function isThenable(value: unknown): boolean {

@@ -14,7 +14,7 @@ import {
 import { show } from "../../checkers/assertions.ts";
 import { plural } from "../../scenarios/plural.ts";
 import { describeReference } from "../../scenarios/references.ts";
-import type { HistoryEntry } from "./call-history.ts";
+import type { HistoryEntry } from "./history-entry.ts";
 import {
   CapturedBytes,
   type CapturedEvent,

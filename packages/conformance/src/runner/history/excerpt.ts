@@ -2,7 +2,7 @@
 
 import type { TracedCall } from "../../report/report.ts";
 import { mentions } from "../../scenarios/references.ts";
-import type { HistoryEntry } from "./call-history.ts";
+import type { HistoryEntry } from "./history-entry.ts";
 import type { HistoryLine } from "./history-lines.ts";
 
 /** A history of up to this many lines is shown whole. */
@@ -43,6 +43,7 @@ function choose(all: readonly HistoryLine[], message: string): HistoryLine[] {
   const sorts = Map.groupBy(upToFailure, ({ entry, outcome }) => `${entry.name} ${outcome}`);
   return [
     ...upToFailure.slice(-8),
+    ...writesDuring(lines[suspect], lines).slice(0, 12),
     ...upToFailure.filter(isLifecycle).slice(-10),
     ...ofWatch.slice(0, 3),
     ...upToFailure.filter((line) => own.has(line)).slice(-10),
@@ -52,6 +53,15 @@ function choose(all: readonly HistoryLine[], message: string): HistoryLine[] {
     }),
     ...[...sorts.values()].flatMap((sort) => [...sort.slice(0, 1), ...sort.slice(-1)]),
   ];
+}
+
+/** The writes that began while this call was in flight. */
+function writesDuring(call: HistoryLine | undefined, lines: readonly HistoryLine[]): HistoryLine[] {
+  if (call === undefined) return [];
+  const { startedAt, settledAt = Infinity } = call.entry;
+  return lines
+    .filter(isWrite)
+    .filter(({ entry }) => entry.startedAt > startedAt && entry.startedAt < settledAt);
 }
 
 function isLifecycle({ entry: { type, name } }: HistoryLine): boolean {

@@ -1,8 +1,9 @@
 /** Turns the history up to a failure into numbered lines. */
 
 import { BackendError } from "@engenho/sdk";
-import type { HistoryEntry, HistoryPosition, StoreHistory } from "./call-history.ts";
+import type { HistoryPosition, StoreHistory } from "./call-history.ts";
 import { describeCall, describeResult, resourceOf } from "./describe-entry.ts";
+import type { HistoryEntry } from "./history-entry.ts";
 
 /** One entry, or several identical ones in a row. */
 export interface HistoryLine {

@@ -1,6 +1,6 @@
 /** Links results to their calls, so that a result which is checked long after it arrived is marked in the trace. */
 
-import type { HistoryEntry } from "./call-history.ts";
+import type { HistoryEntry } from "./history-entry.ts";
 
 const sources = new WeakMap<object, HistoryEntry>();
 const suspects = new WeakMap<Error, HistoryEntry>();
