@@ -20,7 +20,6 @@ const directory = join(values.root, "var/lib/engenho/example");
 const store = await createSystemdBackend({ root: values.root, directory });
 try {
   if (command === "up") {
-    // Apply the service first: systemd refuses to start a timer whose service does not exist.
     for (const name of ["web.service.yaml", "web.timer.yaml"])
       await store.apply("yaml", await readFile(join(import.meta.dirname, name)));
   } else if (command === "save") {

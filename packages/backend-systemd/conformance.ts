@@ -36,6 +36,9 @@ const contents: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
   Timer: { Timer: { OnActiveSec: "1d" } },
   Socket: { Socket: { ListenStream: "@engenho" } },
   Path: { Path: { PathExists: "/none" } },
+  Mount: { Mount: { What: "tmpfs", Type: "tmpfs" } },
+  Automount: { Automount: {} },
+  Slice: { Slice: {} },
   // Only this kind is started, because changing a running unit needs a slow reload.
   Target: { Install: { WantedBy: "multi-user.target" } },
 };

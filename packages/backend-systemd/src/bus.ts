@@ -78,7 +78,9 @@ export class Bus {
   }
 
   #connect(): dbus.MessageBus {
-    const client = dbus.createClient({ socket: this.#socket });
+    // The manager's own socket is not a bus, so it does not expect the greeting of one.
+    const direct = this.#socket.endsWith("/systemd/private");
+    const client = dbus.createClient({ socket: this.#socket, direct });
     // The library also rejects the pending calls with this error.
     client.connection.on("error", () => undefined);
     return client;

@@ -1,18 +1,10 @@
 /** Opens a store whose resources are systemd units. */
 
-import type { ResourceRef, StoreBackend } from "@engenho/sdk";
-import { checkNamespace, manifestOf } from "./manifest.ts";
+import type { StoreBackend } from "@engenho/sdk";
 import { openUnits, type UnitStoreOptions } from "./open-units.ts";
-import {
-  renderUnit,
-  unitGroup,
-  unitName,
-  unitNames,
-  unitType,
-  unitTypes,
-} from "./units/render-unit.ts";
 import { readSettings } from "./units/settings.ts";
-import { UnitSupervisor } from "./units/unit-supervisor.ts";
+import { UnitFileSupervisor } from "./units/unit-file-supervisor.ts";
+import { unitKinds } from "./units/unit-names.ts";
 
 /** The options of `createSystemdBackend`. */
 export interface SystemdBackendOptions extends UnitStoreOptions {
@@ -32,27 +24,10 @@ export interface SystemdBackendOptions extends UnitStoreOptions {
 export async function createSystemdBackend(
   options: SystemdBackendOptions = {},
 ): Promise<StoreBackend> {
-  const { unitPrefix: prefix = "" } = options;
   return await openUnits(options, {
     name: "systemd-dbus",
     folder: "systemd",
-    kinds: unitTypes.map((type) => ({ kind: `${type}.${unitGroup}`, names: unitNames })),
-    async createSupervisor(parts) {
-      const settings = await readSettings();
-      const nameOf = (ref: ResourceRef): string => unitName(ref, prefix);
-      return new UnitSupervisor(parts, {
-        render: (entry) => {
-          checkNamespace(entry.ref, new RegExp(`^${unitNames}$`));
-          const name = nameOf(entry.ref);
-          const type = unitType(entry.ref);
-          return { units: [renderUnit(name, type, manifestOf(entry), settings)] };
-        },
-        nameOf,
-        mainOf: (unit) => unit,
-        // systemd does not start a timer, socket or path before the service that it activates exists.
-        orderOf: ({ kind }) => (/^(Timer|Socket|Path)\b/.test(kind) ? 1 : 0),
-        inspect: (ref) => parts.inspect(nameOf(ref), unitType(ref)),
-      });
-    },
+    kinds: unitKinds,
+    createSupervisor: async (parts) => new UnitFileSupervisor(parts, await readSettings()),
   });
 }

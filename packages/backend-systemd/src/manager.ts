@@ -16,6 +16,30 @@ export interface Properties {
   readonly ActiveEnterTimestamp?: bigint;
 }
 
+/** The general properties of a unit that decide how it is started. */
+export interface UnitState {
+  readonly LoadState: string;
+  readonly ActiveState: string;
+  /** The ID and path of its queued job. The ID is 0 if it has none. */
+  readonly Job: readonly [id: number, path: string];
+  /** When it was last started, in microseconds since the epoch. */
+  readonly InactiveExitTimestamp: bigint;
+  readonly Conditions: readonly unknown[];
+  readonly ConditionResult: boolean;
+  readonly Triggers: readonly string[];
+  readonly TriggeredBy: readonly string[];
+  readonly Requires: readonly string[];
+  readonly BindsTo: readonly string[];
+  readonly RequiredBy: readonly string[];
+  readonly BoundBy: readonly string[];
+  readonly ConsistsOf: readonly string[];
+}
+
+/** Whether the unit is running, starting or stopping, or is about to. */
+export function isRunning({ ActiveState, Job }: UnitState): boolean {
+  return Job[0] !== 0 || (ActiveState !== "inactive" && ActiveState !== "failed");
+}
+
 /** A running systemd: the system's or a user's. */
 export class Manager {
   readonly #bus: Bus;
@@ -62,6 +86,30 @@ export class Manager {
   async property<Value>(name: string, property: string): Promise<Value | undefined> {
     const path = await this.find(name);
     return path === undefined ? undefined : this.#getProperties(path, `${systemd}.Unit`, property);
+  }
+
+  /** Returns a unit's state. Like `systemctl show`, this loads the unit for a moment if it is not loaded. */
+  load(name: string): Promise<UnitState> {
+    return this.#getProperties(objectPath(name), `${systemd}.Unit`);
+  }
+
+  /** Returns one property of a unit's type, such as `Accept` of `Socket`. The unit need not be loaded. */
+  setting<Value>(name: string, type: string, property: string): Promise<Value> {
+    return this.#getProperties(objectPath(name), `${systemd}.${type}`, property);
+  }
+
+  /** Whether the unit is a service that becomes inactive when it has done its work. */
+  async endsByItself(name: string): Promise<boolean> {
+    if (!name.endsWith(".service")) return false;
+    if ((await this.setting(name, "Service", "Type")) !== "oneshot") return false;
+    return !(await this.setting<boolean>(name, "Service", "RemainAfterExit"));
+  }
+
+  /** The names of the loaded instances of a template such as `web@.service`. */
+  async instancesOf(template: string): Promise<readonly string[]> {
+    const body = [[], [template.replace("@", "@*")]];
+    const rows = await this.#call<readonly string[][]>("ListUnitsByPatterns", "asas", body);
+    return rows.map(([name = ""]) => name);
   }
 
   /** Queues a job that starts the unit, and does not wait for it. Returns systemd's reason if it refuses the job. */
@@ -135,6 +183,12 @@ export class Manager {
       body,
     });
   }
+}
+
+/** A D-Bus path has only letters and digits, and does not start with a digit. */
+function objectPath(name: string): string {
+  const escape = (character: string): string => `_${Buffer.from(character).toString("hex")}`;
+  return `${managerPath}/unit/${name.replaceAll(/^\d|[^A-Za-z0-9]/g, escape)}`;
 }
 
 /** Returns systemd's reason if it refuses the call. Such a refusal describes the unit's state, and is not an error of the store. */

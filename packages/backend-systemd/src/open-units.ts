@@ -11,7 +11,7 @@ import { refusingWrites } from "./read-only-driver.ts";
 import { RecordDriver } from "./record-driver.ts";
 import { Records } from "./records.ts";
 import type { Supervisor, SupervisorParts } from "./supervisor.ts";
-import { systemHost, userHost } from "./systemd-host.ts";
+import { systemHost, userHost, withUnitPath } from "./systemd-host.ts";
 import { UnitFiles } from "./unit-files.ts";
 import { createUnitValidator } from "./unit-validator.ts";
 
@@ -85,12 +85,13 @@ async function openDriver(
     readOnly = false,
     stopTimeoutMs = 10_000,
   } = options;
-  const host = userUnits ? userHost(root) : systemHost(root);
-  const directory = options.directory ?? join(host.stateDirectory, folder);
-  const bus = new Bus(host.socket);
+  const defaultHost = userUnits ? userHost(root) : systemHost(root);
+  const directory = options.directory ?? join(defaultHost.stateDirectory, folder);
+  const bus = new Bus(defaultHost.socket);
   const manager = new Manager(bus);
   try {
     const searchPath = (await manager.unitPath()).map((path) => join(root, path));
+    const host = withUnitPath(defaultHost, searchPath);
     if (!readOnly) {
       // These do not exist for a user who has never had units.
       await mkdir(host.unitDirectory, { recursive: true });

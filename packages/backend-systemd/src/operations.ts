@@ -10,6 +10,10 @@ export class OperationQueue {
   /** The last queued operation of each name. */
   readonly #queues = new Map<string, Promise<unknown>>();
 
+  isBusy(name: string): boolean {
+    return this.#queues.has(name);
+  }
+
   enqueue<Result>(name: string, operation: () => Promise<Result>): Promise<Result> {
     const result = (this.#queues.get(name) ?? Promise.resolve()).then(operation);
     const settled = result

@@ -1,6 +1,7 @@
 /** A driver whose resources are stored as records, and run by a supervisor. */
 
 import {
+  type Accepted,
   BackendError,
   type Driver,
   type LiveState,
@@ -52,17 +53,17 @@ export class RecordDriver implements Driver {
     return this.#stopping.get(referenceKey(ref)) ?? (await this.#parts.records.read(ref));
   }
 
-  async check(entry: StoredEntry): Promise<void> {
-    await this.#parts.supervisor.check(entry);
+  async check(entry: StoredEntry, restored?: readonly StoredEntry[]): Promise<Accepted> {
+    return { warnings: await this.#parts.supervisor.check(entry, restored !== undefined) };
   }
 
-  async put(entry: StoredEntry): Promise<void> {
+  async put(entry: StoredEntry): Promise<Accepted> {
     await this.#parts.records.put(entry);
-    await afterCommit(this.#parts.supervisor.run(entry));
+    return { warnings: await afterCommit(this.#parts.supervisor.run(entry)) };
   }
 
-  async confirm(entry: StoredEntry): Promise<void> {
-    await this.#parts.supervisor.confirm(entry);
+  async confirm(entry: StoredEntry): Promise<Accepted> {
+    return { warnings: await this.#parts.supervisor.confirm(entry) };
   }
 
   async remove(ref: ResourceRef): Promise<void> {

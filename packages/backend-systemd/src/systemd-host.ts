@@ -1,5 +1,6 @@
 /** The paths of systemd's files and bus socket. */
 
+import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 import { join } from "node:path";
 
@@ -11,6 +12,7 @@ export interface SystemdHost {
   readonly scratchDirectory: string;
   /** Where stores keep their records. */
   readonly stateDirectory: string;
+  /** The socket of the bus, or the one on which the manager itself listens if there is no bus. */
   readonly socket: string;
   /** The arguments of journalctl that select this systemd's journal. A unit name follows them. */
   readonly journalArguments: readonly string[];
@@ -22,7 +24,7 @@ export function systemHost(root: string): SystemdHost {
     unitDirectory: join(root, "etc/systemd/system"),
     scratchDirectory: join(root, "run/systemd/system"),
     stateDirectory: join(root, "var/lib/engenho"),
-    socket: join(root, "run/dbus/system_bus_socket"),
+    socket: socketOf(join(root, "run"), "dbus/system_bus_socket"),
     journalArguments: [`--root=${root}`, "--unit"],
   };
 }
@@ -35,7 +37,24 @@ export function userHost(root: string): SystemdHost {
     unitDirectory: join(home, ".config/systemd/user"),
     scratchDirectory: join(runtime, "systemd/user"),
     stateDirectory: join(home, ".local/state/engenho"),
-    socket: join(runtime, "bus"),
+    socket: socketOf(runtime, "bus"),
     journalArguments: [`--root=${root}`, "--user-unit"],
   };
+}
+
+/**
+ * A user's manager reads `XDG_CONFIG_HOME` from its own environment, which may differ from this process's. Its search path
+ * shows the result: it starts with `user.control`, next to the user's unit directory.
+ */
+export function withUnitPath(host: SystemdHost, searchPath: readonly string[]): SystemdHost {
+  const control = searchPath.find((path) => path.endsWith("/user.control"));
+  if (control === undefined) return host;
+  return { ...host, unitDirectory: control.slice(0, -".control".length) };
+}
+
+/** A session bus is a separate package, which servers often lack. `systemctl` does not need it either. */
+function socketOf(runtimeDirectory: string, busName: string): string {
+  const bus = join(runtimeDirectory, busName);
+  const direct = join(runtimeDirectory, "systemd/private");
+  return !existsSync(bus) && existsSync(direct) ? direct : bus;
 }

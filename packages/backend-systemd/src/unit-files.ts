@@ -1,5 +1,6 @@
 /** A store's unit files. They share a directory with other units, and are recognized by a comment in their first line. */
 
+import { createHash } from "node:crypto";
 import fs from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { basename, dirname, join, relative } from "node:path";
@@ -12,6 +13,13 @@ export interface WrittenUnit {
   /** The content after the first line. */
   readonly text: string;
   readonly mtimeMs: number;
+  /** Whether the text matches the checksum in the first line. The first release wrote none. */
+  readonly isIntact: boolean;
+}
+
+/** Removes the first line if it marks the file as some store's. */
+export function withoutMark(content: string): string {
+  return content.replace(/^# engenho [\da-f-]{36} .*\n/, "");
 }
 
 /** Reads and writes the units of one store. Reads are synchronous: for small files that is faster than the thread pool. */
@@ -36,21 +44,38 @@ export class UnitFiles {
     const content = fs.readFileSync(path, "utf8");
     if (!content.startsWith(this.#mark)) return undefined;
     const endOfLine = content.indexOf("\n");
-    const [revision = ""] = content.slice(this.#mark.length, endOfLine).split(" ");
-    return { revision, text: content.slice(endOfLine + 1), mtimeMs: stats.mtimeMs };
+    const [revision = "", checksum] = content.slice(this.#mark.length, endOfLine).split(" ");
+    const text = content.slice(endOfLine + 1);
+    return { revision, text, mtimeMs: stats.mtimeMs, isIntact: checksum === checksumOf(text) };
+  }
+
+  /** The path of the file or link that systemd finds under this name, whoever wrote it. */
+  locate(name: string): string | undefined {
+    const paths = this.#searchPath.map((directory) => join(directory, name));
+    return paths.find((path) => lstat(path) !== undefined);
+  }
+
+  /** The content of the file that `locate` finds. Undefined for a link, which may lead out of the machine's root. */
+  readAny(name: string): string | undefined {
+    const path = this.locate(name);
+    if (path === undefined || lstat(path)?.isFile() !== true) return undefined;
+    return fs.readFileSync(path, "utf8");
   }
 
   /**
    * Replaces the file atomically. Like `systemctl enable`, this does not fsync the directory: files that a power loss removes
-   * are written again when the store is opened.
+   * are written again when the store is opened. The name may be that of a drop-in: `web.service.d/limits.conf`.
    */
   async write({ name, text }: Unit, revision: string): Promise<void> {
-    const temporary = join(this.#directory, `.engenho-${name}`);
+    const path = join(this.#directory, name);
+    if (fs.mkdirSync(dirname(path), { recursive: true })) fs.chmodSync(dirname(path), 0o755);
+    const temporary = join(dirname(path), `.engenho-${basename(name)}`);
     const advice = "(changes here are lost: use systemctl edit)";
-    await writeFile(temporary, `${this.#mark}${revision} ${advice}\n${text}`, { flush: true });
+    const firstLine = `${this.#mark}${revision} ${checksumOf(text)} ${advice}`;
+    await writeFile(temporary, `${firstLine}\n${text}`, { flush: true });
     // The mode must not depend on the umask.
     fs.chmodSync(temporary, 0o644);
-    fs.renameSync(temporary, join(this.#directory, name));
+    fs.renameSync(temporary, path);
   }
 
   /** Creates the unit's links. Having systemd do it is slower, and would require a reload. */
@@ -70,7 +95,11 @@ export class UnitFiles {
   }
 
   remove(name: string): void {
-    fs.rmSync(join(this.#directory, name), { force: true });
+    const path = join(this.#directory, name);
+    if (lstat(path) === undefined) return;
+    fs.rmSync(path);
+    const isLastDropIn = name.includes("/") && fs.readdirSync(dirname(path)).length === 0;
+    if (isLastDropIn) fs.rmdirSync(dirname(path));
   }
 
   /** The names of the store's units that match. */
@@ -78,6 +107,18 @@ export class UnitFiles {
     if (!fs.existsSync(this.#directory)) return [];
     const names = fs.readdirSync(this.#directory).filter(matches);
     return names.filter((name) => !name.startsWith(".") && this.read(name) !== undefined);
+  }
+
+  /** The paths of the store's drop-ins that match, relative to the unit directory. */
+  listDropIns(matches: (path: string) => boolean): readonly string[] {
+    if (!fs.existsSync(this.#directory)) return [];
+    return fs
+      .readdirSync(this.#directory, { withFileTypes: true })
+      .filter((entry) => entry.isDirectory() && entry.name.endsWith(".d"))
+      .flatMap(({ name }) =>
+        fs.readdirSync(join(this.#directory, name)).map((file) => `${name}/${file}`),
+      )
+      .filter((path) => !path.includes("/.") && matches(path) && this.read(path) !== undefined);
   }
 
   /** The path of a file that is not the store's and has this unit's name or alias. That includes a masked unit. */
@@ -91,6 +132,10 @@ export class UnitFiles {
   hasDropIns(name: string): boolean {
     return this.#searchPath.some((directory) => fs.existsSync(join(directory, `${name}.d`)));
   }
+}
+
+function checksumOf(text: string): string {
+  return createHash("sha256").update(text).digest("hex").slice(0, 16);
 }
 
 /** Unlike `stat`, this also finds a dangling link. */

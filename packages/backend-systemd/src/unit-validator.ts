@@ -30,7 +30,8 @@ export function createUnitValidator(
 ): UnitValidator {
   const loadInBatch = batched(async (units: readonly Unit[]) => {
     const files = units.map(({ name, text }, index) => ({
-      name: `${prefix}${index}${extname(name)}`,
+      // An instance stays one, because its settings may use `%i`.
+      name: `${prefix}${index}${/@.*/.exec(name)?.[0] ?? extname(name)}`,
       text,
     }));
     try {
@@ -49,7 +50,7 @@ export function createUnitValidator(
       const errors = await loadInBatch(unit).catch((error: unknown) => {
         throw fileError(error, `validate units in ${directory}`);
       });
-      const temporaryName = new RegExp(`${prefix}\\d+\\.\\w+`);
+      const temporaryName = new RegExp(`${prefix}\\d+(@\\S*)?\\.\\w+`);
       const error = errors.get(unit)?.replace(temporaryName, unit.name);
       if (error) refuse("spec", `was refused by systemd (see its journal for details): ${error}`);
     },

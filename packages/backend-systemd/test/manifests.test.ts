@@ -39,11 +39,6 @@ describe.skipIf(problem !== undefined)("a manifest", () => {
       "spec.Install.WantedBy",
     ],
     [
-      "other units to enable",
-      { Service: runs, Install: { Also: "ssh.service" } },
-      "spec.Install.Also",
-    ],
-    [
       "a path for a target",
       { Service: runs, Install: { WantedBy: "../a.target" } },
       "spec.Install.WantedBy",
@@ -72,11 +67,12 @@ describe.skipIf(problem !== undefined)("a manifest", () => {
       const spec = { Unit: { Before: "basic.target", PartOf: "dbus.service" }, Service };
       return store.apply("json", unit("Service", name, spec)).then(
         () => "taken",
-        (error: Error) => /Unit \S+(?= has a bad)/.exec(error.message)?.[0] ?? error.message,
+        (error: Error) =>
+          /(?<=cannot be loaded as )[\w.]+/.exec(error.message)?.[0] ?? error.message,
       );
     };
     const verdict = (name: string): unknown =>
-      name.startsWith("good") ? "taken" : `Unit ${name}.service`;
+      name.startsWith("good") ? "taken" : `${name}.service`;
     for (const name of ["good1", "bad1", "good2", "bad2"])
       expect(await apply(name)).toEqual(verdict(name));
     const names = ["good3", "bad3", "bad4", "good4"];

@@ -9,6 +9,9 @@ import { createSupervisedBackend, createSystemdBackend } from "../src/index.ts";
 import { Bus } from "../src/bus.ts";
 import { Records } from "../src/records.ts";
 import { UnitFiles } from "../src/unit-files.ts";
+import { PendingMarks } from "../src/units/pending-marks.ts";
+import { UnitFileSupervisor } from "../src/units/unit-file-supervisor.ts";
+import { UnitLinks } from "../src/units/unit-links.ts";
 import { UnitRunner } from "../src/units/unit-runner.ts";
 import { daemon, makeDirectory, problem, service } from "./support.ts";
 
@@ -25,6 +28,7 @@ type State = Readonly<Record<string, string>>;
 async function endAt(last: number, write: () => Promise<unknown>): Promise<boolean> {
   let steps = 0;
   const remove = vi.spyOn(UnitRunner.prototype, "remove");
+  const removeUnit = vi.spyOn(UnitFileSupervisor.prototype, "remove");
   const count = (
     owner: object,
     name: string,
@@ -36,11 +40,14 @@ async function endAt(last: number, write: () => Promise<unknown>): Promise<boole
       if (isStep?.(all[0]) === false || ++steps < last) return real.apply(this, all);
       // Close the runners, which would otherwise retry their removals.
       for (const runner of remove.mock.contexts) (runner as UnitRunner).close();
+      for (const supervisor of removeUnit.mock.contexts) (supervisor as UnitFileSupervisor).close();
       throw new Error("killed");
     });
   };
   for (const name of ["put", "remove"]) count(Records.prototype, name);
   for (const name of ["write", "enable", "remove"]) count(UnitFiles.prototype, name);
+  for (const name of ["write", "remove"]) count(PendingMarks.prototype, name);
+  for (const name of ["create", "removeAll"]) count(UnitLinks.prototype, name);
   count(Bus.prototype, "call", ({ member }) => !/^(Get|List)/.test(member));
   try {
     await write();

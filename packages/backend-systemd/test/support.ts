@@ -57,3 +57,15 @@ export function daemon(name: string, argument = "infinity"): Uint8Array {
     Install: { WantedBy: "testbed.target" },
   });
 }
+
+/** The manifest that holds a plain unit file. */
+export function plainUnit(type: string, name: string, text: string): Uint8Array {
+  const manifest = { apiVersion: "systemd.engenho.dev/v1", kind: type, metadata: { name } };
+  return new TextEncoder().encode(JSON.stringify({ ...manifest, spec: { text } }));
+}
+
+/** The section that enables a unit. */
+export const enabled = { Install: { WantedBy: "testbed.target" } } as const;
+
+/** The section of a service that runs until it is stopped. */
+export const sleeps = { Service: { Type: "exec", ExecStart: "/bin/sleep infinity" } } as const;

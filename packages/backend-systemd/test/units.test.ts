@@ -16,6 +16,7 @@ import { startSystemd, type SystemdMachine } from "@engenho/testbed";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { Bus } from "../src/bus.ts";
 import { Manager } from "../src/manager.ts";
+import { UnitLinks } from "../src/units/unit-links.ts";
 import { daemon, makeDirectory, openStore, problem, service, unit } from "./support.ts";
 
 let machine: SystemdMachine;
@@ -246,23 +247,20 @@ describe.skipIf(problem !== undefined)("a unit", () => {
 });
 
 describe.skipIf(problem !== undefined)("opening", () => {
-  test("writes units that are missing or changed, and removes those without a resource", async () => {
+  test("writes units that are missing, and removes those without a resource", async () => {
     const directory = makeDirectory();
     const first = await openStore({ root, directory });
-    for (const name of ["kept", "lost", "changed"]) await first.apply("json", daemon(name));
+    for (const name of ["kept", "lost"]) await first.apply("json", daemon(name));
     await first.apply("json", daemon("unwanted"));
     await first.close();
     const pid = await show("kept.service", "MainPID");
     await machine.run("systemctl", "disable", "--now", "lost.service");
     rmSync(join(units, "lost.service"));
-    const edited = readFileSync(join(units, "changed.service"), "utf8").replace("infinity", "1");
-    writeFileSync(join(units, "changed.service"), edited);
     rmSync(join(directory, service("unwanted").kind, "unwanted"));
 
     const second = await openStore({ root, directory });
-    expect(second.resourceCount()).toBe(3);
+    expect(second.resourceCount()).toBe(2);
     await expect.poll(() => show("lost.service", "ActiveState")).toBe("active");
-    expect(await show("changed.service", "ExecStart")).toContain("sleep infinity");
     expect(await show("unwanted.service", "LoadState")).toBe("not-found");
     expect(await show("kept.service", "MainPID")).toBe(pid);
   });
@@ -276,7 +274,7 @@ describe.skipIf(problem !== undefined)("opening", () => {
     symlinkSync("/dev/null", join(units, "hidden.service"));
     const second = await openStore({ root, directory });
     const { notRun } = second.diagnostics();
-    expect(notRun).toEqual({ "hidden.service": expect.stringContaining("not this store's") });
+    expect(notRun).toEqual({ "hidden.service": expect.stringContaining("masked") });
     expect(await show("hidden.service", "UnitFileState")).toBe("masked");
     await second.delete(service("hidden"));
     expect(second.resourceCount()).toBe(1);
@@ -288,12 +286,13 @@ describe.skipIf(problem !== undefined)("opening", () => {
     await first.apply("json", daemon("halfway"));
     await expect.poll(() => show("halfway.service", "ActiveState")).toBe("active");
     const before = await show("halfway.service", "MainPID");
+    onTestFinished(() => void vi.restoreAllMocks());
+    vi.spyOn(UnitLinks.prototype, "create").mockImplementationOnce(() => {
+      throw new Error("killed");
+    });
+    const applied = first.apply("json", daemon("halfway", "1000"));
+    await expect(applied).rejects.toMatchObject({ outcome: "unknown" });
     await first.close();
-    // The file exists, but the link, which is created last, does not.
-    const killed = await openStore({ root, directory, autoReload: false });
-    await killed.apply("json", daemon("halfway", "1000"));
-    await killed.close();
-    rmSync(join(units, "testbed.target.wants/halfway.service"));
     await openStore({ root, directory });
     expect(await show("halfway.service", "ExecStart")).toContain("sleep 1000");
     await expect.poll(() => show("halfway.service", "MainPID")).not.toBe(before);

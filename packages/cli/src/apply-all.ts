@@ -5,34 +5,47 @@ import { BackendError } from "@engenho/sdk";
 import type { Client } from "./client.ts";
 import type { Terminal } from "./command.ts";
 import { definitionOf, groupOf, isCustomGroup } from "./kinds/definitions.ts";
-import { isContainer, type Kind, nameOf } from "./kinds/kind.ts";
+import { type Applied, isContainer, type Kind, nameOf } from "./kinds/kind.ts";
 import type { ReadManifest } from "./read-files.ts";
+import { counted } from "./table-text.ts";
+import { unitGroup } from "./unit-file.ts";
 import { visible } from "./visible.ts";
 
 /** How often, and how many times, to check whether a cluster serves a newly defined kind. */
 const pollIntervalMs = 100;
 const maxPolls = 100;
 
+/** How long to wait for all units to start. */
+const startTimeoutMs = 10_000;
+
+/** How many manifests had a problem. Each reason has been printed. */
+export interface Failures {
+  readonly rejected: number;
+  /** Units that are stored, and that systemd refused to start or that failed. */
+  readonly notRunning: number;
+}
+
 /**
  * Applies Namespaces and CustomResourceDefinitions first, because other manifests may need them.
- *
- * @returns The number of rejected manifests. Each reason has been printed.
  */
 export async function applyAll(
   client: Client,
   manifests: readonly ReadManifest[],
   namespace: string | undefined,
   terminal: Terminal,
-): Promise<number> {
+): Promise<Failures> {
   const stages = [manifests.filter(isContainer), manifests.filter((one) => !isContainer(one))];
   const applied: ReadManifest[] = [];
+  const results = new Map<ReadManifest, Applied>();
   for (const stage of stages) {
     if (stage.length === 0) continue;
     const kinds = await kindsIncluding(client, applied);
     for (const manifest of stage) {
       try {
         const kind = kindOf(manifest, kinds);
-        const { result, warnings } = await kind.apply(manifest, namespace);
+        const answer = await kind.apply(manifest, namespace);
+        const { result, warnings } = answer;
+        results.set(manifest, answer);
         applied.push(manifest);
         for (const warning of warnings)
           terminal.log(visible(`warning: ${manifest.place}: ${warning}`));
@@ -43,7 +56,31 @@ export async function applyAll(
       }
     }
   }
-  return manifests.length - applied.length;
+  const notRunning = await reportOutcomes(results, terminal);
+  return { rejected: manifests.length - applied.length, notRunning };
+}
+
+/** Returns the number of failures. */
+async function reportOutcomes(
+  results: ReadonlyMap<ReadManifest, Applied>,
+  terminal: Terminal,
+): Promise<number> {
+  const deadline = performance.now() + startTimeoutMs;
+  let failures = 0;
+  for (const [{ place }, applied] of results) {
+    const { warnings = [], failure } = (await applied.outcome?.(deadline)) ?? {};
+    for (const warning of warnings) terminal.log(visible(`warning: ${place}: ${warning}`));
+    if (failure === undefined) continue;
+    terminal.log(visible(`${place}: ${failure}`));
+    failures++;
+  }
+  return failures;
+}
+
+/** @throws BackendError `unavailable` unless the count is 0. */
+export function checkAllRun(notRunning: number): void {
+  if (notRunning === 0) return;
+  throw new BackendError("unavailable", `${counted(notRunning, "unit")} stored, but not running`);
 }
 
 /** A real cluster starts serving a kind shortly after its definition is written. Other stores serve it at once. */
@@ -88,6 +125,11 @@ export function describeUnknownKind(
     : similar.filter((one) => !isCustomGroup(one.group) && one.group !== "nomad");
   const candidates = inGroup.length > 0 ? inGroup : moved;
   const [first] = candidates;
+  if (first === undefined && group === unitGroup) {
+    const known = kinds.filter((one) => one.group === group).map((one) => one.kind);
+    if (known.length === 0) return "systemd units cannot be used with this address";
+    return `${problem}: use one of ${known.join(", ")}`;
+  }
   if (first === undefined) {
     return group.includes(".")
       ? `${problem}: apply its CustomResourceDefinition first`

@@ -3,8 +3,12 @@
 import { globSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { BackendError } from "@engenho/sdk";
+import { isAliasOrMask, isDropInDirectory, isUnitFile } from "./unit-file.ts";
 
 const manifestExtension = /\.(?:ya?ml|json|nomad|nomad\.hcl)$/;
+
+/** A directory such as `multi-user.target.wants` only has links to unit files that are elsewhere. */
+const linkDirectory = /\.[a-z]+\.(?:wants|requires|upholds)$/;
 
 /** Every directory store has this file. It is not a manifest. */
 export const storeMarker = "_meta.json";
@@ -28,7 +32,10 @@ export function findFiles(values: readonly string[], options: FindOptions = {}):
     .flatMap((path) => (isDirectory(path) ? directoryFiles(path, options) : [path]));
 }
 
-/** Yields the manifest files of a directory in name order. Hidden entries, such as `.github`, are skipped. */
+/**
+ * Yields the manifests and unit files of a directory in name order. Hidden entries, such as `.github`, are skipped. Drop-ins are
+ * part of their units, so their directories are read at any depth.
+ */
 export function* walkManifestFiles(directory: string, depth: number): Generator<string> {
   const entries = readdirSync(directory, { withFileTypes: true })
     .filter(({ name }) => !name.startsWith(".") && name !== storeMarker)
@@ -37,11 +44,17 @@ export function* walkManifestFiles(directory: string, depth: number): Generator<
     const path = join(directory, entry.name);
     // Symbolic links to directories are not followed, because they can form a loop.
     if (entry.isDirectory()) {
-      if (depth > 0) yield* walkManifestFiles(path, depth - 1);
-    } else if (manifestExtension.test(entry.name) && !isDirectory(path)) {
+      if (isDropInDirectory(entry.name)) yield* walkManifestFiles(path, 0);
+      else if (depth > 0 && !linkDirectory.test(entry.name))
+        yield* walkManifestFiles(path, depth - 1);
+    } else if (isManifestFile(path) && !isDirectory(path)) {
       yield path;
     }
   }
+}
+
+function isManifestFile(path: string): boolean {
+  return manifestExtension.test(path) || (isUnitFile(path) && !isAliasOrMask(path));
 }
 
 export function isDirectory(path: string): boolean {

@@ -15,6 +15,7 @@ import {
 import { findFiles, type FindOptions } from "./find-files.ts";
 import { findPasteMistake } from "./paste-mistakes.ts";
 import { at, readText } from "./read-input.ts";
+import { isUnitFile, looksLikeUnitFile, unitManifest } from "./unit-file.ts";
 
 /** A manifest and the place it was read from. */
 export interface ReadManifest {
@@ -42,6 +43,11 @@ export async function readFiles(
   for (const file of findFiles(names, options)) {
     const text = await readText(file);
     const parsed = await at(file, () => parseFile(file, text)).catch((cause: unknown) => {
+      if (!isUnitFile(file) && looksLikeUnitFile(text)) {
+        const fix =
+          "a unit takes its name from its file, so save it under a name such as web.service";
+        throw new BackendError("invalid_manifest", `${file} is a unit file: ${fix}`, { cause });
+      }
       const mistake = isHcl(file) ? undefined : findPasteMistake(text);
       if (mistake === undefined) throw cause;
       throw new BackendError("invalid_manifest", `${file}:${mistake}`, { cause });
@@ -55,18 +61,22 @@ export async function readFiles(
 
 /** @throws BackendError if the text contains anything other than manifests. */
 export function parseFile(file: string, text: string): readonly ReadManifest[] {
+  const unit = unitManifest(file, text);
+  if (unit !== undefined) return [manifestAt(file, "yaml", unit)];
   const bytes = new TextEncoder().encode(text);
   if (isHcl(file)) return [nomadJob(file, nomadHcl.reference(bytes), "hcl", bytes)];
   const job = nomadJsonReference(text);
   if (job !== undefined) return [nomadJob(file, job, "json", bytes)];
   const { format, manifests } = splitManifests(text, bytes);
-  return manifests.map(({ body, line }) => {
-    const value = format === "json" ? readJson(body) : readYaml(body);
-    const json = Buffer.from(writeJson(value)).toString();
-    const { apiVersion, kind } = JSON.parse(json) as Pick<ReadManifest, "apiVersion" | "kind">;
-    const ref = manifestReference(value);
-    return { place: `${file}:${line}`, ref, format, body, json, apiVersion, kind };
-  });
+  return manifests.map(({ body, line }) => manifestAt(`${file}:${line}`, format, body));
+}
+
+function manifestAt(place: string, format: "json" | "yaml", body: Uint8Array): ReadManifest {
+  const value = format === "json" ? readJson(body) : readYaml(body);
+  const json = Buffer.from(writeJson(value)).toString();
+  const { apiVersion, kind } = JSON.parse(json) as Pick<ReadManifest, "apiVersion" | "kind">;
+  const ref = manifestReference(value);
+  return { place, ref, format, body, json, apiVersion, kind };
 }
 
 function isHcl(file: string): boolean {

@@ -1,104 +1,92 @@
-/** Renders a manifest as a unit file. Each mapping in `spec` is a section, and values are written in systemd's own syntax. */
+/** Renders a resource as a unit file or a drop-in. */
 
-import { extname } from "node:path";
-import { DecimalNumber, type ManifestValue, type ResourceRef } from "@engenho/sdk";
-import { asMapping, type Mapping, refuse } from "../manifest.ts";
+import type { StoredEntry } from "@engenho/sdk";
+import { asMapping, checkNamespace, manifestOf, type Mapping, refuse } from "../manifest.ts";
+import { withoutMark } from "../unit-files.ts";
+import { type Installation, readInstallation } from "./install-section.ts";
+import { renderSections } from "./render-sections.ts";
 import type { Settings } from "./settings.ts";
-import type { Unit } from "../unit.ts";
+import {
+  escapePath,
+  instanceOf,
+  isDropIn,
+  isMountPoint,
+  nameOf,
+  namespacePattern,
+  typeOf,
+} from "./unit-names.ts";
+import { type Assignment, lastAssignment, readAssignments } from "./unit-syntax.ts";
 
-/** The API group of units. It keeps their kind Service apart from Kubernetes' Service. */
-export const unitGroup = "systemd.engenho.dev";
-
-/** The unit types. Each is also the name of a section and, in lower case, a file extension. */
-export const unitTypes = ["Service", "Timer", "Socket", "Path", "Target"] as const;
-
-/** The pattern of names and namespaces. Joined by a colon, the two fit in a file name. */
-export const unitNames = "[A-Za-z0-9_][A-Za-z0-9_.-]{0,99}";
-
-/** The pattern of a unit name in `[Install]`. It is strict because the name becomes part of a path. */
-const linkedUnit =
-  /^[\w:@\\-][\w:@.\\-]{0,230}\.(service|socket|device|(auto)?mount|swap|target|path|timer|slice|scope)$/;
-
-/** The suffix of the directory in which each of these `[Install]` settings puts a link. See systemd.unit(5). */
-const linkDirectories = { WantedBy: "wants", RequiredBy: "requires", UpheldBy: "upholds" };
-
-/** The unit type of a reference: `Service` for the kind `Service.systemd.engenho.dev`. */
-export function unitType({ kind }: ResourceRef): string {
-  return kind.slice(0, -`.${unitGroup}`.length);
+/** What one resource is on the machine. */
+export interface RenderedUnit extends Installation {
+  /** The unit's name, or the path of a drop-in. */
+  readonly name: string;
+  /** The file, relative to the unit directory. It differs from `name` for an instance that uses its template. */
+  readonly path: string;
+  readonly text: string;
+  readonly assignments: readonly Assignment[];
+  /** Whether the manifest has the text of a unit file, and not sections as mappings. */
+  readonly isPlain: boolean;
 }
 
-/** @param prefix The prefix of all unit names of the store. */
-export function unitName(ref: ResourceRef, prefix: string): string {
-  const name = ref.namespace === undefined ? ref.name : `${ref.namespace}:${ref.name}`;
-  return `${prefix}${name}.${unitType(ref).toLowerCase()}`;
+/**
+ * The text for a given manifest must never change: a stored unit whose file differs from it counts as edited.
+ *
+ * @throws BackendError `invalid_manifest`, with the invalid field, or `invalid_reference`.
+ */
+export function renderUnit(entry: StoredEntry, prefix: string, settings: Settings): RenderedUnit {
+  checkNamespace(entry.ref, namespacePattern);
+  const name = nameOf(entry.ref, prefix);
+  const spec = asMapping(manifestOf(entry).get("spec"), "spec");
+  const isPlain = spec.has("text");
+  const text = isPlain ? plainText(spec) : renderSections(spec, typeOf(name), settings);
+  const assignments = readAssignments(text);
+  const field = (assignment: Assignment): string => fieldOf({ isPlain }, assignment);
+
+  const install = assignments.find(({ section }) => section === "Install");
+  if (isDropIn(name) && install !== undefined)
+    refuse(field(install), "is not supported in a drop-in: put it in the unit");
+  const where = lastAssignment(assignments, typeOf(name), "Where");
+  if (isMountPoint(name) && where !== undefined) checkWhere(entry.ref.name, where, field(where));
+
+  const path = !isPlain && usesTemplate(name, assignments) ? instancePath(name) : name;
+  const installation = readInstallation(name, assignments, field);
+  return { name, path, text, assignments, isPlain, ...installation };
 }
 
-/** @throws BackendError `invalid_manifest`, with the invalid field. */
-export function renderUnit(
-  name: string,
-  type: string,
-  manifest: Mapping,
-  settings: Settings,
-): Unit {
-  const spec = asMapping(manifest.get("spec"), "spec");
-  const lines: string[] = [];
-  for (const [section, content] of spec) {
-    const known = settings.get(section);
-    if (!["Unit", type, "Install"].includes(section) || known === undefined)
-      refuse(`spec.${section}`, `is not a section of a ${type}: use Unit, ${type} or Install`);
-    lines.push(`[${section}]`, ...renderSection(section, content, known));
-  }
-  const links = lines.flatMap((line) => linksOf(name, line));
-  return { name, text: `${lines.join("\n")}\n`, links };
+/** Names an assignment in a message. */
+export function fieldOf(
+  { isPlain }: Pick<RenderedUnit, "isPlain">,
+  { section, key, firstLine }: Assignment,
+): string {
+  return isPlain ? `${key} in line ${firstLine}` : `spec.${section}.${key}`;
 }
 
-/** The links that `systemctl enable` would create for this line of the unit file. */
-function linksOf(name: string, line: string): readonly string[] {
-  const [, key, value = ""] = /^(Also|Alias|WantedBy|RequiredBy|UpheldBy)=(.*)/s.exec(line) ?? [];
-  if (key === undefined) return [];
-  const field = `spec.Install.${key}`;
-  if (key === "Also") refuse(field, "is not supported: enable other units by applying them");
-  const units = value.trim().split(/\s+/);
-  if (!units.every((unit) => linkedUnit.test(unit)))
-    refuse(field, "must be full unit names without specifiers, such as multi-user.target");
-  if (key !== "Alias") {
-    const suffix = linkDirectories[key as keyof typeof linkDirectories];
-    return units.map((unit) => `${unit}.${suffix}/${name}`);
-  }
-  if (!units.every((alias) => alias !== name && extname(alias) === extname(name)))
-    refuse(field, "must differ from the unit's name, and have the same type suffix");
-  return units;
+/** The drop-in that holds an instance's settings. No DropIn resource can have this name, and it is read before theirs. */
+export function instancePath(name: string): string {
+  return `${name}.d/+instance.conf`;
 }
 
-function renderSection(
-  section: string,
-  content: ManifestValue,
-  known: ReadonlySet<string>,
-): readonly string[] {
-  const lines: string[] = [];
-  for (const [key, value] of asMapping(content, `spec.${section}`)) {
-    const field = `spec.${section}.${key}`;
-    // systemd would only log an unknown setting, and run the unit without it.
-    if (!known.has(key) && !/^X-[A-Za-z0-9-]+$/.test(key))
-      refuse(field, "is not a setting that the installed systemd knows: check its spelling");
-    const values = Array.isArray(value) ? (value as readonly ManifestValue[]) : [value];
-    for (const each of values) lines.push(`${key}=${settingText(key, each, field)}`);
-  }
-  return lines;
+/** A file of the instance's own would hide the template. That is intended only if the instance says what it runs. */
+function usesTemplate(name: string, assignments: readonly Assignment[]): boolean {
+  if (isDropIn(name) || !instanceOf(name)) return false;
+  return !assignments.find(({ key }) => key === "ExecStart")?.value;
 }
 
-function settingText(key: string, value: ManifestValue | undefined, field: string): string {
-  if (typeof value === "boolean") return value ? "yes" : "no";
-  if (value instanceof DecimalNumber) {
-    // YAML reads 0644 as the number 420.
-    if (/Mode$|^UMask$/.test(key)) refuse(field, "is an octal number: put it in quotes");
-    return value.text;
-  }
-  if (typeof value !== "string")
-    refuse(field, "must be a string, a number, a boolean, or a list of those");
-  if (/[\0\r\n]/.test(value))
-    refuse(field, "contains a line break or NUL: use a list for several lines");
-  if (/(?<!\\)(\\\\)*\\$/.test(value))
-    refuse(field, "ends in a backslash, which would join it with the next line");
-  return value;
+function plainText(spec: Mapping): string {
+  const text = spec.get("text");
+  if (spec.size > 1) refuse("spec.text", "cannot be combined with sections: use one or the other");
+  if (typeof text !== "string") refuse("spec.text", "must be the text of a unit file");
+  if (text.includes("\0")) refuse("spec.text", "contains NUL");
+  // The user may apply a file that a store has written.
+  const content = withoutMark(text.replace(/^\ufeff/, ""));
+  if (content.trim() === "") refuse("spec.text", "is empty");
+  return content.endsWith("\n") ? content : `${content}\n`;
+}
+
+function checkWhere(name: string, { value }: Assignment, field: string): void {
+  if (value.includes("%")) refuse(field, "must not contain specifiers");
+  const expected = escapePath(value);
+  if (expected !== name)
+    refuse(field, `does not match the unit's name: systemd requires the name ${expected}`);
 }

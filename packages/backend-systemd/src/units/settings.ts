@@ -3,18 +3,18 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 
-/** The names of the known settings, by section. */
-export type Settings = ReadonlyMap<string, ReadonlySet<string>>;
+/** The type of each known setting, such as `BOOLEAN` or `OTHER`, by section and name. */
+export type Settings = ReadonlyMap<string, ReadonlyMap<string, string>>;
 
 /** Runs the systemd executable with a flag that only prints its settings. It does not contact the running manager. */
 export async function readSettings(): Promise<Settings> {
   const flag = "--dump-configuration-items";
   const { stdout } = await promisify(execFile)("/lib/systemd/systemd", [flag]);
-  const settings = new Map<string, ReadonlySet<string>>();
+  const settings = new Map<string, ReadonlyMap<string, string>>();
   for (const section of stdout.split(/^\[/m)) {
     const [title = "", ...lines] = section.split("\n");
-    const names = lines.map((line) => line.replace(/=.*/, ""));
-    settings.set(title.replace("]", ""), new Set(names));
+    const types = lines.filter((line) => line !== "").map((line) => line.split("=", 2));
+    settings.set(title.replace("]", ""), new Map(types as [name: string, type: string][]));
   }
   return settings;
 }

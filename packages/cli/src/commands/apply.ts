@@ -1,7 +1,7 @@
 /** `engenho apply`: writes manifests to a store. */
 
 import { BackendError } from "@engenho/sdk";
-import { applyAll } from "../apply-all.ts";
+import { applyAll, checkAllRun } from "../apply-all.ts";
 import { checkNamespace } from "../check-namespace.ts";
 import { connect } from "../client.ts";
 import {
@@ -32,10 +32,11 @@ export const apply: Command = {
     checkNamespace(manifests, namespace);
     await using client = await connect(terminal, address, "create", manifests);
     if (namespace !== undefined) checkNamespace(manifests, namespace, await client.kinds());
-    const rejected = await applyAll(client, manifests, namespace, terminal);
+    const { rejected, notRunning } = await applyAll(client, manifests, namespace, terminal);
     if (rejected > 0) {
       const reason = `${rejected} of ${manifests.length} manifests could not be applied`;
       throw new BackendError("invalid_manifest", reason);
     }
+    checkAllRun(notRunning);
   },
 };

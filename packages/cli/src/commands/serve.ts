@@ -10,7 +10,7 @@ import {
   type KubeFaceOptions,
 } from "@engenho/kube-face";
 import { BackendError, type StoreBackend } from "@engenho/sdk";
-import { applyAll } from "../apply-all.ts";
+import { applyAll, checkAllRun, type Failures } from "../apply-all.ts";
 import { clientOf } from "../client.ts";
 import {
   type FacePlan,
@@ -54,6 +54,7 @@ interface Started extends Service {
   readonly server: KubeFace | undefined;
   /** The number of manifests that the store rejected. */
   readonly rejected: number;
+  readonly notRunning: number;
   /** Receives the path of the kubeconfig once it has been announced. */
   readonly onAnnounced: (kubeconfig: string) => void;
 }
@@ -153,12 +154,12 @@ async function start(
 ): Promise<void> {
   if (service === undefined) return announceAndWait(started, terminal);
   await using store = await service.open();
-  let rejected = 0;
+  let failures: Failures = { rejected: 0, notRunning: 0 };
   if (service.manifests.length > 0) {
     await using client = await clientOf(store, service.faceOptions);
     // Standard output is kept for the `export` line, so that a script can evaluate it.
     const toStderr = { ...terminal, print: terminal.log };
-    rejected = await applyAll(client, service.manifests, undefined, toStderr);
+    failures = await applyAll(client, service.manifests, undefined, toStderr);
   }
   const { promise: announced, resolve: onAnnounced } = Promise.withResolvers<string>();
   const onMissingController = (kind: string): void =>
@@ -166,7 +167,11 @@ async function start(
   const workloadKind = await storedWorkloadKind(store);
   if (workloadKind !== undefined) onMissingController(workloadKind);
   await using server = await service.listen(store, { onMissingController });
-  await start(rest, [...started, { ...service, store, server, rejected, onAnnounced }], terminal);
+  await start(
+    rest,
+    [...started, { ...service, store, server, ...failures, onAnnounced }],
+    terminal,
+  );
 }
 
 async function announceAndWait(started: readonly Started[], terminal: Terminal): Promise<void> {
@@ -176,6 +181,7 @@ async function announceAndWait(started: readonly Started[], terminal: Terminal):
   if (started.every(({ server }) => server === undefined)) {
     const rejected = started.reduce((sum, one) => sum + one.rejected, 0);
     if (rejected > 0) throw new Error(`${counted(rejected, "manifest")} could not be applied`);
+    checkAllRun(started.reduce((sum, one) => sum + one.notRunning, 0));
     return;
   }
   const interrupted = terminal.untilInterrupted();

@@ -21,9 +21,17 @@ export interface KindEvent {
   readonly text: string;
 }
 
-interface Applied {
+export interface Applied {
   readonly result: "created" | "configured" | "unchanged";
   readonly warnings: readonly string[];
+  /** Waits for the object to start, at most until this value of `performance.now()`. Only units have it. */
+  outcome?(deadline: number): Promise<Outcome>;
+}
+
+export interface Outcome {
+  readonly warnings: readonly string[];
+  /** Why the object is not running although it should be. */
+  readonly failure?: string;
 }
 
 export interface Kind {

@@ -10,10 +10,21 @@ import {
 import { UsageError } from "../command.ts";
 import { readinessOf } from "../store-reader.ts";
 import type { Table } from "../table-text.ts";
-import type { Kind, Query } from "./kind.ts";
+import { unitGroup } from "../unit-file.ts";
+import type { Applied, Kind, Query } from "./kind.ts";
+import { awaitingOutcome } from "./unit-outcome.ts";
 
-const unitGroup = "systemd.engenho.dev";
-const unitKinds = ["Service", "Timer", "Socket", "Path", "Target"];
+const unitKinds = [
+  "Service",
+  "Timer",
+  "Socket",
+  "Path",
+  "Target",
+  "Mount",
+  "Automount",
+  "Slice",
+  "DropIn",
+];
 
 /** Adds these kinds to `others`. They come first if the store cannot hold the Kubernetes kind of that name: on Nomad, `jobs` means Nomad jobs. */
 export function withSystemKinds(store: StoreBackend, others: readonly Kind[]): readonly Kind[] {
@@ -36,11 +47,13 @@ function holds(
   return entry !== undefined && (entry.formats ?? formats).includes(format);
 }
 
+function lists({ capabilities: { kinds } }: StoreBackend, kind: string): boolean {
+  return kinds !== "any" && kinds.some((one) => one.kind === kind);
+}
+
 /** A store that runs Pods looks as if it ran units and jobs too, but keeps them with its other kinds. */
-function onlyStoredWarning({ capabilities }: StoreBackend, kind: string): readonly string[] {
-  const isListed =
-    capabilities.kinds !== "any" && capabilities.kinds.some((one) => one.kind === kind);
-  if (isListed || managedBy(capabilities, "Pod") !== "status") return [];
+function onlyStoredWarning(store: StoreBackend, kind: string): readonly string[] {
+  if (lists(store, kind) || managedBy(store.capabilities, "Pod") !== "status") return [];
   return [
     `it is stored, but this store runs only Pods: use ${kind === "Job" ? "a nomad://" : "the systemd:"} address to run it`,
   ];
@@ -96,9 +109,14 @@ function systemKind(store: StoreBackend, group: string, kind: string): readonly 
       if (isJob && manifest.format === "json" && holds(store, stored, "yaml"))
         throw new BackendError("invalid_manifest", "only Nomad accepts a job in JSON: use HCL");
       if (isJob) await refuseKubernetesJob(manifest.ref);
-      const { operation, warnings = [] } = await store.apply(manifest.format, manifest.body);
+      const { ref, operation, warnings = [] } = await store.apply(manifest.format, manifest.body);
       const result = operation === "replaced" ? "configured" : operation;
-      return { result, warnings: [...warnings, ...onlyStoredWarning(store, stored)] };
+      const applied: Applied = {
+        result,
+        warnings: [...warnings, ...onlyStoredWarning(store, stored)],
+      };
+      const isRun = !isJob && lists(store, stored) && store.live !== undefined;
+      return isRun ? awaitingOutcome(store, ref, applied) : applied;
     },
     table: async (query) => tableOf(store, await find(query)),
     async text(query, wanted) {

@@ -1,0 +1,104 @@
+/** Decides whether a unit is accepted, and what its author should be warned of. */
+
+import { existsSync, lstatSync } from "node:fs";
+import { join } from "node:path";
+import type { StoredEntry } from "@engenho/sdk";
+import { refuse } from "../manifest.ts";
+import type { SupervisorParts } from "../supervisor.ts";
+import { analyzeUnit } from "./analyze-unit.ts";
+import { fieldOf, type RenderedUnit } from "./render-unit.ts";
+import { retypedFields } from "./retyped-values.ts";
+import type { Settings } from "./settings.ts";
+import { trialLoad } from "./trial-load.ts";
+
+/** A field whose value cannot be what its author meant. */
+interface Mistake {
+  readonly field: string;
+  readonly problem: string;
+}
+
+/** With these settings, a program's path is not a path on the host. */
+const ownFileSystem =
+  /^(RootDirectory|RootImage|BindPaths|BindReadOnlyPaths|MountImages|Extension\w+)$/;
+
+export class UnitChecker {
+  readonly #parts: SupervisorParts;
+  readonly #settings: Settings;
+
+  constructor(parts: SupervisorParts, settings: Settings) {
+    this.#parts = parts;
+    this.#settings = settings;
+  }
+
+  /**
+   * Returns warnings.
+   *
+   * @param isRestored Whether the entry comes from a snapshot. Earlier releases accepted mistakes, so they are then only warnings.
+   * @throws BackendError `invalid_manifest`.
+   */
+  async check(
+    entry: StoredEntry,
+    unit: RenderedUnit,
+    isRestored: boolean,
+  ): Promise<readonly string[]> {
+    const [mistake] = isRestored ? [] : this.#mistakes(entry, unit);
+    if (mistake !== undefined) refuse(mistake.field, mistake.problem);
+    const { files, validator } = this.#parts;
+    const [refusal, warnings] = await Promise.all([
+      trialLoad(unit, files, validator),
+      this.warnings(entry, unit),
+    ]);
+    if (refusal === undefined) return warnings;
+    const { reasons } = await analyzeUnit(unit).catch(() => ({ reasons: [] }));
+    if (reasons.length === 0) throw refusal;
+    return refuse("spec", `cannot be loaded as ${unit.name}: ${reasons.join("; ")}`);
+  }
+
+  /** The warnings for a unit that has been accepted. */
+  async warnings(entry: StoredEntry, unit: RenderedUnit): Promise<readonly string[]> {
+    const { warnings } = await analyzeUnit(unit).catch((error: NodeJS.ErrnoException) => ({
+      warnings: [`its values were not checked: cannot run systemd-analyze (${error.code})`],
+    }));
+    const mistakes = [...this.#mistakes(entry, unit), ...this.#missingPrograms(unit)];
+    return [...mistakes.map(({ field, problem }) => `${field} ${problem}`), ...warnings];
+  }
+
+  #mistakes(entry: StoredEntry, unit: RenderedUnit): readonly Mistake[] {
+    const retyped = unit.isPlain ? [] : retypedFields(entry, this.#settings);
+    const problem = "is read as a boolean or a number, which changes its text: put it in quotes";
+    return [...retyped.map((field) => ({ field, problem })), ...this.#systemTargets(unit)];
+  }
+
+  /** A user's systemd lacks most of the system's targets, so the unit would run now and never again. */
+  #systemTargets({ wantedBy }: RenderedUnit): readonly Mistake[] {
+    const { root, files } = this.#parts;
+    const isOnlyOfSystem = (target: string): boolean =>
+      files.locate(target) === undefined && existsSync(join(root, "lib/systemd/system", target));
+    const problem = "names a target that a user's systemd does not have: use default.target";
+    return wantedBy
+      .filter(({ unit }) => unit.endsWith(".target") && isOnlyOfSystem(unit))
+      .map(({ field }) => ({ field, problem }));
+  }
+
+  /** Only a warning, because the program may be installed before the unit starts. */
+  #missingPrograms(unit: RenderedUnit): readonly Mistake[] {
+    if (unit.assignments.some(({ key }) => ownFileSystem.test(key))) return [];
+    return unit.assignments.flatMap((assignment) => {
+      // After the prefix `-`, a failure is expected.
+      const [, program] = /^[@:+!]*(\/[\w./+-]+)(?:\s|$)/.exec(assignment.value) ?? [];
+      if (!/^Exec(Start|Stop|Reload|Condition)/.test(assignment.key) || program === undefined)
+        return [];
+      if (!isMissing(join(this.#parts.root, program))) return [];
+      return [{ field: fieldOf(unit, assignment), problem: "names a program that does not exist" }];
+    });
+  }
+}
+
+/** A link counts as present, because from outside another root it cannot be followed. So does a path that cannot be searched. */
+function isMissing(path: string): boolean {
+  try {
+    return lstatSync(path, { throwIfNoEntry: false }) === undefined;
+  } catch {
+    return false;
+  }
+}

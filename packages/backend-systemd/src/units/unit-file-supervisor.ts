@@ -1,0 +1,237 @@
+/** Runs resources that are units. Only an apply of a unit undoes what an administrator has done to it. */
+
+import { BackendError, type LiveState, type ResourceRef, type StoredEntry } from "@engenho/sdk";
+import { endsWithin, inBatches, OperationQueue, retryUntilAborted } from "../operations.ts";
+import type { Supervisor, SupervisorParts } from "../supervisor.ts";
+import { type Drift, driftMessages, findDrift } from "./drift.ts";
+import { type MissingUnit, missingUnits } from "./missing-units.ts";
+import { PendingMarks } from "./pending-marks.ts";
+import { removeUnit } from "./remove-unit.ts";
+import { instancePath, type RenderedUnit, renderUnit } from "./render-unit.ts";
+import type { Settings } from "./settings.ts";
+import { UnitChecker } from "./unit-checker.ts";
+import { UnitInstaller } from "./unit-installer.ts";
+import { UnitLinks } from "./unit-links.ts";
+import { hasPrefix, isDropIn, isTemplate, isTrigger, nameOf, unitOf } from "./unit-names.ts";
+import { liveStateOf } from "./unit-readiness.ts";
+import { UnitStarter } from "./unit-starter.ts";
+
+/** What an apply reports when it has undone a change from outside. */
+const undone: Partial<Record<Drift, string>> = {
+  edited: "its file had been edited outside the store, and has been written again",
+  disabled: "it had been disabled outside the store, and has been enabled again",
+  masked: "it had been masked outside the store, and has been unmasked",
+  replaced: "its file had been replaced outside the store, and has been written again",
+};
+
+interface Parts extends SupervisorParts {
+  readonly links: UnitLinks;
+  readonly marks: PendingMarks;
+  readonly units: Map<string, RenderedUnit>;
+  readonly signal: AbortSignal;
+}
+
+export class UnitFileSupervisor implements Supervisor {
+  readonly #parts: Parts;
+  readonly #settings: Settings;
+  readonly #checker: UnitChecker;
+  readonly #starter: UnitStarter;
+  readonly #installer: UnitInstaller;
+  readonly #closing = new AbortController();
+  readonly #queue = new OperationQueue();
+  readonly #drift = new Map<string, Drift>();
+  /** Why a stored resource could not be rendered or installed when the store was opened. */
+  readonly #unusable = new Map<string, string>();
+  readonly #missing = new Map<string, readonly MissingUnit[]>();
+
+  constructor(parts: SupervisorParts, settings: Settings) {
+    this.#parts = {
+      ...parts,
+      links: new UnitLinks(parts),
+      marks: new PendingMarks(parts.host.unitDirectory),
+      units: new Map(),
+      signal: this.#closing.signal,
+    };
+    this.#settings = settings;
+    this.#checker = new UnitChecker(parts, settings);
+    this.#starter = new UnitStarter(this.#parts);
+    this.#installer = new UnitInstaller({ ...this.#parts, starter: this.#starter });
+  }
+
+  async open(entries: readonly StoredEntry[], damaged: readonly ResourceRef[]): Promise<void> {
+    const { readOnly, stopTimeoutMs, units } = this.#parts;
+    for (const entry of entries) await this.#tolerate(entry, async () => this.#store(entry));
+    const orphans = this.#orphans([...entries.map(({ ref }) => ref), ...damaged]);
+    if (readOnly) {
+      for (const name of orphans) this.#drift.set(name, "deleted");
+    } else {
+      await endsWithin(
+        inBatches(orphans, (name) => this.#remove(name)),
+        stopTimeoutMs,
+      );
+      for (const order of [0, 1, 2]) {
+        const stage = entries.filter(({ ref }) => this.orderOf(ref) === order);
+        await inBatches(stage, (entry) => this.#tolerate(entry, () => this.#finish(entry)));
+      }
+    }
+    for (const unit of units.values())
+      this.#missing.set(unit.name, missingUnits(unit, this.#parts.files));
+    await inBatches([...units.values()], (unit) => this.#observe(unit));
+  }
+
+  /** Any order works. This one avoids refusals and restarts. */
+  orderOf(ref: ResourceRef): number {
+    const name = this.#nameOf(ref);
+    if (isDropIn(name) || isTemplate(name) || /\.(slice|mount)$/.test(name)) return 0;
+    return isTrigger(name) ? 2 : 1;
+  }
+
+  diagnostics(): Readonly<Record<string, unknown>> {
+    const drift = [...this.#drift].map(([name, kind]) => [name, driftMessages[kind]]);
+    const foreign = [...this.#drift]
+      .filter(([, kind]) => kind === "masked" || kind === "replaced")
+      .map(([name, kind]) => [name, driftMessages[kind]]);
+    const warnings = [...this.#missing.keys()].flatMap((name) => this.#missingWarnings(name));
+    return {
+      notRun: Object.fromEntries([...this.#starter.refused, ...this.#unusable, ...foreign]),
+      drift: Object.fromEntries(drift),
+      ...(warnings.length > 0 && { warnings }),
+    };
+  }
+
+  async check(entry: StoredEntry, isRestored = false): Promise<readonly string[]> {
+    const unit = this.#render(entry);
+    this.#installer.checkOwnership(unit);
+    return await this.#checker.check(entry, unit, isRestored);
+  }
+
+  run(entry: StoredEntry): Promise<readonly string[]> {
+    return this.#queue.enqueue(this.#nameOf(entry.ref), () => this.#apply(entry));
+  }
+
+  async confirm(entry: StoredEntry): Promise<readonly string[]> {
+    const unit = this.#render(entry);
+    this.#installer.checkOwnership(unit);
+    return [...(await this.#checker.warnings(entry, unit)), ...(await this.run(entry))];
+  }
+
+  remove(ref: ResourceRef): Promise<void> {
+    return this.#remove(this.#nameOf(ref));
+  }
+
+  async live(ref: ResourceRef): Promise<Omit<LiveState, "ref">> {
+    const name = this.#nameOf(ref);
+    const unit = this.#parts.units.get(name);
+    if (unit === undefined)
+      return {
+        ready: false,
+        reason: this.#unusable.get(name) ?? "it is being deleted",
+        object: {},
+      };
+    // An apply in progress would look like an interrupted one.
+    if (!this.#queue.isBusy(name)) await this.#queue.enqueue(name, () => this.#observe(unit));
+    const state = await liveStateOf(unit, this.#parts);
+    const drift = this.#drift.get(name);
+    const problem = drift === undefined ? this.#starter.refused.get(name) : driftMessages[drift];
+    return problem === undefined ? state : { ...state, ready: false, reason: problem };
+  }
+
+  close(): void {
+    this.#closing.abort();
+  }
+
+  async #apply(entry: StoredEntry): Promise<readonly string[]> {
+    const { files, units } = this.#parts;
+    const earlier = units.get(this.#nameOf(entry.ref));
+    const drift = earlier && findDrift(earlier, this.#parts);
+    const unit = this.#store(entry);
+    const { name } = unit;
+    const warnings: string[] = [];
+    // Even if the manifest now has the edit, the process may not have been restarted after it.
+    if (drift === "edited")
+      warnings.push(...(await this.#installer.install(unit, entry.revision, true)));
+    else if (findDrift(unit, this.#parts) === undefined) await this.#installer.ensureStarted(unit);
+    else warnings.push(...(await this.#installer.install(unit, entry.revision)));
+
+    this.#drift.delete(name);
+    this.#unusable.delete(name);
+    this.#missing.set(name, missingUnits(unit, files));
+    const notes = [drift && undone[drift], this.#starter.refused.get(name)];
+    const named = notes.flatMap((note) => (note === undefined ? [] : `${name}: ${note}`));
+    return [...warnings, ...named, ...this.#missingWarnings(name)];
+  }
+
+  /** Does what a crash left undone, and writes a missing file. */
+  async #finish({ ref, revision }: StoredEntry): Promise<void> {
+    const { autoReload, units } = this.#parts;
+    const unit = units.get(this.#nameOf(ref));
+    if (unit === undefined) return;
+    const drift = findDrift(unit, this.#parts);
+    if (drift === "interrupted") await this.#installer.install(unit, revision);
+    else if (drift === "missing") await this.#installer.install(unit, revision, false);
+    else if (autoReload) await this.#starter.resume(unit.name);
+  }
+
+  #remove(name: string): Promise<void> {
+    const { autoReload, files, manager, signal, units } = this.#parts;
+    return this.#queue.enqueue(name, async () => {
+      for (const map of [units, this.#drift, this.#unusable, this.#missing]) map.delete(name);
+      await retryUntilAborted(async () => {
+        await this.#starter.forget(name);
+        if (!isDropIn(name)) return await removeUnit(name, this.#parts);
+        if (files.read(name) !== undefined) files.remove(name);
+        if (!autoReload) return;
+        await manager.reload();
+        await this.#installer.restartUsers(unitOf(name));
+      }, signal);
+    });
+  }
+
+  /** Updates the diagnostics of a unit from the machine. */
+  async #observe(unit: RenderedUnit): Promise<void> {
+    const drift = findDrift(unit, this.#parts);
+    if (drift === undefined) this.#drift.delete(unit.name);
+    else this.#drift.set(unit.name, drift);
+    await this.#starter.recall(unit);
+  }
+
+  /** The names of the store's files that none of these resources accounts for. */
+  #orphans(refs: readonly ResourceRef[]): readonly string[] {
+    const { files, prefix } = this.#parts;
+    const wanted = new Set(refs.map((ref) => this.#nameOf(ref)));
+    const ownerOf = (path: string): string =>
+      path === instancePath(unitOf(path)) ? unitOf(path) : path;
+    const isOrphan = (path: string): boolean =>
+      hasPrefix(ownerOf(path), prefix) && !wanted.has(ownerOf(path));
+    return [...new Set([...files.list(isOrphan), ...files.listDropIns(isOrphan)].map(ownerOf))];
+  }
+
+  /** If a stored resource is refused, records the reason instead of failing the store. */
+  async #tolerate({ ref }: StoredEntry, step: () => Promise<unknown>): Promise<void> {
+    try {
+      await step();
+    } catch (error) {
+      if (!BackendError.is(error) || error.outcome !== "none") throw error;
+      this.#unusable.set(this.#nameOf(ref), error.reason);
+    }
+  }
+
+  #missingWarnings(name: string): readonly string[] {
+    const missing = this.#missing.get(name) ?? [];
+    return missing.filter(({ unit }) => !this.#parts.units.has(unit)).map(({ warning }) => warning);
+  }
+
+  #store(entry: StoredEntry): RenderedUnit {
+    const unit = this.#render(entry);
+    this.#parts.units.set(unit.name, unit);
+    return unit;
+  }
+
+  #render(entry: StoredEntry): RenderedUnit {
+    return renderUnit(entry, this.#parts.prefix, this.#settings);
+  }
+
+  #nameOf(ref: ResourceRef): string {
+    return nameOf(ref, this.#parts.prefix);
+  }
+}

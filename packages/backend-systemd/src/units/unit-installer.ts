@@ -1,0 +1,191 @@
+/** Puts a unit's file and links in place, and makes systemd use them. */
+
+import { ForeignObjectError } from "@engenho/sdk";
+import { isRunning } from "../manager.ts";
+import type { SupervisorParts } from "../supervisor.ts";
+import { withoutMark } from "../unit-files.ts";
+import { readInstallation } from "./install-section.ts";
+import type { PendingMarks } from "./pending-marks.ts";
+import { instancePath, type RenderedUnit } from "./render-unit.ts";
+import { targetName, type UnitLinks } from "./unit-links.ts";
+import { isDropIn, isMountPoint, isTemplate, isTrigger, unitOf } from "./unit-names.ts";
+import type { UnitStarter } from "./unit-starter.ts";
+import { readAssignments } from "./unit-syntax.ts";
+
+export interface InstallerParts extends Pick<
+  SupervisorParts,
+  "adopt" | "autoReload" | "files" | "manager"
+> {
+  readonly links: UnitLinks;
+  readonly marks: PendingMarks;
+  readonly starter: UnitStarter;
+  /** The store's units, by name. */
+  readonly units: ReadonlyMap<string, RenderedUnit>;
+}
+
+export class UnitInstaller {
+  readonly #parts: InstallerParts;
+
+  constructor(parts: InstallerParts) {
+    this.#parts = parts;
+  }
+
+  /** @throws ForeignObjectError If a file that is not the store's has this unit's name or alias. */
+  checkOwnership(unit: RenderedUnit): void {
+    const foreign = this.#parts.adopt ? undefined : this.#findForeign(unit);
+    if (foreign === undefined) return;
+    const mask = targetName(foreign) === "null" ? ", and masks the unit" : "";
+    throw new ForeignObjectError(
+      `${foreign} is not this store's${mask}; to overwrite it, set adopt: true (in an address: ?adopt=true)`,
+    );
+  }
+
+  /**
+   * Writes, enables and starts the unit. Returns warnings.
+   *
+   * @param restart Whether a running process has other settings. Default: true if the text differs from the present file's.
+   */
+  async install(
+    unit: RenderedUnit,
+    revision: string,
+    restart?: boolean,
+  ): Promise<readonly string[]> {
+    const { autoReload, files, links, manager, marks, starter } = this.#parts;
+    const earlier = files.read(unit.name) ?? files.read(instancePath(unit.name));
+    const isWritten = restart !== true && files.read(unit.path)?.text === unit.text;
+    const isAdopted = earlier === undefined && files.locate(unit.name) !== undefined;
+    const unfinished = marks.read(unit.name);
+    const isChanged =
+      unfinished?.isChanged === true || (restart ?? (!isWritten && (await this.#changes(unit))));
+
+    this.checkOwnership(unit);
+    marks.write(unit.name, { step: "write", isChanged });
+    if (!isWritten) {
+      links.removeOutdated(unit, linksIn(unit.name, earlier?.text ?? ""));
+      await files.write({ name: unit.path, text: unit.text, links: [] }, revision);
+    }
+    this.#removeOtherForm(unit);
+    // Another unit may have taken this unit's alias while the file was written.
+    this.checkOwnership(unit);
+    links.create(unit);
+    if (!autoReload) {
+      await starter.forget(unit.name);
+      return [];
+    }
+
+    const isStale = !isWritten || unfinished?.step === "write";
+    if (isAdopted || (await this.#needsReload(unit, isStale))) await manager.reload();
+    await starter.startWaiting(unit);
+    return await this.#activate(unit, { isChanged, isNew: earlier === undefined });
+  }
+
+  /** Starts an enabled unit that is installed as it should be, unless it runs or has done its work. */
+  async ensureStarted(unit: RenderedUnit): Promise<void> {
+    const { autoReload, manager, marks, starter } = this.#parts;
+    if (!autoReload) return;
+    if (await this.#needsReload(unit, false)) await manager.reload();
+    const unfinished = marks.read(unit.name);
+    if (unfinished !== undefined) await starter.start(unit, unfinished.isChanged);
+    else if (unit.starts !== undefined && !(await this.#hasCompleted(unit.starts)))
+      await starter.start(unit, false);
+  }
+
+  /** Restarts the running units that use the settings of this unit or template, as far as the store starts them. Returns warnings. */
+  async restartUsers(name: string): Promise<readonly string[]> {
+    const { files, manager, starter, units } = this.#parts;
+    const instances = isTemplate(name) ? await manager.instancesOf(name) : undefined;
+    const users = instances?.filter((one) => files.locate(one) === undefined) ?? [name];
+    const outdated: string[] = [];
+    for (const user of users) {
+      // A reload gives a slice its new limits, and a restart would restart everything in it.
+      if (user.endsWith(".slice") || !(await this.#isRunning(user))) continue;
+      const own = units.get(user) ?? units.get(name);
+      // A socket whose addresses have changed listens nowhere until it is restarted.
+      if (own?.starts === user || (own?.name === user && isTrigger(user)))
+        await starter.start(own, true);
+      else outdated.push(user);
+    }
+    if (outdated.length === 0) return [];
+    return [`the change takes effect at the next start: systemctl restart ${outdated.join(" ")}`];
+  }
+
+  async #activate(
+    unit: RenderedUnit,
+    { isChanged, isNew }: { readonly isChanged: boolean; readonly isNew: boolean },
+  ): Promise<readonly string[]> {
+    const { marks, starter } = this.#parts;
+    const isDue = unit.starts !== undefined || (isNew && (await this.#isWanted(unit.name)));
+    if (isDue && !isTemplate(unit.name)) {
+      await starter.start(unit, isChanged && !unit.name.endsWith(".slice"));
+      return [];
+    }
+    const warnings = isChanged ? await this.restartUsers(unitOf(unit.name)) : [];
+    // Unless a restart of this unit has been tried just now, it is still marked.
+    if (marks.read(unit.name)?.step === "write")
+      await (isDue ? starter.start(unit, false) : starter.forget(unit.name));
+    return warnings;
+  }
+
+  /** Whether writing the unit changes the settings of something that may be running. */
+  async #changes({ name, path, text }: RenderedUnit): Promise<boolean> {
+    const { files } = this.#parts;
+    const present = files.readAny(path);
+    if (present !== undefined) return withoutMark(present).trimEnd() !== text.trimEnd();
+    if (isDropIn(name) || isTemplate(name)) return true;
+    // A mount that is active without a file was mounted by hand, and may be in use.
+    return !isMountPoint(name) && (await this.#isRunning(name));
+  }
+
+  /** Even an unchanged file needs a reload if it was written with `autoReload: false`. A unit that is not loaded needs none. */
+  async #needsReload({ name, path }: RenderedUnit, isStale: boolean): Promise<boolean> {
+    if (isStale && (isDropIn(path) || isTemplate(name))) return true;
+    if (isDropIn(name) || isTemplate(name)) return false;
+    const needsReload = await this.#parts.manager.property<boolean>(name, "NeedDaemonReload");
+    // systemd compares mtimes, and two writes within a few milliseconds can have the same one.
+    return needsReload === true || (needsReload === false && isStale);
+  }
+
+  /** Whether a running unit of the store would have started this one, had it existed. */
+  async #isWanted(name: string): Promise<boolean> {
+    const { manager, units } = this.#parts;
+    if (isDropIn(name) || isTemplate(name)) return false;
+    for (const other of (await manager.property<readonly string[]>(name, "WantedBy")) ?? [])
+      if (units.has(other) && (await this.#isRunning(other))) return true;
+    return false;
+  }
+
+  async #isRunning(name: string): Promise<boolean> {
+    const { manager } = this.#parts;
+    return (await manager.find(name)) !== undefined && isRunning(await manager.load(name));
+  }
+
+  /** systemd forgets that a one-shot service has run, so one that has not failed counts as done. */
+  async #hasCompleted(name: string): Promise<boolean> {
+    const { manager } = this.#parts;
+    if ((await manager.load(name)).ActiveState !== "inactive") return false;
+    return await manager.endsByItself(name);
+  }
+
+  /** An instance has either a file of its own or a drop-in for its template. */
+  #removeOtherForm({ name, path }: RenderedUnit): void {
+    const { adopt, files } = this.#parts;
+    if (isDropIn(name)) return;
+    const other = path === name ? instancePath(name) : name;
+    if (files.read(other) !== undefined || (adopt && other === name)) files.remove(other);
+  }
+
+  #findForeign(unit: RenderedUnit): string | undefined {
+    const { files, links } = this.#parts;
+    const sameName = files.read(unit.name) === undefined ? files.locate(unit.name) : undefined;
+    return sameName ?? links.findForeign(unit);
+  }
+}
+
+/** The links that an earlier text asked for. That text may have been edited into one that is not valid. */
+function linksIn(name: string, text: string): readonly string[] {
+  try {
+    return readInstallation(name, readAssignments(text), ({ key }) => key).links;
+  } catch {
+    return [];
+  }
+}

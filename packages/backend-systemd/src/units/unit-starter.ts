@@ -1,0 +1,178 @@
+/** Starts units, and remembers those that systemd refuses, so that they start when what they need is applied. */
+
+import { isRunning, type UnitState } from "../manager.ts";
+import { OperationQueue } from "../operations.ts";
+import type { SupervisorParts } from "../supervisor.ts";
+import type { PendingMarks } from "./pending-marks.ts";
+import type { RenderedUnit } from "./render-unit.ts";
+import { restartListener, stoppedWith } from "./restart-listener.ts";
+import { isTemplate, isTrigger, templateOf } from "./unit-names.ts";
+import type { UnitLinks } from "./unit-links.ts";
+
+export interface StarterParts extends Pick<SupervisorParts, "files" | "manager"> {
+  readonly links: UnitLinks;
+  readonly marks: PendingMarks;
+  /** The store's units, by name. */
+  readonly units: ReadonlyMap<string, RenderedUnit>;
+  /** Aborted when the store closes. */
+  readonly signal: AbortSignal;
+}
+
+export class UnitStarter {
+  /** Why systemd refused to start each of these units. */
+  readonly refused: Map<string, string> = new Map();
+  readonly #parts: StarterParts;
+  readonly #queue = new OperationQueue();
+  /** How many units have been announced to `startWaiting`. */
+  #arrivals = 0;
+
+  constructor(parts: StarterParts) {
+    this.#parts = parts;
+  }
+
+  /**
+   * Resolves when systemd has queued the job or refused it.
+   *
+   * @param isChanged Whether the unit is restarted if it is running.
+   */
+  start(unit: RenderedUnit, isChanged: boolean): Promise<void> {
+    return this.#queue.enqueue(unit.name, () => this.#start(unit, isChanged));
+  }
+
+  /** Tries again to start the units that were refused for lack of this one. */
+  async startWaiting({ name, links }: RenderedUnit): Promise<void> {
+    this.#arrivals++;
+    const aliases = links.filter((link) => !link.includes("/"));
+    // A refusal names the missing unit, which may be any instance of a template.
+    const words = [isTemplate(name) ? name.replace(/@.*/, "@") : name, ...aliases];
+    const waiting = [...this.refused].filter(
+      ([other, refusal]) => other !== name && words.some((word) => refusal.includes(word)),
+    );
+    // Sockets go first, because a service may need their descriptors.
+    const names = waiting.map(([other]) => other);
+    for (const other of names.toSorted((a, b) => Number(isTrigger(b)) - Number(isTrigger(a))))
+      await this.resume(other);
+  }
+
+  /** Starts a unit whose start was refused or interrupted, unless it has been started or disabled since then. */
+  resume(name: string): Promise<void> {
+    return this.#queue.enqueue(name, async () => {
+      const { units, marks } = this.#parts;
+      const unit = units.get(name);
+      const mark = marks.read(name);
+      if (unit === undefined || mark?.step !== "start") return;
+      if (await this.#isStillDue(unit, mark.sinceMs)) await this.#start(unit, mark.isChanged);
+      else this.#settle(name);
+    });
+  }
+
+  /** Reads the refusal that an earlier handle recorded. Changes nothing on the machine. */
+  async recall(unit: RenderedUnit): Promise<void> {
+    const mark = this.#parts.marks.read(unit.name);
+    if (mark?.step === "start" && (await this.#isStillDue(unit, mark.sinceMs)))
+      this.refused.set(unit.name, mark.refusal ?? "its start was interrupted: apply it again");
+    else this.refused.delete(unit.name);
+  }
+
+  /** Records that nothing is left to do for the unit. */
+  forget(name: string): Promise<void> {
+    return this.#queue.enqueue(name, async () => this.#settle(name));
+  }
+
+  #settle(name: string): void {
+    this.refused.delete(name);
+    this.#parts.marks.remove(name);
+  }
+
+  async #isStillDue(unit: RenderedUnit, sinceMs: number): Promise<boolean> {
+    const { links, manager } = this.#parts;
+    if (links.missing(unit).length > 0) return false;
+    const { InactiveExitTimestamp } = await manager.load(unit.starts ?? unit.name);
+    return Number(InactiveExitTimestamp) / 1_000 <= sinceMs;
+  }
+
+  async #start(unit: RenderedUnit, isChanged: boolean): Promise<void> {
+    for (;;) {
+      const arrivals = this.#arrivals;
+      const reason = await this.#attempt(unit.starts ?? unit.name, isChanged);
+      if (reason === undefined) return this.#settle(unit.name);
+      // The missing unit may have arrived during the attempt, too early to find this one waiting.
+      if (arrivals !== this.#arrivals) continue;
+      const refusal = `systemd refused to start it: ${reason}`;
+      this.refused.set(unit.name, refusal);
+      return this.#parts.marks.write(unit.name, { step: "start", isChanged, refusal });
+    }
+  }
+
+  /** Returns the reason if the unit cannot be started. */
+  async #attempt(name: string, isChanged: boolean): Promise<string | undefined> {
+    const { manager } = this.#parts;
+    let state = await manager.load(name);
+    if (state.LoadState === "not-found" && isTrigger(name)) {
+      // systemd can overlook a new file, and what a trigger activates must be known before it is started.
+      await manager.reload();
+      state = await manager.load(name);
+    }
+    if (isRunning(state) && !isChanged)
+      return state.ActiveState === "deactivating" ? await manager.start(name, "Start") : undefined;
+    // systemd accepts the job of such a trigger, and then fails it.
+    const missing = isTrigger(name) ? await this.#missingTarget(name, state) : undefined;
+    if (missing !== undefined) return `${missing}, which it activates, does not exist`;
+    // A unit that has failed too often is not started until its counter is reset.
+    if (state.ActiveState === "failed") await manager.resetFailed(name);
+
+    const verb = isRunning(state) ? "Restart" : "Start";
+    const [activated] = /\.(socket|automount)$/.test(name) ? state.Triggers : [];
+    if (activated === undefined) return await manager.start(name, verb);
+    return await this.#queue.enqueue(activated, () => this.#listen(name, activated, verb));
+  }
+
+  async #missingTarget(trigger: string, state: UnitState): Promise<string | undefined> {
+    const { files, manager } = this.#parts;
+    if (state.LoadState !== "loaded") return undefined;
+    if (trigger.endsWith(".socket") && (await manager.setting(trigger, "Socket", "Accept"))) {
+      const template = trigger.replace(/(@.*)?\.socket$/, "@.service");
+      return files.locate(template) === undefined ? template : undefined;
+    }
+    const [target] = state.Triggers;
+    if (target === undefined || (await manager.load(target)).LoadState !== "not-found")
+      return undefined;
+    if ((files.locate(target) ?? files.locate(templateOf(target))) === undefined) return target;
+    await manager.reload();
+    return undefined;
+  }
+
+  async #listen(
+    listener: string,
+    activated: string,
+    verb: "Start" | "Restart",
+  ): Promise<string | undefined> {
+    const { links, manager, marks, signal, units } = this.#parts;
+    const state = await manager.load(activated);
+    const own = units.get(activated);
+    if (!isRunning(state)) {
+      const refusal = await manager.start(listener, verb);
+      // A service that was applied first may have failed for lack of its socket.
+      if (
+        own?.starts !== undefined &&
+        state.ActiveState === "failed" &&
+        links.missing(own).length === 0
+      ) {
+        await manager.resetFailed(activated);
+        await manager.start(activated, "Start");
+      }
+      return refusal;
+    }
+    if (own === undefined && verb === "Start")
+      return `${activated} is running, and is not this store's: stop it, and apply again`;
+
+    const running = await stoppedWith([activated, listener], manager);
+    const others = running.filter((name) => name !== listener);
+    // After a crash between stop and start, the next open starts them.
+    const marked = others.filter((name) => units.has(name) && marks.read(name) === undefined);
+    for (const name of marked) marks.write(name, { step: "start", isChanged: false });
+    const refusal = await restartListener({ listener, activated, others }, manager, signal);
+    for (const name of marked) if (marks.read(name)?.step === "start") marks.remove(name);
+    return refusal;
+  }
+}

@@ -1,0 +1,129 @@
+/** Values that systemd would ignore, or that YAML would change, are reported. */
+
+import { readFileSync } from "node:fs";
+import { createInMemoryBackend } from "@engenho/sdk";
+import { describe, expect, test } from "vitest";
+import { useMachine } from "./machine.ts";
+import { openStore, plainUnit, problem, sleeps, unit } from "./support.ts";
+
+const machine = useMachine();
+let count = 0;
+
+/** A service in YAML with one more line in its section Service. */
+function withLine(line: string, name = `typed${count++}`): Uint8Array {
+  return Buffer.from(`
+apiVersion: systemd.engenho.dev/v1
+kind: Service
+metadata: { name: ${name} }
+spec:
+  Service:
+    Type: oneshot
+    ExecStop: /bin/true
+    RemainAfterExit: true
+    ${line}
+`);
+}
+
+describe.skipIf(problem !== undefined)("a value", () => {
+  test.for([
+    ["Service", "ProtectSystem", "stric"],
+    ["Service", "MemoryMax", "512Mi"],
+    ["Service", "Restart", "Always"],
+    ["Service", "Environment", "hunter2"],
+    ["Service", "AmbientCapabilities", "NET_BIND_SERVICE"],
+    ["Service", "ExecStartPre", "/usr/bin/not-installed"],
+    ["Unit", "After", "netwrk"],
+  ] as const)(
+    "that has no effect is a warning at every apply: %s.%s",
+    async ([section, key, value]) => {
+      const store = await openStore({ root: machine.root });
+      const spec = {
+        ...sleeps,
+        [section]: { ...(section === "Service" && sleeps.Service), [key]: value },
+      };
+      for (const operation of ["created", "unchanged"]) {
+        const result = await store.apply("json", unit("Service", key, spec));
+        const warnings = [expect.stringContaining(`spec.${section}.${key}`)];
+        expect(result).toMatchObject({ operation, warnings });
+        expect(result.warnings?.join()).not.toContain(value);
+      }
+    },
+  );
+
+  test("that has no effect is named by its line in a plain file", async () => {
+    const store = await openStore({ root: machine.root });
+    const text =
+      "# note\n[Service]\nExecStart=/bin/sleep \\\n# note\n  1\nNice=99\nRestrat=no\noops\n";
+    const { warnings = [] } = await store.apply("json", plainUnit("Service", "lines", text));
+    const places = warnings.map((warning) => warning.split(":")[0]);
+    expect(places).toEqual(["Nice in line 6", "Restrat in line 7", "line 8"]);
+  });
+
+  test("that is valid gives no warning", async () => {
+    const store = await openStore({ root: machine.root });
+    const Service = {
+      ...sleeps.Service,
+      User: "nobody",
+      CapabilityBoundingSet: ["", "~CAP_KILL CAP_CHOWN"],
+    };
+    const spec = {
+      Unit: { Wants: "none.service" },
+      Service,
+      Install: { WantedBy: "multi-user.target" },
+    };
+    expect((await store.apply("json", unit("Service", "valid", spec))).warnings).toBeUndefined();
+  });
+
+  test("that names a missing target is a warning until that is applied", async () => {
+    const store = await openStore({ root: machine.root });
+    const spec = { ...sleeps, Install: { WantedBy: "later.target" } };
+    const { warnings } = await store.apply("json", unit("Service", "early", spec));
+    expect(warnings).toEqual([expect.stringContaining("later.target")]);
+    expect(store.diagnostics()["warnings"]).toEqual(warnings);
+    await store.apply("json", unit("Target", "later", {}));
+    expect(store.diagnostics()["warnings"]).toBeUndefined();
+  });
+
+  test.for([
+    "ExecStart: true",
+    "ExecStartPre: [/bin/true, false]",
+    "SyslogIdentifier: on",
+    "SyslogIdentifier: 1_000",
+    "User: 0100",
+    "Group: n",
+    "CoredumpFilter: 0x33",
+    "StandardOutput: null",
+  ])("that YAML would change is refused: %s", async (line) => {
+    const store = await openStore({ root: machine.root });
+    await expect(store.apply("yaml", withLine(line))).rejects.toMatchObject({
+      code: "invalid_manifest",
+      field: `spec.Service.${line.split(":")[0]}`,
+      message: expect.stringContaining("in quotes"),
+    });
+  });
+
+  test.for([
+    ["ExecStart: 'true'", "ExecStart=true"],
+    ["SyslogIdentifier: yes", "SyslogIdentifier=yes"],
+    ["User: 1000", "User=1000"],
+    ["DynamicUser: on", "DynamicUser=yes"],
+    ["ProtectSystem: true", "ProtectSystem=yes"],
+    ["LimitNOFILE: 65_536", "LimitNOFILE=65536"],
+  ] as const)("that keeps its meaning is written: %s", async ([line, written]) => {
+    const store = await openStore({ root: machine.root });
+    const { ref } = await store.apply("yaml", withLine(line));
+    expect(readFileSync(machine.path(`${ref.name}.service`), "utf8")).toContain(`\n${written}\n`);
+  });
+
+  test("that the first release accepted is restored as it wrote it, and is a warning afterwards", async () => {
+    const body = withLine("SyslogIdentifier: on", "released");
+    await using source = await createInMemoryBackend();
+    await source.apply("yaml", body);
+    const store = await openStore({ root: machine.root });
+    await store.restore(await source.snapshot());
+    expect(await machine.show("released", "SyslogIdentifier")).toBe("yes");
+    expect((await store.apply("yaml", body)).warnings).toEqual([
+      expect.stringContaining("in quotes"),
+    ]);
+  });
+});

@@ -1,0 +1,60 @@
+/** Turns a plain unit file or drop-in into a manifest that holds its text. */
+
+import { readlinkSync } from "node:fs";
+import { basename, dirname, resolve } from "node:path";
+import { type ManifestValue, writeYaml } from "@engenho/sdk";
+
+export const unitGroup = "systemd.engenho.dev";
+
+const unitName = /^(.+)\.(service|timer|socket|path|target|mount|automount|slice|swap)$/;
+
+/** Whether the path is like `web.service` or `web.service.d/limits.conf`. */
+export function isUnitFile(path: string): boolean {
+  return identityOf(path) !== undefined;
+}
+
+/** Whether this is the name of a unit's directory of drop-ins, such as `web.service.d`. */
+export function isDropInDirectory(name: string): boolean {
+  return name.endsWith(".d") && unitName.test(name.slice(0, -".d".length));
+}
+
+/** Whether the path is a link that gives a unit another name, or masks it. */
+export function isAliasOrMask(path: string): boolean {
+  try {
+    return isUnitFile(path) && basename(readlinkSync(path)) !== basename(path);
+  } catch {
+    // It is not a link.
+    return false;
+  }
+}
+
+/** Whether the text starts, after any comments, with a section of a unit file. */
+export function looksLikeUnitFile(text: string): boolean {
+  const first = text.split("\n").find((line) => !/^\s*([#;]|$)/.test(line)) ?? "";
+  return /^\[(Unit|Service|Timer|Socket|Path|Mount|Automount|Slice|Install)\]$/.test(first.trim());
+}
+
+/** Returns a manifest in YAML, or undefined if the path is not that of a unit file. A unit's name is its file's. */
+export function unitManifest(path: string, text: string): Uint8Array | undefined {
+  const identity = identityOf(path);
+  if (identity === undefined) return undefined;
+  const [, namespace, name = ""] = /^(?:([^:@]+):)?(.*)/s.exec(identity.name) ?? [];
+  const metadata = new Map([["name", name]]);
+  if (namespace !== undefined) metadata.set("namespace", namespace);
+  return writeYaml(
+    new Map<string, ManifestValue>([
+      ["apiVersion", `${unitGroup}/v1`],
+      ["kind", identity.kind],
+      ["metadata", metadata],
+      ["spec", new Map([["text", text]])],
+    ]),
+  );
+}
+
+function identityOf(path: string): { readonly kind: string; readonly name: string } | undefined {
+  const [, name, suffix = ""] = unitName.exec(basename(path)) ?? [];
+  if (name !== undefined) return { kind: suffix.charAt(0).toUpperCase() + suffix.slice(1), name };
+  const directory = basename(dirname(resolve(path)));
+  if (!path.endsWith(".conf") || !isDropInDirectory(directory)) return undefined;
+  return { kind: "DropIn", name: `${basename(directory, ".d")}.${basename(path, ".conf")}` };
+}

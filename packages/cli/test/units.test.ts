@@ -1,0 +1,122 @@
+/** The command on a real systemd. It runs inside the machine, where `systemd:` is that machine's systemd. */
+
+import fs from "node:fs";
+import { dirname, join } from "node:path";
+import { startSystemd, type SystemdMachine, systemdProblem } from "@engenho/testbed";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+
+const problem = await systemdProblem();
+if (problem !== undefined && process.env["CI"] === "true") throw new Error(problem);
+if (problem !== undefined) console.warn(`testbed: SKIPPED systemd: ${problem}`);
+
+const repository = join(import.meta.dirname, "../../..");
+let machine: SystemdMachine;
+
+beforeAll(async () => {
+  if (problem === undefined)
+    machine = await startSystemd({ shared: [repository, dirname(process.execPath)] });
+});
+afterAll(() => machine?.close());
+
+function engenho(...words: readonly string[]) {
+  const command = [
+    process.execPath,
+    "--conditions=@engenho/source",
+    join(repository, "packages/cli/src/bin.ts"),
+  ];
+  return machine.run("env", "--chdir=/tmp", "ENGENHO_STORE=systemd:", ...command, ...words);
+}
+
+function writeFiles(files: Readonly<Record<string, string>>): void {
+  for (const [name, text] of Object.entries(files)) {
+    const path = join(machine.root, "tmp", name);
+    fs.mkdirSync(dirname(path), { recursive: true });
+    fs.writeFileSync(path, text);
+  }
+}
+
+const show = async (unit: string, property: string): Promise<string> =>
+  (await machine.run("systemctl", "show", "--value", `--property=${property}`, unit)).output.trim();
+
+const install = "[Install]\nWantedBy=multi-user.target\n";
+const sleeps = "[Service]\nExecStart=/bin/sleep infinity\n";
+
+describe.skipIf(problem !== undefined)("units", () => {
+  test("in plain files run after one apply, in any order, and doctor accepts the idle ones", async () => {
+    writeFiles({
+      "app/a.timer": `[Timer]\nOnActiveSec=1d\nUnit=job.service\n${install}`,
+      "app/b.service": `[Unit]\nRequires=c.service\n${sleeps}${install}Also=z.socket\n`,
+      "app/b.service.d/nice.conf": "[Service]\nNice=3\n",
+      "app/c.service": sleeps,
+      "app/job.service": "[Service]\nType=oneshot\nExecStart=/bin/true\n",
+      "app/z.socket": `[Socket]\nListenStream=/run/z.sock\nService=c.service\n${install}`,
+    });
+    fs.symlinkSync("b.service", join(machine.root, "tmp/app/alias.service"));
+    expect(await engenho("apply", "-f", "app")).toMatchObject({ code: 0, complaint: "" });
+    for (const unit of ["a.timer", "b.service", "c.service", "z.socket"])
+      expect(await show(unit, "ActiveState")).toBe("active");
+    expect(await show("b.service", "Nice")).toBe("3");
+    expect(await engenho("doctor")).toMatchObject({ code: 0 });
+    expect(await engenho("delete", "-f", "app")).toMatchObject({ code: 0 });
+    expect(await show("b.service", "LoadState")).toBe("not-found");
+  });
+
+  test("that do not run make apply fail, with the reason", async () => {
+    writeFiles({
+      "bad/after.service": `[Unit]\nRequires=setup.service\nAfter=setup.service\n${sleeps}${install}`,
+      "bad/alone.timer": `[Timer]\nOnActiveSec=1d\n${install}`,
+      "bad/setup.service": `[Service]\nType=oneshot\nExecStart=/bin/false\nRestart=Always\n${install}`,
+    });
+    const { code, complaint } = await engenho("apply", "-f", "bad");
+    expect(code).toBe(1);
+    expect(complaint).toMatch(/^bad\/after.service: .*setup.service, which has failed/m);
+    expect(complaint).toMatch(/^bad\/alone.timer: .*alone.service.* does not exist/m);
+    expect(complaint).toMatch(/^bad\/setup.service: .*exit-code 1/m);
+    expect(complaint).toMatch(/^warning: bad\/setup.service: Restart in line 4/m);
+    await engenho("delete", "-f", "bad");
+  });
+
+  test("that were disabled stay so when they are read, and each command reports it", async () => {
+    writeFiles({
+      "web.service": sleeps + install,
+      "cluster.yaml": `faces:
+  - name: host
+    protocol: systemd
+    store: { routes: [{ kinds: [Service.systemd.engenho.dev], store: "systemd:" }], otherwise: "memory:" }`,
+    });
+    await engenho("apply", "-f", "web.service");
+    await machine.run("systemctl", "disable", "--now", "web");
+    const file = join(machine.root, "etc/systemd/system/web.service");
+    const commands = [
+      ["get", "services"],
+      ["get", "services.systemd", "--store", "cluster.yaml"],
+      ["doctor"],
+      ["doctor", "cluster.yaml"],
+      ["snapshot", "systemd:", "saved"],
+      ["diff", "saved", "systemd:"],
+      ["copy", "systemd:", "memory:"],
+      ["restore", "systemd:", "saved", "--dry-run"],
+    ];
+    const report = async (words: readonly string[]): Promise<string> => {
+      const { output, complaint } = await engenho(...words);
+      return output + complaint;
+    };
+    expect(await report(["get", "services"])).toContain("web.service: it was disabled");
+    // Unlike a disabled unit, a missing file would be restored by a command that writes.
+    fs.rmSync(file);
+    for (const words of commands)
+      expect(await report(words), words.join(" ")).toContain("web.service: its file is missing");
+    expect(fs.existsSync(file)).toBe(false);
+    expect(await show("web", "ActiveState")).toBe("inactive");
+  });
+
+  test("whose records are lost are taken back as the error says", async () => {
+    writeFiles({ "kept.service": sleeps + install });
+    await engenho("apply", "-f", "kept.service");
+    fs.rmSync(join(machine.root, "var/lib/engenho/systemd"), { recursive: true });
+    expect((await engenho("apply", "-f", "kept.service")).complaint).toContain("?adopt=true");
+    expect(
+      await engenho("apply", "-f", "kept.service", "--store", "systemd:?adopt=true"),
+    ).toMatchObject({ code: 0 });
+  });
+});
