@@ -1,7 +1,7 @@
 /** Temporary directories that are removed when the process exits, at the latest. */
 
 import { lstatSync, mkdtempSync, readdirSync, realpathSync, rmSync, unlinkSync } from "node:fs";
-import { rm, rmdir } from "node:fs/promises";
+import { rm, rmdir, unlink } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
@@ -48,11 +48,16 @@ export async function removeTemporaryDirectory(directory: string): Promise<void>
   if (present.size === 0) process.off("exit", removeAll);
 }
 
-/** Much cheaper than `rm`, which sends each file to the thread pool twice. */
+/**
+ * Much cheaper than `rm`, which sends each file to the thread pool twice. Unlinking is asynchronous
+ * because freeing blocks can wait for the disk, which would stall every other check.
+ */
 async function removeTree(directory: string): Promise<void> {
-  for (const entry of readdirSync(directory, { withFileTypes: true }))
-    if (entry.isDirectory()) await removeTree(join(directory, entry.name));
-    else unlinkSync(join(directory, entry.name));
+  const removals = readdirSync(directory, { withFileTypes: true }).map((entry) => {
+    const path = join(directory, entry.name);
+    return entry.isDirectory() ? removeTree(path) : unlink(path);
+  });
+  await Promise.all(removals);
   await rmdir(directory);
 }
 

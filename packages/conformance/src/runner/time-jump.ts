@@ -43,7 +43,7 @@ function shiftClocks(): () => void {
 }
 
 /**
- * Waits `realMs`, then runs `act` with the clocks `jumpMs` ahead. Timers that stayed pending and
+ * Waits `realMs`, then runs `action` with the clocks `jumpMs` ahead. Timers that stayed pending and
  * would be due by then fire first. Other requirements are not affected. Skips the requirement if
  * this version of Node does not let timers fire early.
  *
@@ -63,7 +63,12 @@ export async function afterTimeJump(
   }
   const scope = currentScope();
   const timers = scope === undefined ? [] : pendingTimers(scope);
-  for (let left = realMs; left > 0; left -= 100) await sleep(100).then(() => noteProgress(scope));
+  // Go by the clock: on a busy event loop, each short sleep takes several times as long.
+  const end = performance.now() + realMs;
+  while (performance.now() < end) {
+    await sleep(100);
+    noteProgress(scope);
+  }
   if (jumps.set(scope, shiftsClocks ? jumpMs : 0).size === 1) restoreClocks = shiftClocks();
   const dueOf = (timer: object): number =>
     Number(Reflect.get(timer, "_idleStart")) + Number(Reflect.get(timer, "_idleTimeout"));
