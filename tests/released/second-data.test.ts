@@ -167,6 +167,31 @@ test.skipIf(noSystemd !== undefined)(
     await expectSnapshot(unitStore, Buffer.from(units, "base64"));
     await expectSnapshot(podStore, Buffer.from(pods, "base64"));
     expect(await invocations()).toBe(before);
+
+    // The Pod keeps its units through a new label and new files, and gets today's units with a new spec.
+    const web = { kind: "Pod", namespace: "default", name: "web" };
+    const pod = JSON.parse(Buffer.from((await podStore.get(web, "json")).body).toString());
+    const apply = (manifest: object) =>
+      podStore.apply("json", Buffer.from(JSON.stringify(manifest)));
+    const spec = { dnsPolicy: "ClusterFirst", ...pod.spec };
+    await apply({ ...pod, metadata: { name: "web", labels: { a: "b" } }, spec });
+    await apply({
+      apiVersion: "v1",
+      kind: "ConfigMap",
+      metadata: { name: "pages" },
+      data: { index: "new" },
+    });
+    const page = () => machine.run("podman", "exec", "default_web_main", "cat", "/pages/index");
+    expect(await page()).toMatchObject({ output: "new" });
+    expect(await invocations()).toBe(before);
+    const running = { ready: true, object: { status: { phase: "Running" } } };
+    expect(await podStore.live?.(web)).toMatchObject(running);
+    await apply({ ...pod, spec: { ...spec, hostname: "renamed" } });
+    await expect.poll(() => podStore.live?.(web), { timeout: 60_000 }).toMatchObject(running);
+    expect(await machine.run("podman", "exec", "default_web_main", "hostname")).toMatchObject({
+      output: "renamed\n",
+    });
+
     await unitStore.delete({ kind: "Service.systemd.engenho.dev", name: "sleeper" });
     expect(fs.existsSync(join(machine.root, "etc/systemd/system/sleeper.service"))).toBe(false);
   },

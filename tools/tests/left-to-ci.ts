@@ -49,6 +49,10 @@ const longest: Readonly<Record<string, readonly string[]>> = {
   ],
   "packages/backend-systemd": [
     "test/conformance.test.ts",
+    "test/pod-fields.test.ts",
+    "test/pod-host.test.ts",
+    "test/pod-lifecycle.test.ts",
+    "test/pod-probes.test.ts",
     "test/pods.test.ts",
     "test/steps.test.ts",
   ],

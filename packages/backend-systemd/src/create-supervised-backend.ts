@@ -1,19 +1,16 @@
 /** Opens a store whose Pods are run by systemd through podman or docker, without an orchestrator. */
 
 import { hostname as hostnameOfMachine } from "node:os";
-import { join } from "node:path";
 import type { StoreBackend } from "@engenho/sdk";
-import { dataDirectory } from "./data-files.ts";
 import { openUnits, type UnitStoreOptions } from "./open-units.ts";
-import { PodRenderer } from "./pods/pod-renderer.ts";
+import { PodSupervisor } from "./pods/pod-supervisor.ts";
 import { chooseRuntime } from "./pods/runtime.ts";
-import { UnitSupervisor } from "./units/unit-supervisor.ts";
 
 /** The options of `createSupervisedBackend`. */
 export interface SupervisedBackendOptions extends UnitStoreOptions {
   /** The name of this host. A Pod with a different `nodeName` is refused. Default: the system's host name. */
   readonly hostname?: string;
-  /** The container runtime. With docker, resource limits and liveness probes are refused. Default `podman`. */
+  /** The container runtime. With docker, resource limits are refused. Default `podman`. */
   readonly runtime?: "podman" | "docker";
   /** Required with docker: an image that only sleeps, such as Kubernetes' `pause`. Its container holds a Pod's network. */
   readonly pauseImage?: string;
@@ -42,11 +39,8 @@ export async function createSupervisedBackend(
       defaultNamespace: "default",
       // A unit name contains the namespace, the Pod and the container, and is limited to 255 characters.
       names: "[a-z0-9]([-a-z0-9.]{0,98}[a-z0-9])?",
-      ...(kind === "Pod" && { uses: ["ConfigMap", "Secret"] }),
+      ...(kind === "Pod" && { managed: "status" as const, uses: ["ConfigMap", "Secret"] }),
     })),
-    async createSupervisor(parts) {
-      const renderer = new PodRenderer({ inspect: parts.inspect, prefix, hostname, runtime });
-      return new UnitSupervisor(parts, renderer, join(parts.root, dataDirectory));
-    },
+    createSupervisor: async (parts) => new PodSupervisor(parts, { prefix, hostname, runtime }),
   });
 }

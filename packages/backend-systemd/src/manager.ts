@@ -1,5 +1,6 @@
 /** The calls to systemd's manager that the backend uses. */
 
+import { constants } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import { batched } from "./batched.ts";
 import type { Bus } from "./bus.ts";
@@ -130,6 +131,11 @@ export class Manager {
       if (state === "inactive" || state === "failed") return;
       await sleep(pauseMs, undefined, { signal }).catch(() => undefined);
     }
+  }
+
+  /** Sends SIGKILL to all of the unit's processes, if it has any. */
+  async kill(name: string): Promise<void> {
+    await refusalOf(this.#call("KillUnit", "ssi", [name, "all", constants.signals.SIGKILL]));
   }
 
   /** Clears the unit's failed state, which would keep it in `systemctl list-units`. */

@@ -4,9 +4,12 @@ import {
   type Accepted,
   BackendError,
   type Driver,
+  type Expected,
+  type LiveOptions,
   type LiveState,
   type LoadedStore,
   referenceKey,
+  type RemoveOptions,
   type ResourceRef,
   type StoredEntry,
 } from "@engenho/sdk";
@@ -26,16 +29,22 @@ export interface RecordDriverParts {
   readonly stopTimeoutMs: number;
 }
 
+/** How long a delete that does not wait gives a resource that runs nothing, so that it is not reported as pending. */
+const briefWaitMs = 50;
+
 /** Writing the record commits a change. If a crash keeps the units from following, the next open updates them. */
 export class RecordDriver implements Driver {
   readonly #parts: RecordDriverParts;
   /** Deleted resources whose units are still stopping, by reference key. */
   readonly #stopping = new Map<string, StoredEntry>();
 
+  readonly logs?: NonNullable<Driver["logs"]>;
   readonly restoreOrder = (ref: ResourceRef): number => this.#parts.supervisor.orderOf(ref);
 
   constructor(parts: RecordDriverParts) {
     this.#parts = parts;
+    const { supervisor } = parts;
+    if (supervisor.logs !== undefined) this.logs = supervisor.logs.bind(supervisor);
   }
 
   async load(): Promise<LoadedStore> {
@@ -66,20 +75,33 @@ export class RecordDriver implements Driver {
     return { warnings: await this.#parts.supervisor.confirm(entry) };
   }
 
-  async remove(ref: ResourceRef): Promise<void> {
+  async remove(
+    ref: ResourceRef,
+    _expected: Expected,
+    _signal: AbortSignal | undefined,
+    options?: RemoveOptions,
+  ): Promise<void> {
     const { records, supervisor, stopTimeoutMs } = this.#parts;
     const key = referenceKey(ref);
     const entry = await records.read(ref).catch(() => undefined);
     await records.remove(ref);
     if (entry !== undefined) this.#stopping.set(key, entry);
-    const removal = afterCommit(supervisor.remove(ref)).finally(() => this.#stopping.delete(key));
-    if (await endsWithin(removal, stopTimeoutMs)) return;
-    const reason = `it did not stop within ${stopTimeoutMs} ms, and will be removed when it has stopped`;
+    const removal = afterCommit(supervisor.remove(ref, options?.gracePeriodSeconds)).finally(() =>
+      this.#stopping.delete(key),
+    );
+    const timeoutMs =
+      options?.wait === false ? Math.min(briefWaitMs, stopTimeoutMs) : stopTimeoutMs;
+    if (await endsWithin(removal, timeoutMs)) return;
+    const reason = `it did not stop within ${timeoutMs} ms, and will be removed when it has stopped`;
     throw new BackendError("timeout", reason, { outcome: "pending" });
   }
 
-  live(ref: ResourceRef): Promise<Omit<LiveState, "ref">> {
-    return this.#parts.supervisor.live(ref);
+  live(
+    ref: ResourceRef,
+    _signal: AbortSignal,
+    options?: LiveOptions,
+  ): Promise<Omit<LiveState, "ref">> {
+    return this.#parts.supervisor.live(ref, options?.statusOnly === true);
   }
 
   async close(): Promise<void> {

@@ -1,6 +1,6 @@
 /** The part of a backend that makes systemd run its resources. There is one for units and one for Pods. */
 
-import type { LiveState, ResourceRef, StoredEntry } from "@engenho/sdk";
+import type { LiveState, LogSelection, ResourceRef, StoredEntry } from "@engenho/sdk";
 import type { InspectUnit } from "./live-unit.ts";
 import type { Manager } from "./manager.ts";
 import type { SystemdHost } from "./systemd-host.ts";
@@ -25,7 +25,12 @@ export interface Supervisor {
   confirm(entry: StoredEntry): Promise<readonly string[]>;
   /** Stops a resource whose record has been removed, and resolves when nothing is left of it. */
   remove(ref: ResourceRef, gracePeriodSeconds?: number): Promise<void>;
-  live(ref: ResourceRef): Promise<Omit<LiveState, "ref">>;
+  live(ref: ResourceRef, isStatusOnly: boolean): Promise<Omit<LiveState, "ref">>;
+  logs?(
+    ref: ResourceRef,
+    options: LogSelection,
+    signal: AbortSignal,
+  ): Promise<AsyncIterable<Uint8Array>>;
   diagnostics(): Readonly<Record<string, unknown>>;
   /** Stops waiting for units to stop. */
   close(): void;

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { type Revision, StoreFailedError } from "@engenho/sdk";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { Bus } from "../src/bus.ts";
-import { writeData } from "../src/data-files.ts";
+import { writeData } from "../src/pods/data-files.ts";
 import { Records } from "../src/records.ts";
 import { makeDirectory, service } from "./support.ts";
 
@@ -30,13 +30,12 @@ test("programs of any user can read their files whatever the umask is", async ()
   const root = makeDirectory();
   const umask = process.umask(0o077);
   onTestFinished(() => void process.umask(umask));
-  const files = new Map([
-    ["pages/", new Uint8Array()],
-    ["pages/index.html", new Uint8Array(3)],
-  ]);
-  await writeData(join(root, "web.service"), files);
+  const files = new Map([["en/index.html", { bytes: new Uint8Array(3), mode: 0o644 }]]);
+  await writeData(join(root, "web.service"), { name: "pages", files });
   const mode = (path: string): number => statSync(join(root, "web.service", path)).mode & 0o777;
-  expect([mode(""), mode("pages"), mode("pages/index.html")]).toEqual([0o700, 0o755, 0o644]);
+  expect([mode(""), mode("pages"), mode("pages/en"), mode("pages/en/index.html")]).toEqual([
+    0o700, 0o755, 0o755, 0o644,
+  ]);
 });
 
 test("a closed bus does not reconnect", async () => {

@@ -1,13 +1,12 @@
 /** Pods that systemd runs through podman, without an orchestrator. */
 
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { rmSync } from "node:fs";
 import { join } from "node:path";
 import type { ResourceRef, StoreBackend } from "@engenho/sdk";
 import { startSystemd, type SystemdMachine } from "@engenho/testbed";
-import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { createSupervisedBackend } from "../src/index.ts";
-import { commandWords } from "../src/words.ts";
+import { readLogs } from "./pod-support.ts";
 import { lookForSystemd, makeDirectory } from "./support.ts";
 
 const problem = await lookForSystemd(true);
@@ -149,6 +148,7 @@ spec:
     for (const manifest of [pages, login]) await first.apply("json", encode(manifest));
     await first.apply("yaml", encode(web));
     await first.close();
+    rmSync(join(machine.root, "var/lib/engenho/pods"), { recursive: true });
     // A power loss can remove a unit file that was just written.
     rmSync(join(machine.root, "etc/systemd/system/shop_web_worker.service"));
     await machine.reboot();
@@ -158,122 +158,6 @@ spec:
     await expect.poll(() => second.live?.(pod("web"))).toMatchObject({ ready: true });
     expect(await inside("busybox wget -qO- http://127.0.0.1:8080/")).toContain("welcome");
     await second.delete(pod("web"));
-  });
-
-  test("restarts a container that fails its liveness probe", async () => {
-    const store = await openStore();
-    await store.apply(
-      "yaml",
-      encode(`
-apiVersion: v1
-kind: Pod
-metadata: { name: probed, namespace: shop }
-spec:
-  terminationGracePeriodSeconds: 0
-  containers:
-    - name: one
-      image: localhost/busybox:1
-      command: [sh, -c, "echo started; exec sleep 1000"]
-      livenessProbe: { exec: { command: ["false"] }, periodSeconds: 1, failureThreshold: 1 }
-`),
-    );
-    const starts = async (): Promise<number> =>
-      (await inside("journalctl -u shop_probed_one -o cat")).split("\nstarted").length - 1;
-    await expect.poll(starts).toBeGreaterThan(1);
-    await store.delete(pod("probed"));
-  });
-
-  test("with restartPolicy: Never is not restarted when its init container fails", async () => {
-    const store = await openStore();
-    const image = "localhost/busybox:1";
-    const spec = {
-      restartPolicy: "Never",
-      initContainers: [{ name: "fails", image, command: ["false"] }],
-      containers: [{ name: "one", image }],
-    };
-    const metadata = { name: "once", namespace: "shop" };
-    const manifest = JSON.stringify({ apiVersion: "v1", kind: "Pod", metadata, spec });
-    await store.apply("json", encode(manifest));
-    // A unit that systemd is going to restart never has this state.
-    await expect.poll(() => inside("systemctl is-active shop_once")).toBe("failed\n");
-    await store.delete(pod("once"));
-  });
-
-  const container = { name: "a", image: "a" };
-  test.for([
-    [{ containers: [{ ...container, readinessProbe: {}, tty: true }] }, "spec.containers[0].tty"],
-    [
-      { containers: [{ ...container, livenessProbe: { httpGet: { port: 1 } } }] },
-      "spec.containers[0].livenessProbe.exec.command",
-    ],
-    [{ containers: [{ ...container, image: "--privileged" }] }, "spec.containers[0].image"],
-    [{ containers: [container], nodeName: "another" }, "spec.nodeName"],
-    [
-      {
-        containers: [container],
-        initContainers: [{ ...container, name: "b", resources: { limits: { memory: "1Gi" } } }],
-      },
-      "spec.initContainers",
-    ],
-    [{ containers: [container], hostNetwork: true }, "spec.hostNetwork"],
-    [
-      { containers: [container], volumes: [{ name: "a", nfs: { path: "/" } }] },
-      "spec.volumes[0].nfs",
-    ],
-    [
-      { containers: [{ ...container, volumeMounts: [{ name: "b", mountPath: "/b" }] }] },
-      "spec.containers[0].volumeMounts[0].name",
-    ],
-    [
-      {
-        containers: [
-          {
-            ...container,
-            env: [
-              { name: "A", valueFrom: { secretKeyRef: { name: "a", key: "a", optional: true } } },
-              { name: "B", value: "a\nb" },
-            ],
-          },
-        ],
-      },
-      "spec.containers[0].env[1].value",
-    ],
-    [
-      { containers: [{ ...container, ports: [{ containerPort: 80, hostPort: 80_800 }] }] },
-      "spec.containers[0].ports[0].hostPort",
-    ],
-    [
-      {
-        containers: [
-          {
-            ...container,
-            args: ["$(A)"],
-            env: [{ name: "A", valueFrom: { secretKeyRef: { name: "later", key: "a" } } }],
-          },
-        ],
-      },
-      "spec.containers[0].args",
-    ],
-    [{ containers: [] }, "spec.containers"],
-  ] as const)("with what would not be run is refused: %j", async ([spec, field]) => {
-    const store = await openStore();
-    const manifest = { apiVersion: "v1", kind: "Pod", metadata: { name: "refused" }, spec };
-    await expect(store.apply("json", encode(JSON.stringify(manifest)))).rejects.toMatchObject({
-      code: "invalid_manifest",
-      field,
-    });
-  });
-
-  test("receives its arguments unchanged", async () => {
-    const signs = [..."\\\"'$%{}()#;@:!+-=[] \t\n\r\u0001\u007fnHux41ü🚀"];
-    const words = fc.sample(fc.string({ unit: fc.constantFrom(...signs), maxLength: 12 }), 2_000);
-    const lines = ["[Service]", "Type=oneshot", "StandardOutput=append:/run/words"];
-    for (let at = 0; at < words.length; at += 500)
-      lines.push(`ExecStart=/usr/bin/printf "%%s\\\\0" ${commandWords(words.slice(at, at + 500))}`);
-    writeFileSync(join(machine.root, "run/systemd/system/words.service"), lines.join("\n"));
-    expect(await machine.run("systemctl", "start", "words.service")).toMatchObject({ code: 0 });
-    const said = readFileSync(join(machine.root, "run/words"), "utf8").split("\0");
-    expect(said.slice(0, -1)).toEqual(words);
   });
 });
 
@@ -290,13 +174,9 @@ describe.skipIf(problem !== undefined)("with docker, a pod", () => {
       stopTimeoutMs: 60_000,
     });
     const unlimited = web.replace(/ +resources:.*\n/, "");
-    await expect(store.apply("yaml", encode(unlimited))).rejects.toThrow(
-      "livenessProbe needs podman",
-    );
-    const unprobed = (text: string): Uint8Array => encode(text.replace(/ +livenessProbe:.*\n/, ""));
-    await expect(store.apply("yaml", unprobed(web))).rejects.toThrow("limits needs podman");
+    await expect(store.apply("yaml", encode(web))).rejects.toThrow("limits needs podman");
     for (const manifest of [pages, login]) await store.apply("json", encode(manifest));
-    await store.apply("yaml", unprobed(unlimited));
+    await store.apply("yaml", encode(unlimited));
 
     const server = () => run("docker ps --quiet --filter name=shop_web_server");
     const answers = async (): Promise<void> => {
@@ -320,7 +200,10 @@ describe.skipIf(problem !== undefined)("with docker, a pod", () => {
       await expect.poll(async () => (await server()) || before, { message: blow }).not.toBe(before);
       await answers();
     }
-    expect(await store.live?.(pod("web"))).toMatchObject({ ready: true });
+    await expect.poll(() => store.live?.(pod("web"))).toMatchObject({ ready: true });
+    await expect
+      .poll(() => readLogs(store, pod("web"), { container: "worker" }))
+      .toBe("the password has 14 letters\n");
     await store.delete(pod("web"));
     expect(await run("docker ps -aq; docker volume ls -q; ls /var/lib/engenho/pods")).toBe("");
   });

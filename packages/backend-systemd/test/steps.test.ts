@@ -7,12 +7,12 @@ import { startSystemd, type SystemdMachine } from "@engenho/testbed";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { createSupervisedBackend, createSystemdBackend } from "../src/index.ts";
 import { Bus } from "../src/bus.ts";
+import { PodSupervisor } from "../src/pods/pod-supervisor.ts";
 import { Records } from "../src/records.ts";
 import { UnitFiles } from "../src/unit-files.ts";
 import { PendingMarks } from "../src/units/pending-marks.ts";
 import { UnitFileSupervisor } from "../src/units/unit-file-supervisor.ts";
 import { UnitLinks } from "../src/units/unit-links.ts";
-import { UnitRunner } from "../src/units/unit-runner.ts";
 import { daemon, makeDirectory, problem, service } from "./support.ts";
 
 let machine: SystemdMachine;
@@ -27,8 +27,8 @@ type State = Readonly<Record<string, string>>;
 /** Runs a write whose steps all fail from the given one on, as if its process were killed. Returns whether it reached that step. */
 async function endAt(last: number, write: () => Promise<unknown>): Promise<boolean> {
   let steps = 0;
-  const remove = vi.spyOn(UnitRunner.prototype, "remove");
   const removeUnit = vi.spyOn(UnitFileSupervisor.prototype, "remove");
+  const removePod = vi.spyOn(PodSupervisor.prototype, "remove");
   const count = (
     owner: object,
     name: string,
@@ -38,9 +38,9 @@ async function endAt(last: number, write: () => Promise<unknown>): Promise<boole
     const real = methods[name] as (...all: unknown[]) => unknown;
     vi.spyOn(methods, name).mockImplementation(function step(this: unknown, ...all) {
       if (isStep?.(all[0]) === false || ++steps < last) return real.apply(this, all);
-      // Close the runners, which would otherwise retry their removals.
-      for (const runner of remove.mock.contexts) (runner as UnitRunner).close();
+      // Close the supervisors, which would otherwise retry their removals.
       for (const supervisor of removeUnit.mock.contexts) (supervisor as UnitFileSupervisor).close();
+      for (const each of removePod.mock.contexts) (each as PodSupervisor).close();
       throw new Error("killed");
     });
   };
@@ -83,7 +83,7 @@ const pods = {
     `n_${name}.service ${version}`,
     `n_${name}_${version}.service ${version}`,
     `multi-user.target.wants/n_${name}.service`,
-    `n_${name}.service/${version}.env`,
+    `n_${name}.service/_run/container-${version}.conf ${version}`,
   ],
 };
 
@@ -104,7 +104,7 @@ function traces(prefix: string): readonly string[] {
   const running = find("sys/fs/cgroup/system.slice", `${prefix}*`, ofGroup);
   return [
     ...find("etc/systemd/system", `**/${prefix}*`, ofFile),
-    ...find("var/lib/engenho/pods", `${prefix}*/*`, ofFile),
+    ...find("var/lib/engenho/pods", `${prefix}*/_run/container-*`, ofFile),
     ...running.map((line) => `runs ${line.replace(".service", "")}`),
   ].toSorted();
 }

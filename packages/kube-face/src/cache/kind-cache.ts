@@ -277,7 +277,8 @@ export class KindCache {
   async #readLive({ ref, management }: CachedObject): Promise<JsonObject | undefined> {
     const call = ++this.#liveCalls;
     try {
-      const reported = (await this.#store?.live?.(ref))?.object as JsonObject | undefined;
+      const options = { statusOnly: management === "status" };
+      const reported = (await this.#store?.live?.(ref, options))?.object as JsonObject | undefined;
       if (reported === undefined) return undefined;
       const live = management === "status" ? shownPartsOf(reported) : reported;
       this.#liveCallOf.set(live, call);

@@ -13,6 +13,7 @@ import {
   type LiveState,
   type LogOptions,
   type LogStream,
+  type LiveOptions,
   type ReadOptions,
   type Resource,
   type ResourceFormat,
@@ -320,7 +321,7 @@ export class CoreBackend implements StoreBackend {
     }
   }
 
-  #live(ref: ResourceRef, options: ReadOptions): Promise<LiveState> {
+  #live(ref: ResourceRef, options: LiveOptions): Promise<LiveState> {
     return this.#perform("live", ref, async (about) => {
       checkReadOptions(options);
       this.#admit("get", options);
@@ -330,7 +331,7 @@ export class CoreBackend implements StoreBackend {
       this.#entryOf(full, mayExist);
       // A caller that polls the state of a stopping resource is waiting for it to disappear.
       this.#writer.pollDelete(full);
-      return this.#liveReads.read(full, options.signal);
+      return this.#liveReads.read(full, options);
     });
   }
 

@@ -3,6 +3,7 @@
 import type {
   ApiResource,
   KeptResource,
+  LiveOptions,
   LiveState,
   LogSelection,
   RemovalPlan,
@@ -101,7 +102,11 @@ export interface Driver {
    * Returns the runtime state of a stored resource, or undefined if it was just removed. Report a
    * resource that should be running but is not as `ready: false`, not as an error.
    */
-  live?(ref: ResourceRef, signal: AbortSignal): Promise<Omit<LiveState, "ref"> | undefined>;
+  live?(
+    ref: ResourceRef,
+    signal: AbortSignal,
+    options?: Pick<LiveOptions, "statusOnly">,
+  ): Promise<Omit<LiveState, "ref"> | undefined>;
   /**
    * Returns a stored resource's output. Stop reading when the signal is aborted, which happens at the end of every stream.
    * Throw `unsupported` for a kind without logs, and `invalid_reference` for a container that is not named, unknown or not

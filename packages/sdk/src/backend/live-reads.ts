@@ -1,6 +1,11 @@
 /** Calls the driver's `live` method and cancels pending calls on close. */
 
-import { BackendError, type LiveState, type ResourceRef } from "../contract/index.ts";
+import {
+  BackendError,
+  type LiveOptions,
+  type LiveState,
+  type ResourceRef,
+} from "../contract/index.ts";
 import { orReason, unlessAborted } from "./async/unless-aborted.ts";
 import type { Driver } from "./driver.ts";
 import { StoreFailedError } from "./driver-errors.ts";
@@ -20,11 +25,12 @@ export class LiveReads {
   /**
    * @throws BackendError `not_found` if the system no longer has the resource; `aborted`; `closed`.
    */
-  async read(ref: ResourceRef, caller: AbortSignal | undefined): Promise<LiveState> {
+  async read(ref: ResourceRef, options: LiveOptions): Promise<LiveState> {
+    const { signal: caller, statusOnly = false } = options;
     const closing = this.#closing.signal;
     const signal = caller === undefined ? closing : AbortSignal.any([caller, closing]);
     try {
-      const answer = Promise.resolve(this.#driver.live?.(ref, signal));
+      const answer = Promise.resolve(this.#driver.live?.(ref, signal, { statusOnly }));
       const found = await orReason(unlessAborted(answer, caller), closing);
       if (found === undefined)
         throw new BackendError("not_found", "the resource no longer exists in the system");

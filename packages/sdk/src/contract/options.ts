@@ -8,6 +8,15 @@ export interface ReadOptions {
   readonly signal?: AbortSignal;
 }
 
+/** Options of live. */
+export interface LiveOptions extends ReadOptions {
+  /**
+   * If true, the backend may leave everything but `status` and `metadata` out of the result's `object`. Set it when you poll.
+   * Default: false.
+   */
+  readonly statusOnly?: boolean;
+}
+
 /** Options of restore. */
 export interface RestoreOptions extends ReadOptions {
   /**

@@ -9,6 +9,7 @@ import type { ApiResource, KeptResource, RemovalPlan } from "./managed.ts";
 import type {
   DeleteOptions,
   ListOptions,
+  LiveOptions,
   ReadOptions,
   RestoreOptions,
   WatchOptions,
@@ -124,7 +125,7 @@ export interface StoreBackend extends AsyncDisposable {
    * const state = await backend.live?.({ kind: "Deployment", name: "web", namespace: "shop" });
    * if (state?.ready === false) console.log(state.reason);
    */
-  live?(ref: ResourceRef, options?: ReadOptions): Promise<LiveState>;
+  live?(ref: ResourceRef, options?: LiveOptions): Promise<LiveState>;
 
   /**
    * Reads what a running resource has printed. Only backends whose system runs resources have this method. Rejects with

@@ -1,0 +1,235 @@
+/** Installs, updates and removes a Pod's units and files. */
+
+import { open } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { ForeignObjectError } from "@engenho/sdk";
+import type { SupervisorParts } from "../supervisor.ts";
+import type { Unit } from "../unit.ts";
+import { writeData } from "./data-files.ts";
+import { hasFirstLayout, writeEnvironmentFiles } from "./first-layout.ts";
+import {
+  containerUnitName,
+  isMarkedForDeletion,
+  type Pod,
+  podNameOfUnit,
+  sandboxUnitName,
+} from "./pod.ts";
+import { PodDirectory } from "./pod-directory.ts";
+import type { PodFiles } from "./render/pod-files.ts";
+import { renderUnits } from "./render/units.ts";
+import type { Container } from "./spec/container.ts";
+import { specChange } from "./spec-change.ts";
+
+/**
+ * Why a Pod is brought up to date. Only `repair`, an apply of the unchanged manifest, undoes what an administrator did to its
+ * units.
+ */
+export type Occasion = "update" | "repair";
+
+/** The caller runs one operation at a time for each Pod. */
+export class PodRunner {
+  readonly #parts: SupervisorParts;
+  readonly #closing: AbortSignal;
+
+  /** @param closing Ends the waiting for units to stop. */
+  constructor(parts: SupervisorParts, closing: AbortSignal) {
+    this.#parts = parts;
+    this.#closing = closing;
+  }
+
+  /** The names of the Pods that have at least one unit file. */
+  list(): readonly string[] {
+    const { files, prefix } = this.#parts;
+    const units = files.list((name) => name.startsWith(prefix));
+    return [...new Set(units.map((name) => podNameOfUnit(name, prefix)))];
+  }
+
+  /** @throws ForeignObjectError If a unit that is not the store's has the name of one of the Pod's units. */
+  checkOwnership(pod: Pod): void {
+    const { files, adopt } = this.#parts;
+    const [foreign] = renderUnits(pod).flatMap((unit) => files.findForeign(unit) ?? []);
+    if (foreign === undefined || adopt) return;
+    throw new ForeignObjectError(
+      `${foreign} is not this store's; to overwrite it, set adopt: true (in an address: ?adopt=true)`,
+    );
+  }
+
+  /** Resolves when systemd has queued the jobs. Returns why the Pod does not run, if the store knows of a reason. */
+  async run(pod: Pod, podFiles: PodFiles, occasion: Occasion): Promise<string | undefined> {
+    const { root, files } = this.#parts;
+    const directory = new PodDirectory(root, pod.name);
+    const sandbox = files.read(sandboxUnitName(pod.name));
+    if (isMarkedForDeletion(pod)) {
+      if (sandbox !== undefined) await this.#terminate(pod, directory);
+      return undefined;
+    }
+
+    const installed = directory.installedSpec();
+    const isFirstLayout = hasFirstLayout(sandbox);
+    const change = specChange(pod, installed, sandbox);
+    const canSwapImages =
+      installed !== undefined && !isFirstLayout && !directory.sandbox().isFinished;
+    const isReplaced =
+      change.type === "other" ||
+      (change.type === "images" && !canSwapImages) ||
+      directory.wasTerminated() ||
+      (isFirstLayout && !this.#hasFirstLayoutUnits(pod));
+    if (isReplaced) await this.remove(pod.name);
+    const isNew = isReplaced || (sandbox === undefined && installed === undefined);
+    if (isNew && podFiles.problems.length > 0) return podFiles.problems[0];
+
+    await directory.create();
+    for (const volume of podFiles.volumes) await writeData(directory.path, volume);
+    let refusal: string | undefined;
+    if (isFirstLayout && !isReplaced) {
+      await writeEnvironmentFiles(directory, podFiles);
+      if (occasion === "repair") refusal = await this.#start(renderUnits(pod)[0], false);
+    } else {
+      await writeData(directory.path, podFiles.run);
+      refusal = await this.#installUnits(
+        pod,
+        directory,
+        isNew || installed === undefined || occasion === "repair",
+      );
+      if (change.type === "images" && !isNew)
+        await this.#swapImages(pod, directory, change.containers);
+    }
+    if (isNew || installed === undefined || change.type !== "none")
+      await directory.setInstalledSpec(pod.specJson);
+    return refusal && `systemd refused to start it: ${refusal}`;
+  }
+
+  /** What an administrator has done to the Pod's units, by unit name. Changes nothing. */
+  drift(pod: Pod): ReadonlyMap<string, string> {
+    const { root, files } = this.#parts;
+    const drift = new Map<string, string>();
+    const units = renderUnits(pod);
+    const [main] = units;
+    const sandbox = files.read(main.name);
+    if (sandbox === undefined && new PodDirectory(root, pod.name).installedSpec() === undefined)
+      return drift;
+    if (files.missingLinks(main).length > 0) drift.set(main.name, "it is disabled");
+    if (hasFirstLayout(sandbox)) return drift;
+    for (const unit of units) {
+      const written = files.read(unit.name);
+      if (written === undefined) drift.set(unit.name, "its file is missing or masked");
+      else if (!isSameText(written.text, unit.text)) drift.set(unit.name, "its file was edited");
+    }
+    return drift;
+  }
+
+  /** Makes a stop that is in progress, or the next one, use this grace period. Zero also kills the containers at once. */
+  async setGracePeriod(podName: string, seconds: number): Promise<void> {
+    const { root, manager, autoReload } = this.#parts;
+    await new PodDirectory(root, podName).setGracePeriod(seconds);
+    if (seconds > 0 || !autoReload) return;
+    for (const name of this.#unitsOf(podName)) {
+      const isStopping = (await manager.property<string>(name, "SubState")) === "stop";
+      if (isStopping && name !== sandboxUnitName(podName)) await manager.kill(name);
+    }
+  }
+
+  /** Stops the Pod, and removes its units and its directory. The volumes of its claims stay. */
+  async remove(podName: string): Promise<void> {
+    const { root, files, manager, autoReload } = this.#parts;
+    const main = sandboxUnitName(podName);
+    const names = this.#unitsOf(podName);
+    if (files.read(main) !== undefined) await manager.disable(main);
+    // Stop the units while their files exist, so that their stop commands run.
+    const isLoaded = autoReload && names.length > 0 && (await manager.find(main)) !== undefined;
+    if (isLoaded) {
+      await manager.stop(main, this.#closing);
+      await Promise.all(names.map((name) => manager.stop(name, this.#closing)));
+    }
+    if (this.#closing.aborted) return;
+    if (isLoaded) await Promise.all(names.map((name) => manager.resetFailed(name)));
+    await new PodDirectory(root, podName).remove();
+    // The sandbox's unit goes last, so that the next open can find whatever a crash leaves.
+    for (const name of names.toSorted((a, b) => Number(a === main) - Number(b === main))) {
+      if (files.hasDropIns(name)) await manager.revert(name);
+      files.remove(name);
+    }
+    if (isLoaded) await manager.reload();
+  }
+
+  /** As a kubelet does, stops a Pod that only finalizers keep. Its status and logs stay until it is deleted. */
+  async #terminate(pod: Pod, directory: PodDirectory): Promise<void> {
+    if (!directory.wasTerminated()) await directory.markTerminated();
+    if (this.#parts.autoReload)
+      await this.#parts.manager.stop(sandboxUnitName(pod.name), AbortSignal.abort());
+  }
+
+  /** @param overwrites Whether edited files are overwritten and the Pod is started. Missing files are always written. */
+  async #installUnits(
+    pod: Pod,
+    directory: PodDirectory,
+    overwrites: boolean,
+  ): Promise<string | undefined> {
+    const { files } = this.#parts;
+    const [main, ...others] = renderUnits(pod);
+    const toWrite = [...others, main].filter((unit) => {
+      const written = files.read(unit.name);
+      return written === undefined || (overwrites && !isSameText(written.text, unit.text));
+    });
+    if (toWrite.length === 0 && !overwrites) return undefined;
+    this.checkOwnership(pod);
+    for (const unit of toWrite) await files.write(unit, pod.revision);
+    if (directory.sandbox().isFinished) return undefined;
+    return await this.#start(main, toWrite.length > 0);
+  }
+
+  /** Enables the sandbox's unit and starts it, which also starts any of its containers that have stopped. */
+  async #start(main: Unit, hasNewFiles: boolean): Promise<string | undefined> {
+    const { files, host, manager, autoReload } = this.#parts;
+    if (files.missingLinks(main).length > 0) {
+      files.enable(main);
+      // A link that a power loss removes would look like the work of an administrator, and would not be restored.
+      for (const link of main.links) await syncDirectory(dirname(join(host.unitDirectory, link)));
+      await syncDirectory(host.unitDirectory);
+    }
+    if (!autoReload) return undefined;
+    // A unit that is not loaded is read when it starts.
+    const isStale = await manager.property<boolean>(main.name, "NeedDaemonReload");
+    if (isStale === true || (isStale === false && hasNewFiles)) await manager.reload();
+    return await manager.start(main.name, "Start");
+  }
+
+  /** As in Kubernetes, only these containers restart, and one that has done its work does not run again. */
+  async #swapImages(
+    pod: Pod,
+    directory: PodDirectory,
+    containers: readonly Container[],
+  ): Promise<void> {
+    const { manager, autoReload } = this.#parts;
+    for (const container of containers) {
+      if (!autoReload || directory.container(container.name).isDone) continue;
+      await directory.markNewImage(container.name);
+      await manager.start(containerUnitName(pod, container), "Restart");
+    }
+  }
+
+  /** In the first layout, init containers and probes have no units. */
+  #hasFirstLayoutUnits(pod: Pod): boolean {
+    const containers = pod.spec.containers.filter(({ isInit }) => !isInit);
+    return containers.every(
+      (each) => this.#parts.files.read(containerUnitName(pod, each)) !== undefined,
+    );
+  }
+
+  #unitsOf(podName: string): readonly string[] {
+    return this.#parts.files.list(
+      (name) => name === sandboxUnitName(podName) || name.startsWith(`${podName}_`),
+    );
+  }
+}
+
+/** Ignores the description, whose hash also changes with details of the spec that do not affect the units. */
+function isSameText(a: string, b: string): boolean {
+  const description = /^Description=.*/m;
+  return a.replace(description, "") === b.replace(description, "");
+}
+
+async function syncDirectory(path: string): Promise<void> {
+  await using directory = await open(path);
+  await directory.sync();
+}

@@ -1,0 +1,251 @@
+/** Runs the Pods of a store, with the ConfigMaps and Secrets of the same store. */
+
+import {
+  BackendError,
+  type LiveState,
+  type LogSelection,
+  referenceKey,
+  type ResourceRef,
+  type StoredEntry,
+} from "@engenho/sdk";
+import { checkNamespace } from "../manifest.ts";
+import { endsWithin, inBatches, OperationQueue, retryUntilAborted } from "../operations.ts";
+import type { Supervisor, SupervisorParts } from "../supervisor.ts";
+import { type Configuration, readConfiguration } from "./configuration.ts";
+import { type Deletion, livePod } from "./live-pod.ts";
+import { openLogs } from "./logs.ts";
+import { observePod } from "./observe-pod.ts";
+import { hostNameOf, type Pod, type PodContext, readPod, sandboxUnitName } from "./pod.ts";
+import { type Occasion, PodRunner } from "./pod-runner.ts";
+import { type PodFiles, renderPodFiles } from "./render/pod-files.ts";
+import { renderUnits } from "./render/units.ts";
+import { dnsLabel } from "./spec/patterns.ts";
+
+/** A stored Pod, or a deleted one that is still stopping. */
+interface TrackedPod {
+  readonly pod: Pod;
+  /** The reference keys of the ConfigMaps and Secrets that it uses. */
+  readonly dependencies: Set<string>;
+  deletion?: Deletion;
+}
+
+export class PodSupervisor implements Supervisor {
+  readonly #parts: SupervisorParts;
+  readonly #context: PodContext;
+  readonly #closing = new AbortController();
+  readonly #runner: PodRunner;
+  readonly #queue = new OperationQueue();
+  /** By reference key. */
+  readonly #configurations = new Map<string, Configuration>();
+  /** By the Pod's name on the host, like `#notRun` and `#drift`. */
+  readonly #pods = new Map<string, TrackedPod>();
+  readonly #notRun = new Map<string, string>();
+  readonly #drift = new Map<string, ReadonlyMap<string, string>>();
+
+  constructor(parts: SupervisorParts, context: PodContext) {
+    this.#parts = parts;
+    this.#context = context;
+    this.#runner = new PodRunner(parts, this.#closing.signal);
+  }
+
+  async open(entries: readonly StoredEntry[], damaged: readonly ResourceRef[]): Promise<void> {
+    for (const entry of entries) {
+      if (entry.ref.kind !== "Pod")
+        this.#configurations.set(referenceKey(entry.ref), readConfiguration(entry));
+      else await this.#noteRefusal(this.#nameOf(entry.ref), async () => this.#track(entry));
+    }
+    const pods = [...this.#pods.values()];
+    if (this.#parts.readOnly) {
+      for (const tracked of pods) this.#report(tracked);
+      return;
+    }
+    const refs = [...entries.map(({ ref }) => ref), ...damaged].filter(
+      ({ kind }) => kind === "Pod",
+    );
+    const wanted = new Set(refs.map((ref) => this.#nameOf(ref)));
+    const orphans = this.#runner.list().filter((name) => !wanted.has(name));
+    await endsWithin(
+      inBatches(orphans, (name) => this.#removeUnits(name)),
+      this.#parts.stopTimeoutMs,
+    );
+    await inBatches(pods, (tracked) => this.#refresh(tracked));
+  }
+
+  orderOf({ kind }: ResourceRef): number {
+    return kind === "Pod" ? 1 : 0;
+  }
+
+  async check(entry: StoredEntry): Promise<readonly string[]> {
+    checkNamespace(entry.ref, dnsLabel);
+    if (entry.ref.kind !== "Pod") {
+      readConfiguration(entry);
+      return [];
+    }
+    const pod = readPod(entry, this.#context);
+    this.#runner.checkOwnership(pod);
+    await Promise.all(renderUnits(pod).map((unit) => this.#parts.validator.validate(unit)));
+    return pod.warnings;
+  }
+
+  async run(entry: StoredEntry): Promise<readonly string[]> {
+    if (entry.ref.kind === "Pod") return await this.#run(this.#track(entry), "update");
+    this.#configurations.set(referenceKey(entry.ref), readConfiguration(entry));
+    await this.#refreshDependents(entry.ref);
+    return [];
+  }
+
+  async confirm(entry: StoredEntry): Promise<readonly string[]> {
+    if (entry.ref.kind !== "Pod") return await this.run(entry);
+    const tracked = this.#track(entry);
+    const { name, warnings } = tracked.pod;
+    this.#runner.checkOwnership(tracked.pod);
+    const repaired = [...this.#runner.drift(tracked.pod)].map(
+      ([unit, drift]) => `${unit} was restored: ${drift}`,
+    );
+    this.#drift.delete(name);
+    return [...warnings, ...repaired, ...(await this.#run(tracked, "repair"))];
+  }
+
+  async remove(ref: ResourceRef, gracePeriodSeconds?: number): Promise<void> {
+    if (ref.kind !== "Pod") {
+      this.#configurations.delete(referenceKey(ref));
+      return await this.#refreshDependents(ref);
+    }
+    const name = this.#nameOf(ref);
+    const tracked = this.#pods.get(name);
+    if (tracked !== undefined) {
+      const graceSeconds = gracePeriodSeconds ?? tracked.pod.spec.graceSeconds;
+      const deadlineMs = Date.now() + graceSeconds * 1_000;
+      if (deadlineMs < (tracked.deletion?.deadlineMs ?? Infinity))
+        tracked.deletion = { deadlineMs, graceSeconds };
+    }
+    // Queued at once, so that a Pod that is applied again under this name comes after the removal.
+    const graceIsSet =
+      gracePeriodSeconds === undefined
+        ? undefined
+        : this.#runner.setGracePeriod(name, gracePeriodSeconds);
+    await Promise.all([graceIsSet, this.#removeUnits(name, graceIsSet)]);
+    if (this.#pods.get(name) !== tracked) return;
+    this.#pods.delete(name);
+    this.#notRun.delete(name);
+    this.#drift.delete(name);
+  }
+
+  async live(ref: ResourceRef, isStatusOnly: boolean): Promise<Omit<LiveState, "ref">> {
+    if (ref.kind !== "Pod") return { ready: null, reason: null, object: {} };
+    const name = this.#nameOf(ref);
+    const tracked = this.#pods.get(name);
+    const notRun = this.#notRun.get(name);
+    if (tracked === undefined)
+      return { ready: false, reason: notRun ?? "it has been deleted", object: {} };
+    return await livePod(tracked.pod, this.#parts, {
+      notRun,
+      deletion: tracked.deletion,
+      isStatusOnly,
+    });
+  }
+
+  async logs(
+    ref: ResourceRef,
+    options: LogSelection,
+    signal: AbortSignal,
+  ): Promise<AsyncIterable<Uint8Array>> {
+    if (ref.kind !== "Pod") throw new BackendError("unsupported", "only a Pod has logs");
+    const name = this.#nameOf(ref);
+    const pod = this.#pods.get(name)?.pod;
+    if (pod === undefined)
+      throw new BackendError(
+        "invalid_reference",
+        `the Pod does not run: ${this.#notRun.get(name) ?? "it has been deleted"}`,
+      );
+    return await openLogs(
+      { root: this.#parts.root, observe: () => observePod(pod, this.#parts) },
+      options,
+      signal,
+    );
+  }
+
+  diagnostics(): Readonly<Record<string, unknown>> {
+    const notRun = [...this.#notRun].map(([name, reason]) => [sandboxUnitName(name), reason]);
+    const drift = [...this.#drift.values()].flatMap((units) => [...units]);
+    return { notRun: Object.fromEntries(notRun), drift: Object.fromEntries(drift) };
+  }
+
+  close(): void {
+    this.#closing.abort();
+  }
+
+  #nameOf(ref: ResourceRef): string {
+    return hostNameOf(ref, this.#context.prefix);
+  }
+
+  #track(entry: StoredEntry): TrackedPod {
+    const tracked = { pod: readPod(entry, this.#context), dependencies: new Set<string>() };
+    this.#pods.set(tracked.pod.name, tracked);
+    return tracked;
+  }
+
+  #render({ pod, dependencies }: TrackedPod): PodFiles {
+    return renderPodFiles(pod, ({ kind, name }) => {
+      const key = referenceKey({ ...pod.ref, kind, name });
+      dependencies.add(key);
+      return this.#configurations.get(key);
+    });
+  }
+
+  /** Finds out what a writable store would report, without changing anything. */
+  #report(tracked: TrackedPod): void {
+    const { pod } = tracked;
+    this.#drift.set(pod.name, this.#runner.drift(pod));
+    if (this.#parts.files.read(sandboxUnitName(pod.name)) !== undefined) return;
+    this.#notRun.set(
+      pod.name,
+      this.#render(tracked).problems[0] ?? "it has no unit: apply it again",
+    );
+  }
+
+  /** Returns a warning if systemd refuses to start the Pod. */
+  #run(tracked: TrackedPod, occasion: Occasion): Promise<readonly string[]> {
+    const { pod } = tracked;
+    return this.#queue.enqueue(pod.name, async () => {
+      // A Pod that is refreshed because its ConfigMap changed may have been replaced or deleted in the meantime.
+      if (this.#pods.get(pod.name) !== tracked || tracked.deletion !== undefined) return [];
+      const files = this.#render(tracked);
+      const notRun = await this.#runner.run(pod, files, occasion);
+      if (notRun === undefined) this.#notRun.delete(pod.name);
+      else this.#notRun.set(pod.name, notRun);
+      this.#drift.set(pod.name, this.#runner.drift(pod));
+      // Waiting for a ConfigMap is normal when it comes later in the same file.
+      return notRun === undefined || files.problems.includes(notRun) ? [] : [notRun];
+    });
+  }
+
+  #refresh(tracked: TrackedPod): Promise<void> {
+    return this.#noteRefusal(tracked.pod.name, () => this.#run(tracked, "update"));
+  }
+
+  #refreshDependents(ref: ResourceRef): Promise<void> {
+    const key = referenceKey(ref);
+    const dependents = [...this.#pods.values()].filter(
+      ({ dependencies, deletion }) => deletion === undefined && dependencies.has(key),
+    );
+    return inBatches(dependents, (tracked) => this.#refresh(tracked));
+  }
+
+  /** One Pod that cannot run, for example because its unit is masked, must not fail a call about something else. */
+  async #noteRefusal(name: string, work: () => Promise<unknown>): Promise<void> {
+    try {
+      await work();
+    } catch (error) {
+      if (!BackendError.is(error) || error.outcome !== "none") throw error;
+      this.#notRun.set(name, error.reason);
+    }
+  }
+
+  #removeUnits(name: string, after?: Promise<void>): Promise<void> {
+    return this.#queue.enqueue(name, async () => {
+      await after?.catch(() => undefined);
+      await retryUntilAborted(() => this.#runner.remove(name), this.#closing.signal);
+    });
+  }
+}

@@ -1,0 +1,125 @@
+/** The script's command for the unit that probes a container. */
+
+export const probeFunctions: string = `
+probe_container() {
+  # Every initial delay counts from the start of the container.
+  probing_since=$(now)
+  if declare -F startup_probe >/dev/null && [[ ! -e $state/$name.started ]]; then
+    startup_probe || return 0
+    write_state "$name.started" "$(now)"
+  fi
+  if declare -F liveness_probe >/dev/null; then liveness_probe & fi
+  if declare -F readiness_probe >/dev/null; then readiness_probe & fi
+  wait
+}
+
+# run_probe KIND DELAY PERIOD TIMEOUT SUCCESS-THRESHOLD FAILURE-THRESHOLD GRACE HANDLER...
+# Returns 0 when a startup probe has succeeded, and 1 when the probe has stopped the container.
+run_probe() {
+  local kind=$1 period=$3 timeout=$4 needed_successes=$5 allowed_failures=$6 grace=$7
+  local successes=0 failures=0 is_ready=false due=$((probing_since + $2 * 1000000))
+  shift 7
+  while true; do
+    nap_until "$due"
+    due=$((\${EPOCHREALTIME/./} + period * 1000000))
+    if "$@"; then
+      failures=0 successes=$((successes + 1))
+    else
+      successes=0 failures=$((failures + 1))
+    fi
+    if [[ $kind == readiness ]]; then
+      update_readiness
+    elif ((failures >= allowed_failures)); then
+      say "the $kind probe has failed $failures times: stopping the container"
+      write_state "$name.unhealthy" ""
+      stop_within "$grace"
+      return 1
+    elif [[ $kind == startup ]] && ((successes > 0)); then
+      return 0
+    fi
+  done
+}
+
+update_readiness() {
+  if ! "$is_ready" && ((successes >= needed_successes)); then
+    is_ready=true
+    write_state "$name.readiness" "true $(now)"
+  elif "$is_ready" && ((failures >= allowed_failures)); then
+    is_ready=false
+    write_state "$name.readiness" "false $(now)"
+    say "the readiness probe has failed $failures times"
+  fi
+}
+
+nap_until() {
+  local remaining=$(($1 - \${EPOCHREALTIME/./})) seconds
+  ((remaining > 0)) || return 0
+  printf -v seconds '%d.%06d' $((remaining / 1000000)) $((remaining % 1000000))
+  nap "$seconds"
+}
+
+# The runtime can take longer to start the command than the whole timeout, so the time counts from the command's own start.
+# A variable marks its processes, which are killed when the time is up.
+probe_exec() {
+  local mark="ENGENHO_PROBE=$BASHPID-$EPOCHREALTIME" result code client interval=$timeout extra_waits=0
+  exec {result}< <("$runtime" exec --env="$mark" "$container" "$@" >/dev/null 2>&1 </dev/null; echo $?)
+  client=$!
+  until read -r -t "$interval" -u "$result" code; do
+    interval=0.25
+    if has_timed_out "$mark" || ((++extra_waits > 40)); then
+      code=1
+      kill_probe "$mark" "$client" 2>/dev/null
+      break
+    fi
+  done
+  exec {result}<&-
+  [[ $code == 0 ]]
+}
+
+marked_processes() { grep -lxzF "$1" /proc/[0-9]*/environ 2>/dev/null | cut -d / -f 3; }
+
+has_timed_out() {
+  local pid uptime line fields
+  read -r uptime _ </proc/uptime
+  for pid in $(marked_processes "$1"); do
+    { read -r line <"/proc/$pid/stat"; } 2>/dev/null || continue
+    # The start time is the 20th field after the name. Both times are in hundredths of a second.
+    read -r -a fields <<<"\${line##*) }"
+    ((10#\${uptime/./} - fields[19] < timeout * 100)) || return 0
+  done
+  return 1
+}
+
+# kill_probe MARK CLIENT-PID
+kill_probe() {
+  local pids
+  mapfile -t pids < <(marked_processes "$1")
+  # Without a marked process, the runtime itself hangs.
+  ((\${#pids[@]} > 0)) || read -r -a pids <"/proc/$2/task/$2/children"
+  kill -KILL "\${pids[@]}"
+}
+
+# probe_tcp HOST PORT
+probe_tcp() {
+  timeout "$timeout" bash -c 'exec 3<>"/dev/tcp/$1/$2"' bash "$1" "$2" 2>/dev/null
+}
+
+# probe_http HOST PORT REQUEST. The request can contain a token, so it is not passed as an argument.
+probe_http() {
+  local exchange='exec 3<>"/dev/tcp/$1/$2" && cat >&3 && exec cat <&3'
+  printf %s "$3" | timeout "$timeout" bash -c "$exchange" bash "$1" "$2" 2>/dev/null | is_http_success
+}
+
+# As in Kubernetes, the certificate is not verified.
+probe_https() {
+  local host=$1
+  [[ $host != *:* ]] || host="[$host]"
+  printf %s "$3" | timeout "$timeout" openssl s_client -quiet -connect "$host:$2" 2>/dev/null | is_http_success
+}
+
+# Reads the start of the body too, so that the server does not see a reset connection.
+is_http_success() {
+  local status
+  read -r _ status _ && head -c 10240 >/dev/null && [[ $status == [23][0-9][0-9]* ]]
+}
+`;

@@ -1,0 +1,158 @@
+/** The script's commands that start a container. */
+
+export const startFunctions: string = `
+# Waits until the container can start. Returns 1 if it must not run again, which makes systemd skip the unit.
+await_container() {
+  local other output pull_delay=0
+  for other in "\${init_containers_before[@]}"; do
+    until [[ -e $state/$other.done || -e $state/finished ]]; do nap 0.2; done
+  done
+  [[ ! -e $state/finished && ! -e $state/$name.done ]] || return 1
+  [[ -e $state/$name.new-image ]] || await_backoff
+  while true; do
+    # The store rewrites the settings when a ConfigMap or Secret changes.
+    source "$data/_run/container-$name.conf"
+    if [[ -n $problem ]]; then
+      set_waiting "$name" CreateContainerConfigError "$problem"
+      nap 1
+    elif ! output=$(prepare_mounts 2>&1); then
+      set_waiting "$name" ContainerCreating "$output"
+      nap 2
+    elif ! output=$(find_image); then
+      pull_delay=$(next_backoff "$pull_delay")
+      await_image "$output" "$pull_delay"
+    elif read -r _ _ image_user <<<"$output" && "$must_not_be_root" && may_be_root; then
+      set_waiting "$name" CreateContainerConfigError \\
+        "runAsNonRoot is set, and the user is root or not a number: set runAsUser to another user ID"
+      nap 10
+    else
+      write_state "$name.image" "$output"
+      return 0
+    fi
+  done
+}
+
+await_backoff() {
+  local delay remaining
+  [[ -e $state/$name.backoff ]] && read_run "$name" || return 0
+  delay=$(<"$state/$name.backoff")
+  remaining=$((delay - ($(now) - finished) / 1000000))
+  # The clock may have been set back.
+  ((remaining <= delay)) || remaining=$delay
+  ((remaining > 0)) || return 0
+  set_waiting "$name" CrashLoopBackOff "back-off \${delay}s restarting failed container $name"
+  nap "$remaining"
+}
+
+# await_image ERROR DELAY
+await_image() {
+  if [[ $pull_policy == Never ]]; then
+    set_waiting "$name" ErrImageNeverPull "the image $image is not on this host, and imagePullPolicy is Never"
+    nap 5
+  else
+    set_waiting "$name" ErrImagePull "$1"
+    nap 5
+    set_waiting "$name" ImagePullBackOff "$1"
+    nap $(($2 - 5))
+  fi
+}
+
+may_be_root() {
+  [[ ! \${run_as_user:-\${image_user%%:*}} =~ ^0*[1-9][0-9]*$ ]]
+}
+
+# Prints the name, ID and user of the image, and pulls it if the policy says so. On failure, prints the runtime's error.
+find_image() {
+  local candidate output candidates=("$image")
+  [[ $qualified_image == "$image" || $runtime == docker ]] || candidates+=("$qualified_image")
+  if [[ $pull_policy != Always ]] && inspect_image "$image"; then return 0; fi
+  [[ $pull_policy != Never ]] || return 1
+  for candidate in "\${candidates[@]}"; do
+    # A unit of its own keeps the pull from counting against the container's limits.
+    output=$(systemd-run --quiet --wait --pipe --collect --property="PartOf=$container.service" \\
+      "$runtime" pull --quiet "$candidate" 2>&1 </dev/null) && inspect_image "$candidate" && return 0
+  done
+  echo "\${output##*$'\\n'}"
+  return 1
+}
+
+inspect_image() {
+  local found
+  found=$("$runtime" image inspect --format '{{.Id}} {{.Config.User}}' "$1" 2>/dev/null) && echo "$1 $found"
+}
+
+start_container() {
+  local error
+  read -r found_image _ image_user <"$state/$name.image"
+  begin_run
+  options+=(--name="$container" --pull=never --no-healthcheck --stop-timeout="$grace_seconds")
+  if [[ -n $run_as_user$run_as_group ]]; then
+    image_user=\${image_user%%:*}
+    options+=(--user="\${run_as_user:-\${image_user:-0}}\${run_as_group:+:$run_as_group}")
+  fi
+  pass_environment
+  if ! error=$("run_with_$runtime" 2>&1 >/dev/null); then
+    say "$error"
+    write_state "$name.message" "$error"
+    finish_run "$name" 128 StartError
+    return 128
+  fi
+  [[ $runtime == docker ]] || return 0
+  systemd-notify --ready
+  exec docker start --attach "$container"
+}
+
+begin_run() {
+  local count=0
+  if read_run "$name"; then
+    count=$((restarts + 1))
+    cp "$state/$name.run" "$state/$name.previous-run"
+    [[ ! -e $state/$name.message ]] || mv -f "$state/$name.message" "$state/$name.previous-message"
+  fi
+  [[ ! -e $state/$name.new-image ]] || rm -f "$state/$name.backoff"
+  rm -f "$state/$name".{readiness,started,unhealthy,new-image,termination-log}
+  (umask 0 && : >"$state/$name.termination-log")
+  write_durable_state "$name.run" "$count $(now) 0 0 - -"
+  rm -f "$state/$name.waiting"
+}
+
+# Every user can read arguments, so variables go through a file. A value that does not fit on a line of it goes through the
+# runtime's own environment, by way of env(1), because bash cannot export every name.
+pass_environment() {
+  local variable index=0 lines=""
+  environment_words=""
+  for variable in "\${environment[@]}"; do
+    if [[ $variable == *[$'\\r\\n']* ]] || ((\${#variable} > 60000)); then
+      index=$((index + 1))
+      export "ENGENHO_VALUE_$index=\${variable#*=}"
+      environment_words+=" \${variable%%=*}=\\\${ENGENHO_VALUE_$index}"
+      options+=(--env="\${variable%%=*}")
+    else
+      lines+=$variable$'\\n'
+    fi
+  done
+  printf %s "$lines" >"$state/$name.env"
+  options+=(--env-file="$state/$name.env")
+}
+
+with_environment() { env -S "--$environment_words $runtime" "$@"; }
+
+# With --cgroups=split the container is in its unit's control group, so the unit's limits apply to it. podman makes its
+# monitor process the unit's main process. With the journald driver the container can open /dev/stdout.
+run_with_podman() {
+  local error run=(run --replace --detach --pod="$pod" --cgroups=split --sdnotify=conmon --log-driver=journald)
+  error=$(with_environment "\${run[@]}" "\${options[@]}" "$found_image" "\${arguments[@]}" 2>&1 >/dev/null) && return 0
+  # podman refuses a working directory that the image lacks. An anonymous volume provides it.
+  if [[ -n $working_directory ]]; then
+    options+=(--volume="$working_directory")
+    with_environment "\${run[@]}" "\${options[@]}" "$found_image" "\${arguments[@]}" 2>/dev/null && return 0
+  fi
+  echo "$error" >&2
+  return 1
+}
+
+run_with_docker() {
+  docker rm --force --volumes "$container" >/dev/null 2>&1
+  with_environment create --network="container:$pod" --ipc="container:$pod" "\${options[@]}" "$found_image" "\${arguments[@]}"
+}
+`;

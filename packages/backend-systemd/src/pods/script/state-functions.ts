@@ -1,0 +1,78 @@
+/** The script's functions for the files in `_state`. `PodDirectory` reads those files. */
+
+export const stateFunctions: string = `
+# Prints the time in microseconds.
+now() { echo "\${EPOCHREALTIME/./}"; }
+
+# Logs a line as a notice, which keeps it apart from a container's output.
+say() { echo "<5>\${1//$'\\n'/ }"; }
+
+# Sleeps without a child process, so that waiting in a loop is cheap.
+nap() {
+  [[ -n \${silent_pipe-} ]] || exec {silent_pipe}<> <(:)
+  read -r -t "$1" -u "$silent_pipe" || true
+}
+
+# write_state FILE TEXT
+write_state() {
+  local temporary=$state/.$1.$BASHPID
+  printf '%s\\n' "$2" >"$temporary" && mv -f "$temporary" "$state/$1"
+}
+
+# For what must survive a power loss, such as the end of a container that must not run again.
+write_durable_state() {
+  local temporary=$state/.$1.$BASHPID
+  printf '%s\\n' "$2" >"$temporary" && sync "$temporary" && mv -f "$temporary" "$state/$1" && sync "$state"
+}
+
+# set_waiting NAME REASON MESSAGE
+set_waiting() {
+  [[ \${last_waiting-} != "$*" ]] || return 0
+  last_waiting=$*
+  write_state "$1.waiting" "$2 $3"
+  say "$2: $3"
+}
+
+# Prints the delay that follows this one: 10 seconds, doubling up to 5 minutes.
+next_backoff() {
+  if (($1 == 0)); then echo 10; elif (($1 > 150)); then echo 300; else echo $(($1 * 2)); fi
+}
+
+# Sets the fields of a container's latest run. Fails if it has never run.
+read_run() {
+  [[ -e $state/$1.run ]] && read -r restarts started finished exit_code _ <"$state/$1.run"
+}
+
+is_running() { read_run "$1" && ((finished == 0)); }
+
+# finish_run NAME EXIT-CODE REASON [CONTAINER-ID]: records the end of a run, and decides whether another follows.
+finish_run() {
+  local name=$1 end=\${EPOCHREALTIME/./} delay=0
+  read_run "$name"
+  # As in Kubernetes, the first restart is immediate, and ten minutes of running reset the back-off.
+  if [[ -e $state/$name.backoff ]] && ((end - started < 600000000)); then
+    delay=$(next_backoff "$(<"$state/$name.backoff")")
+  fi
+  write_state "$name.backoff" "$delay"
+  write_durable_state "$name.run" "$restarts $started $end $2 $3 \${4:--}"
+  apply_restart_policy "$name"
+}
+
+# Marks a container that has ended as done unless it must restart, and the Pod as finished if nothing is left to run.
+apply_restart_policy() {
+  local name=$1 other is_init=false has_failed=false
+  [[ ! -e $state/$name.new-image ]] || return 0
+  read_run "$name"
+  [[ " \${init_containers[*]} " != *" $name "* ]] || is_init=true
+  if ((exit_code != 0)) || [[ -e $state/$name.unhealthy ]]; then has_failed=true; fi
+  if [[ $restart_policy != Never ]]; then
+    ! "$has_failed" || return 0
+    "$is_init" || [[ $restart_policy == OnFailure ]] || return 0
+  fi
+  # This comes first, because the next container starts as soon as an init container is done.
+  if "$is_init" && "$has_failed"; then write_durable_state finished ""; fi
+  write_durable_state "$name.done" ""
+  for other in "\${main_containers[@]}"; do [[ -e $state/$other.done ]] || return 0; done
+  write_durable_state finished ""
+}
+`;

@@ -1,0 +1,55 @@
+/** The script's commands that stop a container and record its end. */
+
+export const stopFunctions: string = `
+# Sends the stop signal, and kills the container after this many seconds.
+stop_within() { "$runtime" stop -t "$1" "$container" >/dev/null; }
+
+stop_container() {
+  # systemd also calls this after the container has exited.
+  [[ -n \${MAINPID-} ]] || return 0
+  [[ ! -e $state/grace ]] || grace_seconds=$(<"$state/grace")
+  stop_within "$grace_seconds"
+}
+
+# Records how the container ended, and removes it. Fails if a failure must restart it, because systemd can miss the exit
+# code of a container that exits at once, and one that failed its probe can exit with 0.
+remove_container() {
+  local has_run=false
+  rm -f "$state/$name".{env,waiting}
+  if is_running "$name"; then
+    has_run=true
+    record_exit
+  fi
+  if [[ $runtime == docker ]]; then
+    docker rm --force --volumes "$container" >/dev/null 2>&1
+  else
+    podman rm --ignore --force --volumes --time=0 "$container" >/dev/null
+  fi
+  if [[ -e $state/finished ]]; then
+    systemctl stop --no-block "$pod.service"
+  elif "$has_run" && [[ ! -e $state/$name.done && $SERVICE_RESULT == success ]]; then
+    ! "$is_init" && [[ $restart_policy != OnFailure ]]
+  fi
+}
+
+record_exit() {
+  local id status code is_out_of_memory reason=Error
+  local format='{{.Id}} {{.State.Status}} {{.State.ExitCode}} {{.State.OOMKilled}}'
+  read -r id status code is_out_of_memory < <("$runtime" inspect --type=container --format "$format" "$container" 2>/dev/null)
+  case $status:$code in
+    exited:[0-9]* | stopped:[0-9]* | created:[1-9]*) ;;
+    # There is no exit code if the monitor process was killed. systemd then kills the container.
+    *) code=137 ;;
+  esac
+  if ((code == 0)); then
+    reason=Completed
+  elif [[ $is_out_of_memory == true || $SERVICE_RESULT == oom-kill ]]; then
+    reason=OOMKilled
+  fi
+  head -c 4096 "$state/$name.termination-log" >"$state/$name.message"
+  if ((code != 0)) && "$falls_back_to_logs" && [[ ! -s $state/$name.message ]]; then
+    "$runtime" logs --tail 80 "$container" 2>&1 | tail -c 2048 >"$state/$name.message"
+  fi
+  finish_run "$name" "$code" "$reason" "$id"
+}
+`;

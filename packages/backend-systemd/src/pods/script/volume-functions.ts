@@ -1,0 +1,78 @@
+/** The script's functions that prepare volumes and mounts. On failure, each prints what is wrong. */
+
+export const volumeFunctions: string = `
+# Gives a volume to the Pod's fsGroup. Links are not followed.
+apply_fs_group() {
+  [[ -n $fs_group ]] || return 0
+  if [[ $fs_group_policy == OnRootMismatch && -g $1 && $(stat -c %g "$1") == "$fs_group" ]]; then return 0; fi
+  chgrp -hR "+$fs_group" "$1" && chmod -R ug+rwX "$1" && find "$1" -type d -exec chmod g+s {} +
+}
+
+make_empty_directory() {
+  [[ -d $1 ]] || { mkdir -m 777 "$1" && apply_fs_group "$1"; }
+}
+
+# mount_memory PATH BYTES, where 0 selects the kernel's default size.
+mount_memory() {
+  local options=mode=777
+  (($2 == 0)) || options+=,size=$2
+  mkdir -p "$1" && { mountpoint -q "$1" || mount -t tmpfs -o "$options" tmpfs "$1"; } && apply_fs_group "$1"
+}
+
+unmount_memory() {
+  local volume
+  for volume in "$data"/_volumes/*; do
+    if [[ ! -L $volume ]] && mountpoint -q "$volume"; then umount --lazy "$volume"; fi
+  done
+}
+
+# link_claim LINK VOLUME IS-READ-ONLY: creates the named volume at its first use. Nothing here ever removes it.
+link_claim() {
+  local directory is_new=false
+  if ! "$runtime" volume inspect "$2" >/dev/null 2>&1; then
+    # This fails if another Pod has just created it.
+    "$runtime" volume create "$2" >/dev/null && is_new=true
+  fi
+  directory=$("$runtime" volume inspect --format '{{.Mountpoint}}' "$2") && ln -sfnT "$directory" "$1" || return 1
+  ! "$is_new" || chmod 777 "$directory"
+  "$3" || apply_fs_group "$directory"
+}
+
+# check_host_path PATH TYPE
+check_host_path() {
+  case $2 in
+    "") [[ -e $1 ]] || mkdir -p "$1" ;;
+    DirectoryOrCreate) mkdir -p "$1" ;;
+    FileOrCreate) if [[ -e $1 ]]; then [[ -f $1 ]]; else : >>"$1"; fi ;;
+    Directory) [[ -d $1 ]] ;;
+    File) [[ -f $1 ]] ;;
+    Socket) [[ -S $1 ]] ;;
+    CharDevice) [[ -c $1 ]] ;;
+    BlockDevice) [[ -b $1 ]] ;;
+  esac && return 0
+  [[ -z $2 ]] || echo "hostPath type check failed: $1 is not a \${2%OrCreate}"
+  return 1
+}
+
+# check_inside VOLUME PATH: a container can create a link in a volume that points to the host's files.
+check_inside() {
+  local volume target
+  volume=$(realpath -e "$1") && target=$(realpath -m "$1/$2") || return 1
+  [[ $target/ != "\${volume%/}"/* ]] || return 0
+  echo "the path $2 is a link that leaves its volume"
+  return 1
+}
+
+# make_sub_path VOLUME PATH
+make_sub_path() {
+  check_inside "$1" "$2" || return 1
+  [[ -e $1/$2 ]] || { mkdir -p "$1/$2" && chmod --reference="$1/" "$1/$2"; }
+}
+
+# make_mount_point VOLUME PATH SOURCE
+make_mount_point() {
+  check_inside "$1" "$2" || return 1
+  [[ ! -e $1/$2 ]] || return 0
+  if [[ -d $3 ]]; then mkdir -p "$1/$2"; else mkdir -p "$(dirname "$1/$2")" && : >"$1/$2"; fi
+}
+`;
