@@ -100,7 +100,7 @@ export class RecordDriver implements Driver {
     ref: ResourceRef,
     _signal: AbortSignal,
     options?: LiveOptions,
-  ): Promise<Omit<LiveState, "ref">> {
+  ): Promise<Omit<LiveState, "ref"> | undefined> {
     return this.#parts.supervisor.live(ref, options?.statusOnly === true);
   }
 

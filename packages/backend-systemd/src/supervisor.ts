@@ -25,7 +25,8 @@ export interface Supervisor {
   confirm(entry: StoredEntry): Promise<readonly string[]>;
   /** Stops a resource whose record has been removed, and resolves when nothing is left of it. */
   remove(ref: ResourceRef, gracePeriodSeconds?: number): Promise<void>;
-  live(ref: ResourceRef, isStatusOnly: boolean): Promise<Omit<LiveState, "ref">>;
+  /** Returns undefined for a resource whose removal has just ended. */
+  live(ref: ResourceRef, isStatusOnly: boolean): Promise<Omit<LiveState, "ref"> | undefined>;
   logs?(
     ref: ResourceRef,
     options: LogSelection,

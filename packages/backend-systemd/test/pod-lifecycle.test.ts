@@ -1,5 +1,6 @@
 /** When a Pod's containers start, restart and stop, and what its status and logs say about it. */
 
+import { setImmediate } from "node:timers/promises";
 import { describe, expect, test } from "vitest";
 import { eventually, image, manifest, PodHost, refOf, shell } from "./pod-support.ts";
 import { lookForSystemd } from "./support.ts";
@@ -226,10 +227,25 @@ describe.skipIf(problem !== undefined).concurrent("a Pod", () => {
       metadata: { deletionGracePeriodSeconds: 600 },
       status: { phase: "Running" },
     });
-    await host.store.delete(refOf("stubborn"), { gracePeriodSeconds: 0 });
+    await host.store.delete(refOf("stubborn"), { gracePeriodSeconds: 1 });
     expect(
       await host.sh("podman ps -a; systemctl list-units --all; ls /etc/systemd/system"),
     ).not.toContain("stubborn");
+  });
+
+  test("keeps its final status until its delete has ended", async () => {
+    await host.output("done", { containers: [shell("true")] });
+    const phases = new Set<string>();
+    const deletion = host.store.delete(refOf("done"));
+    const observe = async (): Promise<never> => {
+      for (;;) {
+        phases.add((await host.status("done")).phase);
+        await setImmediate();
+      }
+    };
+    await expect(observe()).rejects.toMatchObject({ code: "not_found" });
+    await deletion;
+    expect([...phases]).toEqual(["Succeeded"]);
   });
 
   test("stops when it is marked for deletion, although a finalizer keeps it", async () => {

@@ -3,8 +3,8 @@
 import type { LiveState } from "@engenho/sdk";
 import type { SupervisorParts } from "../supervisor.ts";
 import { timestamp } from "./container-status.ts";
-import { observePod } from "./observe-pod.ts";
-import { containerUnitName, type Pod, sandboxUnitName } from "./pod.ts";
+import type { ObservedPod } from "./observe-pod.ts";
+import { containerUnitName, isMarkedForDeletion, sandboxUnitName } from "./pod.ts";
 import { podStatus, whyNotReady } from "./pod-status.ts";
 
 /** A delete that is waiting for the Pod's containers to stop. */
@@ -24,13 +24,14 @@ interface LivePodOptions {
 
 /** The object has `status`, `metadata` during a delete, and the state of each unit under the unit's name without its suffix. */
 export async function livePod(
-  pod: Pod,
+  observed: ObservedPod,
   parts: SupervisorParts,
   { notRun, deletion, isStatusOnly }: LivePodOptions,
 ): Promise<Omit<LiveState, "ref">> {
+  const { pod } = observed;
   const waiting =
     notRun === undefined ? undefined : { reason: "CreateContainerConfigError", message: notRun };
-  const status = podStatus(await observePod(pod, parts), waiting);
+  const status = podStatus(observed, waiting, deletion !== undefined || isMarkedForDeletion(pod));
   const object: Record<string, unknown> = { status };
   if (deletion !== undefined) {
     object["metadata"] = {

@@ -2,7 +2,7 @@
 
 import { open } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { ForeignObjectError } from "@engenho/sdk";
+import { DecimalNumber, ForeignObjectError } from "@engenho/sdk";
 import type { SupervisorParts } from "../supervisor.ts";
 import type { Unit } from "../unit.ts";
 import { writeData } from "./data-files.ts";
@@ -118,19 +118,21 @@ export class PodRunner {
     return drift;
   }
 
-  /** Makes a stop that is in progress, or the next one, use this grace period. Zero also kills the containers at once. */
-  async setGracePeriod(podName: string, seconds: number): Promise<void> {
-    const { root, manager, autoReload } = this.#parts;
-    await new PodDirectory(root, podName).setGracePeriod(seconds);
-    if (seconds > 0 || !autoReload) return;
+  /** Kills the containers that are waiting out their grace period. */
+  async killStopping(podName: string): Promise<void> {
+    const { manager } = this.#parts;
     for (const name of this.#unitsOf(podName)) {
       const isStopping = (await manager.property<string>(name, "SubState")) === "stop";
       if (isStopping && name !== sandboxUnitName(podName)) await manager.kill(name);
     }
   }
 
-  /** Stops the Pod, and removes its units and its directory. The volumes of its claims stay. */
-  async remove(podName: string): Promise<void> {
+  /**
+   * Stops the Pod, and removes its units and its directory. The volumes of its claims stay.
+   *
+   * @param whenStopped Called while the records of the containers still exist.
+   */
+  async remove(podName: string, whenStopped?: () => Promise<void>): Promise<void> {
     const { root, files, manager, autoReload } = this.#parts;
     const main = sandboxUnitName(podName);
     const names = this.#unitsOf(podName);
@@ -142,6 +144,7 @@ export class PodRunner {
       await Promise.all(names.map((name) => manager.stop(name, this.#closing)));
     }
     if (this.#closing.aborted) return;
+    await whenStopped?.();
     if (isLoaded) await Promise.all(names.map((name) => manager.resetFailed(name)));
     await new PodDirectory(root, podName).remove();
     // The sandbox's unit goes last, so that the next open can find whatever a crash leaves.
@@ -154,6 +157,9 @@ export class PodRunner {
 
   /** As a kubelet does, stops a Pod that only finalizers keep. Its status and logs stay until it is deleted. */
   async #terminate(pod: Pod, directory: PodDirectory): Promise<void> {
+    const grace = pod.metadata.get("deletionGracePeriodSeconds");
+    if (grace instanceof DecimalNumber && /^\d{1,9}$/.test(grace.text))
+      await directory.setGracePeriod(Number(grace.text));
     if (!directory.wasTerminated()) await directory.markTerminated();
     if (this.#parts.autoReload)
       await this.#parts.manager.stop(sandboxUnitName(pod.name), AbortSignal.abort());

@@ -2,7 +2,7 @@
 
 import { type ContainerStatus, containerStatus, timestamp } from "./container-status.ts";
 import { hasStopped, type ObservedContainer, type ObservedPod } from "./observe-pod.ts";
-import { isMarkedForDeletion, type Pod } from "./pod.ts";
+import type { Pod } from "./pod.ts";
 import type { Waiting } from "./pod-directory.ts";
 
 type Phase = "Pending" | "Running" | "Succeeded" | "Failed";
@@ -28,8 +28,16 @@ export interface PodStatus {
   readonly hostIPs?: readonly { readonly ip: string }[];
 }
 
-/** @param notRun Why the store has not started the Pod, if it has not. */
-export function podStatus(observed: ObservedPod, notRun: Waiting | undefined): PodStatus {
+/**
+ * @param notRun Why the store has not started the Pod, if it has not.
+ * @param isDeleted Whether containers that stop will stay stopped.
+ */
+export function podStatus(
+  found: ObservedPod,
+  notRun: Waiting | undefined,
+  isDeleted: boolean,
+): PodStatus {
+  const observed = { ...found, isFinished: found.isFinished || isDeleted };
   const { pod, containers, startTime, podIp, hostIp } = observed;
   const inits = containers.filter(({ container }) => container.isInit);
   const mains = containers.filter(({ container }) => !container.isInit);
@@ -42,7 +50,7 @@ export function podStatus(observed: ObservedPod, notRun: Waiting | undefined): P
     );
   const initContainerStatuses = inits.map(statusOf);
   const containerStatuses = mains.map(statusOf);
-  const phase = phaseOf(observed, inits, mains, containerStatuses);
+  const phase = phaseOf(isDeleted && containers.every(hasStopped), inits, mains, containerStatuses);
 
   const notReady = containerStatuses.filter(({ ready }) => !ready).map(({ name }) => name);
   const readiness = readinessOf(phase, notReady, lastChange(mains) ?? startTime);
@@ -97,13 +105,12 @@ function defaultWaiting(
 }
 
 function phaseOf(
-  { pod, containers }: ObservedPod,
+  wasTerminated: boolean,
   inits: readonly ObservedContainer[],
   mains: readonly ObservedContainer[],
   statuses: readonly ContainerStatus[],
 ): Phase {
   if (inits.some(({ isDone, run }) => isDone && run?.end?.exitCode !== 0)) return "Failed";
-  const wasTerminated = isMarkedForDeletion(pod) && containers.every(hasStopped);
   if (wasTerminated || mains.every(({ isDone }) => isDone))
     return mains.every(({ run }) => run?.end?.exitCode === 0) ? "Succeeded" : "Failed";
   const hasRun = ({ state, lastState }: ContainerStatus): boolean =>

@@ -14,8 +14,16 @@ import type { Supervisor, SupervisorParts } from "../supervisor.ts";
 import { type Configuration, readConfiguration } from "./configuration.ts";
 import { type Deletion, livePod } from "./live-pod.ts";
 import { openLogs } from "./logs.ts";
-import { observePod } from "./observe-pod.ts";
-import { hostNameOf, type Pod, type PodContext, readPod, sandboxUnitName } from "./pod.ts";
+import { type ObservedPod, observePod } from "./observe-pod.ts";
+import {
+  hostNameOf,
+  isMarkedForDeletion,
+  type Pod,
+  type PodContext,
+  readPod,
+  sandboxUnitName,
+} from "./pod.ts";
+import { PodDirectory } from "./pod-directory.ts";
 import { type Occasion, PodRunner } from "./pod-runner.ts";
 import { type PodFiles, renderPodFiles } from "./render/pod-files.ts";
 import { renderUnits } from "./render/units.ts";
@@ -27,7 +35,11 @@ interface TrackedPod {
   /** The reference keys of the ConfigMaps and Secrets that it uses. */
   readonly dependencies: Set<string>;
   deletion?: Deletion;
+  /** How its containers ended, once a delete has stopped them. */
+  final?: ObservedPod;
 }
+
+const maxTimerMs = 2 ** 31 - 1;
 
 export class PodSupervisor implements Supervisor {
   readonly #parts: SupervisorParts;
@@ -113,32 +125,35 @@ export class PodSupervisor implements Supervisor {
     }
     const name = this.#nameOf(ref);
     const tracked = this.#pods.get(name);
+    const wasStopping =
+      tracked !== undefined && (tracked.deletion !== undefined || isMarkedForDeletion(tracked.pod));
     if (tracked !== undefined) {
       const graceSeconds = gracePeriodSeconds ?? tracked.pod.spec.graceSeconds;
       const deadlineMs = Date.now() + graceSeconds * 1_000;
       if (deadlineMs < (tracked.deletion?.deadlineMs ?? Infinity))
         tracked.deletion = { deadlineMs, graceSeconds };
     }
-    // Queued at once, so that a Pod that is applied again under this name comes after the removal.
-    const graceIsSet =
-      gracePeriodSeconds === undefined
-        ? undefined
-        : this.#runner.setGracePeriod(name, gracePeriodSeconds);
-    await Promise.all([graceIsSet, this.#removeUnits(name, graceIsSet)]);
+    const removal = this.#removeUnits(name, tracked, gracePeriodSeconds);
+    // A stop that has begun keeps its grace period, so a shorter one is enforced from here.
+    if (wasStopping && gracePeriodSeconds !== undefined) {
+      const graceMs = Math.min(gracePeriodSeconds * 1_000, maxTimerMs);
+      if (!(await endsWithin(removal, graceMs))) await this.#runner.killStopping(name);
+    }
+    await removal;
     if (this.#pods.get(name) !== tracked) return;
     this.#pods.delete(name);
     this.#notRun.delete(name);
     this.#drift.delete(name);
   }
 
-  async live(ref: ResourceRef, isStatusOnly: boolean): Promise<Omit<LiveState, "ref">> {
+  async live(ref: ResourceRef, isStatusOnly: boolean): Promise<Omit<LiveState, "ref"> | undefined> {
     if (ref.kind !== "Pod") return { ready: null, reason: null, object: {} };
     const name = this.#nameOf(ref);
     const tracked = this.#pods.get(name);
     const notRun = this.#notRun.get(name);
     if (tracked === undefined)
-      return { ready: false, reason: notRun ?? "it has been deleted", object: {} };
-    return await livePod(tracked.pod, this.#parts, {
+      return notRun === undefined ? undefined : { ready: false, reason: notRun, object: {} };
+    return await livePod(await this.#observe(tracked), this.#parts, {
       notRun,
       deletion: tracked.deletion,
       isStatusOnly,
@@ -152,14 +167,14 @@ export class PodSupervisor implements Supervisor {
   ): Promise<AsyncIterable<Uint8Array>> {
     if (ref.kind !== "Pod") throw new BackendError("unsupported", "only a Pod has logs");
     const name = this.#nameOf(ref);
-    const pod = this.#pods.get(name)?.pod;
-    if (pod === undefined)
+    const tracked = this.#pods.get(name);
+    if (tracked === undefined)
       throw new BackendError(
         "invalid_reference",
         `the Pod does not run: ${this.#notRun.get(name) ?? "it has been deleted"}`,
       );
     return await openLogs(
-      { root: this.#parts.root, observe: () => observePod(pod, this.#parts) },
+      { root: this.#parts.root, observe: () => this.#observe(tracked) },
       options,
       signal,
     );
@@ -242,10 +257,25 @@ export class PodSupervisor implements Supervisor {
     }
   }
 
-  #removeUnits(name: string, after?: Promise<void>): Promise<void> {
+  #removeUnits(name: string, tracked?: TrackedPod, graceSeconds?: number): Promise<void> {
+    const keepStatus = async (): Promise<void> => {
+      if (tracked !== undefined) tracked.final ??= await observePod(tracked.pod, this.#parts);
+    };
+    // This does not wait in the queue, where an earlier delete may be about to stop the containers.
+    const graceIsSet = Promise.allSettled(
+      graceSeconds === undefined
+        ? []
+        : [new PodDirectory(this.#parts.root, name).setGracePeriod(graceSeconds)],
+    );
     return this.#queue.enqueue(name, async () => {
-      await after?.catch(() => undefined);
-      await retryUntilAborted(() => this.#runner.remove(name), this.#closing.signal);
+      await graceIsSet;
+      await retryUntilAborted(() => this.#runner.remove(name, keepStatus), this.#closing.signal);
     });
+  }
+
+  /** Once the directory of a deleted Pod is gone, a new observation would show a Pod that has never started. */
+  async #observe(tracked: TrackedPod): Promise<ObservedPod> {
+    const observed = tracked.final ?? (await observePod(tracked.pod, this.#parts));
+    return tracked.final ?? observed;
   }
 }

@@ -37,7 +37,11 @@ export function resolveVariables(
   for (const { object, prefix } of container.environment.imports) {
     const content = find(object);
     if (content === undefined && !object.isOptional) problems.push(waitsFor(object));
-    for (const [key, bytes] of content ?? []) setFromObject(`${prefix}${key}`, bytes, object);
+    for (const [key, bytes] of content ?? []) {
+      // Kubernetes leaves out a ConfigMap's binary data.
+      if (object.kind === "Secret" || !bytes.includes(0))
+        setFromObject(`${prefix}${key}`, bytes, object);
+    }
   }
   for (const { name, source } of container.environment.variables) {
     if ("template" in source) {
