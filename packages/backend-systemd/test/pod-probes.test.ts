@@ -44,16 +44,19 @@ describe.skipIf(problem !== undefined).concurrent("a probe", () => {
 
   test("waits for its initial delay, and stops the container with SIGTERM and a grace period", async () => {
     const script = "trap 'sleep 1; echo finished; exit 0' TERM; while true; do sleep 0.1; done";
-    const livenessProbe = { ...exec("false"), ...often, initialDelaySeconds: 4 };
+    const livenessProbe = {
+      ...exec("sh", "-c", "date +%s >/dev/termination-log; false"),
+      ...patient,
+      initialDelaySeconds: 10,
+    };
     const spec = { restartPolicy: "OnFailure", terminationGracePeriodSeconds: 60 };
     await host.apply("delayed", { ...spec, containers: [shell(script, { livenessProbe })] });
     // It restarts although it exits with 0, because it was unhealthy.
     await untilRestarted("delayed");
     const ended = (await host.container("delayed"))?.lastState.terminated;
     expect(ended).toMatchObject({ exitCode: 0 });
-    expect(
-      Date.parse(ended?.finishedAt ?? "") - Date.parse(ended?.startedAt ?? ""),
-    ).toBeGreaterThanOrEqual(4_000);
+    const probedAfterSeconds = Number(ended?.message) - Date.parse(ended?.startedAt ?? "") / 1_000;
+    expect(probedAfterSeconds).toBeGreaterThanOrEqual(10);
     expect(await host.logs("delayed", { previous: true })).toBe("finished\n");
   });
 
