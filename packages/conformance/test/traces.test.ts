@@ -8,6 +8,7 @@ import { mutants } from "../src/mutants/index.ts";
 import { durableMemory } from "../src/mutants/subjects/durable-memory.ts";
 import type { RequirementReport } from "../src/report/report.ts";
 import { traceLines } from "../src/report/trace-lines.ts";
+import { assertState, stateOf } from "../src/requirements/durability/store-state.ts";
 import { requirement, runAll } from "./support/fake-backend.ts";
 
 /** The result of one requirement on a mutant. Default: the requirement that it was written for. */
@@ -29,6 +30,8 @@ test.each([
   ["refused-deletes-stored", /delete\(.*ifRevision: "never" \}\) → rejected with "conflict"/],
   ["others-end-watches", /subject\.reopen\(\).* → rejected with "locked"/],
   ["theirs-not-in-snapshots", /snapshot\(\) → .*\n[^]*subject\.outside\.put\(/],
+  ["refused-restores-stored", /restore\(.*rejected with "corrupt".*\n(.*\n){2}.*subject\.crash/],
+  ["delete-carried-out-late", /… \d+ more steps/],
   ["stored-in-place", /subject\.crash\(\) during #\d+ apply/],
   ["watch-modified-twice", /watch \d+ delivered modified .*← wrong/],
   ["list-shared-in-flight", /list\(.*\(in flight until #\d+\) +← wrong/],
@@ -67,6 +70,16 @@ describe("the calls of a trace", () => {
     });
     expect(lines).toHaveLength(2);
     expect(lines[1]).toContain("default/before");
+  });
+
+  test("are those of the store whose result is wrong, even if another was used since", async () => {
+    const lines = await traceOf(async (context) => {
+      const image = await context.crash();
+      const state = await stateOf(image, "in the image");
+      await applyNamed(context.backend, "later");
+      assertState(state, [new Map([["a", "1"]])], "the image");
+    });
+    expect(lines.join("\n")).toMatch(/subject\.crash\(\)[^]*h2\.list\(.*← wrong/);
   });
 
   test("never contain the values of a valid manifest", async () => {

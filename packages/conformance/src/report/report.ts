@@ -70,6 +70,8 @@ export interface TracedCall {
   readonly step: number;
   /** The call with its arguments, and its result or error code. */
   readonly text: string;
+  /** Set if the text only counts calls that were left out. */
+  readonly omitted?: true;
 }
 
 /**

@@ -2,17 +2,31 @@
 
 import type { RequirementReport } from "./report.ts";
 
+/** In a trace of more steps, those without a relevant call are left out. */
+const manySteps = 30;
+
 /**
  * Numbers the steps, and indents each step's calls below it. A line in parentheses is a remark,
  * not a step, and gets no number.
  */
 export function traceLines({ story = [], calls = [] }: RequirementReport): string[] {
-  const callsOf = (step: number, indent: string): string[] =>
-    calls.filter((call) => call.step === step).map(({ text }) => indent + text);
+  const byStep = Map.groupBy(calls, ({ step }) => step);
+  const indent = story.length === 0 ? "" : "   ";
+  const callLines = (step: number): string[] =>
+    (byStep.get(step) ?? []).map(({ text }) => indent + text);
+  const lines = callLines(0);
   let steps = 0;
-  const stepLines = story.flatMap((line, index) => [
-    line.startsWith("(") ? line : `${++steps}. ${line}`,
-    ...callsOf(index + 1, "   "),
-  ]);
-  return [...callsOf(0, story.length === 0 ? "" : "   "), ...stepLines];
+  let hidden = 0;
+  for (const [index, line] of story.entries()) {
+    const text = line.startsWith("(") ? line : `${++steps}. ${line}`;
+    const isIrrelevant = byStep.get(index + 1)?.every(({ omitted }) => omitted) === true;
+    if (story.length > manySteps && isIrrelevant && index < story.length - 1) {
+      hidden++;
+      continue;
+    }
+    if (hidden > 0) lines.push(`… ${hidden} more ${hidden === 1 ? "step" : "steps"}`);
+    hidden = 0;
+    lines.push(text, ...callLines(index + 1));
+  }
+  return lines;
 }

@@ -135,7 +135,7 @@ function traceCalls(findings: Findings, stores: OpenStores): Pick<RequirementRep
   if (calls.length < lines.length) {
     findings.details.push(["All calls:", ...lines.map(({ text }) => text)].join("\n"));
   }
-  return { calls: calls.map(({ step, text }) => ({ step, text: stores.withoutPaths(text) })) };
+  return { calls: calls.map((call) => ({ ...call, text: stores.withoutPaths(call.text) })) };
 }
 
 async function unlessAborted(

@@ -30,8 +30,9 @@ function similarityRemark(ref: ResourceRef, written: readonly ResourceRef[]): st
   return [`(also written, and ${found.likeness}: ${names.join(", ")})`];
 }
 
-function describeChange({ entry, revision, step, isCorruption }: Change): string {
+function describeChange({ entry, revision, step, how, isCorruption }: Change): string {
   if (isCorruption) return `step ${step} corrupted it`;
-  if (entry === undefined) return `step ${step} deleted it`;
-  return `step ${step} wrote ${revision === undefined ? "a body" : `revision ${revision}`} (${entry.text})`;
+  const isUnsure = how === "unsure";
+  if (entry === undefined) return `step ${step} ${isUnsure ? "may have deleted" : "deleted"} it`;
+  return `step ${step} ${isUnsure ? "may have written" : "wrote"} ${revision === undefined ? "a body" : `revision ${revision}`} (${entry.text})`;
 }

@@ -45,7 +45,7 @@ export function assertShows(
     if (format === entry.format) assertManifestKept(backend, applied, read, `${what} (CORE-019)`);
     else assertEqual(fixturesOf(backend).valueOf(read), entry.value, `${what}: value (CORE-019)`);
   } else if (format === "native") assertBytes(read.body, envelope, `${what} (CORE-064)`);
-  else if (format === entry.format) assertBytes(read.body, payload, `${what} (CORE-061)`);
+  else if (format === entry.format) assertSamePayload(entry, read.body, `${what} (CORE-061)`);
   else if (!isKnown(translations.get(entry), read.body)) {
     assertSameValue(
       parsed(format, read.body),
@@ -54,6 +54,14 @@ export function assertShows(
     );
     translations.set(entry, new Uint8Array(read.body));
   }
+}
+
+/** Fails unless the bytes are equal. If they are a manifest with another value, names the field that differs. */
+function assertSamePayload({ format, payload }: Entry, body: Uint8Array, what: string): void {
+  if (body instanceof Uint8Array && Buffer.compare(body, payload) === 0) return;
+  const [found, wanted] = [parsed(format, body), parsed(format, payload)];
+  if (found instanceof Map && wanted instanceof Map) assertSameValue(found, wanted, `${what}: `);
+  assertBytes(body, payload, what);
 }
 
 /** Caches verified translations, because parsing is most of the cost of a comparison. */
@@ -69,8 +77,14 @@ function assertSameValue(read: unknown, applied: unknown, path: string): void {
   const [found, wanted] = [read, applied].map((value) =>
     Array.isArray(value) ? new Map(value.entries()) : value,
   );
-  if (found instanceof Map && wanted instanceof Map)
+  if (found instanceof Map && wanted instanceof Map) {
     for (const [key, value] of wanted) assertSameValue(found.get(key), value, `${path}.${key}`);
+    for (const [key, value] of found)
+      if (!wanted.has(key))
+        fail(
+          `${path}.${key} is not in the applied manifest but was read back as ${inspect(value, brief)}`,
+        );
+  }
   fail(
     `${path} was applied as ${inspect(applied, brief)} but was read back as ${inspect(read, brief)}`,
   );

@@ -11,7 +11,7 @@ import {
   type Revision,
 } from "@engenho/sdk";
 import { assertBytes, fail, show } from "../checkers/assertions.ts";
-import { blaming, treatAsResult } from "../runner/history/suspects.ts";
+import { blaming, treatAsReadFromStore, treatAsResult } from "../runner/history/suspects.ts";
 import { describeStates, type Entry } from "./bodies.ts";
 import { keyPrefix, refOf, snapshotOf } from "./model.ts";
 import { plural } from "./plural.ts";
@@ -124,7 +124,9 @@ export async function assertCrashImage(
     ...scenario.model.refs().map((ref) => ref.kind),
   ])) {
     const listing = left.backend.list(kind, undefined, scenario.bodies.fullestFormat(kind));
-    items.push(...(await scenario.awaitLongCall(`list of ${what}`, listing)).items);
+    const list = await scenario.awaitLongCall(`list of ${what}`, listing);
+    items.push(...list.items);
+    treatAsReadFromStore(items, list.items);
   }
   await left.discard();
   assertAmong(scenario, { what, items, isInstant }, states);

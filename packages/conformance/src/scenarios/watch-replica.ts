@@ -252,8 +252,11 @@ export class WatchReplica {
     };
     const exact = find(isIt);
     const place = exact ?? find(isNew);
-    const earlier = history.slice(0, from).findLastIndex(isIt);
-    if (place === undefined && earlier >= 0 && !isDeletion) {
+    const earlier =
+      place === undefined && !isDeletion
+        ? history.slice(0, from).findLastIndex((change) => isIt(change) || isNew(change))
+        : -1;
+    if (earlier >= 0) {
       const fault =
         earlier === before
           ? "repeats"

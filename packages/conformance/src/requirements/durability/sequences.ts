@@ -73,7 +73,7 @@ export const durabilitySequenceRequirements: readonly Requirement[] = [
     fix: "Validate a write before adding it to any log or queue that is replayed after a crash.",
     check: scenarioNeeding(
       "crash",
-      makeInvalidCalls(),
+      makeInvalidCalls({ crashAfterEach: true }),
       optional(restoreWithDuplicate({ count: 3 })),
       crashAndRecover(),
     ),

@@ -3,12 +3,13 @@
  * crash point, so their states are immutable values. The scenarios' model follows a single timeline.
  */
 
-import { BackendError, encodeSnapshot, type StoreBackend } from "@engenho/sdk";
+import { BackendError, encodeSnapshot, type Resource, type StoreBackend } from "@engenho/sdk";
 import { assertEqual, assertResolves, fail, rejection } from "../../checkers/assertions.ts";
 import { assertKept } from "../../checkers/kept-fields.ts";
 import { fixturesOf, type Manifest } from "../../fixtures/fixtures.ts";
 import { snapshotEntry } from "../../fixtures/snapshot-entry.ts";
 import type { Instance } from "../../runner/check-context.ts";
+import { blaming, treatAsResult } from "../../runner/history/suspects.ts";
 
 /** The value of each existing resource, by name. */
 export type State = ReadonlyMap<string, string>;
@@ -45,9 +46,16 @@ export function nameOf(write: Write): string {
 
 /** Reads the store's state. Fails if a body was never written or `resourceCount` disagrees. */
 export async function stateOf(backend: StoreBackend, what: string): Promise<State> {
-  const fixtures = fixturesOf(backend);
-  const { kind, format } = fixtures;
+  const { kind, format } = fixturesOf(backend);
   const { items } = await assertResolves(backend.list(kind, undefined, format), `list ${what}`);
+  const state = blaming(items, () => stateOfItems(backend, items, what));
+  treatAsResult(state, items);
+  assertEqual(backend.resourceCount(), state.size, `resourceCount ${what}`);
+  return state;
+}
+
+function stateOfItems(backend: StoreBackend, items: readonly Resource[], what: string): State {
+  const fixtures = fixturesOf(backend);
   const state = new Map<string, string>();
   for (const item of items) {
     const value = fixtures.valueOf(item) ?? fail(`${item.ref.name} has an unreadable body ${what}`);
@@ -55,7 +63,6 @@ export async function stateOf(backend: StoreBackend, what: string): Promise<Stat
     assertKept(backend.capabilities, applied, item, `${item.ref.name} ${what}`);
     state.set(item.ref.name, value);
   }
-  assertEqual(backend.resourceCount(), state.size, `resourceCount ${what}`);
   return state;
 }
 
@@ -74,7 +81,7 @@ export function assertState(actual: State, expected: readonly State[], what: str
     state.size === actual.size && [...state].every(([name, value]) => actual.get(name) === value);
   if (expected.some(isIt)) return;
   const wanted = [...new Set(expected.map(showState))];
-  fail(`${what}: expected ${wanted.join(" or ")}, got ${showState(actual)}`);
+  blaming(actual, () => fail(`${what}: expected ${wanted.join(" or ")}, got ${showState(actual)}`));
 }
 
 function manifestOf(backend: StoreBackend, name: string, value = "0"): Manifest {

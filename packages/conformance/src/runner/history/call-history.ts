@@ -13,6 +13,9 @@ export interface HistoryPosition {
   readonly suspect?: HistoryEntry | undefined;
 }
 
+/** The store of each entry whose result can be blamed. */
+const storesOfResults = new WeakMap<HistoryEntry, StoreHistory>();
+
 /** Beyond this many entries, a store forgets the older half of its calls and events. */
 const maxEntries = 10_000;
 
@@ -23,6 +26,7 @@ export class CallHistory {
   #time = 0;
   #lastActive: StoreHistory | undefined;
   readonly #abandoned = { from: Infinity, to: 0 };
+  readonly #rejections = new WeakMap<object, StoreHistory>();
   readonly #failures = new WeakMap<object, HistoryPosition>();
 
   get position(): HistoryPosition {
@@ -49,13 +53,24 @@ export class CallHistory {
     this.#failures.set(error, this.position);
   }
 
-  /** When the first marked one of these errors arose. Default: now. */
+  /** Remembers which store rejected a call with this error. */
+  markRejection(error: unknown, store: StoreHistory): void {
+    if (typeof error === "object" && error !== null) this.#rejections.set(error, store);
+  }
+
+  /**
+   * Where a failure arose, given the error and its causes. Checks use several stores at once, so the
+   * last active one is only the fallback.
+   */
   positionOf(errors: readonly Error[]): HistoryPosition {
-    for (const error of errors) {
-      const position = this.#failures.get(error);
-      if (position !== undefined) return { ...position, suspect: suspectOf(errors) };
-    }
-    return this.position;
+    const [marked = this.position] = errors.flatMap((error) => this.#failures.get(error) ?? []);
+    const [rejecting] = errors.flatMap((error) => this.#rejections.get(error) ?? []);
+    const suspect = suspectOf(errors);
+    return {
+      time: marked.time,
+      store: (suspect && storesOfResults.get(suspect.entry)) ?? rejecting ?? marked.store,
+      suspect: suspect?.isOnlySource === true ? suspect.entry : undefined,
+    };
   }
 }
 
@@ -105,12 +120,15 @@ export class StoreHistory {
     entry.settledAt = this.#clock.tick(this);
     entry.isRejected = isRejected;
     if (isAborted(entry.args)) entry.aborted ??= "during";
-    if (isRejected) this.#clock.markFailure(result);
+    if (isRejected) this.#clock.markRejection(result, this);
     if (entry.type === "open" && !isRejected) return;
     entry.result = isRejected ? result : captureResult(entry.name, result);
     if (isRejected) return;
-    if (entry.name === "list") rememberResult((result as ResourceList | undefined)?.items, entry);
-    if (entry.name === "next" || entry.name === "snapshot") rememberResult(result, entry);
+    if (entry.name === "list" || entry.name === "next" || entry.name === "snapshot") {
+      const items = entry.name === "list" ? (result as ResourceList | undefined)?.items : undefined;
+      rememberResult(items ?? result, entry);
+      storesOfResults.set(entry, this);
+    }
     if (entry.name === "watch" && typeof result === "object" && result !== null) {
       watches.set(result, { store: this, entry });
     }

@@ -11,12 +11,15 @@ const shortHistory = 30;
 /** Returns the chosen lines, with a count of the calls in each gap. */
 export function excerpt(lines: readonly HistoryLine[], message: string): TracedCall[] {
   const chosen = new Set(lines.length <= shortHistory ? lines : choose(lines, message));
+  const chosenSteps = new Set([...chosen].map(({ entry }) => entry.step));
   const calls: TracedCall[] = [];
   let gap: HistoryLine[] = [];
   const endGap = (): void => {
     const [first] = gap;
     if (first === undefined) return;
-    calls.push({ step: first.entry.step, text: gap.length === 1 ? first.text : describeGap(gap) });
+    const { step } = first.entry;
+    if (gap.length === 1 && chosenSteps.has(step)) calls.push({ step, text: first.text });
+    else calls.push({ step, text: describeGap(gap), omitted: true });
     gap = [];
   };
   for (const line of lines) {

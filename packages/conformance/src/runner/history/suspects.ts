@@ -2,18 +2,32 @@
 
 import type { HistoryEntry } from "./history-entry.ts";
 
-const sources = new WeakMap<object, HistoryEntry>();
-const suspects = new WeakMap<Error, HistoryEntry>();
+/** The call that a value came from. */
+export interface Source {
+  readonly entry: HistoryEntry;
+  /** False if other calls on the same store contributed to the value. */
+  readonly isOnlySource: boolean;
+}
+
+const sources = new WeakMap<object, Source>();
+const suspects = new WeakMap<Error, Source>();
 
 /** Remembers the entry of a watch event, a list's items or a snapshot. */
 export function rememberResult(result: unknown, entry: HistoryEntry): void {
-  if (typeof result === "object" && result !== null) sources.set(result, entry);
+  if (typeof result === "object" && result !== null)
+    sources.set(result, { entry, isOnlySource: true });
 }
 
 /** Makes a value that was derived from a result stand for it. */
 export function treatAsResult(derived: object, result: object): void {
-  const entry = sources.get(result);
-  if (entry !== undefined) sources.set(derived, entry);
+  const source = sources.get(result);
+  if (source !== undefined) sources.set(derived, source);
+}
+
+/** Links a value that combines several results to the store that this one came from. */
+export function treatAsReadFromStore(combined: object, result: object): void {
+  const source = sources.get(result);
+  if (source !== undefined) sources.set(combined, { ...source, isOnlySource: false });
 }
 
 /** Runs a check of this result. If it fails, the trace points to the result's call. */
@@ -21,13 +35,13 @@ export function blaming<T>(result: object, check: () => T): T {
   try {
     return check();
   } catch (error) {
-    const entry = sources.get(result);
-    if (entry !== undefined && error instanceof Error) suspects.set(error, entry);
+    const source = sources.get(result);
+    if (source !== undefined && error instanceof Error) suspects.set(error, source);
     throw error;
   }
 }
 
-/** The entry whose result caused one of these errors, if that is known. */
-export function suspectOf(errors: readonly Error[]): HistoryEntry | undefined {
-  return errors.map((error) => suspects.get(error)).find((entry) => entry !== undefined);
+/** The call whose result caused one of these errors, if that is known. */
+export function suspectOf(errors: readonly Error[]): Source | undefined {
+  return errors.map((error) => suspects.get(error)).find((source) => source !== undefined);
 }

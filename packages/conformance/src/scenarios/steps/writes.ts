@@ -160,7 +160,14 @@ export function writeRandomly({ times = 1 }: { readonly times?: number } = {}): 
  * Repeats each kind of invalid call, then makes a valid one. A rejected call must release its pool slot, lock and
  * transaction.
  */
-export function makeInvalidCalls({ times = 1 }: { readonly times?: number } = {}): Step {
+export function makeInvalidCalls({
+  times = 1,
+  crashAfterEach = false,
+}: {
+  readonly times?: number;
+  /** Takes a crash image after each kind of call, so that a failure names the call. */
+  readonly crashAfterEach?: boolean;
+} = {}): Step {
   return sizedStep(times, async (scenario, random, size) => {
     const entry = scenario.bodies.fresh(random, scenario.ref(random));
     const { ref, as } = entry;
@@ -177,7 +184,10 @@ export function makeInvalidCalls({ times = 1 }: { readonly times?: number } = {}
         text,
       });
       await verifyGet(scenario, ref, as);
-      if (scenario.isStress && ["conflict", "not_found", "corrupt"].includes(code))
+      if (
+        crashAfterEach ||
+        (scenario.isStress && ["conflict", "not_found", "corrupt"].includes(code))
+      )
         await assertCrashImage(scenario, `after an apply${text}`);
     }
   });
