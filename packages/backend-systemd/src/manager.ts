@@ -27,6 +27,10 @@ export interface UnitState {
   readonly InactiveExitTimestamp: bigint;
   readonly Conditions: readonly unknown[];
   readonly ConditionResult: boolean;
+  readonly AssertResult: boolean;
+  /** 0 if its assertions have not been checked since it was loaded. */
+  readonly AssertTimestamp: bigint;
+  readonly Requisite: readonly string[];
   readonly Triggers: readonly string[];
   readonly TriggeredBy: readonly string[];
   readonly Requires: readonly string[];

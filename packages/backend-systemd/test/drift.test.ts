@@ -164,7 +164,7 @@ describe.skipIf(problem !== undefined)("a unit that is not active", () => {
       "skipped",
       { Unit: { ConditionPathExists: "/none" }, ...sleeps, ...enabled },
       null,
-      "its conditions are not met",
+      "inactive, and has conditions",
     ],
     ["each@", sleeps, null, "template"],
     ["broken", { ...job("/bin/false"), ...enabled }, false, "it is failed: exit-code 1"],

@@ -70,6 +70,48 @@ describe.skipIf(problem !== undefined)("a unit that needs another", () => {
     expect(await machine.show("part", "UnitFileState")).toBe("static");
   });
 
+  test("starts when that has failed and is fixed, by a change or by a drop-in", async () => {
+    const store = await openStore({ root: machine.root });
+    const setup = (name: string, ExecStart: string): Uint8Array =>
+      unit("Service", name, {
+        Service: { Type: "oneshot", RemainAfterExit: true, ExecStart },
+        ...enabled,
+      });
+    const fixes = {
+      changed: setup("changed", "/bin/true"),
+      tuned: unit("DropIn", "tuned.service.fix", { Service: { ExecStart: ["", "/bin/true"] } }),
+    };
+    for (const [name, fix] of Object.entries(fixes)) {
+      await store.apply("json", setup(name, "/bin/false"));
+      const Unit = { Requires: `${name}.service`, After: `${name}.service` };
+      const { ref } = await store.apply(
+        "json",
+        unit("Service", `on-${name}`, { Unit, ...sleeps, ...enabled }),
+      );
+      const reason = `it needs ${name}.service, which has failed`;
+      await expect.poll(() => store.live?.(ref)).toMatchObject({ ready: false, reason });
+      await store.apply("json", fix);
+      await machine.expectActive(name, `on-${name}`);
+    }
+  });
+
+  test("runs again when that is deleted and applied again", async () => {
+    const store = await openStore({ root: machine.root });
+    const { ref } = await store.apply("json", unit("Service", "back", sleeps));
+    await store.apply(
+      "json",
+      unit("Timer", "back", {
+        Timer: { OnActiveSec: 0, AccuracySec: "1ms", OnUnitInactiveSec: "1d" },
+        ...enabled,
+      }),
+    );
+    await machine.expectActive("back.service");
+    await store.delete(ref);
+    await expect.poll(() => machine.show("back.timer", "ActiveState")).toBe("failed");
+    await store.apply("json", unit("Service", "back", sleeps));
+    await machine.expectActive("back.timer");
+  });
+
   test("stays stopped if it was disabled while it waited", async () => {
     const store = await openStore({ root: machine.root });
     await store.apply("json", unit("Timer", "off", { Timer: { OnActiveSec: "1d" }, ...enabled }));

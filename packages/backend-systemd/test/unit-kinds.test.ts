@@ -111,6 +111,24 @@ describe.skipIf(problem !== undefined)("a template", () => {
     expect(filesOf("worker")).toEqual([]);
   });
 
+  test("has instances that warn if they lack Install", async () => {
+    const store = await openStore({ root: machine.root });
+    await store.apply("json", template("lazy@", "1"));
+    const { warnings } = await store.apply("json", unit("Service", "lazy@a", {}));
+    expect(warnings).toEqual([expect.stringContaining("spec.Install")]);
+  });
+
+  test("has instances that are not taken from an administrator", async () => {
+    const store = await openStore({ root: machine.root });
+    await store.apply("json", template("shared@", "1"));
+    await machine.systemctl("enable", "shared@theirs");
+    const taken = store.apply("json", unit("Service", "shared@theirs", enabled));
+    await expect(taken).rejects.toMatchObject({ code: "conflict" });
+    const { ref } = await store.apply("json", unit("Service", "shared@ours", enabled));
+    writeFileSync(machine.path("shared@ours.service"), "[Service]\nExecStart=/bin/true\n");
+    expect(await store.live?.(ref)).toMatchObject({ reason: expect.stringContaining("replaced") });
+  });
+
   test("starts its default instance", async () => {
     const store = await openStore({ root: machine.root });
     const Install = { ...enabled.Install, DefaultInstance: "first" };

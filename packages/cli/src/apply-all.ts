@@ -1,5 +1,6 @@
 /** Applies manifests one by one, and continues after one is rejected. */
 
+import { basename } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError } from "@engenho/sdk";
 import type { Client } from "./client.ts";
@@ -34,7 +35,11 @@ export async function applyAll(
   namespace: string | undefined,
   terminal: Terminal,
 ): Promise<Failures> {
-  const stages = [manifests.filter(isContainer), manifests.filter((one) => !isContainer(one))];
+  const others = manifests.filter((one) => !isContainer(one));
+  const stages = [
+    manifests.filter(isContainer),
+    [...others.filter(isSetting), ...others.filter((one) => !isSetting(one))],
+  ];
   const applied: ReadManifest[] = [];
   const results = new Map<ReadManifest, Applied>();
   for (const stage of stages) {
@@ -60,6 +65,11 @@ export async function applyAll(
   return { rejected: manifests.length - applied.length, notRunning };
 }
 
+/** Whether this is a unit that a service should not start without, although systemd would start it. */
+function isSetting({ apiVersion, kind }: ReadManifest): boolean {
+  return groupOf(apiVersion) === unitGroup && ["DropIn", "Mount", "Slice", "Socket"].includes(kind);
+}
+
 /** Returns the number of failures. */
 async function reportOutcomes(
   results: ReadonlyMap<ReadManifest, Applied>,
@@ -69,9 +79,12 @@ async function reportOutcomes(
   let failures = 0;
   for (const [{ place }, applied] of results) {
     const { warnings = [], failure } = (await applied.outcome?.(deadline)) ?? {};
-    for (const warning of warnings) terminal.log(visible(`warning: ${place}: ${warning}`));
+    // A plain unit file is named after its unit, with which these lines start.
+    const placed = (line: string): string =>
+      `${place}: ${line.replace(`${basename(place)}: `, "")}`;
+    for (const warning of warnings) terminal.log(visible(`warning: ${placed(warning)}`));
     if (failure === undefined) continue;
-    terminal.log(visible(`${place}: ${failure}`));
+    terminal.log(visible(placed(failure)));
     failures++;
   }
   return failures;

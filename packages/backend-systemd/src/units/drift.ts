@@ -33,11 +33,12 @@ export function findDrift(
 ): Drift | undefined {
   const effective = files.locate(unit.name);
   if (effective !== undefined && targetName(effective) === "null") return "masked";
+  // For an instance, a file with its name hides the template.
+  const isInPlace = effective === join(host.unitDirectory, unit.name);
+  if (isInPlace && files.read(unit.name) === undefined) return "replaced";
   const written = files.read(unit.path);
-  if (written === undefined) {
-    const path = join(host.unitDirectory, unit.path);
-    return files.locate(unit.path) === path ? "replaced" : "missing";
-  }
+  if (written === undefined)
+    return files.locate(unit.path) === join(host.unitDirectory, unit.path) ? "replaced" : "missing";
   if (marks.read(unit.name)?.step === "write") return "interrupted";
   // An intact file with another text is that of an earlier revision. A file without a checksum may have been edited.
   if (written.text !== unit.text) return written.isIntact ? "interrupted" : "edited";

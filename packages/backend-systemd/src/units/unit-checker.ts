@@ -10,6 +10,8 @@ import { fieldOf, type RenderedUnit } from "./render-unit.ts";
 import { retypedFields } from "./retyped-values.ts";
 import type { Settings } from "./settings.ts";
 import { trialLoad } from "./trial-load.ts";
+import { templateOf } from "./unit-names.ts";
+import { readAssignments } from "./unit-syntax.ts";
 
 /** A field whose value cannot be what its author meant. */
 interface Mistake {
@@ -59,7 +61,11 @@ export class UnitChecker {
     const { warnings } = await analyzeUnit(unit).catch((error: NodeJS.ErrnoException) => ({
       warnings: [`its values were not checked: cannot run systemd-analyze (${error.code})`],
     }));
-    const mistakes = [...this.#mistakes(entry, unit), ...this.#missingPrograms(unit)];
+    const mistakes = [
+      ...this.#mistakes(entry, unit),
+      ...this.#missingPrograms(unit),
+      ...this.#unusedInstall(unit),
+    ];
     return [...mistakes.map(({ field, problem }) => `${field} ${problem}`), ...warnings];
   }
 
@@ -78,6 +84,15 @@ export class UnitChecker {
     return wantedBy
       .filter(({ unit }) => unit.endsWith(".target") && isOnlyOfSystem(unit))
       .map(({ field }) => ({ field, problem }));
+  }
+
+  /** `systemctl enable` would use the template's section, so its absence is easily overlooked. */
+  #unusedInstall({ name, path, starts, assignments }: RenderedUnit): readonly Mistake[] {
+    if (path === name || starts !== undefined) return [];
+    const template = readAssignments(this.#parts.files.readAny(templateOf(name)) ?? "");
+    const isMeantToRun = assignments.length === 0 || template.some(({ key }) => key === "WantedBy");
+    const problem = "is missing, so this instance is not started: add WantedBy";
+    return isMeantToRun ? [{ field: "spec.Install", problem }] : [];
   }
 
   /** Only a warning, because the program may be installed before the unit starts. */

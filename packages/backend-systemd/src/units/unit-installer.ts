@@ -4,6 +4,7 @@ import { ForeignObjectError } from "@engenho/sdk";
 import { isRunning } from "../manager.ts";
 import type { SupervisorParts } from "../supervisor.ts";
 import { withoutMark } from "../unit-files.ts";
+import { blockedBy } from "./blocked-units.ts";
 import { readInstallation } from "./install-section.ts";
 import type { PendingMarks } from "./pending-marks.ts";
 import { instancePath, type RenderedUnit } from "./render-unit.ts";
@@ -58,6 +59,8 @@ export class UnitInstaller {
     const isChanged =
       unfinished?.isChanged === true || (restart ?? (!isWritten && (await this.#changes(unit))));
 
+    const blocked = autoReload ? await blockedBy(unitOf(unit.name), this.#parts) : [];
+
     this.checkOwnership(unit);
     marks.write(unit.name, { step: "write", isChanged });
     if (!isWritten) {
@@ -76,7 +79,9 @@ export class UnitInstaller {
     const isStale = !isWritten || unfinished?.step === "write";
     if (isAdopted || (await this.#needsReload(unit, isStale))) await manager.reload();
     await starter.startWaiting(unit);
-    return await this.#activate(unit, { isChanged, isNew: earlier === undefined });
+    const warnings = await this.#activate(unit, { isChanged, isNew: earlier === undefined });
+    for (const other of blocked) await starter.start(other, false);
+    return warnings;
   }
 
   /** Starts an enabled unit that is installed as it should be, unless it runs or has done its work. */
@@ -90,7 +95,7 @@ export class UnitInstaller {
       await starter.start(unit, false);
   }
 
-  /** Restarts the running units that use the settings of this unit or template, as far as the store starts them. Returns warnings. */
+  /** Restarts the running or failed units that use the settings of this unit or template, as far as the store starts them. Returns warnings. */
   async restartUsers(name: string): Promise<readonly string[]> {
     const { files, manager, starter, units } = this.#parts;
     const instances = isTemplate(name) ? await manager.instancesOf(name) : undefined;
@@ -98,8 +103,13 @@ export class UnitInstaller {
     const outdated: string[] = [];
     for (const user of users) {
       // A reload gives a slice its new limits, and a restart would restart everything in it.
-      if (user.endsWith(".slice") || !(await this.#isRunning(user))) continue;
+      if (user.endsWith(".slice")) continue;
       const own = units.get(user) ?? units.get(name);
+      if (!(await this.#isRunning(user))) {
+        if (own?.starts === user && (await this.#hasFailed(own, user)))
+          await starter.start(own, true);
+        continue;
+      }
       // A socket whose addresses have changed listens nowhere until it is restarted.
       if (own?.starts === user || (own?.name === user && isTrigger(user)))
         await starter.start(own, true);
@@ -154,6 +164,14 @@ export class UnitInstaller {
     return false;
   }
 
+  /** Whether the unit has failed and is still enabled, so that new settings may make it run. */
+  async #hasFailed(unit: RenderedUnit, name: string): Promise<boolean> {
+    const { links, manager } = this.#parts;
+    return (
+      links.missing(unit).length === 0 && (await manager.property(name, "ActiveState")) === "failed"
+    );
+  }
+
   async #isRunning(name: string): Promise<boolean> {
     const { manager } = this.#parts;
     return (await manager.find(name)) !== undefined && isRunning(await manager.load(name));
@@ -175,9 +193,12 @@ export class UnitInstaller {
   }
 
   #findForeign(unit: RenderedUnit): string | undefined {
-    const { files, links } = this.#parts;
+    const { files, links, units } = this.#parts;
     const sameName = files.read(unit.name) === undefined ? files.locate(unit.name) : undefined;
-    return sameName ?? links.findForeign(unit);
+    // An instance that somebody else has enabled consists of nothing but its links.
+    const isNewInstance =
+      unit.path !== unit.name && !units.has(unit.name) && files.read(unit.path) === undefined;
+    return sameName ?? (isNewInstance ? links.findAny(unit) : links.findForeign(unit));
   }
 }
 

@@ -29,6 +29,12 @@ export class UnitLinks {
     return this.missing(unit).find((path) => fs.lstatSync(path, { throwIfNoEntry: false }));
   }
 
+  /** The path of one of the unit's links that exists, wherever it leads. */
+  findAny({ links }: RenderedUnit): string | undefined {
+    const paths = links.map((link) => join(this.#directory, link));
+    return paths.find((path) => fs.lstatSync(path, { throwIfNoEntry: false }));
+  }
+
   create(unit: RenderedUnit): void {
     for (const path of this.missing(unit)) {
       fs.mkdirSync(dirname(path), { recursive: true });

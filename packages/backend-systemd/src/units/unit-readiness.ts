@@ -3,6 +3,7 @@
 import type { LiveState } from "@engenho/sdk";
 import { isRunning, type Manager, type UnitState } from "../manager.ts";
 import type { SupervisorParts } from "../supervisor.ts";
+import { failedDependencyOf } from "./failed-dependency.ts";
 import type { RenderedUnit } from "./render-unit.ts";
 import { isDropIn, isTemplate, typeOf } from "./unit-names.ts";
 
@@ -18,36 +19,31 @@ export async function liveStateOf(
   const state = await manager.load(name);
   const live = await inspect(name, typeOf(name));
   const isWaiting = unit.starts !== undefined && !isRunning(state);
-  const failedDependency = isWaiting ? await failedDependencyOf(state, manager) : undefined;
+  const obstacle = isWaiting ? await obstacleOf(state, manager) : undefined;
   const object = {
     ...live.object,
     Unit: name,
     Enabled: unit.starts !== undefined,
     HasJob: state.Job[0] !== 0,
-    FailedDependency: failedDependency ?? null,
+    Obstacle: obstacle ?? null,
   };
   if (live.ready) return { ...live, object };
   if (state.LoadState !== "loaded")
     return { ready: false, reason: `systemd cannot load it: ${state.LoadState}`, object };
   const hasFailed =
     live.object["ActiveState"] === "failed" || live.object["SubState"] === "auto-restart";
-  if (!hasFailed && failedDependency !== undefined)
-    return { ready: false, reason: `it needs ${failedDependency}, which has failed`, object };
+  if (!hasFailed && obstacle !== undefined) return { ready: false, reason: obstacle, object };
   const excuse = hasFailed ? undefined : await excuseOf(name, unit, state, manager);
   return excuse === undefined ? { ...live, object } : { ready: null, reason: excuse, object };
 }
 
-/** A unit whose dependency fails is not failed itself, but only inactive. */
-async function failedDependencyOf(state: UnitState, manager: Manager): Promise<string | undefined> {
-  const needed = new Set([...state.Requires, ...state.BindsTo]);
-  // The loop also visits what it adds.
-  for (const name of needed) {
-    const { ActiveState, Requires, BindsTo } = await manager.load(name);
-    if (ActiveState === "failed") return name;
-    if (ActiveState === "inactive")
-      for (const other of [...Requires, ...BindsTo]) needed.add(other);
-  }
-  return undefined;
+/** Why systemd did not start the unit. It is then not failed, but only inactive. */
+async function obstacleOf(state: UnitState, manager: Manager): Promise<string | undefined> {
+  if (state.AssertTimestamp > 0 && !state.AssertResult) return "one of its assertions has failed";
+  for (const name of state.Requisite)
+    if (!isRunning(await manager.load(name))) return `it needs ${name}, which is not running`;
+  const failed = await failedDependencyOf(state, manager);
+  return failed && `it needs ${failed}, which has failed`;
 }
 
 /** Why it is right that the unit is not active. */
@@ -61,7 +57,7 @@ async function excuseOf(
   if (isRunning(state)) return endsByItself ? "running" : undefined;
   if (unit.starts === undefined) return "idle";
   // systemd forgets the result of the conditions when it unloads an inactive unit.
-  if (state.Conditions.length > 0 && !state.ConditionResult) return "its conditions are not met";
+  if (state.Conditions.length > 0 && !state.ConditionResult) return "inactive, and has conditions";
   if (endsByItself) return "completed";
   for (const trigger of state.TriggeredBy)
     if (isRunning(await manager.load(trigger))) return "idle";

@@ -11,6 +11,7 @@ import { runRestore, type Snapshot } from "../restore/run-restore.ts";
 import { isServerUrl } from "../server/connection.ts";
 import { diagnosticLines } from "../store-reader.ts";
 import { counted } from "../table-text.ts";
+import { unitLines } from "../unit-diagnostics.ts";
 import { visible } from "../visible.ts";
 import { checkNewFile, writeNewFile } from "../write-new-file.ts";
 
@@ -135,5 +136,11 @@ async function fill(
     throw new BackendError("conflict", `${content}: ${fix}`);
   } else {
     await runRestore(store, address, source, terminal);
+    const diagnostics = store.diagnostics();
+    for (const line of new Set([
+      ...unitLines(diagnostics, "drift"),
+      ...unitLines(diagnostics, "notRun"),
+    ]))
+      terminal.log(visible(`warning: ${line}`));
   }
 }

@@ -77,6 +77,9 @@ function outcomeOf(state: LiveState | undefined): Outcome {
   if (ready !== false) return { warnings: [] };
   const problem = `${unit}: ${reason}; see systemctl status ${unit}`;
   // A program that has ended without an error may have done all that it was meant to do.
-  const hasEnded = object["ActiveState"] === "inactive" && object["FailedDependency"] === null;
+  const hasEnded =
+    unit.endsWith(".service") &&
+    object["ActiveState"] === "inactive" &&
+    object["Obstacle"] === null;
   return hasEnded ? { warnings: [problem] } : { warnings: [], failure: problem };
 }
