@@ -12,7 +12,6 @@ export interface WrittenUnit {
   readonly revision: string;
   /** The content after the first line. */
   readonly text: string;
-  readonly mtimeMs: number;
   /** Whether the text matches the checksum in the first line. The first release wrote none. */
   readonly isIntact: boolean;
 }
@@ -46,7 +45,7 @@ export class UnitFiles {
     const endOfLine = content.indexOf("\n");
     const [revision = "", checksum] = content.slice(this.#mark.length, endOfLine).split(" ");
     const text = content.slice(endOfLine + 1);
-    return { revision, text, mtimeMs: stats.mtimeMs, isIntact: checksum === checksumOf(text) };
+    return { revision, text, isIntact: checksum === checksumOf(text) };
   }
 
   /** The path of the file or link that systemd finds under this name, whoever wrote it. */

@@ -70,13 +70,15 @@ export class UnitInstaller {
     this.#removeOtherForm(unit);
     // Another unit may have taken this unit's alias while the file was written.
     this.checkOwnership(unit);
+    const wasDisabled = links.missing(unit).length > 0;
     links.create(unit);
     if (!autoReload) {
       await starter.forget(unit.name);
       return [];
     }
 
-    const isStale = !isWritten || unfinished?.step === "write";
+    // Until a reload, systemd would go on showing a loaded unit as disabled.
+    const isStale = !isWritten || wasDisabled || unfinished?.step === "write";
     if (isAdopted || (await this.#needsReload(unit, isStale))) await manager.reload();
     await starter.startWaiting(unit);
     const warnings = await this.#activate(unit, { isChanged, isNew: earlier === undefined });
