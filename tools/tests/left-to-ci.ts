@@ -56,7 +56,7 @@ const longest: Readonly<Record<string, readonly string[]>> = {
     "test/pods.test.ts",
     "test/steps.test.ts",
   ],
-  "packages/cli": ["test/real-cluster.test.ts", "test/units.test.ts"],
+  "packages/cli": ["test/real-cluster.test.ts", "test/running-pods.test.ts", "test/units.test.ts"],
   "packages/conformance": [
     "test/capabilities.test.ts",
     "test/command.test.ts",
