@@ -97,10 +97,14 @@ export interface WatchedEvent {
 }
 
 /** Watches a path until the test ends. Each call of the result returns the next event. */
-export async function watch(face: KubeFace, path: string): Promise<() => Promise<WatchedEvent>> {
+export async function watch(
+  face: KubeFace,
+  path: string,
+  headers: Record<string, string> = {},
+): Promise<() => Promise<WatchedEvent>> {
   const ended = new AbortController();
   onTestFinished(() => ended.abort());
-  const { body } = await fetch(`${face.url}${path}`, { signal: ended.signal });
+  const { body } = await fetch(`${face.url}${path}`, { headers, signal: ended.signal });
   const reader = body?.pipeThrough(new TextDecoderStream()).getReader();
   let text = "";
   return async () => {

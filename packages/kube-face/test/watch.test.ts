@@ -135,3 +135,13 @@ test("large changes shorten the history", async () => {
   expect(cache.changesSince(start)).toBeUndefined();
   expect(cache.changesSince(cache.latest - 1n)).toHaveLength(1);
 });
+
+test("a watch of metadata gets bookmarks of that type, the only one that a garbage collector can decode", async () => {
+  const { face } = await serve();
+  const headers = { accept: "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1" };
+  const next = await watch(face, `${configMaps}?watch=true&sendInitialEvents=true`, headers);
+  expect(await next()).toMatchObject({
+    type: "BOOKMARK",
+    object: { kind: "PartialObjectMetadata", apiVersion: "meta.k8s.io/v1" },
+  });
+});

@@ -41,7 +41,8 @@ export function watchObjects(cache: KindCache, request: WatchRequest, output: Wr
     send(type, renderObject(rendering, shownObject(kind, object)));
   const sendBookmark = (extra: JsonObject = {}): void => {
     const metadata = { resourceVersion: String(cache.latest), ...extra };
-    send("BOOKMARK", { kind: kind.kind, apiVersion: apiVersionOf(kind), metadata });
+    const bookmark = { kind: kind.kind, apiVersion: apiVersionOf(kind), metadata };
+    send("BOOKMARK", rendering.form === "metadata" ? renderObject(rendering, bookmark) : bookmark);
   };
   const sendChange = ({ type, object, before }: Change): void => {
     const wasSelected = before !== undefined && selection.matches(before);
