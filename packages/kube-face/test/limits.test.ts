@@ -6,9 +6,17 @@
 import { expect, test } from "vitest";
 import { readProtobuf } from "../src/schema/read-protobuf.ts";
 import { listAt, objectAt } from "../src/values/read.ts";
-import { applyPatch, configMap, configMaps, definition, definitions, serve } from "./support.ts";
+import {
+  applyPatch,
+  configMap,
+  configMaps,
+  definition,
+  definitions,
+  jsonPatch,
+  serve,
+  strategicPatch,
+} from "./support.ts";
 
-const jsonPatch = "application/json-patch+json";
 const recipes = "/apis/example.com/v1/namespaces/default/recipes";
 
 function times<Item>(length: number, make: (index: number) => Item): Item[] {
@@ -84,10 +92,18 @@ test("a strategic merge patch adds 10,000 list entries", async () => {
     return { metadata: { name: "a" }, template: { spec: { containers } } };
   };
   await send("POST", templates, withEnv("A"));
-  const type = "application/strategic-merge-patch+json";
-  const { body } = await send("PATCH", `${templates}/a`, withEnv("B"), type);
+  const { body } = await send("PATCH", `${templates}/a`, withEnv("B"), strategicPatch);
   const [container] = listAt(body, "template", "spec", "containers");
   expect(listAt(container, "env")).toHaveLength(20_000);
+});
+
+test("a strategic merge patch cannot name one growing item without bound", async () => {
+  const { send } = await serve();
+  const templates = "/api/v1/namespaces/default/podtemplates";
+  const template = (containers: object[]) => ({ template: { spec: { containers } } });
+  await send("POST", templates, { metadata: { name: "a" }, ...template([{ name: "web" }]) });
+  const patch = template(times(20_000, (index) => ({ name: "web", env: [{ name: `A${index}` }] })));
+  expect((await send("PATCH", `${templates}/a`, patch, strategicPatch)).status).toBe(413);
 });
 
 test("protobuf with 30,000 map entries is decoded", () => {

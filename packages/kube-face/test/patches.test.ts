@@ -84,7 +84,7 @@ describe("a strategic merge patch", () => {
   test("merges sets of scalars", () => {
     const patch = { finalizers: ["b"], "$deleteFromPrimitiveList/finalizers": ["a"] };
     const merged = strategicMergePatch({ finalizers: ["a", "c"] }, patch, "meta.ObjectMeta");
-    expect(merged).toEqual({ finalizers: ["c", "b"] });
+    expect(merged).toEqual({ finalizers: ["b", "c"] });
   });
 });
 

@@ -19,6 +19,8 @@ interface Reply {
 
 export const anyObject = { type: "object", "x-kubernetes-preserve-unknown-fields": true };
 export const mergePatch = "application/merge-patch+json";
+export const jsonPatch = "application/json-patch+json";
+export const strategicPatch = "application/strategic-merge-patch+json";
 export const applyPatch = "application/apply-patch+yaml";
 
 export const configMaps = "/api/v1/namespaces/default/configmaps";

@@ -1,6 +1,9 @@
-/** JSON patch (RFC 6902), with kube-apiserver's limits. */
+/**
+ * JSON patch (RFC 6902), with kube-apiserver's limits and its extensions: a negative index counts from the end, `replace`
+ * can add a field, and `test` takes an absent field for null.
+ */
 
-import { ApiError, tooLarge } from "../http/api-error.ts";
+import { ApiError, badRequest, tooLarge } from "../http/api-error.ts";
 import { isList, isObject, isSame, type Json, type JsonObject, mapValues } from "../values/json.ts";
 import { checkKey, checkValue, maxRequestBytes } from "../values/limits.ts";
 import { at, textAt } from "../values/read.ts";
@@ -16,7 +19,9 @@ const maxShiftedItems = 200_000_000;
  * @throws UnsafeValueError
  */
 export function jsonPatch(value: Json, operations: Json): Json {
-  if (!isList(operations)) throw rejected();
+  if (!isList(operations) || !operations.every(isObject)) {
+    throw badRequest("error decoding patch: a JSON patch must be a list of operations");
+  }
   if (operations.length > maxOperations) {
     throw tooLarge(
       `The allowed maximum operations in a JSON patch is ${maxOperations}, got ${operations.length}`,
@@ -55,7 +60,6 @@ class PatchedDocument {
       case "remove":
         return this.#remove(path);
       case "replace":
-        this.#get(path);
         return this.#put(path, clone(operandOf(operation)), "overwrite");
       case "move": {
         const from = pointerOf(operation, "from");
@@ -66,20 +70,27 @@ class PatchedDocument {
       case "copy":
         return this.#put(path, this.#copy(pointerOf(operation, "from")), "insert");
       case "test":
-        if (!isSame(this.#get(path), at(operation, "value"))) throw rejected();
+        if (!isSame(this.#find(path) ?? null, at(operation, "value") ?? null)) throw rejected();
         return;
       default:
         throw rejected();
     }
   }
 
-  #get(path: Pointer): Json {
-    let found = this.root;
+  /** Only the last step may be absent. */
+  #find(path: Pointer): Json | undefined {
+    let found: Json | undefined = this.root;
     for (const step of path) {
-      const child = isList(found) ? found[indexOf(step, found.length - 1)] : at(found, step);
-      if (child === undefined) throw rejected();
-      found = child;
+      if (isList(found)) found = found[indexOf(step, found.length)];
+      else if (isObject(found)) found = at(found, step);
+      else throw rejected();
     }
+    return found;
+  }
+
+  #get(path: Pointer): Json {
+    const found = this.#find(path);
+    if (found === undefined) throw rejected();
     return found;
   }
 
@@ -107,7 +118,10 @@ class PatchedDocument {
       return;
     }
     if (!isList(parent)) throw rejected();
-    const index = step === "-" ? parent.length : indexOf(step, parent.length);
+    const index =
+      mode === "insert"
+        ? indexOf(step === "-" ? "-1" : step, parent.length + 1)
+        : indexOf(step, parent.length);
     if (mode === "insert") this.#countShift(parent.length - index);
     (parent as Json[]).splice(index, mode === "insert" ? 0 : 1, value);
   }
@@ -118,8 +132,9 @@ class PatchedDocument {
     this.#get(path);
     const parent = this.#get(path.slice(0, -1));
     if (isList(parent)) {
-      this.#countShift(parent.length - Number(step));
-      (parent as Json[]).splice(Number(step), 1);
+      const index = indexOf(step, parent.length);
+      this.#countShift(parent.length - index);
+      (parent as Json[]).splice(index, 1);
     } else {
       delete (parent as JsonObject)[step];
     }
@@ -154,7 +169,8 @@ function pointerOf(operation: Json, field: "path" | "from"): Pointer {
   return steps.map((step) => step.replaceAll("~1", "/").replaceAll("~0", "~"));
 }
 
-function indexOf(step: string, highest: number): number {
-  if (!/^(?:0|[1-9]\d{0,8})$/.test(step) || Number(step) > highest) throw rejected();
-  return Number(step);
+function indexOf(step: string, length: number): number {
+  const index = /^[+-]?\d{1,9}$/.test(step) ? Number(step) : length;
+  if (index < -length || index >= length) throw rejected();
+  return index < 0 ? index + length : index;
 }
