@@ -4,6 +4,7 @@ import type { Kind } from "../kinds/kind.ts";
 import { isList, isObject, type Json, type JsonObject, mapValues } from "../values/json.ts";
 import { checkValue } from "../values/limits.ts";
 import { at, objectAt } from "../values/read.ts";
+import { knownFields } from "./check-fields.ts";
 
 const identityFields = new Set(["apiVersion", "kind", "metadata"]);
 
@@ -14,6 +15,11 @@ export function schemaOf(kind: Kind): Json | undefined {
 
 function fieldSchema(schema: Json | undefined, name: string): Json | undefined {
   return at(schema, "properties", name) ?? at(schema, "additionalProperties");
+}
+
+/** Whether the value is a null that its schema does not allow. */
+function isUnset(value: Json | undefined, schema: Json | undefined): boolean {
+  return value === null && isObject(schema) && schema["nullable"] !== true;
 }
 
 export function fieldPath(path: string, name: string): string {
@@ -50,13 +56,15 @@ export function withCustomDefaults(object: JsonObject, rootSchema: Json | undefi
   let addedBytes = 0;
   const fill = (value: Json, schema: Json | undefined): Json => {
     if (!isObject(schema) || addedBytes > maxDefaultBytes) return value;
+    if (isUnset(value, schema) && (schema["default"] ?? null) !== null) {
+      addedBytes += checkValue(schema["default"]);
+      return fill(schema["default"] ?? null, schema);
+    }
     if (isList(value)) return value.map((item) => fill(item, schema["items"]));
     if (!isObject(value)) return value;
     const filled = { ...value };
     for (const { name, value: fallback, bytes } of defaultsOf(schema)) {
-      const given = at(value, name);
-      const isUnset = given === null && at(schema, "properties", name, "nullable") !== true;
-      if (given !== undefined && !isUnset) continue;
+      if (at(value, name) !== undefined) continue;
       filled[name] = fallback;
       addedBytes += bytes;
     }
@@ -65,14 +73,23 @@ export function withCustomDefaults(object: JsonObject, rootSchema: Json | undefi
   return fill(object, rootSchema) as JsonObject;
 }
 
-export interface PrunedObject {
-  /** The object without unknown fields, and without nulls in fields that are not nullable. */
-  readonly known: JsonObject;
+export interface Pruned<Value> {
+  /** The value without unknown fields, and without nulls in fields that are neither nullable nor have a default. */
+  readonly known: Value;
   /** The paths of the unknown fields. */
   readonly unknown: readonly string[];
 }
 
-export function pruneCustom(kind: Kind, object: JsonObject): PrunedObject {
+export function pruneCustom(kind: Kind, object: JsonObject): Pruned<JsonObject> {
+  return pruneBySchema(object, schemaOf(kind), "");
+}
+
+/** @param rootPath Empty for a whole resource. */
+export function pruneBySchema<Value extends Json>(
+  root: Value,
+  rootSchema: Json | undefined,
+  rootPath: string,
+): Pruned<Value> {
   const unknown: string[] = [];
   const prune = (value: Json, schema: Json | undefined, path: string, inOpenList = false): Json => {
     if (!isObject(schema)) return value;
@@ -83,17 +100,18 @@ export function pruneCustom(kind: Kind, object: JsonObject): PrunedObject {
     if (!isObject(value)) return value;
     const isResource = path === "" || schema["x-kubernetes-embedded-resource"] === true;
     return mapValues(value, (child, name) => {
+      if (isResource && name === "metadata" && path !== "" && isObject(child)) {
+        return knownFields(child, "meta.ObjectMeta");
+      }
       if (isResource && identityFields.has(name)) return child;
       const childSchema = fieldSchema(schema, name);
       if (childSchema === undefined && !isOpen) {
         unknown.push(fieldPath(path, name));
         return undefined;
       }
-      if (child === null && isObject(childSchema) && childSchema["nullable"] !== true) {
-        return undefined;
-      }
+      if (isUnset(child, childSchema) && at(childSchema, "default") === undefined) return undefined;
       return prune(child, childSchema, fieldPath(path, name));
     });
   };
-  return { known: prune(object, schemaOf(kind), "") as JsonObject, unknown };
+  return { known: prune(root, rootSchema, rootPath) as Value, unknown };
 }

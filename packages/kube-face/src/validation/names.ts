@@ -26,7 +26,7 @@ function rule(
 const label = "[a-z0-9]([-a-z0-9]*[a-z0-9])?";
 const edges = "and must start and end with an alphanumeric character";
 
-const subdomain: Rule = rule(
+export const subdomain: Rule = rule(
   String.raw`${label}(\.${label})*`,
   253,
   `a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', ${edges}`,

@@ -2,7 +2,7 @@
 
 import type { InvalidField } from "../http/api-error.ts";
 import { canonicalJson, isSame, type Json, type JsonObject, plainText } from "../values/json.ts";
-import { at } from "../values/read.ts";
+import { at, numberAt, textAt } from "../values/read.ts";
 
 export interface Validation {
   /** Any problem refuses the write. */
@@ -78,4 +78,31 @@ export function checkImmutable(
   return before === undefined || isSame(value, old)
     ? []
     : [invalidValue(path, value ?? null, "field is immutable")];
+}
+
+/** Checks that no two items of a list have the same text in this field. */
+export function* checkUnique(
+  items: readonly Json[],
+  listPath: string,
+  field: string,
+): Generator<InvalidField> {
+  const seen = new Set<string>();
+  for (const [index, item] of items.entries()) {
+    const text = textAt(item, field);
+    if (text === undefined) continue;
+    if (seen.has(text)) yield duplicate(`${listPath}[${index}].${field}`, text);
+    seen.add(text);
+  }
+}
+
+/** @param path The path of `parent`. */
+export function checkNotNegative(
+  parent: Json | undefined,
+  path: string,
+  fields: readonly string[],
+): readonly InvalidField[] {
+  const detail = "must be greater than or equal to 0";
+  return fields
+    .filter((field) => numberAt(parent, field) < 0)
+    .map((field) => invalidValue(`${path}.${field}`, numberAt(parent, field), detail));
 }

@@ -13,6 +13,15 @@ function rule(text: string, extra: object = {}): object {
   return { "x-kubernetes-validations": [{ rule: text, message: "the rule failed", ...extra }] };
 }
 
+const smallSet = { type: "array", items: integer, maxItems: 9, "x-kubernetes-list-type": "set" };
+const smallMap = {
+  type: "array",
+  maxItems: 9,
+  "x-kubernetes-list-type": "map",
+  "x-kubernetes-list-map-keys": ["id"],
+  items: { type: "object", required: ["id"], properties: { id: integer, set: smallSet } },
+};
+
 /** A field's schema, a valid value, an invalid value, and a part of the error message. */
 const cases: Readonly<Record<string, readonly [object, unknown, unknown, string]>> = {
   pattern: [{ ...string, pattern: "(?i)^[a-z]+$" }, "A", "1", "should match '(?i)^[a-z]+$'"],
@@ -100,6 +109,50 @@ const cases: Readonly<Record<string, readonly [object, unknown, unknown, string]
     "61m",
     "the rule failed",
   ],
+  days: [
+    { ...string, format: "duration", ...rule("self > duration('36h')") },
+    "2d",
+    "1 day",
+    "the rule failed",
+  ],
+  index: [{ ...strings, ...rule("self[0] != ''") }, ["a"], [], "evaluating rule"],
+  divisionByZero: [{ ...integer, ...rule("10 / self > 0") }, 1, 0, "evaluating rule"],
+  overflow: [{ ...integer, ...rule("self * self > 0") }, 1, 4e9, "evaluating rule"],
+  conversion: [{ ...string, maxLength: 9, ...rule("int(self) >= 0") }, "1", "", "evaluating rule"],
+  overload: [
+    { "x-kubernetes-int-or-string": true, ...rule("self > 0") },
+    1,
+    "a",
+    "the rule failed",
+  ],
+  setEquality: [{ ...smallSet, ...rule("self == [1, 2]") }, [2, 1], [1, 3], "the rule failed"],
+  setUnion: [{ ...smallSet, ...rule("size(self + [1]) == 2") }, [2, 1], [2, 3], "the rule failed"],
+  mapEquality: [
+    {
+      type: "object",
+      properties: { a: smallMap, b: smallMap },
+      ...rule("dyn(self.a) == dyn(self.b)"),
+    },
+    { a: [{ id: 1, set: [1, 2] }, { id: 2 }], b: [{ id: 2 }, { id: 1, set: [2, 1] }] },
+    { a: [{ id: 1, set: [1] }], b: [{ id: 1, set: [2] }] },
+    "the rule failed",
+  ],
+  longFilter: [
+    {
+      type: "array",
+      items: integer,
+      maxItems: 20_000,
+      ...rule("self.filter(n, n > 0).all(n, n == 1)"),
+    },
+    Array.from({ length: 20_000 }, () => 1),
+    [2],
+    "the rule failed",
+  ],
+  hostname: [{ ...string, format: "hostname" }, "a.example", "10.0.0.1", "of type hostname"],
+  isbn: [{ ...string, format: "isbn" }, "0-321-75104-3", "0-321-75104-4", "of type isbn"],
+  card: [{ ...string, format: "creditcard" }, "4111111111111111", "4111111111111112", "creditcard"],
+  int64: [{ ...integer, format: "int32" }, 2 ** 31, 1e19, "must be of type integer"],
+  defaultItem: [{ type: "array", items: { ...string, default: "a" } }, [null], [1], "type string"],
   computed: [
     { ...integer, ...rule("self > 0", { messageExpression: "self == 0 ? 'zero' : 'negative'" }) },
     1,
@@ -164,6 +217,27 @@ export function customResourceTests(client: Client): void {
     ["a field without a type", definition("Bad", { properties: { a: string } })],
     ["a list without items", definition("Bad", { type: "array" })],
     ["an invalid pattern", definition("Bad", { ...string, pattern: "(?=a)" })],
+    ["an unknown type", definition("Bad", { type: "text" })],
+    ["a reference", definition("Bad", { ...string, $ref: "#/a" })],
+    ["uniqueItems", definition("Bad", { ...strings, uniqueItems: true })],
+    ["an invalid default", definition("Bad", { ...integer, minimum: 2, default: 1 })],
+    ["a default with an unknown field", definition("Bad", { type: "object", default: { a: 1 } })],
+    [
+      "an unknown list key",
+      definition("Bad", { ...smallMap, "x-kubernetes-list-map-keys": ["a"] }),
+    ],
+    [
+      "an optional list key",
+      definition("Bad", { ...smallMap, items: { ...smallMap.items, required: [] } }),
+    ],
+    [
+      "a rule about an unknown nested field",
+      definition("Bad", {
+        type: "object",
+        properties: { a: smallMap.items },
+        ...rule("self.a.b > 0"),
+      }),
+    ],
     ["no storage version", definition("Bad", undefined, { storage: false })],
     [
       "a rule about an unknown field",

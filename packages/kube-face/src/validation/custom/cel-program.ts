@@ -3,12 +3,10 @@
 import { isIP } from "node:net";
 import {
   celEnv,
-  type CelError,
   celFunc,
   type CelInput,
   type CelResult,
   CelScalar,
-  isCelError,
   isCelList,
   isCelMap,
   parse,
@@ -16,6 +14,7 @@ import {
 } from "@bufbuild/cel";
 import { strings } from "@bufbuild/cel/ext";
 import { Budget } from "./budget.ts";
+import { appendFunction, listFunctions } from "./cel-lists.ts";
 import { isCidr } from "./formats.ts";
 import { compilePattern } from "./patterns.ts";
 
@@ -24,14 +23,14 @@ type Expr = ReturnType<typeof parse>["expr"];
 export interface Program {
   /** Whether the expression reads `oldSelf`, which makes it a transition rule. */
   readonly usesOldSelf: boolean;
-  /** The fields that the expression selects directly from `self`. */
-  readonly selfFields: readonly string[];
-  /** Whether an evaluation failed while selecting a field, which means that the object lacks it. */
-  readonly isMissingField: (error: CelError) => boolean;
+  /** Each chain of fields that the expression selects from `self` or `oldSelf`. */
+  readonly selections: readonly (readonly string[])[];
+  /** Whether the library has every function that the expression calls. If so, Kubernetes would meet the same errors. */
+  readonly isSupported: boolean;
   readonly run: (variables: Record<string, CelInput>, budget: Budget) => CelResult;
 }
 
-const { BOOL, DYN, INT, STRING } = CelScalar;
+const { BOOL, DOUBLE, DYN, INT, STRING } = CelScalar;
 
 /** The budget of the evaluation in progress. Evaluation is synchronous, so there is only one. */
 let activeBudget = new Budget();
@@ -42,7 +41,12 @@ const chargeFunction = "@charge";
 const environment = celEnv({
   funcs: [
     ...strings,
+    ...listFunctions,
     celFunc("isIP", [STRING], BOOL, (text) => isIP(text) !== 0 && !/%|:.*\./.test(text)),
+    celFunc("matches", [STRING, STRING], BOOL, (text, pattern) => compile(pattern).test(text)),
+    // The library's conversions accept whatever JavaScript does, such as an empty string.
+    celFunc("int", [STRING], INT, toInt),
+    celFunc("double", [STRING], DOUBLE, toDouble),
     celFunc("isCIDR", [STRING], BOOL, isCidr),
     // Returns its first argument, and charges that value's size times the second.
     celFunc(chargeFunction, [DYN, INT], DYN, (value, factor) => {
@@ -53,14 +57,26 @@ const environment = celEnv({
       return value;
     }),
   ],
-  re2: {
-    compile(pattern) {
-      const compiled = compilePattern(pattern);
-      if (compiled === undefined) throw new Error("invalid regular expression");
-      return compiled;
-    },
-  },
+  re2: { compile },
 });
+
+function compile(pattern: string): { test(text: string): boolean } {
+  const compiled = compilePattern(pattern);
+  if (compiled === undefined) throw new Error("invalid regular expression");
+  return compiled;
+}
+
+function toInt(text: string): bigint {
+  const number = /^[+-]?\d{1,99}$/.test(text) ? BigInt(text) : undefined;
+  if (number !== undefined && BigInt.asIntN(64, number) === number) return number;
+  throw new Error("type conversion error from 'string' to 'int'");
+}
+
+function toDouble(text: string): number {
+  if (/^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$|^nan$/i.test(text)) return Number(text);
+  if (/^[+-]?inf(?:inity)?$/i.test(text)) return text.startsWith("-") ? -Infinity : Infinity;
+  throw new Error("type conversion error from 'string' to 'double'");
+}
 
 /** Functions and operators whose time or result grows with their arguments. */
 const linearFunctions = new Set([
@@ -85,29 +101,41 @@ export function compileProgram(source: string): Program {
   const { expr } = parse(source);
   const nodes = [...nodesIn(expr)];
   const usesOldSelf = nodes.some((node) => identifierOf(node) === "oldSelf");
-  const selfFields = nodes.flatMap(({ exprKind }) =>
-    exprKind.case === "selectExpr" && identifierOf(exprKind.value.operand) === "self"
-      ? [exprKind.value.field]
-      : [],
-  );
-  const selections = nodes.filter(({ exprKind }) => exprKind.case === "selectExpr");
-  const selectionIds = new Set(selections.map(({ id }) => id));
-  // `a || b` reports the errors of both sides. If one side is merely unsupported, the rule might hold in Kubernetes.
-  const isMissingField = ({ exprId, cause }: CelError): boolean =>
-    selectionIds.has(exprId ?? 0n) &&
-    (!Array.isArray(cause) || cause.filter(isCelError).every(isMissingField));
+  const selections = nodes.map(selectionOf).filter((names) => names !== undefined);
+  const isSupported = nodes.every(isImplemented);
   addCharges(nodes);
   const evaluate = plan(environment, expr);
   return {
     usesOldSelf,
-    selfFields,
-    isMissingField,
+    selections,
+    isSupported,
     run(variables, budget) {
       budget.spend(nodes.length);
       activeBudget = budget;
       return evaluate(variables);
     },
   };
+}
+
+function selectionOf(expr: Expr | undefined): readonly string[] | undefined {
+  if (expr?.exprKind.case !== "selectExpr") {
+    return ["self", "oldSelf"].includes(identifierOf(expr) ?? "") ? [] : undefined;
+  }
+  return selectionOf(expr.exprKind.value.operand)?.concat(expr.exprKind.value.field);
+}
+
+function isImplemented({ exprKind }: Expr): boolean {
+  if (exprKind.case !== "callExpr") return true;
+  const { function: name, target, args } = exprKind.value;
+  const isOperator = !/^[a-z]/i.test(name);
+  const has = (fullName: string, isMethod: boolean): boolean =>
+    [...(environment.funcs.find(fullName) ?? [])].some(
+      (one) => (one.target !== undefined) === isMethod && one.arguments.length === args.length,
+    );
+  // The target can also be a namespace, as in `strings.quote(self)`.
+  return (
+    isOperator || has(name, target !== undefined) || has(`${identifierOf(target)}.${name}`, false)
+  );
 }
 
 function identifierOf(expr: Expr | undefined): string | undefined {
@@ -150,9 +178,13 @@ function addCharges(nodes: readonly Expr[]): void {
     }
     if (exprKind.case !== "callExpr" || !linearFunctions.has(exprKind.value.function)) continue;
     const call = exprKind.value;
-    // A macro appends to its accumulator in constant time.
-    const isFree = (arg: Expr): boolean =>
-      arg.exprKind.case === "constExpr" || accumulators.has(identifierOf(arg));
+    const [first, second] = call.args;
+    if (accumulators.has(identifierOf(first)) && second?.exprKind.case === "listExpr") {
+      // A macro appends to its accumulator in constant time.
+      call.function = appendFunction;
+      continue;
+    }
+    const isFree = (arg: Expr): boolean => arg.exprKind.case === "constExpr";
     call.args = call.args.map((arg) => (isFree(arg) ? arg : charged(arg, 1)));
     if (call.target !== undefined) call.target = charged(call.target, 1);
   }
@@ -161,8 +193,6 @@ function addCharges(nodes: readonly Expr[]): void {
 function charged(value: Expr, factor: number): Expr {
   const { expr } = parse(`charge(0, ${factor})`);
   if (expr.exprKind.case === "callExpr") {
-    // Errors are attributed by id, and the parser's own ids would collide with those of the rule.
-    expr.id = 0n;
     expr.exprKind.value.function = chargeFunction;
     expr.exprKind.value.args[0] = value;
   }

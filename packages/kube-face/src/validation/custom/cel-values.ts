@@ -2,9 +2,11 @@
 
 import { type CelInput, isCelError } from "@bufbuild/cel";
 import { isList, isObject, type Json, jsonTypeOf, plainText } from "../../values/json.ts";
-import { at, textAt } from "../../values/read.ts";
+import { at, listAt, textAt } from "../../values/read.ts";
 import { Budget } from "./budget.ts";
-import { compileProgram } from "./cel-program.ts";
+import { unorderedList } from "./cel-lists.ts";
+import { compileProgram, type Program } from "./cel-program.ts";
+import { nanosecondsOf } from "./durations.ts";
 
 const escapes: Readonly<Record<string, string>> = {
   __: "__underscores__",
@@ -37,11 +39,19 @@ export class CelConverter {
     let converted = this.#converted.get(container);
     if (converted === undefined) {
       converted = isList(value)
-        ? value.map((item) => this.convert(item, at(schema, "items")))
+        ? this.#convertList(value, schema)
         : this.#convertObject(value, schema);
       this.#converted.set(container, converted);
     }
     return converted;
+  }
+
+  #convertList(list: readonly Json[], schema: Json | undefined): CelInput {
+    const items = list.map((item) => this.convert(item, at(schema, "items")));
+    const listType = at(schema, "x-kubernetes-list-type");
+    if (listType !== "set" && listType !== "map") return items;
+    const keys = listAt(schema, "x-kubernetes-list-map-keys").map(plainText);
+    return unorderedList(items, keys.flatMap(celNamesOf));
   }
 
   #convertObject(object: Json, schema: Json | undefined): CelInput {
@@ -65,11 +75,14 @@ function fromNumber(text: string, schema: Json | undefined): CelInput {
 
 function fromString(text: string, format: string | undefined): CelInput {
   if (format === "byte") return new Uint8Array(Buffer.from(text, "base64"));
-  if (format !== "date" && format !== "date-time" && format !== "duration") return text;
-  const program = format === "duration" ? toDuration : toTimestamp;
-  const result = program.run(
-    { text: format === "date" ? `${text}T00:00:00Z` : text },
-    new Budget(),
-  );
-  return isCelError(result) ? text : result;
+  if (format === "duration") return parseWith(toDuration, `${nanosecondsOf(text)}ns`) ?? text;
+  if (format === "date") return parseWith(toTimestamp, `${text}T00:00:00Z`) ?? text;
+  if (format !== "date-time") return text;
+  // The library refuses digits beyond nanoseconds.
+  return parseWith(toTimestamp, text.replace(/(\.\d{9})\d+/, "$1")) ?? text;
+}
+
+function parseWith(program: Program, text: string): CelInput | undefined {
+  const result = program.run({ text }, new Budget());
+  return isCelError(result) ? undefined : result;
 }

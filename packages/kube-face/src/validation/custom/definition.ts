@@ -4,12 +4,9 @@ import type { InvalidField } from "../../http/api-error.ts";
 import { isSame, type Json, type JsonObject } from "../../values/json.ts";
 import { at, listAt, textAt } from "../../values/read.ts";
 import { checkImmutable, invalidValue, required, type Validation } from "../problems.ts";
-import { withTimeLimit } from "./budget.ts";
-import { compilePattern } from "./patterns.ts";
+import { Budget, withTimeLimit } from "./budget.ts";
 import { schemasIn } from "./schema-walk.ts";
-
-/** Every list item is identified by all of its list's keys, so their number multiplies the cost of each write. */
-const maxListKeys = 32;
+import { checkStructure } from "./structure.ts";
 
 export async function validateDefinition(
   definition: JsonObject,
@@ -32,13 +29,14 @@ export async function validateDefinition(
   const withRules = schemas.filter(({ schema }) => "x-kubernetes-validations" in schema);
   const rules = withRules.length > 0 ? await import("./rules.ts") : undefined;
   return withTimeLimit(() => {
+    const budget = new Budget();
     const results = withRules.flatMap(
       ({ schema, path }) => rules?.checkRuleDeclarations(schema, path) ?? [],
     );
     return {
       problems: [
         ...problems,
-        ...schemas.flatMap(({ schema, path }) => checkStructure(schema, path)),
+        ...schemas.flatMap(({ schema, path }) => [...checkStructure(schema, path, budget)]),
         ...results.flatMap((result) => result.problems),
       ],
       warnings: results.flatMap((result) => result.warnings),
@@ -58,31 +56,4 @@ function checkStorageVersion(versions: readonly Json[]): readonly InvalidField[]
   const names = versions.map((version) => at(version, "name") ?? null);
   const detail = "must have exactly one version marked as storage version";
   return [invalidValue("spec.versions", names, detail)];
-}
-
-function checkStructure(schema: JsonObject, path: string): readonly InvalidField[] {
-  const problems: InvalidField[] = [];
-  const mayOmitType =
-    schema["x-kubernetes-int-or-string"] === true ||
-    schema["x-kubernetes-preserve-unknown-fields"] === true;
-  if (textAt(schema, "type") === undefined && !mayOmitType) {
-    problems.push(required(`${path}.type`, "must not be empty for specified object fields"));
-  }
-  if (schema["type"] === "array" && schema["items"] === undefined) {
-    problems.push(required(`${path}.items`, "must be specified"));
-  }
-  const keys = listAt(schema, "x-kubernetes-list-map-keys");
-  if (schema["x-kubernetes-list-type"] === "map" && keys.length === 0) {
-    const detail = "must not be empty if x-kubernetes-list-type is map";
-    problems.push(required(`${path}.x-kubernetes-list-map-keys`, detail));
-  }
-  if (keys.length > maxListKeys) {
-    const detail = `must have at most ${maxListKeys} items`;
-    problems.push(invalidValue(`${path}.x-kubernetes-list-map-keys`, keys.length, detail));
-  }
-  const pattern = textAt(schema, "pattern");
-  if (pattern !== undefined && compilePattern(pattern) === undefined) {
-    problems.push(invalidValue(`${path}.pattern`, pattern, "must be a valid regular expression"));
-  }
-  return problems;
 }

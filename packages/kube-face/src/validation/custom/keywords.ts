@@ -15,6 +15,7 @@ import {
   plainText,
 } from "../../values/json.ts";
 import { at, listAt, textAt } from "../../values/read.ts";
+import { checkLabels } from "../names.ts";
 import { duplicate, invalidValue, required, tooLong, unsupported } from "../problems.ts";
 import type { Budget } from "./budget.ts";
 import { hasFormat } from "./formats.ts";
@@ -37,7 +38,10 @@ function* checkNode(node: Node, budget: Budget): Problems {
   const { value, before, schema } = node;
   budget.spend(costOf(value));
   if (budget.isExhausted || isSame(value, before)) return;
-  if (value === null && schema["nullable"] === true) return;
+  if (value === null && schema["nullable"] === true) {
+    yield* checkEnum(node, budget);
+    return;
+  }
   const wrongType = checkType(node);
   if (wrongType !== undefined) {
     yield wrongType;
@@ -68,7 +72,8 @@ function checkType({ value, schema, path }: Node): InvalidField | undefined {
   if (declared === undefined && !isIntOrString) return undefined;
   const allowed = isIntOrString ? ["integer", "string"] : [declared];
   const jsonType = jsonTypeOf(value);
-  const isInteger = jsonType === "number" && Number.isInteger(Number(plainText(value)));
+  const number = jsonType === "number" ? Number(plainText(value)) : Number.NaN;
+  const isInteger = Number.isInteger(number) && Math.abs(number) <= 2 ** 63;
   const actual = isInteger ? "integer" : jsonType;
   if (allowed.includes(actual) || allowed.includes(jsonType)) return undefined;
   return typeProblem(path, actual, allowed.join(","));
@@ -117,9 +122,6 @@ function* checkNumber({ value, schema, path }: Node, number: number): Problems {
   } else if (number > maximum) {
     yield problem(`less than or equal to ${maximum}`);
   }
-  if (schema["format"] === "int32" && (number < -(2 ** 31) || number >= 2 ** 31)) {
-    yield problem("within the range of int32");
-  }
 }
 
 function* checkEnum({ value, schema, path }: Node, budget: Budget): Problems {
@@ -162,7 +164,10 @@ function* checkObject(node: Node, object: JsonObject, budget: Budget): Problems 
   const { schema, path } = node;
   yield* checkCount(node, Object.keys(object).length, "Properties");
   const names = listAt(schema, "required").map(plainText);
-  if (schema["x-kubernetes-embedded-resource"] === true) names.push("apiVersion", "kind");
+  if (schema["x-kubernetes-embedded-resource"] === true) {
+    names.push("apiVersion", "kind");
+    yield* checkLabels(at(object, "metadata", "labels"), fieldPath(path, "metadata.labels"));
+  }
   budget.spend(names.length);
   for (const name of new Set(names)) {
     if (at(object, name) === undefined) yield required(fieldPath(path, name));

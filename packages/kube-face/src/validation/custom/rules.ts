@@ -2,10 +2,15 @@
 
 import { type CelInput, isCelError } from "@bufbuild/cel";
 import { type InvalidField, maxProblems } from "../../http/api-error.ts";
-import { listIdentityOf } from "../../ownership/shape.ts";
-import { canonicalJson, isList, isObject, isSame, type JsonObject } from "../../values/json.ts";
-import { listAt, objectAt, textAt } from "../../values/read.ts";
-import { forbiddenField, invalidValue, required, type Validation } from "../problems.ts";
+import { isList, isObject, isSame, type Json, type JsonObject } from "../../values/json.ts";
+import { at, listAt, objectAt, textAt } from "../../values/read.ts";
+import {
+  checkOneOf,
+  forbiddenField,
+  invalidValue,
+  required,
+  type Validation,
+} from "../problems.ts";
 import type { Budget } from "./budget.ts";
 import { compileProgram, type Program } from "./cel-program.ts";
 import { CelConverter, celNamesOf } from "./cel-values.ts";
@@ -52,7 +57,7 @@ export function checkRules(root: Node, budget: Budget): Validation {
 
   const checkRule = (rule: Rule, node: Node, isUnchanged: boolean): void => {
     const { program } = rule;
-    const before = previousValue(node);
+    const before = node.before ?? undefined;
     const isTransition = program?.usesOldSelf === true;
     // Only transition rules apply to an unchanged value, so a stored object that breaks a newer rule can still be edited.
     if (!isTransition && isUnchanged) return;
@@ -70,8 +75,8 @@ export function checkRules(root: Node, budget: Budget): Validation {
       problems.push(problemOf(rule, node, rule.messageProgram?.run(variables, budget)));
       return;
     }
-    // Kubernetes refuses an object if a rule reads a field that it lacks.
-    if (isCelError(result) && program?.isMissingField(result) === true) {
+    // Kubernetes refuses an object on which a rule fails, for example by reading an absent field or dividing by zero.
+    if (isCelError(result) && program?.isSupported === true) {
       const detail = `${result.message} evaluating rule: ${textAt(rule.declaration, "message") ?? rule.source}`;
       problems.push(invalidValue(node.path || "<nil>", node.schema["type"] ?? "", detail));
       return;
@@ -94,15 +99,6 @@ export function checkRules(root: Node, budget: Budget): Validation {
   return { problems, warnings: [...warnings] };
 }
 
-/** In Kubernetes, the order of a set or map list does not matter for `self == oldSelf`. */
-function previousValue({ value, before, schema }: Node): Node["before"] {
-  if (!isList(value) || !isList(before) || listIdentityOf(schema) === undefined) {
-    return before ?? undefined;
-  }
-  const isReordered = isSame(value.map(canonicalJson).sort(), before.map(canonicalJson).sort());
-  return isReordered ? value : before;
-}
-
 function problemOf({ declaration, source }: Rule, node: Node, computed: unknown): InvalidField {
   const message =
     typeof computed === "string" && computed.trim() !== ""
@@ -118,23 +114,46 @@ function problemOf({ declaration, source }: Rule, node: Node, computed: unknown)
   return { field: path, reason: "FieldValueInvalid", message: `Invalid value: ${message}` };
 }
 
+const reasons = [
+  "FieldValueDuplicate",
+  "FieldValueForbidden",
+  "FieldValueInvalid",
+  "FieldValueRequired",
+];
+
 /** Checks the rules of one schema when its definition is written. */
 export function checkRuleDeclarations(schema: JsonObject, path: string): Validation {
   const problems: InvalidField[] = [];
   const warnings: string[] = [];
-  const declared = new Set(Object.keys(objectAt(schema, "properties")).flatMap(celNamesOf));
-  const isClosed = schema["type"] === "object" && schema["additionalProperties"] === undefined;
-  // These are implicit on a whole resource.
-  for (const name of ["apiVersion", "kind", "metadata"]) declared.add(name);
-  for (const [index, { source, program }] of rulesOf(schema).entries()) {
-    const field = `${path}.x-kubernetes-validations[${index}].rule`;
+  for (const [index, { declaration, source, program }] of rulesOf(schema).entries()) {
+    const rulePath = `${path}.x-kubernetes-validations[${index}]`;
+    const field = `${rulePath}.rule`;
+    problems.push(...checkOneOf(`${rulePath}.reason`, declaration["reason"], reasons));
+    if (source === "") {
+      problems.push(required(field, "rule is not specified"));
+      continue;
+    }
     if (program === undefined) {
       warnings.push(`${field} will not be checked, because this server cannot parse it: ${source}`);
       continue;
     }
-    const unknown = isClosed ? program.selfFields.find((name) => !declared.has(name)) : undefined;
+    const unknown = program.selections.map((names) => undeclaredIn(schema, names)).find(Boolean);
     if (unknown === undefined) continue;
     problems.push(invalidValue(field, source, `compilation failed: undefined field '${unknown}'`));
   }
   return { problems, warnings };
+}
+
+/** These fields are implicit on a whole resource. */
+const resourceFields = new Set(["apiVersion", "kind", "metadata"]);
+
+/** Follows a chain of selected fields, and returns the first one that the schema does not declare. */
+function undeclaredIn(schema: Json | undefined, names: readonly string[]): string | undefined {
+  const [name, ...rest] = names;
+  const isClosed =
+    at(schema, "type") === "object" && at(schema, "additionalProperties") === undefined;
+  if (name === undefined || !isClosed || resourceFields.has(name)) return undefined;
+  const properties = objectAt(schema, "properties");
+  const declared = Object.keys(properties).find((key) => celNamesOf(key).includes(name));
+  return declared === undefined ? name : undeclaredIn(properties[declared], rest);
 }
