@@ -71,6 +71,15 @@ test("a rule that cannot be evaluated gives a warning, and the object is accepte
   expect(reply.warnings).toEqual(rules.map(({ rule }) => expect.stringContaining(rule)));
 });
 
+test("a stored object that a cluster would refuse can be changed in other fields", async () => {
+  const { face, store } = await serve();
+  const ports = [{ name: "NOT_VALID", containerPort: 80 }];
+  await store.apply("json", manifest(deployment("web", {}, { ports })));
+  const client = new Client(face);
+  expect((await client.patch(`${deployments}/web`, { spec: { replicas: 2 } })).status).toBe(200);
+  expect((await client.patch(`${deployments}/web`, { spec: { replicas: -1 } })).status).toBe(422);
+});
+
 test("creating a webhook configuration gives a warning", async () => {
   const client = new Client((await serve()).face);
   const path = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations";

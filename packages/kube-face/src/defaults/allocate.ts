@@ -17,7 +17,12 @@ export function allocate(service: JsonObject): JsonObject {
       ? { nodePort: nodePort(`${key}/${plainText(port["port"])}`), ...port }
       : port,
   );
-  const addresses = { clusterIP, clusterIPs: [clusterIP] };
+  const addresses = {
+    clusterIP,
+    clusterIPs: [clusterIP],
+    ipFamilies: ["IPv4"],
+    ipFamilyPolicy: "SingleStack",
+  };
   return {
     ...service,
     spec: { ...addresses, ...spec, ...(ports.length === 0 ? {} : { ports }) },

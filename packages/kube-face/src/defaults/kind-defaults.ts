@@ -36,25 +36,16 @@ const parts: Readonly<Record<string, JsonObject>> = {
   PersistentVolume: pending,
   Service: withLoadBalancer,
   Ingress: withLoadBalancer,
-  StatefulSet: { status: { availableReplicas: 0, replicas: 0 } },
+  StatefulSet: empty,
   "HorizontalPodAutoscaler/v1": { status: { currentReplicas: 0, desiredReplicas: 0 } },
   "HorizontalPodAutoscaler/v2": { status: { currentMetrics: null, desiredReplicas: 0 } },
-  DaemonSet: {
-    status: {
-      currentNumberScheduled: 0,
-      desiredNumberScheduled: 0,
-      numberMisscheduled: 0,
-      numberReady: 0,
-    },
-  },
-  PodDisruptionBudget: {
-    status: { currentHealthy: 0, desiredHealthy: 0, disruptionsAllowed: 0, expectedPods: 0 },
-  },
+  DaemonSet: empty,
+  PodDisruptionBudget: empty,
   Deployment: empty,
   Job: empty,
   CronJob: empty,
-  ReplicaSet: { status: { replicas: 0 } },
-  ReplicationController: { status: { replicas: 0 } },
+  ReplicaSet: empty,
+  ReplicationController: empty,
   ResourceQuota: empty,
 };
 
@@ -63,27 +54,42 @@ export function emptyParts({ kind, version }: Kind): JsonObject {
   return parts[kind] ?? parts[`${kind}/${version}`] ?? {};
 }
 
-export const kindDefaults: Readonly<Record<string, (object: JsonObject) => JsonObject>> = {
-  Namespace: namespaceDefaults,
-  Node: nodeDefaults,
+type Defaults = Readonly<Record<string, (object: JsonObject) => JsonObject>>;
+
+/** Added when a request is decoded. The client that sent it owns these fields. */
+export const decodingDefaults: Defaults = {
+  Namespace: withNameLabel,
   Pod: podDefaults,
   StatefulSet: claimDefaults,
   DaemonSet: daemonSetDefaults,
+  Job: (job) => ({ ...job, spec: withTypeDefaults(objectAt(job, "spec"), jobSpec) }),
+  CustomResourceDefinition: definitionDefaults,
+};
+
+/** Added afterwards, by admission or by allocation. No client owns these fields. */
+export const serverDefaults: Defaults = {
+  Namespace: withPhase,
+  Node: nodeDefaults,
+  Pod: admitPod,
   Service: allocate,
   Job: jobDefaults,
   PersistentVolumeClaim: (claim) => protectedBy("kubernetes.io/pvc-protection", claim),
   PersistentVolume: (volume) => protectedBy("kubernetes.io/pv-protection", volume),
-  CustomResourceDefinition: definitionDefaults,
 };
 
 /** Defaults that apply to a Pod, but not to a Pod template. */
 function podDefaults(pod: JsonObject): JsonObject {
   const spec = objectAt(pod, "spec");
+  const containers = listAt(spec, "containers").map(withRequests);
+  return { ...pod, spec: { enableServiceLinks: true, ...spec, containers } };
+}
+
+function admitPod(pod: JsonObject): JsonObject {
+  const spec = objectAt(pod, "spec");
   const priority =
     spec["priorityClassName"] === undefined
       ? { priority: 0, preemptionPolicy: "PreemptLowerPriority" }
       : {};
-  const containers = listAt(spec, "containers").map(withRequests);
   const tolerations = listAt(spec, "tolerations");
   const missing = nodeFailureTolerations.filter(
     ({ key }) => !tolerations.some((one) => (textAt(one, "key") ?? key) === key),
@@ -91,15 +97,13 @@ function podDefaults(pod: JsonObject): JsonObject {
   return {
     ...pod,
     spec: {
-      enableServiceLinks: true,
       ...priority,
       ...spec,
-      containers,
       tolerations: [...tolerations, ...missing],
     },
     status: {
       qosClass: qualityOfService([
-        ...containers,
+        ...listAt(spec, "containers"),
         ...listAt(spec, "initContainers").map(withRequests),
       ]),
       ...objectAt(pod, "status"),
@@ -142,16 +146,17 @@ function nodeDefaults(node: JsonObject): JsonObject {
   return { ...node, status: { ...emptyNodeStatus, ...allocatable, ...status } };
 }
 
-function namespaceDefaults(namespace: JsonObject): JsonObject {
+function withNameLabel(namespace: JsonObject): JsonObject {
   const metadata = objectAt(namespace, "metadata");
   const name = textAt(metadata, "name") ?? "";
   const labels = { "kubernetes.io/metadata.name": name, ...objectAt(metadata, "labels") };
-  const isTerminating = at(metadata, "deletionTimestamp") !== undefined;
-  return {
-    ...namespace,
-    metadata: { ...metadata, labels },
-    status: { ...objectAt(namespace, "status"), phase: isTerminating ? "Terminating" : "Active" },
-  };
+  return { ...namespace, metadata: { ...metadata, labels } };
+}
+
+function withPhase(namespace: JsonObject): JsonObject {
+  const isTerminating = at(namespace, "metadata", "deletionTimestamp") !== undefined;
+  const phase = isTerminating ? "Terminating" : "Active";
+  return { ...namespace, status: { ...objectAt(namespace, "status"), phase } };
 }
 
 /** The DaemonSet controller still reads this deprecated annotation. */
@@ -167,9 +172,9 @@ function daemonSetDefaults(set: JsonObject): JsonObject {
 
 /** Adds the generated selector and labels, which contain the Job's uid. */
 function jobDefaults(job: JsonObject): JsonObject {
-  const spec = withTypeDefaults(objectAt(job, "spec"), jobSpec);
+  const spec = objectAt(job, "spec");
   const uid = at(job, "metadata", "uid") ?? "";
-  if (spec["manualSelector"] === true) return { ...job, spec };
+  if (spec["manualSelector"] === true) return job;
   const name = at(job, "metadata", "name") ?? "";
   const own: JsonObject = {
     "batch.kubernetes.io/controller-uid": uid,

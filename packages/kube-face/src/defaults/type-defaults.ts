@@ -65,10 +65,10 @@ const fixed: Readonly<Record<string, JsonObject>> = {
     replicas: 1,
     revisionHistoryLimit: 10,
     podManagementPolicy: "OrderedReady",
+    serviceName: "",
     updateStrategy: {},
     persistentVolumeClaimRetentionPolicy: {},
   },
-  "apps.v1.StatefulSetUpdateStrategy": { type: "RollingUpdate" },
   "apps.v1.StatefulSetPersistentVolumeClaimRetentionPolicy": {
     whenDeleted: "Retain",
     whenScaled: "Retain",
@@ -76,6 +76,23 @@ const fixed: Readonly<Record<string, JsonObject>> = {
   "apps.v1.DaemonSetSpec": { revisionHistoryLimit: 10, updateStrategy: {} },
   "apps.v1.DaemonSetUpdateStrategy": { type: "RollingUpdate" },
   "apps.v1.ReplicaSetSpec": { replicas: 1 },
+  // Go serializes these fields even if they are empty, and generated clients require them.
+  "meta.Condition": { message: "", reason: "" },
+  "apps.v1.StatefulSetStatus": { availableReplicas: 0, replicas: 0 },
+  "apps.v1.ReplicaSetStatus": { replicas: 0 },
+  "apps.v1.DaemonSetStatus": {
+    currentNumberScheduled: 0,
+    desiredNumberScheduled: 0,
+    numberMisscheduled: 0,
+    numberReady: 0,
+  },
+  "core.v1.ReplicationControllerStatus": { replicas: 0 },
+  "policy.v1.PodDisruptionBudgetStatus": {
+    currentHealthy: 0,
+    desiredHealthy: 0,
+    disruptionsAllowed: 0,
+    expectedPods: 0,
+  },
   "core.v1.PodTemplateSpec": { metadata: {} },
   "batch.v1.JobTemplateSpec": { metadata: {} },
   // These apply to a Job, but not to a CronJob's template.
@@ -137,8 +154,6 @@ const computed: Readonly<Record<string, Computed>> = {
       listAt(spec, "externalIPs").length > 0;
     return {
       internalTrafficPolicy: "Cluster",
-      ipFamilies: ["IPv4"],
-      ipFamilyPolicy: "SingleStack",
       ...(spec["sessionAffinity"] === "ClientIP"
         ? { sessionAffinityConfig: { clientIP: { timeoutSeconds: 10_800 } } }
         : {}),
@@ -152,8 +167,10 @@ const computed: Readonly<Record<string, Computed>> = {
   },
   "apps.v1.DeploymentStrategy": ({ type }) =>
     type === "RollingUpdate" ? { rollingUpdate: {} } : {},
+  // Unlike the other workloads, a StatefulSet that names its type gets no `rollingUpdate`.
   "apps.v1.StatefulSetUpdateStrategy": ({ type }) =>
-    type === "RollingUpdate" ? { rollingUpdate: {} } : {},
+    type === undefined ? { type: "RollingUpdate", rollingUpdate: {} } : {},
+  "core.v1.LoadBalancerIngress": ({ ip }) => (ip === undefined ? {} : { ipMode: "VIP" }),
   "apps.v1.DaemonSetUpdateStrategy": ({ type }) =>
     type === "RollingUpdate" ? { rollingUpdate: {} } : {},
   [jobSpec]: ({ completions, parallelism }) => ({
@@ -197,6 +214,13 @@ export function withTypeDefaults(object: JsonObject, type: string): JsonObject {
   // Typed clients send 0 for a port that was not set.
   if (type === "core.v1.ServicePort" && object["targetPort"] === 0)
     return withTypeDefaults(omit(object, "targetPort"), type);
+  if (
+    type === "core.v1.ServiceSpec" &&
+    object["sessionAffinity"] !== "ClientIP" &&
+    "sessionAffinityConfig" in object
+  ) {
+    return withTypeDefaults(omit(object, "sessionAffinityConfig"), type);
+  }
   const constant = fixed[type];
   const compute = computed[type];
   if (constant === undefined && compute === undefined) return object;

@@ -5,18 +5,19 @@ import { schemaOf, withCustomDefaults } from "../schema/custom-schema.ts";
 import { type Field, jsonFieldsOf, typeName } from "../schema/schema.ts";
 import { isList, isObject, type Json, type JsonObject, mapValues } from "../values/json.ts";
 import { canonicalQuantity } from "../values/quantity.ts";
-import { emptyParts, kindDefaults } from "./kind-defaults.ts";
+import { decodingDefaults, emptyParts, serverDefaults } from "./kind-defaults.ts";
 import { withTypeDefaults } from "./type-defaults.ts";
 
 /** Leaves out what the server allocates or adds in admission, such as a Service's address. */
-export function withTypeDefaultsOnly(kind: Kind, object: JsonObject): JsonObject {
-  return fill(object, typeName(kind));
+export function withDecodingDefaults(kind: Kind, object: JsonObject): JsonObject {
+  const filled = fill(object, typeName(kind));
+  return decodingDefaults[kind.kind]?.(filled) ?? filled;
 }
 
 export function withDefaults(kind: Kind, object: JsonObject): JsonObject {
   if (kind.custom !== undefined) return withCustomDefaults(object, schemaOf(kind));
-  const filled = fill({ ...emptyParts(kind), ...object }, typeName(kind));
-  return kindDefaults[kind.kind]?.(filled) ?? filled;
+  const decoded = withDecodingDefaults(kind, { ...emptyParts(kind), ...object });
+  return serverDefaults[kind.kind]?.(decoded) ?? decoded;
 }
 
 /** Adds defaults recursively. Parts that need none are shared, not copied. */

@@ -1,6 +1,7 @@
 /** Checks the field names and types of an object that a client sends, and normalizes it. */
 
 import { apiVersionOf, isBuiltIn, type Kind } from "../kinds/kind.ts";
+import type { WriteRequest } from "../resources/write-request.ts";
 import {
   checkFields,
   type FieldProblem,
@@ -9,6 +10,7 @@ import {
 } from "../schema/check-fields.ts";
 import { pruneCustom } from "../schema/custom-schema.ts";
 import { jsonFieldsOf, typeName } from "../schema/schema.ts";
+import { invalidValue } from "../validation/problems.ts";
 import {
   isList,
   isObject,
@@ -18,7 +20,7 @@ import {
   plainText,
 } from "../values/json.ts";
 import { objectAt, textAt } from "../values/read.ts";
-import { ApiError, badRequest, maxProblems } from "./api-error.ts";
+import { ApiError, badRequest, invalid, maxProblems } from "./api-error.ts";
 
 export interface PreparedBody {
   readonly object: JsonObject;
@@ -29,25 +31,29 @@ export interface PreparedBody {
  * Drops unknown fields and nulls, and moves a Secret's `stringData` into `data`.
  *
  * @param validation The `fieldValidation` parameter: whether an unknown field is an error, a warning or ignored.
- * @param isApplied An applied configuration may never have unknown fields.
+ * @param verb Decides the status of an error. An applied configuration may never have unknown fields.
  * @throws ApiError
  */
 export function prepareBody(
   kind: Kind,
   body: JsonObject,
   validation: string | null,
-  isApplied = false,
+  verb: WriteRequest["verb"] = "update",
 ): PreparedBody {
   const { known, problems } = kind.custom === undefined ? builtIn(kind, body) : custom(kind, body);
   const subject = `${kind.kind} in version "${kind.version}" cannot be handled as a ${kind.kind}`;
   const fatal = problems.find(({ unknownPath }) => unknownPath === undefined);
-  if (fatal !== undefined) throw badRequest(`${subject}: ${fatal.message}`);
+  const refusal = (detail: string): ApiError =>
+    verb === "patch"
+      ? invalid(kind, textAt(body, "metadata", "name") ?? "", [invalidValue("patch", "", detail)])
+      : badRequest(`${subject}: ${detail}`);
+  if (fatal !== undefined) throw refusal(fatal.message);
   const unknown = problems.slice(0, maxProblems).map(({ message }) => message);
   if (validation === "Strict" && unknown.length > 0) {
-    throw badRequest(`${subject}: strict decoding error: ${unknown.join(", ")}`);
+    throw refusal(`strict decoding error: ${unknown.join(", ")}`);
   }
   const undeclared = problems[0]?.unknownPath;
-  if (isApplied && undeclared !== undefined) throw undeclaredField(kind, body, undeclared);
+  if (verb === "apply" && undeclared !== undefined) throw undeclaredField(kind, body, undeclared);
   return {
     object: isBuiltIn(kind, "Secret") ? withEncodedStrings(known) : known,
     warnings: validation === "Ignore" ? [] : unknown,

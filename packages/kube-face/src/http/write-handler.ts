@@ -35,6 +35,7 @@ import {
   unsupportedMediaType,
 } from "./request-body.ts";
 import { spansNamespaces, type Target } from "./target.ts";
+import { checkWriteOptions } from "./write-options.ts";
 
 type Change = WriteRequest["change"];
 
@@ -52,6 +53,7 @@ export async function handleWrite(
   if ((verb === "create") !== isCollection || spansNamespaces(target)) throw notAllowed();
   const management = store.managementOf(kind, namespace);
   checkSubresourceIsWritable(target, management);
+  checkWriteOptions(request, verb === "apply");
 
   const body = await readBody(request);
   const name = target.name ?? nameOf(kind, asObject(body));
@@ -159,8 +161,8 @@ function checkedChange(
 ): Change {
   const { kind, subresource } = target;
   const { query } = request;
-  const prepare = (object: JsonObject, isApplied = false): JsonObject => {
-    const prepared = prepareBody(kind, object, query.get("fieldValidation"), isApplied);
+  const prepare = (object: JsonObject): JsonObject => {
+    const prepared = prepareBody(kind, object, query.get("fieldValidation"), verbOf(request));
     for (const warning of prepared.warnings) warnings.add(warning);
     return prepared.object;
   };
@@ -174,10 +176,7 @@ function checkedChange(
     throw badRequest("metadata.managedFields must be nil");
   }
   const sent = withMetadata(asObject(body), { managedFields: undefined });
-  const configuration = prepare(
-    subresource === "scale" ? scaleAsConfiguration(kind, sent) : sent,
-    true,
-  );
+  const configuration = prepare(subresource === "scale" ? scaleAsConfiguration(kind, sent) : sent);
   const writer = { kind, manager, subresource };
   return (shown) => {
     const applied = serverSideApply(shown, configuration, writer, isTrue(query, "force"));

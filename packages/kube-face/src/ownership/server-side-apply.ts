@@ -38,6 +38,7 @@ import {
   type Writer,
 } from "./managed-fields.ts";
 import { merge, prune } from "./merge.ts";
+import { hasOwner } from "./scale-entries.ts";
 import { partsOf, type Shape, shapeOf } from "./shape.ts";
 
 const lastAppliedKey = "kubectl.kubernetes.io/last-applied-configuration";
@@ -59,8 +60,13 @@ export function serverSideApply(
   const shape = shapeOf(writer.kind);
   const entries = entriesOf(live);
   const previous = entries.find((entry) => isEntryOf(entry, writer, "Apply"));
-  const others = entries.filter((entry) => entry !== previous);
   const applied = ownableBy(writer, fieldsIn(configuration, shape));
+  const others = entries.filter((entry) => entry !== previous);
+  const isScale = writer.subresource === "scale";
+  // kube-apiserver gives a count without an owner to a made-up manager, so that it is not overwritten by accident.
+  if (isScale && !hasOwner(entries, applied)) {
+    others.push(newEntry({ ...writer, manager: "before-first-apply" }, "Update", applied));
+  }
   const own = newEntry(writer, "Apply", applied);
   if (live === undefined)
     return withMetadata(configuration, { managedFields: encodeEntries([own]) });
@@ -84,7 +90,8 @@ export function serverSideApply(
     const remaining = conflicts
       .map((entry) => ({ ...entry, fields: difference(entry.fields, migrated) }))
       .filter(({ fields }) => !isEmptySet(fields));
-    if (remaining.length > 0) throw conflictError(remaining);
+    const version = isScale ? { apiVersion: "autoscaling/v1" } : {};
+    if (remaining.length > 0) throw conflictError(remaining.map((one) => ({ ...one, ...version })));
   }
 
   const isNoOp =

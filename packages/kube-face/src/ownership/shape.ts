@@ -107,6 +107,13 @@ function isPlainTimestamp({ name, type, isPointer }: Field): boolean {
   return type === "time" && !isPointer && name !== "creationTimestamp";
 }
 
+const scalarZeros = new Map<string, Json>([
+  ["string", ""],
+  ["int32", 0],
+  ["int64", 0],
+  ["bool", false],
+]);
+
 function fieldShape(field: Field): Shape {
   if (isPlainTimestamp(field)) return { isAtomic: true, zero: null };
   const { type, holds, ownedBy, isPointer, isOptional } = field;
@@ -114,6 +121,8 @@ function fieldShape(field: Field): Shape {
   const isAtomic = ownedBy === "atomic";
   if (holds === "map") return { isAtomic, element };
   if (holds === "one") {
+    const zero = isPointer || isOptional ? undefined : scalarZeros.get(type);
+    if (zero !== undefined) return { isAtomic: true, zero };
     if (jsonFieldsOf(type) === undefined) return { isAtomic: true };
     const struct: Shape = { isAtomic, field: (name) => typeShape(type).field?.(name) };
     return isPointer ? struct : { ...struct, zero: {} };

@@ -26,9 +26,12 @@ export function stripDefaults(
   if (isList(desired) && isList(shown) && isList(stored)) {
     const inShown = itemFinder(shown);
     const inStored = itemFinder(stored);
-    return desired.map((item, index) =>
-      stripDefaults(item, inShown(item, index), inStored(item, index)),
-    );
+    return desired.map((item, index) => {
+      const storedItem = inStored(item, index);
+      // An item that was only shown, such as a default toleration, cannot be derived again from a part of it.
+      if (storedItem === undefined) return item;
+      return stripDefaults(item, inShown(item, index), storedItem);
+    });
   }
   return desired;
 }
@@ -71,6 +74,9 @@ export function pinChangedDefaults(
       const kept = at(stripped, name);
       const derived = at(redefaulted, name);
       if (kept !== undefined) return pinChangedDefaults(kept, value, derived);
+      // A StatefulSet whose strategy has no stored type would get its `rollingUpdate` back.
+      const regainsSettings = "rollingUpdate" in redefaulted && !("rollingUpdate" in desired);
+      if (name === "type" && regainsSettings) return value;
       // A default that no longer applies is dropped, such as a node port after the Service's type changed.
       const isObsolete = derived === undefined && !stickyFields.has(name);
       return isObsolete || aliasFields.has(name) || isSame(value, derived) ? undefined : value;

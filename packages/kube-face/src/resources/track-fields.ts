@@ -1,13 +1,15 @@
 /** Decides the `managedFields` that an object has after a write. */
 
-import { withTypeDefaultsOnly } from "../defaults/with-defaults.ts";
-import { difference, intersection, isEmptySet, setOfPaths } from "../ownership/field-set.ts";
+import { withDecodingDefaults } from "../defaults/with-defaults.ts";
+import type { Kind } from "../kinds/kind.ts";
+import { type FieldSet, setOfPaths } from "../ownership/field-set.ts";
 import {
   decodeEntries,
   encodeEntries,
   entriesOf,
   recordUpdate,
 } from "../ownership/managed-fields.ts";
+import { afterScaling, hasOwner } from "../ownership/scale-entries.ts";
 import {
   canonicalJson,
   isList,
@@ -35,6 +37,9 @@ export function managedFieldsAfter(
 ): Json | undefined {
   const sent = at(desired, "metadata", "managedFields");
   const existing = at(before, "metadata", "managedFields");
+  if (verb === "apply" && subresource === "scale") {
+    return encodeEntries(afterScaling(entriesOf(desired), replicasOf(kind)));
+  }
   if (verb === "apply") return sent;
   if (verb === "internal") return existing;
 
@@ -44,27 +49,23 @@ export function managedFieldsAfter(
   const rewritten = isRewritten ? decodeEntries(sent) : undefined;
   const entries = isCleared ? [] : (rewritten ?? entriesOf(before));
   const writer = { kind, manager, subresource };
-  if (before === undefined) {
-    // The creator owns the defaults, but not what the server allocates or adds in admission.
-    const created = kind.custom === undefined ? withTypeDefaultsOnly(kind, desired) : after;
-    return encodeEntries(recordUpdate(entries, writer, {}, created));
-  }
+  // The writer owns the defaults, but not what the server allocates or adds in admission.
+  const written = kind.custom === undefined ? withDecodingDefaults(kind, desired) : after;
+  if (before === undefined) return encodeEntries(recordUpdate(entries, writer, {}, written));
   // As in Kubernetes, an object without entries is not tracked until its first apply.
   if (entries.length === 0) return undefined;
   const untracked = withMetadata(before, { managedFields: undefined });
   if (subresource !== "scale")
-    return encodeEntries(recordUpdate(entries, writer, untracked, after));
+    return encodeEntries(recordUpdate(entries, writer, untracked, written));
 
-  // kube-apiserver tracks a Scale as an object of its own. It records nothing if the replica count has no owner, and it
-  // takes the count away from updates of the parent even if the value stays the same.
-  const replicas = setOfPaths([replicasPathOf(kind).join(".")]);
-  if (entries.every(({ fields }) => isEmptySet(intersection(replicas, fields)))) return existing;
-  const released = entries.map((entry) =>
-    entry.operation === "Update" && entry.subresource === undefined
-      ? { ...entry, fields: difference(entry.fields, replicas) }
-      : entry,
-  );
-  return encodeEntries(recordUpdate(released, writer, untracked, after));
+  const replicas = replicasOf(kind);
+  // kube-apiserver records nothing if the replica count has no owner.
+  if (!hasOwner(entries, replicas)) return existing;
+  return encodeEntries(recordUpdate(afterScaling(entries, replicas), writer, untracked, after));
+}
+
+function replicasOf(kind: Kind): FieldSet {
+  return setOfPaths([replicasPathOf(kind).join(".")]);
 }
 
 /** Whether two manifests differ at most in the timestamps of their `managedFields`. Such a write is a no-op. */

@@ -6,6 +6,7 @@ import {
   type Json,
   type JsonObject,
   jsonTypeOf,
+  mapValues,
   plainText,
 } from "../values/json.ts";
 import { builtInKinds } from "../kinds/built-in-kinds.ts";
@@ -95,8 +96,21 @@ function* checkOne(
     jsonTypeOf(value) !== (type.startsWith("[") ? "array" : (jsonTypes[type] ?? "object"))
   ) {
     yield wrongType(value, goName(type), path, owner);
+  } else if (type === "int32" || type === "int64") {
+    if (!fitsInteger(value, type)) yield wrongType(value, type, path, owner);
+  } else if (type === "time" || type === "microTime") {
+    if (!timeSyntax.test(plainText(value))) yield { message: `${path} must be an RFC 3339 time` };
   } else if (type === "bytes") yield* checkBase64(plainText(value));
   else yield* checkFields(value, type, path);
+}
+
+const timeSyntax = /^\d{4}-\d\d-\d\dT\d\d?:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:\d\d)$/;
+
+function fitsInteger(value: Json, type: "int32" | "int64"): boolean {
+  const number = Number(plainText(value));
+  // The largest int64 rounds up to 2 ** 63 as a double.
+  const highest = type === "int32" ? 2 ** 31 - 1 : 2 ** 63;
+  return Number.isInteger(number) && number >= -highest - 1 && number <= highest;
 }
 
 function* checkBase64(lines: string): Generator<FieldProblem> {
@@ -137,6 +151,10 @@ export function knownFields(object: JsonObject, type: string): JsonObject {
 }
 
 function knownValue(value: Json, { type, holds }: Field): Json {
+  // Go decodes a null in a map of strings as an empty string. In YAML, that is `key:` without a value.
+  if (holds === "map" && isObject(value) && (type === "string" || type === "bytes")) {
+    return mapValues(value, (item) => item ?? "");
+  }
   if (jsonFieldsOf(type) === undefined) return value;
   if (isList(value)) {
     return value.map((item) => (isObject(item) ? knownFields(item, type) : item));

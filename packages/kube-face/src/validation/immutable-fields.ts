@@ -1,8 +1,9 @@
 /** Refuses the updates of Pods, Jobs and claims that a cluster refuses. */
 
 import type { InvalidField } from "../http/api-error.ts";
-import { isObject, isSame, type Json, type JsonObject, omit } from "../values/json.ts";
-import { at, listAt, objectAt, textAt } from "../values/read.ts";
+import { isSame, type Json, type JsonObject, omit } from "../values/json.ts";
+import { at, objectAt, textAt } from "../values/read.ts";
+import { checkPodUpdate } from "./pod-update.ts";
 import { forbiddenField } from "./problems.ts";
 
 type UpdateCheck = (
@@ -11,34 +12,8 @@ type UpdateCheck = (
   subresource: string | undefined,
 ) => readonly InvalidField[];
 
-/** Where a Pod may run. It can change until the Pod is scheduled. */
+/** Where a Job's Pods may run. It can change while the Job is suspended. */
 const placementFields = ["affinity", "nodeSelector", "schedulingGates", "tolerations"];
-
-const checkPodUpdate: UpdateCheck = (pod, before, subresource) => {
-  const mutable = ["activeDeadlineSeconds", "schedulingGates", "tolerations"];
-  const mutableInContainers = ["image"];
-  if (listAt(before, "spec", "schedulingGates").length > 0) mutable.push(...placementFields);
-  if (subresource === "ephemeralcontainers") mutable.push("ephemeralContainers");
-  if (subresource === "resize") {
-    mutable.push("resources");
-    mutableInContainers.push("resources", "resizePolicy");
-  }
-  const fixedPart = (object: JsonObject): Json => {
-    const containers = (field: string): Json =>
-      listAt(object, "spec", field).map((one) =>
-        isObject(one) ? omit(one, ...mutableInContainers) : one,
-      );
-    return {
-      ...omit(objectAt(object, "spec"), ...mutable),
-      containers: containers("containers"),
-      initContainers: containers("initContainers"),
-    };
-  };
-  if (isSame(fixedPart(pod), fixedPart(before))) return [];
-  const detail =
-    "pod updates may not change fields other than `spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` (only additions to existing tolerations),`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)";
-  return [forbiddenField("spec", detail)];
-};
 
 const checkJobUpdate: UpdateCheck = (job, before) => {
   const isSuspended = at(before, "spec", "suspend") === true;
@@ -46,9 +21,9 @@ const checkJobUpdate: UpdateCheck = (job, before) => {
     const template = objectAt(object, "spec", "template");
     return isSuspended ? omit(objectAt(template, "spec"), ...placementFields) : template;
   };
-  const changed = ["selector", "completionMode"].filter(
-    (name) => !isSame(at(job, "spec", name), at(before, "spec", name)),
-  );
+  const fixed = ["selector", "completionMode"];
+  if (at(job, "spec", "completionMode") !== "Indexed") fixed.push("completions");
+  const changed = fixed.filter((name) => !isSame(at(job, "spec", name), at(before, "spec", name)));
   if (!isSame(fixedTemplate(job), fixedTemplate(before))) changed.push("template");
   return changed.map((name) => ({
     field: `spec.${name}`,

@@ -73,6 +73,10 @@ function checkFinalizers(
     const detail = `no new finalizers can be added if the object is being deleted, found new finalizers []string{${names}}`;
     return [forbiddenField(field, detail)];
   }
+  const all = finalizersOf(object);
+  if (added.length > 0 && all.includes("orphan") && all.includes("foregroundDeletion")) {
+    return [invalidValue(field, all, "finalizer orphan and foregroundDeletion cannot be both set")];
+  }
   // Only the older built-in groups require a domain in a finalizer's name.
   const requiresDomain = kind.custom === undefined && ["", "apps", "batch"].includes(kind.group);
   return added.flatMap((name, index) => {

@@ -1,37 +1,88 @@
 /** Checks Services and Ingresses. */
 
+import { isIP } from "node:net";
 import type { InvalidField } from "../http/api-error.ts";
-import { plainText } from "../values/json.ts";
-import { at, listAt, numberAt, textAt } from "../values/read.ts";
-import { checkPort } from "./pod-spec.ts";
-import { type Check, checkOneOf, invalidValue, required, unsupported } from "./problems.ts";
+import { type Json, type JsonObject, plainText } from "../values/json.ts";
+import { at, listAt, numberAt, objectAt, textAt } from "../values/read.ts";
+import { checkLabels, checkText, dnsLabel } from "./names.ts";
+import { checkPort, checkPortReference, checkProtocol } from "./ports.ts";
+import {
+  type Check,
+  checkOneOf,
+  checkUnique,
+  duplicate,
+  forbiddenField,
+  invalidValue,
+  required,
+} from "./problems.ts";
+
+type Problems = Generator<InvalidField>;
 
 export const checkService: Check = (service, before) => {
-  const address = textAt(service, "spec", "clusterIP");
-  const old = textAt(before, "spec", "clusterIP");
-  const ports = listAt(service, "spec", "ports");
-  const type = at(service, "spec", "type");
-  const types = ["ClusterIP", "ExternalName", "LoadBalancer", "NodePort"];
-  const needsPorts = type !== "ExternalName" && at(service, "spec", "clusterIP") !== "None";
+  const spec = objectAt(service, "spec");
+  const type = spec["type"] ?? "";
   return [
-    ...(address === undefined || old === undefined || address === old
-      ? []
-      : [invalidValue("spec.clusterIPs[0]", [address], "may not change once set")]),
-    ...(ports.length === 0 && needsPorts ? [required("spec.ports")] : []),
-    ...ports.flatMap((port, index) => [
-      ...(ports.length > 1 && textAt(port, "name") === undefined
-        ? [required(`spec.ports[${index}].name`)]
-        : []),
-      ...checkPort(`spec.ports[${index}].port`, at(port, "port")),
-      ...checkOneOf(`spec.ports[${index}].protocol`, at(port, "protocol"), ["SCTP", "TCP", "UDP"]),
-      ...checkNodePort(`spec.ports[${index}].nodePort`, numberAt(port, "nodePort")),
-    ]),
-    ...(types.includes(plainText(type)) ? [] : [unsupported("spec.type", type ?? "", types)]),
-    ...(type === "ExternalName" && textAt(service, "spec", "externalName") === undefined
+    ...checkAddress(spec, textAt(before, "spec", "clusterIP")),
+    ...checkServicePorts(spec),
+    ...(before === undefined ? checkUnusedNodePorts(spec) : []),
+    ...checkLabels(spec["selector"], "spec.selector"),
+    ...checkOneOf("spec.type", type, ["ClusterIP", "ExternalName", "LoadBalancer", "NodePort"]),
+    ...(type === "ExternalName" && textAt(spec, "externalName") === undefined
       ? [required("spec.externalName")]
       : []),
   ];
 };
+
+function* checkAddress(spec: JsonObject, previous: string | undefined): Problems {
+  const field = "spec.clusterIPs[0]";
+  const address = textAt(spec, "clusterIP");
+  const { type } = spec;
+  if (address === undefined) return;
+  if (previous !== undefined && address !== previous) {
+    yield invalidValue(field, [address], "may not change once set");
+  } else if (address !== "None" && isIP(address) === 0) {
+    yield invalidValue(field, address, "must be a valid IP address");
+  } else if (address === "None" && (type === "NodePort" || type === "LoadBalancer")) {
+    yield invalidValue(field, address, `may not be set to 'None' for ${type} services`);
+  }
+}
+
+function* checkServicePorts(spec: JsonObject): Problems {
+  const ports = listAt(spec, "ports");
+  const needsPorts = spec["type"] !== "ExternalName" && spec["clusterIP"] !== "None";
+  if (ports.length === 0 && needsPorts) yield required("spec.ports");
+  yield* checkUnique(ports, "spec.ports", "name");
+  const seen = new Set<string>();
+  for (const [index, port] of ports.entries()) {
+    const path = `spec.ports[${index}]`;
+    const name = textAt(port, "name");
+    if (name !== undefined) yield* checkText(`${path}.name`, name, dnsLabel);
+    else if (ports.length > 1) yield required(`${path}.name`);
+    yield* checkServicePort(port, path);
+    const id = `${plainText(at(port, "port"))}/${plainText(at(port, "protocol"))}`;
+    if (seen.has(id)) yield duplicate(path, id);
+    seen.add(id);
+  }
+}
+
+function* checkServicePort(port: Json, path: string): Problems {
+  const target = at(port, "targetPort");
+  yield* checkPort(`${path}.port`, at(port, "port"));
+  yield* checkProtocol(`${path}.protocol`, at(port, "protocol"));
+  if (target !== undefined && target !== "")
+    yield* checkPortReference(`${path}.targetPort`, target);
+  yield* checkNodePort(`${path}.nodePort`, numberAt(port, "nodePort"));
+}
+
+/** An update that changes the type may keep the ports, so only a new Service is refused for them. */
+function* checkUnusedNodePorts(spec: JsonObject): Problems {
+  if (spec["type"] !== "ClusterIP") return;
+  for (const [index, port] of listAt(spec, "ports").entries()) {
+    if (numberAt(port, "nodePort") === 0) continue;
+    const detail = "may not be used when `type` is 'ClusterIP'";
+    yield forbiddenField(`spec.ports[${index}].nodePort`, detail);
+  }
+}
 
 function checkNodePort(field: string, port: number): readonly InvalidField[] {
   if (port === 0 || (port >= 30_000 && port <= 32_767)) return [];

@@ -6,12 +6,14 @@ import { schemaOf } from "../schema/custom-schema.ts";
 import { isObject, isSame, type JsonObject, omit, plainText } from "../values/json.ts";
 import { at, listAt, numberAt, objectAt } from "../values/read.ts";
 import { updateChecks } from "./immutable-fields.ts";
+import { checkLabelSelector } from "./label-selector.ts";
 import { checkMetadata } from "./metadata.ts";
 import { checkText, configKey } from "./names.ts";
 import { checkIngress, checkService } from "./network.ts";
 import {
   type Check,
   checkImmutable,
+  checkOneOf,
   checkRequired,
   forbiddenField,
   invalidValue,
@@ -63,18 +65,40 @@ async function validateContent(
   if (before !== undefined && isSame(contentOf(object), contentOf(before))) {
     return { problems: [], warnings: [] };
   }
-  const problems = checks[kind.kind]?.(object, before) ?? [];
+  const problems = newProblems(checks[kind.kind], object, before);
   if (before === undefined || isManaged) return { problems, warnings: [] };
   const changes = updateChecks[kind.kind]?.(object, before, subresource) ?? [];
   return { problems: [...problems, ...changes], warnings: [] };
 }
 
+/** A problem that the stored object already has does not keep it from being changed in other fields. */
+function newProblems(
+  check: Check | undefined,
+  object: JsonObject,
+  before: JsonObject | undefined,
+): readonly InvalidField[] {
+  const problems = check?.(object, before) ?? [];
+  if (before === undefined || problems.length === 0) return problems;
+  const identify = ({ field, message }: InvalidField): string => `${field}: ${message}`;
+  const known = new Set(check?.(before, before).map(identify));
+  return problems.filter((problem) => !known.has(identify(problem)));
+}
+
+function checkDataKey(object: JsonObject, field: string, key: string): readonly InvalidField[] {
+  const path = `${field}[${key}]`;
+  if (key === "." || key.startsWith("..")) {
+    return [invalidValue(path, key, "must not be '.' or start with '..'")];
+  }
+  if (field === "data" && at(object, "binaryData", key) !== undefined) {
+    return [invalidValue(path, key, "duplicate of key present in binaryData")];
+  }
+  return checkText(path, key, configKey);
+}
+
 const checkData: Check = (object, before) => {
   const fields = ["data", "binaryData"];
   const keys = fields.flatMap((field) =>
-    Object.keys(objectAt(object, field)).flatMap((key) =>
-      checkText(`${field}[${key}]`, key, configKey),
-    ),
+    Object.keys(objectAt(object, field)).flatMap((key) => checkDataKey(object, field, key)),
   );
   const isImmutable = at(before, "immutable") === true;
   const changed = fields.filter((field) => !isSame(object[field], before?.[field]));
@@ -112,8 +136,13 @@ const checkSecret: Check = (secret, before) => [
     .map((key) => required(`data[${key}]`)),
 ];
 
+const accessModes = ["ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod"];
+
 const checkClaim: Check = (claim) => [
   ...checkRequired(claim, "spec.accessModes", "at least 1 access mode is required"),
+  ...listAt(claim, "spec", "accessModes").flatMap((mode) =>
+    checkOneOf("spec.accessModes", mode, accessModes),
+  ),
   ...(at(claim, "spec", "resources", "requests", "storage") === undefined
     ? [required("spec.resources[storage]")]
     : []),
@@ -139,6 +168,14 @@ const checkAutoscaler: Check = (autoscaler) => {
   return [invalidValue("spec.maxReplicas", most, "must be greater than or equal to `minReplicas`")];
 };
 
+const checkBudget: Check = (budget) => {
+  const { selector, minAvailable, maxUnavailable } = objectAt(budget, "spec");
+  const problems = checkLabelSelector(selector, "spec.selector");
+  if (minAvailable === undefined || maxUnavailable === undefined) return problems;
+  const detail = "minAvailable and maxUnavailable cannot be both set";
+  return [...problems, invalidValue("spec", { minAvailable, maxUnavailable }, detail)];
+};
+
 const checkBinding: Check = (binding, before) =>
   before === undefined || isSame(before["roleRef"], binding["roleRef"])
     ? []
@@ -152,6 +189,9 @@ const checks: Readonly<Record<string, Check>> = {
   StorageClass: (object) => checkRequired(object, "provisioner"),
   HorizontalPodAutoscaler: checkAutoscaler,
   Ingress: checkIngress,
+  NetworkPolicy: (policy) =>
+    checkLabelSelector(at(policy, "spec", "podSelector"), "spec.podSelector"),
+  PodDisruptionBudget: checkBudget,
   Service: checkService,
   Role: checkRole,
   ClusterRole: checkRole,

@@ -1,12 +1,16 @@
 /** Checks the kinds that run Pods. */
 
 import type { InvalidField } from "../http/api-error.ts";
-import { isSame, type JsonObject, omit } from "../values/json.ts";
-import { at, listAt, numberAt, objectAt, textAt } from "../values/read.ts";
+import { isSame, type JsonObject, omit, plainText } from "../values/json.ts";
+import { at, listAt, objectAt, textAt } from "../values/read.ts";
+import { checkLabelSelector, selects } from "./label-selector.ts";
+import { checkLabels } from "./names.ts";
 import { checkPodSpec } from "./pod-spec.ts";
 import {
   type Check,
   checkImmutable,
+  checkNotNegative,
+  checkOneOf,
   forbiddenField,
   invalidValue,
   required,
@@ -22,10 +26,15 @@ const checkWorkload: Check = (object, before) => {
   );
   const restartPolicy = at(template, "spec", "restartPolicy");
   return [
-    ...checkReplicas(object),
+    ...checkNotNegative(object["spec"], "spec", [
+      "replicas",
+      "minReadySeconds",
+      "revisionHistoryLimit",
+    ]),
     ...(selector === undefined
       ? [required("spec.selector")]
       : checkSelector(object, selector as JsonObject)),
+    ...checkLabels(at(template, "metadata", "labels"), "spec.template.labels"),
     ...checkPodSpec(template["spec"], "spec.template.spec", claims),
     ...(restartPolicy === undefined || restartPolicy === "Always"
       ? []
@@ -34,20 +43,22 @@ const checkWorkload: Check = (object, before) => {
   ];
 };
 
-function checkReplicas(object: JsonObject): readonly InvalidField[] {
-  const replicas = numberAt(object, "spec", "replicas");
-  const detail = "must be greater than or equal to 0";
-  return replicas < 0 ? [invalidValue("spec.replicas", replicas, detail)] : [];
-}
-
-/** The selector must match the labels of the Pod template. */
 function checkSelector(object: JsonObject, selector: JsonObject): readonly InvalidField[] {
-  const wanted = Object.entries(objectAt(selector, "matchLabels"));
+  const wanted = Object.keys(objectAt(selector, "matchLabels"));
   if (wanted.length === 0 && listAt(selector, "matchExpressions").length === 0) {
     return [invalidValue("spec.selector", selector, "empty selector is invalid for deployment")];
   }
+  return checkTemplateIsSelected(object, selector);
+}
+
+function checkTemplateIsSelected(
+  object: JsonObject,
+  selector: JsonObject,
+): readonly InvalidField[] {
+  const problems = checkLabelSelector(selector, "spec.selector");
+  if (problems.length > 0) return problems;
   const labels = objectAt(object, "spec", "template", "metadata", "labels");
-  if (wanted.every(([key, value]) => labels[key] === value)) return [];
+  if (selects(selector, labels)) return [];
   const detail = "`selector` does not match template `labels`";
   return [invalidValue("spec.template.metadata.labels", labels, detail)];
 }
@@ -56,12 +67,21 @@ function checkJobSpec(spec: JsonObject, path: string): readonly InvalidField[] {
   const field = `${path}.template.spec`;
   const alwaysRestarts = at(spec, "template", "spec", "restartPolicy") === "Always";
   return [
+    ...checkNotNegative(spec, path, ["parallelism", "completions", "backoffLimit"]),
+    ...checkLabels(at(spec, "template", "metadata", "labels"), `${path}.template.labels`),
     ...checkPodSpec(at(spec, "template", "spec"), field),
     ...(alwaysRestarts
       ? [required(`${field}.restartPolicy`, 'valid values: "OnFailure", "Never"')]
       : []),
   ];
 }
+
+const checkJob: Check = (job) => {
+  const spec = objectAt(job, "spec");
+  const problems = checkJobSpec(spec, "spec");
+  if (spec["selector"] === undefined) return [required("spec.selector"), ...problems];
+  return [...checkTemplateIsSelected(job, objectAt(spec, "selector")), ...problems];
+};
 
 function checkSchedule(schedule: string | undefined): readonly InvalidField[] {
   if (schedule === undefined) return [required("spec.schedule")];
@@ -85,19 +105,40 @@ const checkStatefulSet: Check = (set, before) => {
   const detail = `updates to statefulset spec for fields other than '${mutable.join("', '")}' and 'minReadySeconds' are forbidden`;
   return [
     ...checkWorkload(set, undefined),
+    ...checkSetStrategy(objectAt(set, "spec", "updateStrategy")),
     ...(isSame(fixedPart(set), fixedPart(before ?? set)) ? [] : [forbiddenField("spec", detail)]),
   ];
 };
 
-function checkStrategy(deployment: JsonObject): readonly InvalidField[] {
+function checkSetStrategy({ type, rollingUpdate }: JsonObject): readonly InvalidField[] {
+  const path = "spec.updateStrategy";
+  if (type !== "OnDelete" || rollingUpdate === undefined) {
+    return checkOneOf(path, type, ["OnDelete", "RollingUpdate"]);
+  }
+  const detail = "only allowed for updateStrategy 'RollingUpdate'";
+  return [invalidValue(`${path}.rollingUpdate`, rollingUpdate, detail)];
+}
+
+function* checkStrategy(deployment: JsonObject): Generator<InvalidField> {
+  const path = "spec.strategy.rollingUpdate";
   const { type, rollingUpdate } = objectAt(deployment, "spec", "strategy");
-  if (type !== "Recreate" || rollingUpdate === undefined) return [];
-  return [
-    forbiddenField(
-      "spec.strategy.rollingUpdate",
-      "may not be specified when strategy `type` is 'Recreate'",
-    ),
-  ];
+  yield* checkOneOf("spec.strategy", type, ["Recreate", "RollingUpdate"]);
+  if (rollingUpdate === undefined) return;
+  if (type === "Recreate") {
+    yield forbiddenField(path, "may not be specified when strategy `type` is 'Recreate'");
+    return;
+  }
+  const limits = ["maxSurge", "maxUnavailable"];
+  yield* checkNotNegative(rollingUpdate, path, limits);
+  for (const name of limits) {
+    const text = textAt(rollingUpdate, name);
+    if (text === undefined || /^\d+%$/.test(text)) continue;
+    const detail = "a valid percent string must be a numeric string followed by an ending '%'";
+    yield invalidValue(`${path}.${name}`, text, detail);
+  }
+  if (limits.every((name) => Number.parseInt(plainText(at(rollingUpdate, name)), 10) === 0)) {
+    yield invalidValue(`${path}.maxUnavailable`, 0, "may not be 0 when `maxSurge` is 0");
+  }
 }
 
 export const workloadChecks: Readonly<Record<string, Check>> = {
@@ -109,7 +150,7 @@ export const workloadChecks: Readonly<Record<string, Check>> = {
   ReplicaSet: checkWorkload,
   StatefulSet: checkStatefulSet,
   DaemonSet: checkWorkload,
-  Job: (job) => checkJobSpec(objectAt(job, "spec"), "spec"),
+  Job: checkJob,
   CronJob: (job) => [
     ...checkSchedule(textAt(job, "spec", "schedule")),
     ...checkJobSpec(objectAt(job, "spec", "jobTemplate", "spec"), "spec.jobTemplate.spec"),

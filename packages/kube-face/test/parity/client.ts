@@ -127,3 +127,4 @@ export function deployment(name: string, spec: object = {}, container: object = 
 
 export const deployments = "/apis/apps/v1/namespaces/default/deployments";
 export const pods = "/api/v1/namespaces/default/pods";
+export const services = "/api/v1/namespaces/default/services";

@@ -15,9 +15,7 @@ import {
   mergePatch,
   watch,
 } from "../support.ts";
-import { Client, deployment, deployments, uniqueName } from "./client.ts";
-
-const services = "/api/v1/namespaces/default/services";
+import { Client, deployment, deployments, services, uniqueName } from "./client.ts";
 
 /** @param cluster Another user of the cluster. */
 export function managedTests(kubeconfig: string, cluster: Client): void {

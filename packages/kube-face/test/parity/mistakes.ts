@@ -3,7 +3,16 @@
 import { expect, test } from "vitest";
 import { textAt } from "../../src/values/read.ts";
 import { configMap, configMaps } from "../support.ts";
-import { type Client, pods, podSpec, type Reply, uniqueName } from "./client.ts";
+import {
+  type Client,
+  deployment,
+  deployments,
+  pods,
+  podSpec,
+  type Reply,
+  services,
+  uniqueName,
+} from "./client.ts";
 
 const jobs = "/apis/batch/v1/namespaces/default/jobs";
 const claims = "/api/v1/namespaces/default/persistentvolumeclaims";
@@ -70,9 +79,88 @@ export function mistakeTests(client: Client): void {
       { env: [{ name: "A", value: "a", valueFrom: { fieldRef: { fieldPath: "metadata.name" } } }] },
     ],
     ["ports[0].name", { ports: [{ name: "a".repeat(21), containerPort: 80 }] }],
+    ["at least one letter", { ports: [{ name: "80", containerPort: 80 }] }],
+    ["ports[0].protocol", { ports: [{ containerPort: 80, protocol: "tcp" }] }],
+    [
+      "ports[1].name: Duplicate",
+      { ports: [80, 81].map((containerPort) => ({ name: "a", containerPort })) },
+    ],
+    ["env[0].name", { env: [{ name: "A=B" }] }],
+    ["secretKeyRef.key", { env: [{ name: "A", valueFrom: { secretKeyRef: { name: "a" } } }] }],
+    ["envFrom", { envFrom: [{}] }],
+    ["httpGet.port", { readinessProbe: { httpGet: { path: "/" } } }],
+    ["successThreshold", { livenessProbe: { tcpSocket: { port: 80 }, successThreshold: 2 } }],
+    ["lifecycle.preStop", { lifecycle: { preStop: {} } }],
+    ["limits[cpu]", { resources: { limits: { cpu: "-1" } } }],
+    ["limits[gpu]", { resources: { limits: { gpu: "1" } } }],
   ])("an invalid container: %s", async (field, container) => {
     const pod = { metadata: { name: uniqueName("pod") }, spec: podSpec(container) };
     expectInvalid(await client.send("POST", pods, pod), field);
+  });
+
+  test.each([
+    ["volumes[1].name: Duplicate", pods, { ...podSpec(), volumes: [{ name: "a" }, { name: "a" }] }],
+    ["secret.secretName", pods, { ...podSpec(), volumes: [{ name: "a", secret: {} }] }],
+    [
+      "initContainers[0].name",
+      pods,
+      { ...podSpec(), initContainers: [{ name: "web", image: "a" }] },
+    ],
+    ["spec.nodeSelector", pods, { ...podSpec(), nodeSelector: { a: "b c" } }],
+    [
+      "tolerations[0].operator",
+      pods,
+      { ...podSpec(), tolerations: [{ operator: "Exists", value: "a" }] },
+    ],
+    [
+      "spec.ports[1]: Duplicate",
+      services,
+      {
+        ports: [
+          { name: "a", port: 80 },
+          { name: "b", port: 80 },
+        ],
+      },
+    ],
+    ["targetPort", services, { ports: [{ port: 80, targetPort: 70_000 }] }],
+    ["nodePort: Forbidden", services, { ports: [{ port: 80, nodePort: 30_001 }] }],
+    ["spec.clusterIPs[0]", services, { ports: [{ port: 80 }], clusterIP: "none" }],
+    ["spec.parallelism", jobs, { ...jobSpec("web"), parallelism: -1 }],
+    ["does not match template", jobs, { ...jobSpec("web"), selector: { matchLabels: { a: "b" } } }],
+  ])("an invalid spec: %s", async (field, path, spec) => {
+    const object = { metadata: { name: uniqueName("object") }, spec };
+    expectInvalid(await client.send("POST", path, object), field);
+  });
+
+  test.each([
+    [{ operator: "In", values: ["web", "api"] }, 201],
+    [{ operator: "In", values: ["api"] }, 422],
+    [{ operator: "NotIn", values: ["api"] }, 201],
+    [{ operator: "NotIn", values: ["web"] }, 422],
+    [{ operator: "NotIn" }, 422],
+    [{ operator: "Exists" }, 201],
+    [{ operator: "DoesNotExist" }, 422],
+    [{ operator: "Equals", values: ["api"] }, 422],
+  ])("a selector with the expression %j gives %i", async (expression, status) => {
+    const selector = { matchExpressions: [{ key: "app", ...expression }] };
+    const object = deployment(uniqueName("web"), { selector });
+    expect((await client.send("POST", deployments, object)).status).toBe(status);
+  });
+
+  const toleration = { key: "a", operator: "Exists", effect: "NoExecute" };
+  const gated = { schedulingGates: [{ name: "a" }], nodeSelector: { a: "b" } };
+  test.each([
+    ["tolerations", { tolerations: [toleration] }, null, [{ ...toleration, tolerationSeconds: 5 }]],
+    ["schedulingGates", gated, [{ name: "a" }, { name: "b" }], null],
+    ["nodeSelector", gated, { a: "c" }, { c: "d" }],
+    ["activeDeadlineSeconds", { activeDeadlineSeconds: 9 }, 10, 8],
+  ])("a Pod's %s can change in one direction only", async (field, spec, refused, allowed) => {
+    const name = uniqueName("pod");
+    await client.ok("POST", pods, { metadata: { name }, spec: { ...podSpec(), ...spec } });
+    const change = (value: unknown) =>
+      client.patch(`${pods}/${name}`, { spec: { [field]: value } });
+    expectInvalid(await change(refused), `spec.${field}`);
+    expect((await change(allowed)).status).toBe(200);
   });
 
   const claim = { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: "1Gi" } } };

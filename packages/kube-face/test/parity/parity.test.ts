@@ -10,6 +10,7 @@ import { customResourceTests } from "./custom-resources.ts";
 import { differentialTests } from "./differential.ts";
 import { managedTests } from "./managed.ts";
 import { mistakeTests } from "./mistakes.ts";
+import { patchTests } from "./patches.ts";
 import { retentionTests } from "./retention.ts";
 import { wireTests } from "./wire.ts";
 
@@ -32,6 +33,9 @@ for (const [name, client] of Object.entries({ "this server": simulated, "kube-ap
   describe.skipIf(client === real && !plane)(`on ${name}`, () => {
     describe("wire protocol", () => {
       wireTests(client);
+    });
+    describe("patches", () => {
+      patchTests(client);
     });
     describe("server-side apply", () => {
       applyTests(client);

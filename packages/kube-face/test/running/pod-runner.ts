@@ -18,7 +18,7 @@ import {
 import { onTestFinished } from "vitest";
 import type { KubeFaceOptions } from "../../src/index.ts";
 import { type JsonObject, parseJson } from "../../src/values/json.ts";
-import { objectAt } from "../../src/values/read.ts";
+import { listAt, objectAt, textAt } from "../../src/values/read.ts";
 import { Client } from "../parity/client.ts";
 import { serve } from "../support.ts";
 
@@ -59,7 +59,9 @@ export class PodRunner implements Driver {
       throw new BackendError("invalid_manifest", `not supported: ${refused.join(", ")}`, {
         field: refused[0],
       });
-    return { warnings: Object.values(objectAt(spec, "nodeSelector")).map(String) };
+    return {
+      warnings: listAt(spec, "dnsConfig", "options").map((one) => textAt(one, "name") ?? ""),
+    };
   }
 
   /** As in a real system, a put during a pending delete starts the Pod again. */

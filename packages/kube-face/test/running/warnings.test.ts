@@ -28,7 +28,7 @@ test.each([
   ["?dryRun=All", 0],
 ])("a warning stays one header of text, with the query '%s'", async (query, stored) => {
   const { store, client } = await serveRunner();
-  const spec = { ...podSpec(), nodeSelector: { a: 'größe "x"\\\r\nset-cookie: a' } };
+  const spec = { ...podSpec(), dnsConfig: { options: [{ name: 'größe "x"\\\r\nset-cookie: a' }] } };
   const { status, warnings } = await client.send("POST", pods + query, {
     metadata: { name: "a" },
     spec,
