@@ -5,6 +5,7 @@ import { BackendError, managedBy, type StoreBackend } from "@engenho/sdk";
 import type { Terminal } from "./command.ts";
 import type { Kind } from "./kinds/kind.ts";
 import { kubeKinds } from "./kinds/kube-kinds.ts";
+import { apiOver } from "./kinds/requests.ts";
 import { withSystemKinds } from "./kinds/system-kinds.ts";
 import { defaultNamespace as fallbackNamespace, type OpenMode } from "./open-options.ts";
 import { useUrlAdvice, withLockAdvice } from "./open-reader.ts";
@@ -34,7 +35,7 @@ export async function clientOf(store: StoreBackend, options?: KubeApiOptions): P
   return {
     seesExternalWrites: externalWrites,
     defaultNamespace,
-    kinds: async () => withSystemKinds(store, await kubeKinds(api.fetch, kindOptions)),
+    kinds: async () => withSystemKinds(store, await kubeKinds(api, kindOptions)),
     [Symbol.asyncDispose]: () => api.close(),
   };
 }
@@ -78,7 +79,7 @@ async function serverClient(address: string, terminal: Terminal): Promise<Client
   return {
     seesExternalWrites: true,
     defaultNamespace,
-    kinds: () => kubeKinds(fetch, { defaultNamespace }),
+    kinds: () => kubeKinds(apiOver(fetch), { defaultNamespace }),
     [Symbol.asyncDispose]: async () => {},
   };
 }

@@ -1,6 +1,5 @@
 /** The plugins that this command can use. */
 
-import { plugin as directoryPlugin } from "@engenho/backend-fs";
 import { plugin as memoryPlugin } from "@engenho/sdk";
 import { PluginRegistry } from "@engenho/sdk/plugins";
 import type { Option } from "./command.ts";
@@ -22,7 +21,10 @@ export const backendOption: Option = {
 
 /** @throws BackendError `invalid_reference` for an entry that is not `scheme=module`. */
 export function pluginsOf({ backends, environment }: PluginSources): PluginRegistry {
-  const imported = { "@engenho/backend-fs": directoryPlugin, "@engenho/sdk": memoryPlugin };
+  const imported = {
+    "@engenho/backend-fs": async () => (await import("@engenho/backend-fs")).plugin,
+    "@engenho/sdk": memoryPlugin,
+  };
   return new PluginRegistry({ from: import.meta.url, backends, environment, imported });
 }
 

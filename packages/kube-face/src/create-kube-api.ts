@@ -3,7 +3,13 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Writable } from "node:stream";
 import type { StoreBackend } from "@engenho/sdk";
-import { type KubeRequest, serveHttp, serveInProcess } from "./http/transport.ts";
+import {
+  type KubeReply,
+  type KubeRequest,
+  replyInProcess,
+  serveHttp,
+  serveInProcess,
+} from "./http/transport.ts";
 import { Cleaner } from "./resources/cleaner.ts";
 import { ObjectStore } from "./resources/object-store.ts";
 import { Controllers } from "./workloads/controllers.ts";
@@ -28,6 +34,8 @@ export interface KubeApi extends AsyncDisposable {
   readonly handle: (request: IncomingMessage, response: ServerResponse) => void;
   /** Sends a request from within this process. */
   readonly fetch: (path: string, request?: KubeRequest) => Promise<Response>;
+  /** Like `fetch`, but waits for the whole body and returns it as text. It is faster, because it creates no `Response`. */
+  readonly send: (path: string, request?: KubeRequest) => Promise<KubeReply>;
   /** Ends every watch. The store stays open. Safe to call more than once. */
   close(): Promise<void>;
 }
@@ -71,6 +79,7 @@ export async function createKubeApi(
       void serveHttp(context, request, response);
     },
     fetch: (path, request = {}) => serveInProcess(context, path, request, track),
+    send: (path, request = {}) => replyInProcess(context, path, request, track),
     close,
     [Symbol.asyncDispose]: close,
   };

@@ -1,7 +1,6 @@
 /** Serves a store as a Kubernetes API. */
 
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
-import { createServer as createTlsServer } from "node:https";
+import type { IncomingMessage, Server, ServerResponse } from "node:http";
 import type { AddressInfo, Socket } from "node:net";
 import { BackendError, type StoreBackend } from "@engenho/sdk";
 import { createKubeApi } from "./create-kube-api.ts";
@@ -48,8 +47,11 @@ export async function createKubeFace(
     }
     api.handle(request, response);
   };
+  // Importing these takes a while, and `createKubeApi` alone does not need them.
   const server: Server =
-    tls === undefined ? createServer(listener) : createTlsServer(tls, listener);
+    tls === undefined
+      ? (await import("node:http")).createServer(listener)
+      : (await import("node:https")).createServer(tls, listener);
   // Clients keep idle connections longer than Node's default, and would send requests on closed ones.
   server.keepAliveTimeout = 120_000;
   // Node tracks a TLS connection only after its handshake, so close() needs its own list.

@@ -2,6 +2,6 @@
 
 export { createKubeApi, type KubeApi, type KubeApiOptions } from "./create-kube-api.ts";
 export { createKubeFace, type KubeFace } from "./create-kube-face.ts";
-export type { KubeRequest } from "./http/transport.ts";
+export type { KubeReply, KubeRequest } from "./http/transport.ts";
 export type { KubeFaceOptions } from "./kube-face-options.ts";
 export { workloadKinds } from "./workloads/controllers.ts";

@@ -19,3 +19,18 @@ test("closing the API ends in-process watches", async () => {
   const watch = await api.fetch(`${configMaps}?watch=true`);
   await Promise.all([expect(watch.text()).rejects.toThrow("aborted"), api.close()]);
 });
+
+test("send returns what fetch does, and closing the API ends its wait for a watch", async () => {
+  await using store = await createInMemoryBackend();
+  const api = await createKubeApi(store);
+  const watch = api.send(`${configMaps}?watch=true`);
+  const path = "/api/v1/endpoints";
+  const response = await api.fetch(path);
+  expect(await api.send(path)).toEqual({
+    status: 200,
+    warnings: [response.headers.get("warning")],
+    text: await response.text(),
+  });
+  await api.send(configMaps);
+  await Promise.all([expect(watch).rejects.toThrow("Premature close"), api.close()]);
+});

@@ -120,7 +120,7 @@ function namesOf(kind: string, group: string): KindNames {
 async function builtInKinds(): Promise<readonly KindNames[]> {
   await using empty = await createInMemoryBackend();
   await using api = await createKubeApi(empty);
-  return withSystemKinds(empty, await kubeKinds(api.fetch, { defaultNamespace }));
+  return withSystemKinds(empty, await kubeKinds(api, { defaultNamespace }));
 }
 
 /** The kinds that the store's system serves, that its definitions declare, and of which it has resources. */

@@ -2,12 +2,11 @@
 
 import { Readable } from "node:stream";
 import type { ReadableStream } from "node:stream/web";
-import type { KubeApi, KubeRequest } from "@engenho/kube-face";
+import type { KubeReply } from "@engenho/kube-face";
 import { BackendError, type ManifestValue, readJson, writeJson } from "@engenho/sdk";
 import { UsageError } from "../command.ts";
 import type { Kind, KindEvent, Query } from "./kind.ts";
-
-type Fetch = KubeApi["fetch"];
+import { type Api, checked, requestJson, requestStream } from "./requests.ts";
 
 interface Discovery {
   readonly items: readonly {
@@ -41,9 +40,9 @@ interface KindOptions {
   readonly skipsGracePeriod?: (namespace: string) => boolean;
 }
 
-export async function kubeKinds(fetch: Fetch, options: KindOptions): Promise<readonly Kind[]> {
+export async function kubeKinds(api: Api, options: KindOptions): Promise<readonly Kind[]> {
   const documents = await Promise.all(
-    ["/api", "/apis"].map((path) => requestJson<Discovery>(fetch, path, asDiscovery)),
+    ["/api", "/apis"].map((path) => requestJson<Discovery>(api, path, asDiscovery)),
   );
   return documents
     .flatMap(({ items }) => items)
@@ -51,7 +50,7 @@ export async function kubeKinds(fetch: Fetch, options: KindOptions): Promise<rea
       versions.flatMap(({ version, resources }) =>
         resources
           .filter(({ verbs }) => verbs.includes("update"))
-          .map((one) => kubeKind(fetch, { ...options, group, version }, one)),
+          .map((one) => kubeKind(api, { ...options, group, version }, one)),
       ),
     );
 }
@@ -62,7 +61,7 @@ interface KindContext extends KindOptions {
 }
 
 function kubeKind(
-  fetch: Fetch,
+  api: Api,
   { group, version, defaultNamespace, skipsGracePeriod }: KindContext,
   found: Discovered,
 ): Kind {
@@ -86,26 +85,25 @@ function kubeKind(
     async apply({ ref, json = "" }, namespace) {
       const body = !isNamespaced && ref.namespace !== undefined ? withoutNamespace(json) : json;
       const query = { namespace, ...ref };
-      const before = await send(fetch, pathOf(query))
-        .then(versionOf)
-        .catch((error: unknown) => {
-          if (!BackendError.is(error, "not_found")) throw error;
-        });
+      const current = await api.send(pathOf(query));
+      const before =
+        current.status === 404 ? undefined : versionOf(checked(current, pathOf(query)));
       const path = pathOf(query, {
         fieldManager: "engenho",
         force: "true",
         fieldValidation: "Strict",
       });
       const headers = { "content-type": "application/apply-patch+yaml" };
-      const response = await send(fetch, path, { method: "PATCH", headers, body });
-      const isSame = before === (await versionOf(response));
-      const result = before === undefined ? "created" : isSame ? "unchanged" : "configured";
-      return { result, warnings: warningsOf(response) };
+      const reply = checked(await api.send(path, { method: "PATCH", headers, body }), path);
+      const warnings = warningsOf(reply);
+      if (before === undefined) return { result: "created", warnings };
+      return { result: before === versionOf(reply) ? "unchanged" : "configured", warnings };
     },
-    table: (query) => requestJson(fetch, pathOf(query), asTable),
+    table: (query) => requestJson(api, pathOf(query), asTable),
     async text(query, format) {
       if (format === "hcl") throw new UsageError("--output hcl works only for jobs.nomad");
-      return (await send(fetch, pathOf(query))).text();
+      const path = pathOf(query);
+      return checked(await api.send(path), path).text;
     },
     async *watch({ name, ...query }, form, signal) {
       const path = pathOf(query, {
@@ -114,19 +112,19 @@ function kubeKind(
         allowWatchBookmarks: "true",
         ...(name && { fieldSelector: `metadata.name=${name}` }),
       });
-      yield* eventsOf(await send(fetch, path, form === "table" ? asTable : {}), signal);
+      yield* eventsOf(await requestStream(api, path, form === "table" ? asTable : {}), signal);
     },
     async delete(query) {
       const isImmediate = skipsGracePeriod?.(query.namespace ?? defaultNamespace) === true;
       const path = pathOf(query, isImmediate ? { gracePeriodSeconds: "0" } : {});
-      await requestJson(fetch, path, { method: "DELETE" });
+      await requestJson(api, path, { method: "DELETE" });
     },
   };
 }
 
 /** Returns text that changes when a write changes the object. A running Pod also gets a new resourceVersion with each status. */
-async function versionOf(response: Response): Promise<string> {
-  const { apiVersion, kind, metadata, spec } = (await response.json()) as {
+function versionOf({ text }: KubeReply): string {
+  const { apiVersion, kind, metadata, spec } = JSON.parse(text) as {
     apiVersion: string;
     kind: string;
     metadata: { resourceVersion: string };
@@ -137,8 +135,8 @@ async function versionOf(response: Response): Promise<string> {
 }
 
 /** Reads `Warning: 299 - "text"` headers, whose bytes are UTF-8. */
-function warningsOf({ headers }: Response): readonly string[] {
-  const matches = (headers.get("warning") ?? "").matchAll(/299 - "((?:[^"\\]|\\.)*)"/g);
+function warningsOf({ warnings }: KubeReply): readonly string[] {
+  const matches = warnings.join().matchAll(/299 - "((?:[^"\\]|\\.)*)"/g);
   return [...matches].map(([, quoted = ""]) =>
     Buffer.from(quoted.replaceAll(/\\(.)/g, "$1"), "latin1").toString(),
   );
@@ -177,19 +175,4 @@ async function* eventsOf({ body }: Response, signal: AbortSignal): AsyncIterable
     if (signal.aborted) return;
     throw new BackendError("unavailable", "the connection to the server was lost", { cause });
   }
-}
-
-/** @throws BackendError with the server's message if the request fails. */
-async function send(fetch: Fetch, path: string, request?: KubeRequest): Promise<Response> {
-  const response = await fetch(path, request);
-  if (response.ok) return response;
-  const text = await response.text();
-  const { message = `HTTP ${response.status} for ${path}` } = text.startsWith("{")
-    ? JSON.parse(text)
-    : {};
-  throw new BackendError(response.status === 404 ? "not_found" : "invalid_manifest", message);
-}
-
-async function requestJson<T>(fetch: Fetch, path: string, request?: KubeRequest): Promise<T> {
-  return (await (await send(fetch, path, request)).json()) as T;
 }

@@ -1,7 +1,6 @@
 /** Sends requests to a running `engenho serve`. */
 
-import { request as httpRequest, type IncomingMessage } from "node:http";
-import { request as httpsRequest } from "node:https";
+import type { IncomingMessage } from "node:http";
 import { Readable } from "node:stream";
 import type { KubeApi } from "@engenho/kube-face";
 import { BackendError } from "@engenho/sdk";
@@ -29,7 +28,9 @@ export async function connectToServer(
   if (url === null)
     throw new BackendError("invalid_reference", "invalid server URL: use http://127.0.0.1:8001");
   const { ca, token } = await credentialsFor(url, environment);
-  const send = url.protocol === "https:" ? httpsRequest : httpRequest;
+  // Importing these loads all of Node's HTTP clients, which a command on a local store does not need.
+  const { request: send } =
+    url.protocol === "https:" ? await import("node:https") : await import("node:http");
   const authorization = token === undefined ? {} : { authorization: `Bearer ${token}` };
   // The kubeconfig of `engenho serve` holds the server's own certificate, which need not be a root.
   const trust = ca === undefined ? {} : { ca, allowPartialTrustChain: true };

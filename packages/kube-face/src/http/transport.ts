@@ -2,6 +2,7 @@
 
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { PassThrough, Readable, type Writable } from "node:stream";
+import { text as readText } from "node:stream/consumers";
 import { maxRequestBytes } from "../values/limits.ts";
 import { tooLarge } from "./api-error.ts";
 import type { ApiContext, ApiResponse } from "./exchange.ts";
@@ -78,7 +79,7 @@ function warningHeaders(warnings: readonly string[] = []): readonly string[] {
   });
 }
 
-/** A request for `KubeApi.fetch`. */
+/** A request for `KubeApi.fetch` or `KubeApi.send`. */
 export interface KubeRequest {
   /** Default: `GET`. */
   readonly method?: string;
@@ -88,17 +89,23 @@ export interface KubeRequest {
   readonly body?: string | Uint8Array;
 }
 
-type ResponseBody = ConstructorParameters<typeof Response>[0];
+/** A complete response, from `KubeApi.send`. */
+export interface KubeReply {
+  /** The HTTP status code. */
+  readonly status: number;
+  /** The value of each `Warning` header, such as `299 - "text"`. */
+  readonly warnings: readonly string[];
+  /** The body, decoded as UTF-8. */
+  readonly text: string;
+}
 
-/** @param onStream Receives the stream of a watch, so that the caller can end it. */
-export async function serveInProcess(
+function routeInProcess(
   context: ApiContext,
   url: string,
   { method = "GET", headers = {}, body = "" }: KubeRequest,
-  onStream: (stream: Writable) => void,
-): Promise<Response> {
+): Promise<ApiResponse> {
   const sent = new Map(Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value]));
-  const result = await route(context, url, {
+  return route(context, url, {
     method: method.toUpperCase(),
     header: (name) => sent.get(name),
     async bytes() {
@@ -107,6 +114,35 @@ export async function serveInProcess(
       return bytes;
     },
   });
+}
+
+/** @param onStream Receives the stream of a watch, so that the caller can end it. */
+export async function replyInProcess(
+  context: ApiContext,
+  url: string,
+  request: KubeRequest,
+  onStream: (stream: Writable) => void,
+): Promise<KubeReply> {
+  const { code, body, warnings } = await routeInProcess(context, url, request);
+  const head = { status: code, warnings: warningHeaders(warnings) };
+  if (typeof body === "string") return { ...head, text: body };
+  if (typeof body !== "function") return { ...head, text: new TextDecoder().decode(body) };
+  const stream = new PassThrough();
+  onStream(stream);
+  body(stream);
+  return { ...head, text: await readText(stream) };
+}
+
+type ResponseBody = ConstructorParameters<typeof Response>[0];
+
+/** @param onStream Receives the stream of a watch, so that the caller can end it. */
+export async function serveInProcess(
+  context: ApiContext,
+  url: string,
+  request: KubeRequest,
+  onStream: (stream: Writable) => void,
+): Promise<Response> {
+  const result = await routeInProcess(context, url, request);
   const init = {
     status: result.code,
     headers: [

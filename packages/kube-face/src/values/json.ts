@@ -83,7 +83,23 @@ export function plainText(value: Json | undefined): string {
 
 /** Returns a copy without the named fields. */
 export function omit(object: JsonObject, ...names: readonly string[]): JsonObject {
-  return Object.fromEntries(Object.entries(object).filter(([name]) => !names.includes(name)));
+  const rest: JsonObject = {};
+  for (const name of Object.keys(object)) {
+    if (!names.includes(name)) setField(rest, name, object[name]);
+  }
+  return rest;
+}
+
+/** Requests cannot have a field named `__proto__`, but a manifest that was written to the store directly can. */
+function setField(object: JsonObject, name: string, value: Json | undefined): void {
+  if (name !== "__proto__") object[name] = value;
+  else
+    Object.defineProperty(object, name, {
+      value,
+      enumerable: true,
+      writable: true,
+      configurable: true,
+    });
 }
 
 /** Returns a copy with only the named fields. */
@@ -100,20 +116,23 @@ export function mapValues(
   object: JsonObject,
   map: (value: Json, name: string) => Json | undefined,
 ): JsonObject {
-  const entries: [string, Json][] = [];
-  for (const [name, value] of Object.entries(object)) {
+  const result: JsonObject = {};
+  for (const name of Object.keys(object)) {
+    const value = object[name];
     const mapped = value === undefined ? undefined : map(value, name);
-    if (mapped !== undefined) entries.push([name, mapped]);
+    if (mapped !== undefined) setField(result, name, mapped);
   }
-  return Object.fromEntries(entries);
+  return result;
 }
 
 /** Returns a copy of a Kubernetes object with these fields set in its metadata. An undefined value removes the field. */
 export function withMetadata(object: JsonObject, fields: JsonObject): JsonObject {
   const { metadata } = object;
-  const merged = { ...(isObject(metadata) ? metadata : {}), ...fields };
+  // `delete` would turn the copy into a hash table, which makes every later use of it slower.
+  const removed = Object.keys(fields).filter((name) => fields[name] === undefined);
+  const merged = omit(isObject(metadata) ? metadata : {}, ...removed);
   for (const name of Object.keys(fields)) {
-    if (fields[name] === undefined) delete merged[name];
+    if (fields[name] !== undefined) setField(merged, name, fields[name]);
   }
   return { ...object, metadata: merged };
 }

@@ -22,8 +22,11 @@ export interface PluginRegistryOptions {
   readonly environment?: Record<string, string | undefined> | undefined;
   /** The directory that relative paths in addresses start from. Default: the working directory. */
   readonly base?: string | undefined;
-  /** Plugins that the command has imported itself, by the name of their built-in package. They work in a bundle too. */
-  readonly imported?: Readonly<Record<string, BackendPlugin>>;
+  /**
+   * Plugins that the command imports itself, by the name of their built-in package. They work in a bundle too. A function
+   * is called when its plugin is needed.
+   */
+  readonly imported?: Readonly<Record<string, BackendPlugin | (() => Promise<BackendPlugin>)>>;
 }
 
 /** An address that a plugin has accepted. */
@@ -166,11 +169,16 @@ export class PluginRegistry {
     return !isInstalled(origin.module, this.#options.from);
   }
 
-  #imported({ source, module }: PluginOrigin): BackendPlugin | undefined {
+  #imported({
+    source,
+    module,
+  }: PluginOrigin): BackendPlugin | (() => Promise<BackendPlugin>) | undefined {
     return source === "built-in" ? this.#options.imported?.[module] : undefined;
   }
 
   async #load(origin: PluginOrigin): Promise<BackendPlugin> {
-    return this.#imported(origin) ?? (await loadPlugin(origin, this.#options.from));
+    const imported = this.#imported(origin);
+    if (typeof imported === "function") return imported();
+    return imported ?? (await loadPlugin(origin, this.#options.from));
   }
 }
