@@ -3,7 +3,7 @@
 import { symlink, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { type FoundServer, startSystemd, type SystemdMachine } from "@engenho/testbed";
-import { expect, onTestFinished } from "vitest";
+import { onTestFinished, vi } from "vitest";
 import { bin } from "./support.ts";
 
 const repository = join(import.meta.dirname, "../../..");
@@ -54,16 +54,19 @@ export class PodHost {
   /** Like `attempt`, for a command that must succeed. */
   async run(command: string): Promise<string> {
     const { code, output } = await this.attempt(command);
-    expect(code, `${command}\n${output}`).toBe(0);
+    if (code !== 0) throw new Error(`${command} failed:\n${output}`);
     return output;
   }
 
   /** Repeats a command until its output matches, and returns the pattern's first group. */
-  async shows(command: string, pattern: RegExp): Promise<string> {
-    let output = "";
-    const read = async (): Promise<string> => (output = (await this.attempt(command)).output);
-    await expect.poll(read, { timeout: 120_000, interval: 500, message: command }).toMatch(pattern);
-    return pattern.exec(output)?.[1] ?? "";
+  shows(command: string, pattern: RegExp): Promise<string> {
+    const match = async (): Promise<string> => {
+      const { output } = await this.attempt(command);
+      const found = pattern.exec(output);
+      if (found === null) throw new Error(`${command} does not show ${pattern}:\n${output}`);
+      return found[1] ?? "";
+    };
+    return vi.waitFor(match, { timeout: 120_000, interval: 500 });
   }
 
   async write(path: string, text: string): Promise<void> {
