@@ -12,6 +12,7 @@ import { dependentsOf, removeOwner } from "../resources/dependents.ts";
 import { deleteManaged } from "../resources/managed-objects.ts";
 import { readObject } from "../resources/read-object.ts";
 import { shownObject } from "../resources/shown-object.ts";
+import { checkOneOf } from "../validation/problems.ts";
 import type { JsonObject } from "../values/json.ts";
 import { at, listAt, objectAt, textAt } from "../values/read.ts";
 import { detailsOf, forbidden, notAllowed, notFound } from "./api-error.ts";
@@ -27,6 +28,7 @@ import { listObjects } from "./list-objects.ts";
 import { renderingOf, renderList, renderObject } from "./render.ts";
 import { asObject, readBody } from "./request-body.ts";
 import { spansNamespaces, type Target } from "./target.ts";
+import { checkOptions } from "./write-options.ts";
 
 const permanentNamespaces = new Set(["default", "kube-system", "kube-public"]);
 
@@ -54,11 +56,13 @@ interface RequestedDeletion extends DeleteOptions {
   readonly isDryRun: boolean;
 }
 
-/** Clients send delete options in the body or as parameters. */
+/** Clients send delete options in the body or as parameters. @throws ApiError */
 export function deleteOptionsOf(body: JsonObject, query: URLSearchParams): RequestedDeletion {
   const seconds = at(body, "gracePeriodSeconds") ?? query.get("gracePeriodSeconds");
   const orphans = body["orphanDependents"] === true || isTrue(query, "orphanDependents");
   const policy = textAt(body, "propagationPolicy") ?? query.get("propagationPolicy") ?? undefined;
+  const policies = ["Foreground", "Background", "Orphan"];
+  checkOptions("DeleteOptions", checkOneOf("propagationPolicy", policy, policies));
   return {
     preconditions: objectAt(body, "preconditions"),
     gracePeriodSeconds:

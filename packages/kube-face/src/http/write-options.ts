@@ -1,7 +1,7 @@
-/** Validates the query parameters of a POST, PUT or PATCH. */
+/** Validates the options of requests that write. */
 
 import { checkOneOf, forbiddenField, tooLong, unsupported } from "../validation/problems.ts";
-import { ApiError } from "./api-error.ts";
+import { ApiError, type InvalidField } from "./api-error.ts";
 import type { ApiRequest } from "./exchange.ts";
 
 const maxManagerBytes = 128;
@@ -27,8 +27,12 @@ export function checkWriteOptions({ method, query }: ApiRequest, isApply: boolea
   if (method === "PATCH" && !isApply && query.has("force")) {
     problems.push(forbiddenField("force", "may not be specified for non-apply patch"));
   }
-  const [first] = problems;
+  checkOptions(optionKinds[method] ?? "", problems);
+}
+
+/** @throws ApiError If there is a problem. */
+export function checkOptions(kind: string, [first]: readonly InvalidField[]): void {
   if (first === undefined) return;
-  const message = `${optionKinds[method]}.meta.k8s.io "" is invalid: ${first.field}: ${first.message}`;
+  const message = `${kind}.meta.k8s.io "" is invalid: ${first.field}: ${first.message}`;
   throw new ApiError(422, "Invalid", message);
 }

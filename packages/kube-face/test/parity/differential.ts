@@ -161,6 +161,12 @@ export function differentialTests(simulated: Client, real: Client): void {
           const [actual, expected] = await Promise.all([outcome(simulated), outcome(real)]);
           expect(actual, JSON.stringify(step)).toEqual(expected);
         }
+        // The real server has only 254 addresses for Services, which a soak would use up.
+        if (subject.kind === "Service") {
+          const path = `${collectionOf(subject)}/${name}`;
+          await real.patch(path, { metadata: { finalizers: null } });
+          await real.send("DELETE", path);
+        }
       });
       // Shrinking would send thousands of requests. The first difference shows the step that caused it.
       await fc.assert(property, { seed, numRuns, endOnFailure: true });

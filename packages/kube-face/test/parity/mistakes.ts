@@ -51,6 +51,14 @@ export function mistakeTests(client: Client): void {
     expectInvalid(await client.send("PUT", `${path}/a`, gadget), "must be specified for an update");
   });
 
+  test("a misspelt propagation policy deletes nothing", async () => {
+    const name = uniqueName("map");
+    await client.ok("POST", configMaps, configMap(name));
+    const reply = await client.send("DELETE", `${configMaps}/${name}?propagationPolicy=orphan`);
+    expectInvalid(reply, "propagationPolicy");
+    await client.ok("GET", `${configMaps}/${name}`);
+  });
+
   test("a new finalizer on a terminating object", async () => {
     const name = uniqueName("map");
     await client.ok("POST", configMaps, { metadata: { name, finalizers: ["x.io/a"] } });
