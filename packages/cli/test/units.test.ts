@@ -45,8 +45,9 @@ describe.skipIf(problem !== undefined)("units", () => {
   test("in plain files run after one apply, in any order, and doctor accepts the idle ones", async () => {
     writeFiles({
       "app/a.timer": `[Timer]\nOnActiveSec=1d\nUnit=job.service\n${install}`,
-      "app/b.service": `[Unit]\nRequires=c.service\n${sleeps}ExecStartPre=/bin/sh -c 'nice >>/run/b.nice'\n${install}Also=z.socket\n`,
-      "app/b.service.d/nice.conf": "[Service]\nNice=3\n",
+      "app/b.service": `[Unit]\nRequires=c.service\n${sleeps}${install}Also=z.socket\n`,
+      "app/d.service": `${sleeps}ExecStartPre=/bin/sh -c 'nice >>/run/d.nice'\n${install}`,
+      "app/d.service.d/nice.conf": "[Service]\nNice=3\n",
       "app/c.service": sleeps,
       "app/job.service": "[Service]\nType=oneshot\nExecStart=/bin/true\n",
       "app/z.socket": `[Socket]\nListenStream=/run/z.sock\nService=c.service\n${install}`,
@@ -56,7 +57,7 @@ describe.skipIf(problem !== undefined)("units", () => {
     for (const unit of ["a.timer", "b.service", "c.service", "z.socket"])
       expect(await show(unit, "ActiveState")).toBe("active");
     // It has never run without its drop-in.
-    expect((await machine.run("cat", "/run/b.nice")).output).toMatch(/^(3\n)+$/);
+    expect((await machine.run("cat", "/run/d.nice")).output).toBe("3\n");
     expect(await engenho("doctor")).toMatchObject({ code: 0 });
     expect(await engenho("delete", "-f", "app")).toMatchObject({ code: 0 });
     expect(await show("b.service", "LoadState")).toBe("not-found");
