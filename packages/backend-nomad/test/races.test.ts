@@ -66,26 +66,32 @@ describe.skipIf(server === undefined)("locks", () => {
     expect(await store.apply("hcl", jobFile("web"))).toMatchObject({ operation: "created" });
   });
 
-  test("a slow registration keeps its lock beyond the lease", async () => {
-    const box = await sandbox();
-    const renewed = Promise.withResolvers<void>();
-    const isSending = Promise.withResolvers<void>();
-    let lockWrites = 0;
-    const address = await startProxy(box.cluster.address, async (call) => {
-      // The first write takes the lock. Five renewals take longer than the lease.
-      if (call.startsWith(`POST /v1/${lockOfWeb}`) && ++lockWrites === 6) renewed.resolve();
-      if (!isRegistration(call)) return;
-      isSending.resolve();
-      await renewed.promise;
-    });
-    const slow = await box.open({ address });
-    const other = await box.open();
-    const slowApply = slow.apply("hcl", jobFile("web"), { ifRevision: "absent" });
-    await isSending.promise;
-    const otherApply = other.apply("json", jsonJob({ ID: "web" }), { ifRevision: "absent" });
-    expect(await failureOf(otherApply)).toMatchObject({ code: "conflict" });
-    expect(await slowApply).toMatchObject({ operation: "created" });
-  });
+  test.for([false, true])(
+    "a slow registration keeps its lock beyond the lease (a renewal's response is lost: %s)",
+    async (isLost) => {
+      const box = await sandbox();
+      const renewed = Promise.withResolvers<void>();
+      const isSending = Promise.withResolvers<void>();
+      let lockWrites = 0;
+      const address = await startProxy(box.cluster.address, async (call, response) => {
+        if (call.startsWith(`POST /v1/${lockOfWeb}`)) {
+          // The first write takes the lock. Five renewals take longer than the lease.
+          if (++lockWrites === 7) renewed.resolve();
+          if (lockWrites === 2 && isLost) response.writeHead = () => response.destroy();
+        }
+        if (!isRegistration(call)) return;
+        isSending.resolve();
+        await renewed.promise;
+      });
+      const slow = await box.open({ address });
+      const other = await box.open();
+      const slowApply = slow.apply("hcl", jobFile("web"), { ifRevision: "absent" });
+      await isSending.promise;
+      const otherApply = other.apply("json", jsonJob({ ID: "web" }), { ifRevision: "absent" });
+      expect(await failureOf(otherApply)).toMatchObject({ code: "conflict" });
+      expect(await slowApply).toMatchObject({ operation: "created" });
+    },
+  );
 
   test("with lock: false, no variable is touched and diagnostics warn", async () => {
     const box = await sandbox();

@@ -83,7 +83,7 @@ export class JobDrafts {
 }
 
 function parseJson(payload: Uint8Array): Partial<Job> {
-  // During a restore no adapter has seen the body yet, and it may be a Kubernetes Job.
+  // This throws unless the body is a Nomad job. A restore skips that check, and its `Job` may be a Kubernetes Job.
   nomadJson.reference(payload);
   const job = parseJsonJob(payload);
   // The backend edits these lists itself, and Nomad drops the connection if one of them contains null.

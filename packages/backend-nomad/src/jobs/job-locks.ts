@@ -6,7 +6,7 @@
  * `EnforceIndex` refuses all but the first.
  */
 
-import { createHash } from "node:crypto";
+import { createHash, randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError } from "@engenho/sdk";
 import type { ApiClient } from "../api/api-client.ts";
@@ -33,6 +33,8 @@ const deniedStatuses: ReadonlySet<number> = new Set([403, 404, 405, 501]);
 export class JobLocks {
   readonly #client: ApiClient;
   readonly #timeoutMs: number;
+  /** Identifies this handle in the locks that it writes. */
+  readonly #holder = randomUUID();
   /** Releases in flight, by job. A write returns without waiting for its release. */
   readonly #releases = new Map<string, Promise<void>>();
   /** Namespaces in which the token may not write locks. */
@@ -139,7 +141,10 @@ export class JobLocks {
   async #renew(job: JobKey, index: number): Promise<number> {
     try {
       const response = await this.#checkAndSet("POST", job, index);
-      return response.status === 200 ? indexOf(response) : index;
+      // A conflict with this handle's own lock means that the response to the last renewal was lost.
+      const isOwn =
+        response.status === 200 || (response.status === 409 && holderOf(response) === this.#holder);
+      return isOwn ? indexOf(response) : index;
     } catch {
       return index;
     }
@@ -165,9 +170,16 @@ export class JobLocks {
       query: { namespace: namespaceOf(job), cas: String(index) },
       // Nomad skips a write that changes nothing, and a renewal must change the index.
       body:
-        method === "POST" ? { Items: { job: job.ID, at: new Date().toISOString() } } : undefined,
+        method === "POST"
+          ? { Items: { job: job.ID, holder: this.#holder, at: new Date().toISOString() } }
+          : undefined,
     });
   }
+}
+
+function holderOf({ text }: ApiResponse): string | undefined {
+  return (parseResponse(text, "none") as { readonly Items?: { readonly holder?: string } | null })
+    .Items?.holder;
 }
 
 function indexOf({ text }: ApiResponse): number {
