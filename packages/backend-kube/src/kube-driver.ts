@@ -32,7 +32,7 @@ export function kubeDriver(sources: Sources, parts: StoreParts): Driver {
 
   return {
     async load(signal) {
-      // The load takes a position of its own, so that a caller who waits for a change continues once readers see the result.
+      // Advance the position, so that calls that wait for the next position resume when the SDK has installed this load.
       const position = ++feed.position;
       isJustLoaded = false;
       await sources.discover(signal);

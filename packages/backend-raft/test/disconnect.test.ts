@@ -34,7 +34,7 @@ async function startProxy(target: URL) {
   return {
     endpoint: `http://127.0.0.1:${(listener.address() as AddressInfo).port}`,
     cut,
-    mend: () => void (isCut = false),
+    reconnect: () => void (isCut = false),
     async close() {
       cut();
       await once(listener.close(), "close");
@@ -57,7 +57,7 @@ const subject = defineSubject({
   async disconnect({ directory }) {
     const present = proxies.get(directory) ?? [];
     for (const proxy of present) proxy.cut();
-    return async () => present.forEach((proxy) => proxy.mend());
+    return async () => present.forEach((proxy) => proxy.reconnect());
   },
   async compact() {
     const endpoint = cluster?.endpoints[0] ?? "";

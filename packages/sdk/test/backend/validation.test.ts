@@ -167,7 +167,7 @@ test.each(["load", "put", "remove", "close"])(
 
 test("a driver that cannot load is closed, and its error passed on", async () => {
   const driver = new MapDriver();
-  driver.load = () => Promise.reject(new BackendError("locked", "somebody has it"));
+  driver.load = () => Promise.reject(new BackendError("locked", "another handle has it"));
   expect(await failure(open(driver))).toMatchObject({ code: "locked" });
   expect(driver.isClosed).toBe(true);
 });

@@ -104,7 +104,7 @@ test("changes to other resources do not cause a retry", async () => {
     puts++;
     driver.system.put(ref("other"), body("other"));
     driver.system.remove(ref("other"));
-    throw new BackendError("conflict", "an object of somebody else is there");
+    throw new BackendError("conflict", "another client owns the object");
   };
   expect(await failure(backend.apply("native", body("a")))).toMatchObject({
     code: "conflict",

@@ -130,10 +130,13 @@ test("a conflict that a stale cache does not explain is returned to the caller",
   const driver = new SystemDriver(new SharedSystem());
   await using backend = await open(driver);
   driver.at = (stage) => {
-    if (stage === "request") throw new BackendError("conflict", "somebody else's object");
+    if (stage === "request") throw new BackendError("conflict", "another client owns the object");
   };
   const error = await failure(backend.apply("native", body("a")));
-  expect(error).toMatchObject({ code: "conflict", reason: expect.stringContaining("somebody") });
+  expect(error).toMatchObject({
+    code: "conflict",
+    reason: expect.stringContaining("another client"),
+  });
 });
 
 test("reads are linearizable: they wait for what was acknowledged to others", async () => {
