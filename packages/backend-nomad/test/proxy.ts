@@ -18,8 +18,8 @@ export async function startProxy(target: string, intercept: Intercept): Promise<
     const forwarded = request(`${target}${url}`, { method, headers, agent: false }, (answer) => {
       response.writeHead(answer.statusCode ?? 0, { ...answer.headers, connection: "keep-alive" });
       // An intercept can lose the response by destroying it in `writeHead`.
-      if (response.destroyed) return void forwarded.destroy();
-      pipeline(answer, response, () => forwarded.destroy());
+      if (response.destroyed) forwarded.destroy();
+      else pipeline(answer, response, () => forwarded.destroy());
     });
     forwarded.on("error", () => response.destroy());
     incoming.pipe(forwarded);

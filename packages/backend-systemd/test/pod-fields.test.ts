@@ -220,6 +220,25 @@ describe.skipIf(problem !== undefined).concurrent("a container", () => {
     expect(await host.sh("podman volume ls -q")).toContain("default_data\n");
   });
 
+  test("can write to a new claim where its image has a directory, and to the parents of a subPath", async () => {
+    const volumeMounts = [
+      { name: "a", mountPath: "/tmp" },
+      { name: "e", mountPath: "/e" },
+      { name: "e", mountPath: "/sub", subPath: "a/b" },
+    ];
+    const output = await host.output("database", {
+      securityContext: { runAsUser: 1_000, runAsGroup: 1_000, fsGroup: 2_000 },
+      volumes: [{ name: "a", persistentVolumeClaim: { claimName: "database" } }, { name: "e" }],
+      containers: [shell("touch /tmp/x /e/a/x && stat -c %g /tmp/x", { volumeMounts })],
+    });
+    expect(output).toBe("2000\n");
+  });
+
+  test("loses no output in a burst", async () => {
+    await host.output("burst", { containers: [shell("seq 70000")] });
+    await eventually(async () => expect(await host.logs("burst", { tail: 1 })).toBe("70000\n"));
+  });
+
   test("runs with the Pod's user, groups and sysctls, unless it has its own", async () => {
     await host.put("Secret", "grouped", { stringData: { s: "S" } });
     const securityContext = {
@@ -229,7 +248,7 @@ describe.skipIf(problem !== undefined).concurrent("a container", () => {
       fsGroup: 2_000,
       supplementalGroups: [4_000],
       seccompProfile: { type: "Unconfined" },
-      sysctls: [{ name: "net.ipv4.ip_unprivileged_port_start", value: "80" }],
+      sysctls: [{ name: "net/ipv4/ip_unprivileged_port_start", value: "80" }],
     };
     const script =
       "id -u; id -G; cat /s/s; echo; touch /e/x; stat -c %g /e/x; cat /proc/sys/net/ipv4/ip_unprivileged_port_start; grep Seccomp: /proc/self/status";

@@ -64,6 +64,7 @@ describe.skipIf(problem !== undefined)("a Pod", () => {
       });
       expect(await state()).toBe("inactive\ndisabled\n1\n");
     }
+    await host.sh("rm /etc/systemd/system/default_paused.service");
     const labelled = { labels: { a: "b" } };
     await host.apply("paused", spec, labelled);
     expect(await state()).toBe("inactive\ndisabled\n1\n");

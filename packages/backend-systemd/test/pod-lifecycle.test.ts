@@ -18,6 +18,19 @@ const unitsOf = (name: string) =>
   host.sh(`systemctl list-units -q 'default_${name}.*' 'default_${name}_*'`);
 
 describe.skipIf(problem !== undefined).concurrent("a Pod", () => {
+  test("gets a longer grace period from a delete than its unit's own time limit allows", async () => {
+    const script =
+      "trap 'sleep 32; echo finished >/srv/patient; exit' TERM; echo up; while true; do sleep 0.1; done";
+    await host.apply("patient", {
+      volumes: [{ name: "srv", hostPath: { path: "/srv" } }],
+      containers: [shell(script, mounted("srv"))],
+    });
+    await eventually(async () => expect(await host.logs("patient")).toBe("up\n"));
+    await host.store.delete(refOf("patient"), { gracePeriodSeconds: 600 });
+    expect(await host.sh("cat /srv/patient")).toBe("finished\n");
+    expect(await host.sh("ls /etc/systemd/system")).not.toContain("patient");
+  });
+
   test("keeps running when its Secret is deleted and its label, status, defaults and key order change", async () => {
     await host.put("Secret", "s", { stringData: { a: "1" } });
     const volumes = [{ name: "s", secret: { secretName: "s" } }];
@@ -231,6 +244,46 @@ describe.skipIf(problem !== undefined).concurrent("a Pod", () => {
     expect(
       await host.sh("podman ps -a; systemctl list-units --all; ls /etc/systemd/system"),
     ).not.toContain("stubborn");
+  });
+
+  const obedient = shell("trap 'exit 0' TERM; echo up; while true; do sleep 0.1; done");
+
+  test("has not succeeded when a shutdown interrupts a container that exits with 0", async () => {
+    for (const [name, restartPolicy] of [
+      ["halted", "Never"],
+      ["resumed", "OnFailure"],
+    ] as const) {
+      await host.apply(name, {
+        restartPolicy,
+        terminationGracePeriodSeconds: 60,
+        containers: [obedient],
+      });
+      await eventually(async () => expect(await host.logs(name)).toBe("up\n"));
+      await host.sh(`systemctl stop default_${name}; systemctl start default_${name}`);
+    }
+    expect(await host.status("halted")).toMatchObject({ phase: "Failed" });
+    await host.untilReady("resumed");
+  });
+
+  test("has no final phase while a new spec replaces it", async () => {
+    const spec = {
+      restartPolicy: "Never",
+      terminationGracePeriodSeconds: 60,
+      containers: [obedient],
+    };
+    await host.apply("renewed", spec);
+    await eventually(async () => expect(await host.logs("renewed")).toBe("up\n"));
+    const phases = new Set<string>();
+    let isApplied = false;
+    const applied = host
+      .apply("renewed", { ...spec, hostname: "other" })
+      .finally(() => (isApplied = true));
+    while (!isApplied) {
+      phases.add((await host.status("renewed")).phase);
+      await setImmediate();
+    }
+    await applied;
+    expect([...phases].filter((phase) => phase !== "Running")).toEqual(["Pending"]);
   });
 
   test("keeps its final status until its delete has ended", async () => {

@@ -3,6 +3,7 @@
 import { readJson } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import type { Mapping } from "../src/manifest.ts";
+import { expand } from "../src/pods/spec/expansion.ts";
 import { readPodSpec } from "../src/pods/spec/pod-spec.ts";
 
 const container = { name: "a", image: "a" };
@@ -71,6 +72,16 @@ test.for([
   expect(
     read({}, { resources: { limits: { cpu } } }).spec.containers[0]?.resources.limits.cpu,
   ).toBe(amount);
+});
+
+test.for([
+  ["$(A) $$(A) $$ $(B)", "x $(A) $ $(B)"],
+  ["$(cat /tmp/$$.pid) $(dirname $(A))", "$(cat /tmp/$$.pid) $(dirname $(A))"],
+  ["$(A $$", "$(A $"],
+] as const)("%s expands as in Kubernetes", ([template, text]) => {
+  expect(expand(template, new Map([["A", { text: "x", isSecret: false }]]))).toMatchObject({
+    text,
+  });
 });
 
 test("one error names every refused field", () => {

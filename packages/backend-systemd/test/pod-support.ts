@@ -66,7 +66,7 @@ export class PodHost {
     const options = {
       root: this.machine.root,
       hostname: "node-1",
-      stopTimeoutMs: 60_000,
+      stopTimeoutMs: 120_000,
       readOnly,
     };
     this.store = await createSupervisedBackend(options);

@@ -6,7 +6,7 @@ import type { ResourceRef, StoreBackend } from "@engenho/sdk";
 import { startSystemd, type SystemdMachine } from "@engenho/testbed";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { createSupervisedBackend } from "../src/index.ts";
-import { readLogs } from "./pod-support.ts";
+import { manifest as manifestOf, readLogs, shell } from "./pod-support.ts";
 import { lookForSystemd, makeDirectory } from "./support.ts";
 
 const problem = await lookForSystemd(true);
@@ -205,6 +205,21 @@ describe.skipIf(problem !== undefined)("with docker, a pod", () => {
       .poll(() => readLogs(store, pod("web"), { container: "worker" }))
       .toBe("the password has 14 letters\n");
     await store.delete(pod("web"));
+
+    const text = "a\n\n<3>b\n  c  \n";
+    const livenessProbe = { exec: { command: ["true"] }, timeoutSeconds: 60, failureThreshold: 1 };
+    const readinessProbe = livenessProbe;
+    const printer = shell('printf %s "$0"; exec sleep 999', {
+      args: [text],
+      livenessProbe,
+      readinessProbe,
+    });
+    const spec = { terminationGracePeriodSeconds: 0, containers: [printer] };
+    const { ref } = await store.apply("json", manifestOf("Pod", "printer", { spec }));
+    const status = { containerStatuses: [{ ready: true, restartCount: 0 }] };
+    await expect.poll(() => store.live?.(ref)).toMatchObject({ object: { status } });
+    await expect.poll(() => readLogs(store, ref)).toBe(text);
+    await store.delete(ref);
     expect(await run("docker ps -aq; docker volume ls -q; ls /var/lib/engenho/pods")).toBe("");
   });
 

@@ -1,6 +1,6 @@
 /** Writes the files that a Pod reads. They can contain secrets, so only root can enter the Pod's directory on the host. */
 
-import { chmod, chown, mkdir, readdir, readFile, rm, stat } from "node:fs/promises";
+import { chmod, chown, mkdir, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { replaceFile } from "@engenho/sdk/files";
 import { parentsOf } from "./spec/file-sources.ts";
@@ -47,11 +47,11 @@ export async function writeData(
   for (const [path, { bytes, mode }] of files) {
     const target = join(directory, path);
     const current = await readFile(target).catch(() => undefined);
-    // A file that is already there may be a mount point, and replacing it would detach the mount.
-    if (current !== undefined && kept.includes(path)) continue;
     const isCurrent =
       current?.equals(bytes) === true && ((await stat(target)).mode & 0o777) === mode;
-    if (!isCurrent) await replaceFile(target, bytes, { mode });
+    // Replacing a mount point would detach the mount, so such a file is overwritten in place.
+    if (!isCurrent && current !== undefined && kept.includes(path)) await writeFile(target, bytes);
+    else if (!isCurrent) await replaceFile(target, bytes, { mode });
     if (group !== undefined) await chown(target, -1, group);
   }
 }

@@ -63,7 +63,7 @@ function entryOf(json: JsonEntry): JournalEntry {
   const message = json.MESSAGE ?? "";
   const bytes = typeof message === "string" ? Buffer.from(message) : Buffer.from(message);
   const isPartial = json.CONTAINER_PARTIAL_MESSAGE === "true";
-  // podman keeps the line break in the message. systemd, which logs for docker, removes it.
+  // podman keeps the line break in the message. docker and systemd remove it.
   const text =
     isPartial || bytes.at(-1) === 0x0a ? bytes : Buffer.concat([bytes, Buffer.from("\n")]);
   return { cursor: json["__CURSOR"], time: Number(json["__REALTIME_TIMESTAMP"]), text, isPartial };

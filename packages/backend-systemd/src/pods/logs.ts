@@ -24,7 +24,10 @@ export async function openLogs(
 ): Promise<AsyncIterable<Uint8Array>> {
   const observed = await observe();
   const container = chooseContainer(observed, options.container);
-  const run = chooseRun(container, options.previous === true);
+  const run = chooseRun(
+    { ...container, waiting: container.waiting ?? observed.waiting },
+    options.previous === true,
+  );
   const since = Math.max(run.started, (options.since?.getTime() ?? 0) * 1_000);
   const selection = [`--root=${root}`, ...matchesOf(observed, container)];
 
@@ -138,13 +141,11 @@ function chooseRun(
 }
 
 function matchesOf(
-  { pod, hasFirstLayout }: ObservedPod,
+  { pod, hasLegacyUnits }: ObservedPod,
   { container }: ObservedContainer,
 ): readonly string[] {
-  if (pod.context.runtime.name === "podman" && !hasFirstLayout)
-    return [`CONTAINER_NAME=${pod.name}_${container.name}`];
-  // Otherwise the container writes to its unit's standard output. The script's own lines have another priority.
-  const unit =
-    container.isInit && hasFirstLayout ? `${pod.name}.service` : containerUnitName(pod, container);
-  return [`_SYSTEMD_UNIT=${unit}`, "_TRANSPORT=stdout", "PRIORITY=6"];
+  if (!hasLegacyUnits) return [`CONTAINER_NAME=${pod.name}_${container.name}`];
+  // Such a container writes to its unit's standard output.
+  const unit = container.isInit ? `${pod.name}.service` : containerUnitName(pod, container);
+  return [`_SYSTEMD_UNIT=${unit}`, "_TRANSPORT=stdout"];
 }

@@ -39,6 +39,8 @@ export interface ContainerRecord {
   readonly waiting?: Waiting | undefined;
   /** Whether it will not run again. */
   readonly isDone: boolean;
+  /** Whether it is done without having done its work. A container that was interrupted can still exit with 0. */
+  readonly hasFailed?: boolean;
   /** When its startup probe succeeded. */
   readonly startedUp?: number | undefined;
   /** The last change of its readiness probe's verdict. */
@@ -80,13 +82,14 @@ export class PodDirectory {
 
   container(name: string): ContainerRecord {
     // The script writes these in the opposite order, so a container that is done always has its last run.
-    const isDone = this.#has(`${name}.done`);
+    const [outcome] = this.#words(`${name}.done`);
     const waiting = this.#waiting(name);
     const run = this.#run(`${name}.run`, `${name}.message`);
     const [startedUp] = this.#words(`${name}.started`);
     const [verdict, time] = this.#words(`${name}.readiness`);
     return {
-      isDone,
+      isDone: outcome !== undefined,
+      hasFailed: outcome === "failed",
       waiting,
       run,
       previousRun: this.#run(`${name}.previous-run`, `${name}.previous-message`),
@@ -115,6 +118,16 @@ export class PodDirectory {
   async markTerminated(): Promise<void> {
     await replaceFile(this.#pathOf("terminated"), new Uint8Array());
     await replaceFile(this.#pathOf("finished"), new Uint8Array());
+  }
+
+  /** Whether the units are being removed to make way for a new spec. */
+  isBeingReplaced(): boolean {
+    return this.#has("replaced");
+  }
+
+  async markReplaced(): Promise<void> {
+    await this.create();
+    await replaceFile(this.#pathOf("replaced"), new Uint8Array());
   }
 
   /** Overrides the grace period of the next stop. Does nothing for a Pod that has never been started. */

@@ -6,7 +6,7 @@ import { DecimalNumber, ForeignObjectError } from "@engenho/sdk";
 import type { SupervisorParts } from "../supervisor.ts";
 import type { Unit } from "../unit.ts";
 import { writeData } from "./data-files.ts";
-import { hasFirstLayout, writeEnvironmentFiles } from "./first-layout.ts";
+import { hasLegacyUnits, writeEnvironmentFiles } from "./legacy-units.ts";
 import {
   containerUnitName,
   isMarkedForDeletion,
@@ -16,7 +16,7 @@ import {
 } from "./pod.ts";
 import { PodDirectory } from "./pod-directory.ts";
 import type { PodFiles } from "./render/pod-files.ts";
-import { renderUnits } from "./render/units.ts";
+import { renderUnits, stopTimeout } from "./render/units.ts";
 import type { Container } from "./spec/container.ts";
 import { specChange } from "./spec-change.ts";
 
@@ -65,25 +65,32 @@ export class PodRunner {
     }
 
     const installed = directory.installedSpec();
-    const isFirstLayout = hasFirstLayout(sandbox);
+    const isLegacy = hasLegacyUnits(sandbox);
     const change = specChange(pod, installed, sandbox);
-    const canSwapImages =
-      installed !== undefined && !isFirstLayout && !directory.sandbox().isFinished;
+    const canSwapImages = installed !== undefined && !isLegacy && !directory.sandbox().isFinished;
     const isReplaced =
       change.type === "other" ||
       (change.type === "images" && !canSwapImages) ||
       directory.wasTerminated() ||
-      (isFirstLayout && !this.#hasFirstLayoutUnits(pod));
-    if (isReplaced) await this.remove(pod.name);
+      directory.isBeingReplaced() ||
+      (isLegacy &&
+        !this.#hasAllLegacyUnits(pod) &&
+        (occasion === "repair" || this.#isEnabled(pod)));
+    if (isReplaced) {
+      await directory.markReplaced();
+      await this.remove(pod.name);
+    }
     const isNew = isReplaced || (sandbox === undefined && installed === undefined);
     if (isNew && podFiles.problems.length > 0) return podFiles.problems[0];
 
     await directory.create();
     for (const volume of podFiles.volumes) await writeData(directory.path, volume);
     let refusal: string | undefined;
-    if (isFirstLayout && !isReplaced) {
+    if (isLegacy && !isReplaced) {
       await writeEnvironmentFiles(directory, podFiles);
-      if (occasion === "repair") refusal = await this.#start(renderUnits(pod)[0], false);
+      // These units do not record that a container has done its work, so a start would run it again.
+      if (occasion === "repair" && pod.spec.restartPolicy === "Always")
+        refusal = await this.#start(renderUnits(pod)[0], false);
     } else {
       await writeData(directory.path, podFiles.run);
       refusal = await this.#installUnits(
@@ -109,13 +116,25 @@ export class PodRunner {
     if (sandbox === undefined && new PodDirectory(root, pod.name).installedSpec() === undefined)
       return drift;
     if (files.missingLinks(main).length > 0) drift.set(main.name, "it is disabled");
-    if (hasFirstLayout(sandbox)) return drift;
+    if (hasLegacyUnits(sandbox)) return drift;
     for (const unit of units) {
       const written = files.read(unit.name);
       if (written === undefined) drift.set(unit.name, "its file is missing or masked");
       else if (!isSameText(written.text, unit.text)) drift.set(unit.name, "its file was edited");
     }
     return drift;
+  }
+
+  /** Raises the units' time limit for a stop, if it is too short for this grace period. */
+  async allowGracePeriod(pod: Pod, seconds: number): Promise<void> {
+    const { files, manager, autoReload } = this.#parts;
+    const units = pod.spec.containers.map((container) => containerUnitName(pod, container));
+    const written = units.filter((name) => files.read(name) !== undefined);
+    if (seconds <= pod.spec.graceSeconds || written.length === 0 || !autoReload) return;
+    const text = `[Service]\n${stopTimeout(seconds)}\n`;
+    for (const name of written)
+      await files.write({ name: `${name}.d/grace-period.conf`, text, links: [] }, pod.revision);
+    await manager.reload();
   }
 
   /** Kills the containers that are waiting out their grace period. */
@@ -158,9 +177,14 @@ export class PodRunner {
   /** As a kubelet does, stops a Pod that only finalizers keep. Its status and logs stay until it is deleted. */
   async #terminate(pod: Pod, directory: PodDirectory): Promise<void> {
     const grace = pod.metadata.get("deletionGracePeriodSeconds");
-    if (grace instanceof DecimalNumber && /^\d{1,9}$/.test(grace.text))
-      await directory.setGracePeriod(Number(grace.text));
-    if (!directory.wasTerminated()) await directory.markTerminated();
+    if (!directory.wasTerminated()) {
+      if (grace instanceof DecimalNumber && /^\d{1,9}$/.test(grace.text)) {
+        await directory.setGracePeriod(Number(grace.text));
+        await this.allowGracePeriod(pod, Number(grace.text));
+      }
+      await directory.markTerminated();
+    }
+    // With an aborted signal, this only queues the job.
     if (this.#parts.autoReload)
       await this.#parts.manager.stop(sandboxUnitName(pod.name), AbortSignal.abort());
   }
@@ -180,7 +204,7 @@ export class PodRunner {
     if (toWrite.length === 0 && !overwrites) return undefined;
     this.checkOwnership(pod);
     for (const unit of toWrite) await files.write(unit, pod.revision);
-    if (directory.sandbox().isFinished) return undefined;
+    if (directory.sandbox().isFinished || !(overwrites || this.#isEnabled(pod))) return undefined;
     return await this.#start(main, toWrite.length > 0);
   }
 
@@ -214,8 +238,12 @@ export class PodRunner {
     }
   }
 
-  /** In the first layout, init containers and probes have no units. */
-  #hasFirstLayoutUnits(pod: Pod): boolean {
+  #isEnabled(pod: Pod): boolean {
+    return this.#parts.files.missingLinks(renderUnits(pod)[0]).length === 0;
+  }
+
+  /** In legacy Pods, init containers and probes have no units. */
+  #hasAllLegacyUnits(pod: Pod): boolean {
     const containers = pod.spec.containers.filter(({ isInit }) => !isInit);
     return containers.every(
       (each) => this.#parts.files.read(containerUnitName(pod, each)) !== undefined,

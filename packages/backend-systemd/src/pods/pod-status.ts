@@ -1,7 +1,12 @@
 /** Kubernetes' `status` of a Pod. It depends only on what was observed, so it stays the same while nothing happens. */
 
 import { type ContainerStatus, containerStatus, timestamp } from "./container-status.ts";
-import { hasStopped, type ObservedContainer, type ObservedPod } from "./observe-pod.ts";
+import {
+  hasStopped,
+  hasSucceeded,
+  type ObservedContainer,
+  type ObservedPod,
+} from "./observe-pod.ts";
 import type { Pod } from "./pod.ts";
 import type { Waiting } from "./pod-directory.ts";
 
@@ -41,7 +46,7 @@ export function podStatus(
   const { pod, containers, startTime, podIp, hostIp } = observed;
   const inits = containers.filter(({ container }) => container.isInit);
   const mains = containers.filter(({ container }) => !container.isInit);
-  const isInitialized = inits.every(({ isDone, run }) => isDone && run?.end?.exitCode === 0);
+  const isInitialized = inits.every((each) => each.isDone && hasSucceeded(each));
   const statusOf = (each: ObservedContainer): ContainerStatus =>
     containerStatus(
       each,
@@ -110,9 +115,9 @@ function phaseOf(
   mains: readonly ObservedContainer[],
   statuses: readonly ContainerStatus[],
 ): Phase {
-  if (inits.some(({ isDone, run }) => isDone && run?.end?.exitCode !== 0)) return "Failed";
+  if (inits.some((each) => each.isDone && !hasSucceeded(each))) return "Failed";
   if (wasTerminated || mains.every(({ isDone }) => isDone))
-    return mains.every(({ run }) => run?.end?.exitCode === 0) ? "Succeeded" : "Failed";
+    return mains.every(hasSucceeded) ? "Succeeded" : "Failed";
   const hasRun = ({ state, lastState }: ContainerStatus): boolean =>
     state.waiting === undefined || lastState.terminated !== undefined;
   return statuses.every(hasRun) ? "Running" : "Pending";

@@ -269,6 +269,8 @@ export class PodSupervisor implements Supervisor {
     );
     return this.#queue.enqueue(name, async () => {
       await graceIsSet;
+      if (tracked !== undefined && graceSeconds !== undefined)
+        await this.#runner.allowGracePeriod(tracked.pod, graceSeconds);
       await retryUntilAborted(() => this.#runner.remove(name, keepStatus), this.#closing.signal);
     });
   }

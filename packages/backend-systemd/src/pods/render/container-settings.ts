@@ -109,11 +109,7 @@ function securityOptions({ spec, context }: Pod, { security }: Container): reado
   ];
 }
 
-/** The file is left out if a volume is mounted at or above its path, where creating it would change that volume. */
-function messageOption(
-  pod: Pod,
-  { name, mounts, terminationMessagePath }: Container,
-): readonly string[] {
-  if (mounts.some(({ path }) => `${terminationMessagePath}/`.startsWith(`${path}/`))) return [];
+function messageOption(pod: Pod, { name, terminationMessagePath }: Container): readonly string[] {
+  if (terminationMessagePath === undefined) return [];
   return [`--volume=${pod.directory}/_state/${name}.termination-log:${terminationMessagePath}`];
 }

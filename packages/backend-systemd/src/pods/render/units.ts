@@ -64,8 +64,9 @@ function containerUnit(pod: Pod, container: Container): Unit {
     "Delegate=yes",
     "KillMode=mixed",
     `SyslogIdentifier=${pod.name}_${container.name}`,
-    // The journal would drop a container's output after a burst.
-    "LogRateLimitIntervalSec=0",
+    // The journal would drop a container's output after a burst. systemd 252 reads an interval of 0 as "use the default".
+    "LogRateLimitIntervalSec=1s",
+    "LogRateLimitBurst=100000000",
     ...(memory === undefined ? [] : [`MemoryMax=${BigInt(Math.ceil(memory))}`]),
     ...(cpu === undefined ? [] : [`CPUQuota=${Math.ceil(Number((cpu * 100).toPrecision(15)))}%`]),
     `ExecCondition=${script} await-container ${container.name}`,
@@ -97,7 +98,12 @@ function supervision({ spec }: Pod, restart: string): string {
 Restart=${restart}
 RestartSec=500ms
 TimeoutStartSec=infinity
-TimeoutStopSec=${spec.graceSeconds + 30}`;
+${stopTimeout(spec.graceSeconds)}`;
+}
+
+/** Leaves the runtime time to kill and remove a container after its grace period. */
+export function stopTimeout(graceSeconds: number): string {
+  return `TimeoutStopSec=${graceSeconds + 30}`;
 }
 
 function restartSetting({ spec }: Pod, { isInit }: Container): string {

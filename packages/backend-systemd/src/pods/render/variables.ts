@@ -1,5 +1,6 @@
 /** Resolves a container's environment variables. */
 
+import { isUtf8 } from "node:buffer";
 import type { FindConfiguration } from "../configuration.ts";
 import type { Pod } from "../pod.ts";
 import type { Container } from "../spec/container.ts";
@@ -29,8 +30,8 @@ export function resolveVariables(
     else problems.push(`the variable ${name} is larger than 128 KiB: mount the value as a file`);
   };
   const setFromObject = (name: string, bytes: Uint8Array, object: ObjectReference): void => {
-    if (bytes.includes(0))
-      problems.push(`the variable ${name} has a NUL character: mount the value as a file`);
+    if (!isText(bytes))
+      problems.push(`the variable ${name} is not UTF-8 text: mount the value as a file`);
     else set(name, { text: Buffer.from(bytes).toString(), isSecret: object.kind === "Secret" });
   };
 
@@ -38,8 +39,8 @@ export function resolveVariables(
     const content = find(object);
     if (content === undefined && !object.isOptional) problems.push(waitsFor(object));
     for (const [key, bytes] of content ?? []) {
-      // Kubernetes leaves out a ConfigMap's binary data.
-      if (object.kind === "Secret" || !bytes.includes(0))
+      // A ConfigMap may hold binary files next to its variables, and Kubernetes leaves those out.
+      if (object.kind === "Secret" || isText(bytes))
         setFromObject(`${prefix}${key}`, bytes, object);
     }
   }
@@ -62,4 +63,8 @@ export function resolveVariables(
 /** Describes a missing object, or a missing key of it. */
 export function waitsFor({ kind, name }: ObjectReference, key?: string): string {
   return `it waits for ${key === undefined ? "" : `${key} in `}${kind} ${name}`;
+}
+
+function isText(bytes: Uint8Array): boolean {
+  return isUtf8(bytes) && !bytes.includes(0);
 }

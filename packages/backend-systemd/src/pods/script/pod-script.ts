@@ -29,7 +29,7 @@ fi
 
 /** Its arguments are a command, such as `start-container`, and for a container's commands the container's name. */
 export const podScript: string = [
-  "# Written by engenho. Changes here are lost.\nset -u\nexport LC_ALL=C\n",
+  "# Written by engenho. Changes here are lost.\nset -u\nshopt -s lastpipe\nexport LC_ALL=C\n",
   stateFunctions,
   volumeFunctions,
   sandboxFunctions,

@@ -14,11 +14,14 @@ probe_container() {
 }
 
 # run_probe KIND DELAY PERIOD TIMEOUT SUCCESS-THRESHOLD FAILURE-THRESHOLD GRACE HANDLER...
+# A handler that fails puts the reason in $failure.
 # Returns 0 when a startup probe has succeeded, and 1 when the probe has stopped the container.
 run_probe() {
   local kind=$1 period=$3 timeout=$4 needed_successes=$5 allowed_failures=$6 grace=$7
-  local successes=0 failures=0 is_ready=false due=$((probing_since + $2 * 1000000))
+  local successes=0 failures=0 is_ready=false failure due=$((probing_since + $2 * 1000000))
   shift 7
+  # This unit may have been restarted while the container was ready.
+  [[ ! -e $state/$name.readiness ]] || read -r is_ready _ <"$state/$name.readiness"
   while true; do
     nap_until "$due"
     due=$((\${EPOCHREALTIME/./} + period * 1000000))
@@ -26,12 +29,13 @@ run_probe() {
       failures=0 successes=$((successes + 1))
     else
       successes=0 failures=$((failures + 1))
+      ((failures > 1)) || say "the $kind probe failed: $failure"
     fi
     if [[ $kind == readiness ]]; then
       update_readiness
     elif ((failures >= allowed_failures)); then
-      say "the $kind probe has failed $failures times: stopping the container"
-      write_state "$name.unhealthy" ""
+      say "stopping the container, because its $kind probe has reached its failure threshold"
+      write_state "$name.interrupted" ""
       stop_within "$grace"
       return 1
     elif [[ $kind == startup ]] && ((successes > 0)); then
@@ -47,7 +51,6 @@ update_readiness() {
   elif "$is_ready" && ((failures >= allowed_failures)); then
     is_ready=false
     write_state "$name.readiness" "false $(now)"
-    say "the readiness probe has failed $failures times"
   fi
 }
 
@@ -67,12 +70,13 @@ probe_exec() {
   until read -r -t "$interval" -u "$result" code; do
     interval=0.25
     if has_timed_out "$mark" || ((++extra_waits > 40)); then
-      code=1
+      code=timeout
       kill_probe "$mark" "$client" 2>/dev/null
       break
     fi
   done
   exec {result}<&-
+  if [[ $code == timeout ]]; then failure="no result within \${timeout}s"; else failure="exit code $code"; fi
   [[ $code == 0 ]]
 }
 
@@ -101,6 +105,7 @@ kill_probe() {
 
 # probe_tcp HOST PORT
 probe_tcp() {
+  failure="cannot connect to port $2"
   timeout "$timeout" bash -c 'exec 3<>"/dev/tcp/$1/$2"' bash "$1" "$2" 2>/dev/null
 }
 
@@ -119,7 +124,16 @@ probe_https() {
 
 # Reads the start of the body too, so that the server does not see a reset connection.
 is_http_success() {
-  local status
-  read -r _ status _ && head -c 10240 >/dev/null && [[ $status == [23][0-9][0-9]* ]]
+  local protocol status
+  failure="no response within \${timeout}s, or no connection"
+  while read -r protocol status _; do
+    # Skip informational responses and their headers.
+    [[ $protocol == HTTP/* && $status != 1* ]] || continue
+    failure="HTTP status \${status:0:3}"
+    head -c 10240 >/dev/null
+    [[ $status == [23][0-9][0-9]* ]]
+    return
+  done
+  return 1
 }
 `;

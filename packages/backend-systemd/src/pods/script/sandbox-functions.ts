@@ -42,7 +42,7 @@ create_sandbox() {
     docker run --detach --name="$pod" --ipc=shareable --stop-timeout=0 "\${sandbox_options[@]}" "$pause_image" \\
       >/dev/null || return 1
   else
-    # No container of the Pod can have this name, because theirs have no underscore.
+    # A container's name in the spec cannot start with an underscore, so this name is free.
     holder=\${pod}__infra
     podman pod create --replace --name="$pod" --infra-name="$holder" --exit-policy=continue \\
       --infra-conmon-pidfile="/run/$pod.pid" "\${sandbox_options[@]}" >/dev/null &&

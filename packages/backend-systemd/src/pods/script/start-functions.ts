@@ -84,13 +84,16 @@ inspect_image() {
 start_container() {
   local error
   read -r found_image _ image_user <"$state/$name.image"
-  begin_run
+  begin_run || return 1
   options+=(--name="$container" --pull=never --no-healthcheck --stop-timeout="$grace_seconds")
   if [[ -n $run_as_user$run_as_group ]]; then
     image_user=\${image_user%%:*}
     options+=(--user="\${run_as_user:-\${image_user:-0}}\${run_as_group:+:$run_as_group}")
   fi
-  pass_environment
+  if ! pass_environment; then
+    finish_run "$name" 128 StartError
+    return 128
+  fi
   if ! error=$("run_with_$runtime" 2>&1 >/dev/null); then
     say "$error"
     write_state "$name.message" "$error"
@@ -99,7 +102,9 @@ start_container() {
   fi
   [[ $runtime == docker ]] || return 0
   systemd-notify --ready
-  exec docker start --attach "$container"
+  # docker logs under its own unit. This copy lets "journalctl --unit" show the output too.
+  docker logs --follow "$container" &
+  exit "$(docker wait "$container")"
 }
 
 begin_run() {
@@ -110,9 +115,9 @@ begin_run() {
     [[ ! -e $state/$name.message ]] || mv -f "$state/$name.message" "$state/$name.previous-message"
   fi
   [[ ! -e $state/$name.new-image ]] || rm -f "$state/$name.backoff"
-  rm -f "$state/$name".{readiness,started,unhealthy,new-image,termination-log}
+  rm -f "$state/$name".{readiness,started,interrupted,new-image,termination-log}
   (umask 0 && : >"$state/$name.termination-log")
-  write_durable_state "$name.run" "$count $(now) 0 0 - -"
+  write_durable_state "$name.run" "$count $(now) 0 0 - -" || return 1
   rm -f "$state/$name.waiting"
 }
 
@@ -131,8 +136,8 @@ pass_environment() {
       lines+=$variable$'\\n'
     fi
   done
-  printf %s "$lines" >"$state/$name.env"
   options+=(--env-file="$state/$name.env")
+  printf %s "$lines" >"$state/$name.env"
 }
 
 with_environment() { env -S "--$environment_words $runtime" "$@"; }
@@ -153,6 +158,7 @@ run_with_podman() {
 
 run_with_docker() {
   docker rm --force --volumes "$container" >/dev/null 2>&1
-  with_environment create --network="container:$pod" --ipc="container:$pod" "\${options[@]}" "$found_image" "\${arguments[@]}"
+  with_environment create --network="container:$pod" --ipc="container:$pod" --log-driver=journald \\
+    "\${options[@]}" "$found_image" "\${arguments[@]}" && docker start "$container"
 }
 `;

@@ -4,7 +4,7 @@ export const stateFunctions: string = `
 # Prints the time in microseconds.
 now() { echo "\${EPOCHREALTIME/./}"; }
 
-# Logs a line as a notice, which keeps it apart from a container's output.
+# Logs one line to the unit's journal, as a notice.
 say() { echo "<5>\${1//$'\\n'/ }"; }
 
 # Sleeps without a child process, so that waiting in a loop is cheap.
@@ -64,14 +64,18 @@ apply_restart_policy() {
   [[ ! -e $state/$name.new-image ]] || return 0
   read_run "$name"
   [[ " \${init_containers[*]} " != *" $name "* ]] || is_init=true
-  if ((exit_code != 0)) || [[ -e $state/$name.unhealthy ]]; then has_failed=true; fi
+  if ((exit_code != 0)) || [[ -e $state/$name.interrupted ]]; then has_failed=true; fi
   if [[ $restart_policy != Never ]]; then
     ! "$has_failed" || return 0
     "$is_init" || [[ $restart_policy == OnFailure ]] || return 0
   fi
   # This comes first, because the next container starts as soon as an init container is done.
   if "$is_init" && "$has_failed"; then write_durable_state finished ""; fi
-  write_durable_state "$name.done" ""
+  if "$has_failed"; then
+    write_durable_state "$name.done" failed
+  else
+    write_durable_state "$name.done" succeeded
+  fi
   for other in "\${main_containers[@]}"; do [[ -e $state/$other.done ]] || return 0; done
   write_durable_state finished ""
 }

@@ -7,12 +7,14 @@ stop_within() { "$runtime" stop -t "$1" "$container" >/dev/null; }
 stop_container() {
   # systemd also calls this after the container has exited.
   [[ -n \${MAINPID-} ]] || return 0
+  # A container that exits with 0 because the host shuts down has not done its work.
+  [[ -e $state/finished ]] || write_durable_state "$name.interrupted" ""
   [[ ! -e $state/grace ]] || grace_seconds=$(<"$state/grace")
   stop_within "$grace_seconds"
 }
 
-# Records how the container ended, and removes it. Fails if a failure must restart it, because systemd can miss the exit
-# code of a container that exits at once, and one that failed its probe can exit with 0.
+# Records how the container ended, and removes it. Returns 1 to trigger Restart=on-failure where systemd has seen no
+# failure: it can miss the exit code of a container that exits at once, and one that failed its probe can exit with 0.
 remove_container() {
   local has_run=false
   rm -f "$state/$name".{env,waiting}
@@ -28,7 +30,7 @@ remove_container() {
   if [[ -e $state/finished ]]; then
     systemctl stop --no-block "$pod.service"
   elif "$has_run" && [[ ! -e $state/$name.done && $SERVICE_RESULT == success ]]; then
-    ! "$is_init" && [[ $restart_policy != OnFailure ]]
+    if "$is_init" || [[ $restart_policy == OnFailure ]]; then return 1; fi
   fi
 }
 

@@ -28,10 +28,12 @@ unmount_memory() {
 
 # link_claim LINK VOLUME IS-READ-ONLY: creates the named volume at its first use. Nothing here ever removes it.
 link_claim() {
-  local directory is_new=false
+  local directory is_new=false options=()
+  # Without an explicit owner, podman resets the volume's owner and mode at its first mount.
+  [[ $runtime == docker ]] || options=(--opt o=uid=0,gid=0)
   if ! "$runtime" volume inspect "$2" >/dev/null 2>&1; then
     # This fails if another Pod has just created it.
-    "$runtime" volume create "$2" >/dev/null && is_new=true
+    "$runtime" volume create "\${options[@]}" "$2" >/dev/null && is_new=true
   fi
   directory=$("$runtime" volume inspect --format '{{.Mountpoint}}' "$2") && ln -sfnT "$directory" "$1" || return 1
   ! "$is_new" || chmod 777 "$directory"
@@ -65,8 +67,13 @@ check_inside() {
 
 # make_sub_path VOLUME PATH
 make_sub_path() {
+  local path=$1 part parts
   check_inside "$1" "$2" || return 1
-  [[ -e $1/$2 ]] || { mkdir -p "$1/$2" && chmod --reference="$1/" "$1/$2"; }
+  IFS=/ read -r -d "" -a parts < <(printf '%s\\0' "$2")
+  for part in "\${parts[@]}"; do
+    path+=/$part
+    [[ -e $path ]] || { mkdir "$path" && chmod --reference="$1/" "$path"; } || return 1
+  done
 }
 
 # make_mount_point VOLUME PATH SOURCE

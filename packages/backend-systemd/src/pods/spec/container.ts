@@ -22,7 +22,8 @@ export interface Container {
   readonly workingDirectory: string | undefined;
   readonly hasStdin: boolean;
   readonly hasTty: boolean;
-  readonly terminationMessagePath: string;
+  /** Undefined if it is inside a volume, where creating the file would change that volume. */
+  readonly terminationMessagePath: string | undefined;
   /** Whether the end of the log serves as the message of a failed container that wrote none. */
   readonly fallsBackToLogs: boolean;
   readonly environment: Environment;
@@ -44,6 +45,7 @@ export interface ContainerContext {
 
 export function readContainer(fields: Fields, isInit: boolean, pod: ContainerContext): Container {
   const ports = readPorts(fields, pod.usesHostNetwork);
+  const mounts = readMounts(fields, pod.volumes);
   const messagePolicy = fields.oneOf("terminationMessagePolicy", "File", "FallbackToLogsOnError");
   const container: Container = {
     name: fields.required("name", dnsLabel),
@@ -56,11 +58,10 @@ export function readContainer(fields: Fields, isInit: boolean, pod: ContainerCon
     workingDirectory: fields.text("workingDir", volumePath),
     hasStdin: fields.flag("stdin") ?? false,
     hasTty: fields.flag("tty") ?? false,
-    terminationMessagePath:
-      fields.text("terminationMessagePath", volumePath) ?? "/dev/termination-log",
+    terminationMessagePath: readMessagePath(fields, mounts),
     fallsBackToLogs: messagePolicy === "FallbackToLogsOnError",
     environment: readEnvironment(fields, pod.containerNames),
-    mounts: readMounts(fields, pod.volumes),
+    mounts,
     ports,
     // Init containers have no probes, so these fields stay unread and are refused.
     probes: isInit ? [] : readProbes(fields, ports),
@@ -77,4 +78,11 @@ export function readContainer(fields: Fields, isInit: boolean, pod: ContainerCon
   if (pod.runtime === "docker" && (cpu ?? memory) !== undefined)
     fields.refuse("resources.limits", "needs podman");
   return container;
+}
+
+function readMessagePath(fields: Fields, mounts: readonly Mount[]): string | undefined {
+  const messagePath = fields.text("terminationMessagePath", volumePath) ?? "/dev/termination-log";
+  if (!mounts.some(({ path }) => `${messagePath}/`.startsWith(`${path}/`))) return messagePath;
+  fields.warn("terminationMessagePath", "it is inside a volume");
+  return undefined;
 }

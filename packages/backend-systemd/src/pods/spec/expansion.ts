@@ -11,11 +11,14 @@ export interface Variable {
 export const secretInArgument =
   "uses a variable from a Secret, and every user of the host can read arguments: read it from the environment instead";
 
-/** Replaces `$(NAME)` of known variables, and `$$` by `$`. */
+/**
+ * Replaces `$(NAME)` of known variables, and `$$` by `$`. As in Kubernetes, a reference ends at the first `)`, and an unknown
+ * one is copied unchanged, so a shell's `$(cat $$.pid)` stays as it is.
+ */
 export function expand(template: string, variables: ReadonlyMap<string, Variable>): Variable {
   let isSecret = false;
-  const text = template.replaceAll(/\$\$|\$\(([\w.-]+)\)/g, (match, name?: string) => {
-    if (name === undefined) return "$";
+  const text = template.replaceAll(/\$\$|\$\(([^)]*)\)?/g, (match, name?: string) => {
+    if (name === undefined || !match.endsWith(")")) return match.replaceAll("$$", () => "$");
     const variable = variables.get(name);
     if (variable?.isSecret === true) isSecret = true;
     return variable?.text ?? match;

@@ -72,5 +72,9 @@ function readInherited(context: Fields | undefined, pod: Inherited | undefined):
 function readSysctl(sysctl: Fields): string {
   // The runtime splits this option at commas and quotes.
   const value = sysctl.required("value", /^[^,"\r\n]+$/);
-  return `${sysctl.required("name", /^[\w./-]+$/)}=${value}`;
+  const name = sysctl.required("name", /^[\w./-]+$/);
+  // In a name whose first separator is a slash, dots and slashes have swapped roles. The runtime accepts only the other form.
+  const hasSlashes = /^[^.]*\//.test(name);
+  const dotted = hasSlashes ? name.replaceAll(/[./]/g, (sign) => (sign === "." ? "/" : ".")) : name;
+  return `${dotted}=${value}`;
 }

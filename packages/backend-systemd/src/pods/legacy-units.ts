@@ -1,5 +1,5 @@
 /**
- * Pods whose units have the first layout, in which they call the container runtime directly and record nothing. Such a Pod
+ * Pods whose units an earlier release wrote. Those units call the container runtime directly and record nothing. Such a Pod
  * keeps its units until its spec changes, so that an upgrade restarts nothing.
  */
 
@@ -13,7 +13,7 @@ import type { PodFiles } from "./render/pod-files.ts";
 import { scriptPath } from "./render/units.ts";
 import type { Container } from "./spec/container.ts";
 
-export function hasFirstLayout(sandbox: WrittenUnit | undefined): boolean {
+export function hasLegacyUnits(sandbox: WrittenUnit | undefined): boolean {
   return sandbox !== undefined && !sandbox.text.includes(`/${scriptPath} `);
 }
 
