@@ -107,6 +107,9 @@ export class UnitStarter {
   /** Returns the reason if the unit cannot be started. */
   async #attempt(name: string, isChanged: boolean): Promise<string | undefined> {
     const { manager } = this.#parts;
+    // A unit that is not loaded is neither running nor failed, and reading its state would load it twice.
+    if (!isTrigger(name) && (await manager.find(name)) === undefined)
+      return await manager.start(name, "Start");
     let state = await manager.load(name);
     if (state.LoadState === "not-found" && isTrigger(name)) {
       // systemd can overlook a new file, and what a trigger activates must be known before it is started.
