@@ -17,7 +17,7 @@ console.log(JSON.stringify(await measure(opened)));
 await opened.close?.();
 
 async function measure(trial: Trial): Promise<MemorySample> {
-  if (trial.bytes !== undefined) return { figure: trial.bytes, heap: trial.bytes };
+  if (trial.bytes !== undefined) return { figure: trial.bytes };
   const before = await settledMemory();
   await trial.run();
   const after = await settledMemory();

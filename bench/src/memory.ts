@@ -16,8 +16,8 @@ export interface MemoryTask {
 export interface MemorySample {
   /** The resident set size of the process. */
   readonly figure: number;
-  /** V8's heap plus the array buffers outside it. */
-  readonly heap: number;
+  /** V8's heap plus the array buffers outside it. Absent if the trial reports a size itself. */
+  readonly heap?: number;
 }
 
 /** Runs one contestant in a separate process. */

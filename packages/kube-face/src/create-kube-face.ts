@@ -47,11 +47,11 @@ export async function createKubeFace(
     }
     api.handle(request, response);
   };
-  // Importing these takes a while, and `createKubeApi` alone does not need them.
+  // An import of node:http would also load Node's WebSocket client, which takes 10 MB.
   const server: Server =
     tls === undefined
-      ? (await import("node:http")).createServer(listener)
-      : (await import("node:https")).createServer(tls, listener);
+      ? process.getBuiltinModule("node:http").createServer(listener)
+      : process.getBuiltinModule("node:https").createServer(tls, listener);
   // Clients keep idle connections longer than Node's default, and would send requests on closed ones.
   server.keepAliveTimeout = 120_000;
   // Node tracks a TLS connection only after its handshake, so close() needs its own list.
