@@ -1,7 +1,6 @@
 /** A driver whose resources are stored as records, and run by a supervisor. */
 
 import {
-  type Accepted,
   BackendError,
   type Driver,
   type Expected,
@@ -12,6 +11,8 @@ import {
   type RemoveOptions,
   type ResourceRef,
   type StoredEntry,
+  type Warn,
+  type Written,
 } from "@engenho/sdk";
 import { fileError } from "@engenho/sdk/files";
 import type { Bus } from "./bus.ts";
@@ -62,17 +63,18 @@ export class RecordDriver implements Driver {
     return this.#stopping.get(referenceKey(ref)) ?? (await this.#parts.records.read(ref));
   }
 
-  async check(entry: StoredEntry, restored?: readonly StoredEntry[]): Promise<Accepted> {
-    return { warnings: await this.#parts.supervisor.check(entry, restored !== undefined) };
+  async check(entry: StoredEntry, restored?: readonly StoredEntry[], warn?: Warn): Promise<void> {
+    const warnings = await this.#parts.supervisor.check(entry, restored !== undefined);
+    for (const warning of warnings) warn?.(warning);
   }
 
-  async put(entry: StoredEntry): Promise<Accepted> {
+  async put(entry: StoredEntry): Promise<Written> {
     await this.#parts.records.put(entry);
     return { warnings: await afterCommit(this.#parts.supervisor.run(entry)) };
   }
 
-  async confirm(entry: StoredEntry): Promise<Accepted> {
-    return { warnings: await this.#parts.supervisor.confirm(entry) };
+  async confirm(entry: StoredEntry, warn?: Warn): Promise<void> {
+    for (const warning of await this.#parts.supervisor.confirm(entry)) warn?.(warning);
   }
 
   async remove(

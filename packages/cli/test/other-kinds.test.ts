@@ -29,7 +29,7 @@ function open(root) {
   const entries = existsSync(file) ? deserialize(readFileSync(file)) : new Map();
   const driver = {
     load: async () => ({ entries: [...entries.values()] }),
-    check: ({ ref }) => ({ warnings: ref.name === "a" ? ['größe, "quoted"', "second"] : [] }),
+    check({ ref }, _restored, warn) { if (ref.name === "a") for (const line of ['größe, "quoted"', "second"]) warn?.(line); },
     put: async ({ ref, revision, envelope }) => void entries.set(ref.name, { ref, revision, envelope }),
     async remove(ref, _expected, _signal, options) {
       entries.delete(ref.name);

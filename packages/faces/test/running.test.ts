@@ -21,7 +21,7 @@ function openRunner(removals: (RemoveOptions | undefined)[] = []): Promise<Store
   return createBackend(
     {
       load: async () => ({ entries: [] }),
-      check: () => ({ warnings: ["no effect"] }),
+      check: (_entry, _restored, warn) => warn?.("no effect"),
       put: async () => {},
       remove: async (_ref, _expected, _signal, options) => void removals.push(options),
       live: async () => ({ ready: true, reason: null, object: {} }),

@@ -14,6 +14,7 @@ import {
   type ResourceRef,
   type StoreBackend,
   type StoredEntry,
+  type Warn,
 } from "@engenho/sdk";
 import { onTestFinished } from "vitest";
 import type { KubeFaceOptions } from "../../src/index.ts";
@@ -46,8 +47,8 @@ export class PodRunner implements Driver {
     return this.#entries.get(referenceKey(ref));
   }
 
-  check({ ref, envelope }: StoredEntry): { warnings: readonly string[] } {
-    if (ref.kind !== "Pod") return { warnings: [] };
+  check({ ref, envelope }: StoredEntry, _restored: unknown, warn?: Warn): void {
+    if (ref.kind !== "Pod") return;
     const spec = objectAt(
       parseJson(Buffer.from(decodeEnvelope(envelope).payload).toString()),
       "spec",
@@ -59,9 +60,7 @@ export class PodRunner implements Driver {
       throw new BackendError("invalid_manifest", `not supported: ${refused.join(", ")}`, {
         field: refused[0],
       });
-    return {
-      warnings: listAt(spec, "dnsConfig", "options").map((one) => textAt(one, "name") ?? ""),
-    };
+    for (const option of listAt(spec, "dnsConfig", "options")) warn?.(textAt(option, "name") ?? "");
   }
 
   /** As in a real system, a put during a pending delete starts the Pod again. */

@@ -72,12 +72,9 @@ export interface Driver {
    * of its writes before making any, and passes the whole snapshot as `restored`. `validate` calls it
    * without a write.
    */
-  check?(
-    entry: StoredEntry,
-    restored?: readonly StoredEntry[],
-  ): Promise<Accepted | void> | Accepted | void;
+  check?(entry: StoredEntry, restored?: readonly StoredEntry[], warn?: Warn): Promise<void> | void;
   /** Makes an already stored entry durable. Called before an apply is reported as `unchanged`. */
-  confirm?(entry: StoredEntry): Promise<Accepted | void>;
+  confirm?(entry: StoredEntry, warn?: Warn): Promise<void>;
   /** Returns a never-used revision for the envelope about to be put. Default: the SDK creates one. */
   mintRevision?(envelope: Uint8Array): Revision;
 
@@ -164,14 +161,13 @@ export interface LoadedStore {
  */
 export type Expected = Revision | "absent" | undefined;
 
-/** What `check`, `confirm` and `put` may return about an entry that they accept. */
-export interface Accepted {
-  /** Lines for the user, such as a field that has no effect. They become the apply's `warnings`. Default: none. */
-  readonly warnings?: readonly string[] | undefined;
-}
+/** Adds a line to the `warnings` of the current apply or validation, for example about a field that has no effect. */
+export type Warn = (warning: string) => void;
 
 /** The result of a successful write. Only drivers with `changes` have to return one. */
-export interface Written extends Accepted {
+export interface Written {
+  /** Lines for the user, such as a unit that did not start. They become the apply's `warnings`. Default: none. */
+  readonly warnings?: readonly string[] | undefined;
   /** The position of the stream event that contains this write. Required with `changes`. */
   readonly position?: Position;
   /**

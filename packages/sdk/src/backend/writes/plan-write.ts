@@ -1,7 +1,7 @@
 /** Plans a write from the resource's current state. */
 
 import { BackendError, type Revision } from "../../contract/index.ts";
-import type { Accepted, Expected, Written } from "../driver.ts";
+import type { Expected, Written } from "../driver.ts";
 import { ForeignObjectError } from "../driver-errors.ts";
 import type { Entry } from "../cache/entry.ts";
 
@@ -10,8 +10,8 @@ export type Decision<T> = Answer<T> | DriverCall<T>;
 
 /** The result of a write that would change nothing. */
 interface Answer<T> {
-  /** Builds the result from what `Driver.confirm` returned. */
-  readonly answer: (confirmed: Accepted | void) => T;
+  /** Builds the result from the warnings of `Driver.confirm`. */
+  readonly answer: (warnings: readonly string[]) => T;
   /** The stored entry, which must be confirmed as durable first. */
   readonly confirms: Entry;
 }

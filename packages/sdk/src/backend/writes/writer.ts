@@ -14,7 +14,7 @@ import {
 import type { Steps } from "../../codec/steps.ts";
 import { referenceKey } from "../../reference/index.ts";
 import { awaitWrite, Deadline, WriteTicket } from "./await-write.ts";
-import type { Accepted, Driver, Expected, Written } from "../driver.ts";
+import type { Driver, Expected, Written } from "../driver.ts";
 import { ForeignObjectError, StoreFailedError } from "../driver-errors.ts";
 import { checkEntries } from "./check-entries.ts";
 import { equalBytes } from "../cache/bytes.ts";
@@ -99,17 +99,17 @@ export class Writer {
   apply(draft: Draft, { ifRevision, signal }: WriteOptions): Promise<ApplyResult> {
     const { ref, envelope } = draft;
     let isChecked = this.#driver.check === undefined;
-    let checked: Accepted | void;
+    let checked: readonly string[] = [];
     return this.#write(ref, signal, (present, { isDamaged, isLastTry }) => {
       if (present !== undefined || isDamaged) this.#deletes.refuse(ref);
       checkPrecondition(present, isDamaged, ifRevision);
       if (present !== undefined && !isDamaged && this.#isUnchanged(present, envelope))
         return {
-          answer: (confirmed): ApplyResult => ({
+          answer: (warnings): ApplyResult => ({
             ref: { ...ref },
             operation: "unchanged",
             revision: present.revision,
-            ...warningsOf(confirmed),
+            ...warningsOf(warnings),
           }),
           confirms: present,
         };
@@ -127,7 +127,12 @@ export class Writer {
         complete: async (written): Promise<ApplyResult> => {
           const revision = await this.#updater.put(entry, written);
           const operation = existedBefore(written, present) ? "replaced" : "created";
-          return { ref: { ...ref }, operation, revision, ...warningsOf(checked, written) };
+          return {
+            ref: { ...ref },
+            operation,
+            revision,
+            ...warningsOf(checked, written?.warnings),
+          };
         },
       };
     });
@@ -334,21 +339,25 @@ export class Writer {
   }
 
   /**
-   * Runs `Driver.check`. Its errors always get outcome `none`, because nothing has been written
+   * Runs `Driver.check` and returns its warnings. Its errors always get outcome `none`, because nothing has been written
    * yet.
    */
-  async #check(entry: Entry, restored?: readonly Entry[]): Promise<Accepted | void> {
+  async #check(entry: Entry, restored?: readonly Entry[]): Promise<readonly string[]> {
+    const warnings: string[] = [];
     try {
-      return await this.#driver.check?.(entry, restored);
+      await this.#driver.check?.(entry, restored, (line) => void warnings.push(line));
+      return warnings;
     } catch (error) {
       const { code, reason, field, retryable } = this.#driverFailure(error, "none");
       throw new BackendError(code, reason, { field, retryable, outcome: "none", cause: error });
     }
   }
 
-  async #confirm(entry: Entry): Promise<Accepted | void> {
+  async #confirm(entry: Entry): Promise<readonly string[]> {
+    const warnings: string[] = [];
     try {
-      return await this.#driver.confirm?.(entry);
+      await this.#driver.confirm?.(entry, (line) => void warnings.push(line));
+      return warnings;
     } catch (error) {
       throw this.#driverFailure(error, "none");
     }

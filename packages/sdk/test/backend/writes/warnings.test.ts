@@ -1,6 +1,6 @@
 /** Warnings from a driver, and validation without a write. */
 
-import { BackendError, type StoredEntry } from "@engenho/sdk";
+import { BackendError, type StoredEntry, type Warn } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { MapDriver } from "../map-driver.ts";
 import { body, failure, open, ref } from "../support.ts";
@@ -8,9 +8,9 @@ import { body, failure, open, ref } from "../support.ts";
 test("the warnings of check, put and confirm reach the result, each once", async () => {
   await using store = await open({
     load: async () => ({ entries: [] }),
-    check: () => ({ warnings: ["a", "b"] }),
+    check: (_entry, _restored, warn) => ["a", "b"].forEach((line) => warn?.(line)),
     put: async () => ({ warnings: ["b", "c"] }),
-    confirm: async () => ({ warnings: ["d"] }),
+    confirm: async (_entry, warn) => warn?.("d"),
     remove: async () => {},
     close: async () => {},
   });
@@ -21,24 +21,12 @@ test("the warnings of check, put and confirm reach the result, each once", async
   });
 });
 
-test.each([null, true, "text", { warnings: [] }, { warnings: "text" }, { warnings: [1] }])(
-  "a driver that returns %j gives no warnings",
-  async (value) => {
-    const answer = async (): Promise<never> => value as never;
-    await using store = await open(
-      Object.assign(new MapDriver(), { check: answer, confirm: answer }),
-    );
-    expect(await store.apply("native", body("a"))).not.toHaveProperty("warnings");
-    expect(await store.apply("native", body("a"))).not.toHaveProperty("warnings");
-  },
-);
-
 test("validate gives the answer of check, and writes nothing", async () => {
   const driver = Object.assign(new MapDriver(), {
-    check(entry: StoredEntry) {
+    check(entry: StoredEntry, _restored: unknown, warn?: Warn) {
       if (entry.ref.name === "bad")
         throw new BackendError("invalid_manifest", "no", { field: "spec" });
-      return { warnings: ["a"] };
+      warn?.("a");
     },
   });
   await using store = await open(driver);
