@@ -1,5 +1,6 @@
 /** The defaults of Kubernetes' built-in types: constants, and values that are derived from other fields. */
 
+import { jsonFieldsOf } from "../schema/schema.ts";
 import { type JsonObject, omit } from "../values/json.ts";
 import { listAt, objectAt, textAt } from "../values/read.ts";
 
@@ -77,7 +78,7 @@ const fixed: Readonly<Record<string, JsonObject>> = {
   "apps.v1.DaemonSetUpdateStrategy": { type: "RollingUpdate" },
   "apps.v1.ReplicaSetSpec": { replicas: 1 },
   // Go serializes these fields even if they are empty, and generated clients require them.
-  "meta.Condition": { message: "", reason: "" },
+  "meta.Condition": { message: "", reason: "", status: "" },
   "apps.v1.StatefulSetStatus": { availableReplicas: 0, replicas: 0 },
   "apps.v1.ReplicaSetStatus": { replicas: 0 },
   "apps.v1.DaemonSetStatus": {
@@ -207,6 +208,11 @@ function isLatest(image: string): boolean {
   return tag === undefined || tag === "latest";
 }
 
+/** Go serializes a condition's `status` even if it is empty, as it is after its manager has released it. */
+function isStatusCondition(type: string): boolean {
+  return type.endsWith("Condition") && jsonFieldsOf(type)?.has("status") === true;
+}
+
 /** Adds the defaults of a type. Returns the same object if the type has none. */
 export function withTypeDefaults(object: JsonObject, type: string): JsonObject {
   if (type === "core.v1.LimitRangeItem") return withLimits(object);
@@ -221,7 +227,7 @@ export function withTypeDefaults(object: JsonObject, type: string): JsonObject {
   ) {
     return withTypeDefaults(omit(object, "sessionAffinityConfig"), type);
   }
-  const constant = fixed[type];
+  const constant = fixed[type] ?? (isStatusCondition(type) ? { status: "" } : undefined);
   const compute = computed[type];
   if (constant === undefined && compute === undefined) return object;
   const filled = { ...constant, ...object };
