@@ -39,6 +39,21 @@ describe.skipIf(problem !== undefined)("a Pod", () => {
     expect(await host.sh("podman pod ps --format '{{.Name}}'")).toBe("default_server\n");
   });
 
+  test("starts while systemd keeps reloading, as it does for every delete", async () => {
+    await host.sh(
+      "systemd-run --unit=reloads sh -c 'while true; do systemctl daemon-reload; done'",
+    );
+    const names = Array.from({ length: 6 }, (_, index) => `reloaded-${index}`);
+    const spec = { restartPolicy: "Never", containers: [shell("sleep 1; echo done")] };
+    try {
+      expect(await Promise.all(names.map((name) => host.output(name, spec)))).toEqual(
+        names.map(() => "done\n"),
+      );
+    } finally {
+      await host.sh("systemctl stop reloads");
+    }
+  });
+
   test("stays as an administrator left it until it is applied again", async () => {
     const spec = { containers: [shell("exec sleep 999")] };
     await host.apply("paused", spec);
@@ -55,6 +70,8 @@ describe.skipIf(problem !== undefined)("a Pod", () => {
       "default_paused_main.service": "its file was edited",
     };
 
+    await host.status("paused");
+    expect(host.store.diagnostics()["drift"]).toEqual(drift);
     for (const readOnly of [true, false]) {
       await host.open(readOnly);
       expect(host.store.diagnostics()["drift"]).toEqual(drift);

@@ -70,6 +70,7 @@ describe.skipIf(problem !== undefined).concurrent("a probe", () => {
     await host.exec("http", "rm '/tmp/is ready'");
     await untilNotReady("http");
     const status = await host.status("http");
+    expect(status.message).toBe("main: the readiness probe failed: HTTP status 404");
     expect(status.conditions).toContainEqual(
       expect.objectContaining({ type: "Ready", status: "False" }),
     );
@@ -115,6 +116,8 @@ describe.skipIf(problem !== undefined).concurrent("a probe", () => {
     expect(await host.container("tcp")).toMatchObject({ restartCount: 0, started: true });
     await host.exec("tcp", "kill $(pidof httpd)");
     await untilRestarted("tcp");
+    const message = "the liveness probe failed: cannot connect to port 80";
+    expect(await host.container("tcp")).toMatchObject({ lastState: { terminated: { message } } });
     await host.untilReady("tcp");
   });
 });

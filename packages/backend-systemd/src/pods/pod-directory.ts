@@ -45,6 +45,8 @@ export interface ContainerRecord {
   readonly startedUp?: number | undefined;
   /** The last change of its readiness probe's verdict. */
   readonly readiness?: { readonly isReady: boolean; readonly time: number } | undefined;
+  /** Why one of its probes is failing. */
+  readonly probeFailure?: string | undefined;
   readonly imageId?: string | undefined;
 }
 
@@ -96,6 +98,7 @@ export class PodDirectory {
       startedUp: startedUp === undefined ? undefined : Number(startedUp),
       readiness:
         verdict === undefined ? undefined : { isReady: verdict === "true", time: Number(time) },
+      probeFailure: this.#read(`${name}.probe-failure`)?.trim(),
       imageId: this.#words(`${name}.image`)[1],
     };
   }

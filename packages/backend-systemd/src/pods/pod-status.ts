@@ -22,6 +22,8 @@ interface Condition {
 
 export interface PodStatus {
   readonly phase: Phase;
+  /** Why the Pod is not ready, if its containers' states do not show it in `kubectl describe`. */
+  readonly message?: string;
   readonly conditions: readonly Condition[];
   readonly containerStatuses: readonly ContainerStatus[];
   readonly initContainerStatuses?: readonly ContainerStatus[];
@@ -68,8 +70,16 @@ export function podStatus(
     { ...readiness, type: "ContainersReady" },
     readiness,
   ];
+  const causes = [...initContainerStatuses, ...containerStatuses].flatMap(
+    ({ name, ready, state }, index) => {
+      const cause =
+        state.running === undefined ? state.waiting?.message : containers[index]?.probeFailure;
+      return ready || cause === undefined ? [] : [`${name}: ${cause}`];
+    },
+  );
   return {
     phase,
+    ...(causes[0] !== undefined && { message: causes[0] }),
     conditions,
     containerStatuses,
     ...(inits.length > 0 && { initContainerStatuses }),
@@ -91,7 +101,8 @@ export function whyNotReady(status: PodStatus): string | undefined {
   const { waiting, terminated } = blamed.state;
   if (terminated !== undefined)
     return `the container ${blamed.name} has exited with code ${terminated.exitCode}`;
-  if (waiting === undefined) return `the container ${blamed.name} is running, and not ready`;
+  if (waiting === undefined)
+    return `the container ${blamed.name} is running, and not ready${status.message === undefined ? "" : ` (${status.message})`}`;
   const detail = waiting.message === undefined ? "" : `: ${waiting.message}`;
   return `the container ${blamed.name} is waiting: ${waiting.reason}${detail}`;
 }

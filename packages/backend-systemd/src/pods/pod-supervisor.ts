@@ -153,6 +153,8 @@ export class PodSupervisor implements Supervisor {
     const notRun = this.#notRun.get(name);
     if (tracked === undefined)
       return notRun === undefined ? undefined : { ready: false, reason: notRun, object: {} };
+    // `diagnostics()` must not do I/O, so a store that stays open notices drift here.
+    if (!this.#queue.isBusy(name)) this.#drift.set(name, this.#runner.drift(tracked.pod));
     return await livePod(await this.#observe(tracked), this.#parts, {
       notRun,
       deletion: tracked.deletion,

@@ -26,16 +26,20 @@ run_probe() {
     nap_until "$due"
     due=$((\${EPOCHREALTIME/./} + period * 1000000))
     if "$@"; then
+      ((failures == 0)) || rm -f "$state/$name.probe-failure"
       failures=0 successes=$((successes + 1))
     else
       successes=0 failures=$((failures + 1))
-      ((failures > 1)) || say "the $kind probe failed: $failure"
+      if ((failures == 1 || failures == allowed_failures)); then
+        say "the $kind probe failed: $failure"
+        write_state "$name.probe-failure" "the $kind probe failed: $failure"
+      fi
     fi
     if [[ $kind == readiness ]]; then
       update_readiness
     elif ((failures >= allowed_failures)); then
       say "stopping the container, because its $kind probe has reached its failure threshold"
-      write_state "$name.interrupted" ""
+      write_state "$name.interrupted" "the $kind probe failed: $failure"
       stop_within "$grace"
       return 1
     elif [[ $kind == startup ]] && ((successes > 0)); then

@@ -30,7 +30,7 @@ start_sandbox() {
   fi
   rm -f "$state"/_sandbox.{backoff,waiting}
   [[ $runtime == docker ]] || return 0
-  systemd-notify --ready
+  report_ready
   exec docker wait "$pod"
 }
 

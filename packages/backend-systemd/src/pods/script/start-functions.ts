@@ -100,8 +100,12 @@ start_container() {
     finish_run "$name" 128 StartError
     return 128
   fi
-  [[ $runtime == docker ]] || return 0
-  systemd-notify --ready
+  if [[ $runtime == podman ]]; then
+    # If the container has already exited, its monitor process is gone, and the unit stops when this script ends.
+    report_ready "MAINPID=$(cat "$state/$name.pid" 2>/dev/null)"
+    return 0
+  fi
+  report_ready
   # docker logs under its own unit. This copy lets "journalctl --unit" show the output too.
   docker logs --follow "$container" &
   exit "$(docker wait "$container")"
@@ -115,7 +119,7 @@ begin_run() {
     [[ ! -e $state/$name.message ]] || mv -f "$state/$name.message" "$state/$name.previous-message"
   fi
   [[ ! -e $state/$name.new-image ]] || rm -f "$state/$name.backoff"
-  rm -f "$state/$name".{readiness,started,interrupted,new-image,termination-log}
+  rm -f "$state/$name".{readiness,started,probe-failure,pid,interrupted,new-image,termination-log}
   (umask 0 && : >"$state/$name.termination-log")
   write_durable_state "$name.run" "$count $(now) 0 0 - -" || return 1
   rm -f "$state/$name.waiting"
@@ -142,10 +146,11 @@ pass_environment() {
 
 with_environment() { env -S "--$environment_words $runtime" "$@"; }
 
-# With --cgroups=split the container is in its unit's control group, so the unit's limits apply to it. podman makes its
-# monitor process the unit's main process. With the journald driver the container can open /dev/stdout.
+# With --cgroups=split the container is in its unit's control group, so the unit's limits apply to it. Its monitor
+# process, conmon, becomes the unit's main process. With the journald driver the container can open /dev/stdout.
 run_with_podman() {
-  local error run=(run --replace --detach --pod="$pod" --cgroups=split --sdnotify=conmon --log-driver=journald)
+  local error run=(run --replace --detach --pod="$pod" --cgroups=split --sdnotify=ignore --log-driver=journald)
+  run+=(--conmon-pidfile="$state/$name.pid")
   error=$(with_environment "\${run[@]}" "\${options[@]}" "$found_image" "\${arguments[@]}" 2>&1 >/dev/null) && return 0
   # podman refuses a working directory that the image lacks. An anonymous volume provides it.
   if [[ -n $working_directory ]]; then

@@ -7,6 +7,15 @@ now() { echo "\${EPOCHREALTIME/./}"; }
 # Logs one line to the unit's journal, as a notice.
 say() { echo "<5>\${1//$'\\n'/ }"; }
 
+# Tells systemd that the unit has started, and waits until systemd has processed that. podman's own notification is lost if
+# systemd is reloading, because podman exits before systemd can see which unit it belonged to.
+report_ready() {
+  local attempt
+  # Each attempt waits for five seconds.
+  for attempt in {1..24}; do systemd-notify --ready "$@" && return 0; done
+  say "systemd has not answered $attempt notifications"
+}
+
 # Sleeps without a child process, so that waiting in a loop is cheap.
 nap() {
   [[ -n \${silent_pipe-} ]] || exec {silent_pipe}<> <(:)

@@ -8,7 +8,7 @@ stop_container() {
   # systemd also calls this after the container has exited.
   [[ -n \${MAINPID-} ]] || return 0
   # A container that exits with 0 because the host shuts down has not done its work.
-  [[ -e $state/finished ]] || write_durable_state "$name.interrupted" ""
+  [[ -e $state/finished || -e $state/$name.interrupted ]] || write_durable_state "$name.interrupted" ""
   [[ ! -e $state/grace ]] || grace_seconds=$(<"$state/grace")
   stop_within "$grace_seconds"
 }
@@ -49,6 +49,9 @@ record_exit() {
     reason=OOMKilled
   fi
   head -c 4096 "$state/$name.termination-log" >"$state/$name.message"
+  if [[ ! -s $state/$name.message && -e $state/$name.interrupted ]]; then
+    printf %s "$(<"$state/$name.interrupted")" >"$state/$name.message"
+  fi
   if ((code != 0)) && "$falls_back_to_logs" && [[ ! -s $state/$name.message ]]; then
     "$runtime" logs --tail 80 "$container" 2>&1 | tail -c 2048 >"$state/$name.message"
   fi
