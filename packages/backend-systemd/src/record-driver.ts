@@ -64,7 +64,7 @@ export class RecordDriver implements Driver {
   }
 
   async check(entry: StoredEntry, restored?: readonly StoredEntry[], warn?: Warn): Promise<void> {
-    const warnings = await this.#parts.supervisor.check(entry, restored !== undefined);
+    const warnings = await this.#parts.supervisor.check(entry, restored);
     for (const warning of warnings) warn?.(warning);
   }
 

@@ -17,8 +17,8 @@ export interface Supervisor {
   open(entries: readonly StoredEntry[], damaged: readonly ResourceRef[]): Promise<void>;
   /** The restore order: resources that others depend on have a lower number. */
   orderOf(ref: ResourceRef): number;
-  /** Returns warnings. `isRestored` is true for an entry of a snapshot. @throws BackendError If the entry cannot be run. */
-  check(entry: StoredEntry, isRestored?: boolean): Promise<readonly string[]>;
+  /** Returns warnings. For an entry of a snapshot, `restored` has all its entries. @throws BackendError If the entry cannot be run. */
+  check(entry: StoredEntry, restored?: readonly StoredEntry[]): Promise<readonly string[]>;
   /** Runs an entry whose record has been written. Returns warnings. */
   run(entry: StoredEntry): Promise<readonly string[]>;
   /** Like `run`, for an entry that was applied again without a change. */

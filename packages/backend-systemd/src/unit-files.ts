@@ -23,14 +23,14 @@ export function withoutMark(content: string): string {
 
 /** Reads and writes the units of one store. Reads are synchronous: for small files that is faster than the thread pool. */
 export class UnitFiles {
+  /** Every directory in which systemd looks for unit files. */
+  readonly searchPath: readonly string[];
   readonly #directory: string;
-  readonly #searchPath: readonly string[];
   readonly #mark: string;
 
-  /** @param searchPath Every directory in which systemd looks for unit files. */
   constructor(directory: string, searchPath: readonly string[], storeId: string) {
     this.#directory = directory;
-    this.#searchPath = [...new Set([directory, ...searchPath])];
+    this.searchPath = [...new Set([directory, ...searchPath])];
     this.#mark = `# engenho ${storeId} `;
   }
 
@@ -50,7 +50,7 @@ export class UnitFiles {
 
   /** The path of the file or link that systemd finds under this name, whoever wrote it. */
   locate(name: string): string | undefined {
-    const paths = this.#searchPath.map((directory) => join(directory, name));
+    const paths = this.searchPath.map((directory) => join(directory, name));
     return paths.find((path) => lstat(path) !== undefined);
   }
 
@@ -122,14 +122,28 @@ export class UnitFiles {
 
   /** The path of a file that is not the store's and has this unit's name or alias. That includes a masked unit. */
   findForeign(unit: Unit): string | undefined {
-    const directories = this.read(unit.name) === undefined ? this.#searchPath : [];
+    const directories = this.read(unit.name) === undefined ? this.searchPath : [];
     const sameName = directories.map((directory) => join(directory, unit.name));
     return [...sameName, ...this.missingLinks(unit)].find((path) => lstat(path) !== undefined);
   }
 
+  /** The full paths of the unit's drop-ins, whoever wrote them. */
+  dropInsOf(name: string): readonly string[] {
+    return this.searchPath
+      .map((directory) => join(directory, `${name}.d`))
+      .filter((directory) => lstat(directory)?.isDirectory())
+      .flatMap((directory) => fs.readdirSync(directory).map((file) => join(directory, file)))
+      .filter((path) => path.endsWith(".conf") && !basename(path).startsWith("."));
+  }
+
+  /** Whether the file with this full path is the store's. */
+  isOwn(path: string): boolean {
+    return this.read(relative(this.#directory, path)) !== undefined;
+  }
+
   /** Whether the unit has a drop-in directory, as `systemctl edit` creates. */
   hasDropIns(name: string): boolean {
-    return this.#searchPath.some((directory) => fs.existsSync(join(directory, `${name}.d`)));
+    return this.searchPath.some((directory) => fs.existsSync(join(directory, `${name}.d`)));
   }
 }
 

@@ -265,6 +265,40 @@ describe.skipIf(problem !== undefined)("a drop-in", () => {
     });
   });
 
+  test("can complete a unit that cannot be loaded alone, also in a restore", async () => {
+    const store = await openStore({ root: machine.root });
+    await store.apply("json", dropIn("partial.service.run", sleeps.Service));
+    await store.apply(
+      "json",
+      unit("Service", "partial", { Service: { User: "root" }, ...enabled }),
+    );
+    await machine.expectActive("partial");
+    const snapshot = await store.snapshot();
+    await store.delete(service("partial"));
+    await store.delete({ kind: "DropIn.systemd.engenho.dev", name: "partial.service.run" });
+    await store.restore(snapshot);
+    await machine.expectActive("partial");
+    expect(await machine.show("partial", "User")).toBe("root");
+  });
+
+  test("can rely on another drop-in", async () => {
+    const store = await openStore({ root: machine.root });
+    await store.apply("json", unit("Service", "steps", { Service: { ExecStart: "/bin/true" } }));
+    await store.apply("json", dropIn("steps.service.a", { Type: "oneshot" }));
+    await store.apply("json", dropIn("steps.service.b", { ExecStart: "/bin/true" }));
+    expect(await machine.show("steps", "LoadState")).toBe("loaded");
+  });
+
+  test("is refused if its name fits two units, unless the longer one exists", async () => {
+    const store = await openStore({ root: machine.root });
+    await expect(
+      store.apply("json", unit("DropIn", "web.service.wait.socket.first", { Unit: {} })),
+    ).rejects.toMatchObject({ field: "metadata.name" });
+    await store.apply("json", daemon("org.path"));
+    await store.apply("json", dropIn("org.path.service.nice", { Nice: 1 }));
+    expect(await machine.show("org.path.service", "Nice")).toBe("1");
+  });
+
   test("is refused if its unit could no longer be loaded", async () => {
     const store = await openStore({ root: machine.root });
     await store.apply("json", daemon("intact"));

@@ -1,10 +1,11 @@
 /** Values that systemd would ignore, or that YAML would change, are reported. */
 
 import { readFileSync } from "node:fs";
-import { createInMemoryBackend } from "@engenho/sdk";
+import { createInMemoryBackend, encodeEnvelope } from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
+import { retypedFields } from "../src/units/retyped-values.ts";
 import { useMachine } from "./machine.ts";
-import { openStore, plainUnit, problem, sleeps, unit } from "./support.ts";
+import { openStore, plainUnit, problem, service, sleeps, unit } from "./support.ts";
 
 const machine = useMachine();
 let count = 0;
@@ -57,6 +58,26 @@ describe.skipIf(problem !== undefined)("a value", () => {
     const { warnings = [] } = await store.apply("json", plainUnit("Service", "lines", text));
     const places = warnings.map((warning) => warning.split(":")[0]);
     expect(places).toEqual(["Nice in line 6", "Restrat in line 7", "line 8"]);
+  });
+
+  test("is not printed, even in part", async () => {
+    const store = await openStore({ root: machine.root });
+    const lines = [
+      'Environment=PASS="hunter2%zq x"',
+      "Environment=T=hunter2%zq.",
+      "Environment=hunter\\x32%zq",
+      'Environment="a\\nweb.service: hunter2 ignoring"',
+      "--password hunter2 --user=a",
+    ];
+    const text = `[Service]\nExecStart=/bin/true\n${lines.join("\n")}\n`;
+    const { warnings = [] } = await store.apply("json", plainUnit("Service", "secret", text));
+    expect(warnings.length).toBeGreaterThanOrEqual(lines.length);
+    expect(warnings.join()).not.toContain("hunter");
+    const fatal = plainUnit("Service", "secret", `${text}ExecStart=/bin/hunter2%zq.\n`);
+    await expect(store.apply("json", fatal)).rejects.toMatchObject({
+      code: "invalid_manifest",
+      message: expect.not.stringContaining("hunter"),
+    });
   });
 
   test("that is valid gives no warning", async () => {
@@ -126,4 +147,15 @@ describe.skipIf(problem !== undefined)("a value", () => {
       expect.stringContaining("in quotes"),
     ]);
   });
+});
+
+test("a boolean needs no quotes in a newer setting whose name ends like that of a text", () => {
+  const keys = ["ProtectControlGroups", "SetLoginEnvironment", "SupplementaryGroups"];
+  // systemd 257 prints this type for settings that accept a boolean or a word.
+  const settings = new Map([["Service", new Map(keys.map((key) => [key, "OTHER"]))]]);
+  const Service = Object.fromEntries(keys.map((key) => [key, true]));
+  const ref = service("new");
+  const payload = unit("Service", "new", { Service });
+  const entry = { ref, revision: "1", envelope: encodeEnvelope({ ref, format: "json", payload }) };
+  expect(retypedFields(entry, settings)).toEqual(["spec.Service.SupplementaryGroups"]);
 });

@@ -3,7 +3,8 @@
 import { execFile } from "node:child_process";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { basename, join } from "node:path";
+import { lineProblem, unitProblem } from "./remark-wording.ts";
 import { fieldOf, type RenderedUnit } from "./render-unit.ts";
 import { isMountPoint, typeOf, unitOf } from "./unit-names.ts";
 import type { Assignment } from "./unit-syntax.ts";
@@ -72,24 +73,17 @@ function parseRemark(logLine: string, path: string): readonly Remark[] {
   const [, line, message] = hasLine
     ? (/^(\d+): (.*)/.exec(rest.slice(path.length + 1)) ?? [])
     : (/^(\S+): (.*)/.exec(rest) ?? []);
-  if (message === undefined) return [];
+  // A value with an escaped line break continues on a line of its own.
+  const isOfUnit = rest.startsWith(basename(path).replace(/@.*/, "@"));
+  if (message === undefined || !(hasLine || isOfUnit)) return [];
   return [{ line: hasLine ? Number(line) : undefined, message }];
 }
 
 function describeRemark({ line, message }: Remark, unit: RenderedUnit): string {
-  if (line === undefined) return `systemd reports: ${withoutValue(message, "")}`;
+  if (line === undefined) return unitProblem(message);
   const assignment = unit.assignments.find((one) => one.firstLine <= line && line <= one.lastLine);
   const place = assignment === undefined ? `line ${line}` : fieldOf(unit, assignment);
-  return `${place}: systemd reports: ${withoutValue(message, assignment?.value ?? "")}`;
-}
-
-/** A value may be a secret. systemd puts it after a colon, in quotes, or in the middle of the sentence. */
-function withoutValue(message: string, value: string): string {
-  const words = new Set(value.split(/[\s"']+/));
-  return message
-    .replace(/: .*/, "")
-    .replace(/(?<!\w)(["']).*\1(?!\w)/, "…")
-    .replaceAll(/\S*[^\s,.]/g, (word) => (words.has(word) ? "…" : word));
+  return `${place}: ${lineProblem(message)}`;
 }
 
 /** systemd drops a capability that it does not know, such as one without `CAP_`, and logs nothing. */

@@ -3,7 +3,7 @@
 import { extname } from "node:path";
 import { refuse } from "../manifest.ts";
 import { instanceOf, isTemplate, withInstance } from "./unit-names.ts";
-import { type Assignment, lastAssignment } from "./unit-syntax.ts";
+import { type Assignment, lastAssignment, readAssignments } from "./unit-syntax.ts";
 
 /** What enabling a unit means. */
 export interface Installation {
@@ -89,4 +89,13 @@ function aliasLinks({ unit, field }: NamedUnit, name: string): readonly string[]
   if (extname(alias) !== extname(name)) refuse(field, "must have the unit's type suffix");
   // `systemctl enable` skips such an alias too.
   return alias === name ? [] : [alias];
+}
+
+/** The links that an earlier text asked for. That text may have been edited into one that is not valid. */
+export function linksIn(name: string, text: string): readonly string[] {
+  try {
+    return readInstallation(name, readAssignments(text), ({ key }) => key).links;
+  } catch {
+    return [];
+  }
 }

@@ -1,11 +1,18 @@
 /** Stops a unit, and removes its file, links and drop-ins. */
 
+import fs from "node:fs";
+import { dirname } from "node:path";
 import type { SupervisorParts } from "../supervisor.ts";
+import { withoutMark } from "../unit-files.ts";
+import { linksIn } from "./install-section.ts";
 import { instancePath, type RenderedUnit } from "./render-unit.ts";
-import type { UnitLinks } from "./unit-links.ts";
-import { isDropIn, isTemplate, unitOf } from "./unit-names.ts";
+import { targetName, type UnitLinks } from "./unit-links.ts";
+import { isTemplate } from "./unit-names.ts";
 
-export interface RemovalParts extends Pick<SupervisorParts, "autoReload" | "files" | "manager"> {
+export interface RemovalParts extends Pick<
+  SupervisorParts,
+  "autoReload" | "files" | "host" | "manager"
+> {
   readonly links: UnitLinks;
   /** The store's other units, by name. */
   readonly units: ReadonlyMap<string, RenderedUnit>;
@@ -13,10 +20,16 @@ export interface RemovalParts extends Pick<SupervisorParts, "autoReload" | "file
   readonly signal: AbortSignal;
 }
 
-export async function removeUnit(name: string, parts: RemovalParts): Promise<void> {
+/** @param ownLinks The links that the deleted resource asked for, if it is still known. */
+export async function removeUnit(
+  name: string,
+  ownLinks: readonly string[] | undefined,
+  parts: RemovalParts,
+): Promise<void> {
   const { autoReload, files, links, manager, signal, units } = parts;
   // A file that has replaced or masked the store's makes the unit somebody else's.
-  if (files.read(name) === undefined && files.locate(name) !== undefined) return;
+  if (files.read(name) === undefined && files.locate(name) !== undefined)
+    return await leaveUnit(name, ownLinks, parts);
   links.removeAll(name, (linkName) => units.has(linkName));
 
   // Stop the units while their file exists, so that their stop commands run.
@@ -26,10 +39,24 @@ export async function removeUnit(name: string, parts: RemovalParts): Promise<voi
   await Promise.all(loaded.map((unit) => manager.resetFailed(unit)));
 
   // The file goes last, so that the next open can find whatever a crash leaves.
-  if (files.hasDropIns(name)) await removeDropIns(name, parts);
+  removeDropIns(name, parts);
   files.remove(instancePath(name));
   files.remove(name);
   if (loaded.length > 0) await manager.reload();
+}
+
+/** Removes only what the store wrote. A unit that has replaced the store's stays enabled. */
+async function leaveUnit(
+  name: string,
+  ownLinks: readonly string[] | undefined,
+  { autoReload, files, links, manager }: RemovalParts,
+): Promise<void> {
+  const instance = files.read(instancePath(name));
+  if (targetName(files.locate(name) ?? "") === "null")
+    links.removeOutdated({ name, links: [] }, ownLinks ?? linksIn(name, instance?.text ?? ""));
+  if (instance === undefined) return;
+  files.remove(instancePath(name));
+  if (autoReload) await manager.reload();
 }
 
 /** The unit if it is loaded, or the loaded instances of a template that have no file of their own. */
@@ -41,12 +68,20 @@ async function loadedUsers(
   return (await manager.instancesOf(name)).filter((unit) => files.locate(unit) === undefined);
 }
 
-/** Drop-ins would otherwise apply to the next unit of this name. Those that are resources of the store stay. */
-async function removeDropIns(name: string, { files, manager, units }: RemovalParts): Promise<void> {
-  const paths = [...units.keys()].filter((other) => isDropIn(other) && unitOf(other) === name);
-  const kept = paths.map((path) => ({ path, file: files.read(path) }));
-  await manager.revert(name);
-  for (const { path, file } of kept)
-    if (file !== undefined)
-      await files.write({ name: path, text: file.text, links: [] }, file.revision);
+/** An administrator's drop-ins would otherwise apply to the next unit of this name. Those of packages and of any store stay. */
+function removeDropIns(name: string, { files, host }: RemovalParts): void {
+  for (const path of files.dropInsOf(name)) {
+    const directory = dirname(path);
+    const parent = dirname(directory);
+    const isLocal =
+      [host.unitDirectory, host.scratchDirectory].includes(parent) || parent.endsWith(".control");
+    if (!isLocal || isOfAStore(path)) continue;
+    fs.rmSync(path, { recursive: true });
+    if (fs.readdirSync(directory).length === 0) fs.rmdirSync(directory);
+  }
+}
+
+function isOfAStore(path: string): boolean {
+  const content = fs.lstatSync(path).isFile() ? fs.readFileSync(path, "utf8") : "";
+  return withoutMark(content) !== content;
 }

@@ -59,7 +59,9 @@ export function fieldOf(
   { isPlain }: Pick<RenderedUnit, "isPlain">,
   { section, key, firstLine }: Assignment,
 ): string {
-  return isPlain ? `${key} in line ${firstLine}` : `spec.${section}.${key}`;
+  if (!isPlain) return `spec.${section}.${key}`;
+  // After a forgotten backslash, the rest of a value is read as a key.
+  return /^[A-Z][A-Za-z0-9-]*$/.test(key) ? `${key} in line ${firstLine}` : `line ${firstLine}`;
 }
 
 /** The drop-in that holds an instance's settings. No DropIn resource can have this name, and it is read before theirs. */

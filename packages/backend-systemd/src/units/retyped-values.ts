@@ -9,9 +9,15 @@ import type { Settings } from "./settings.ts";
 /** The types of settings that hold free text, as systemd prints them. */
 const textTypes = /^(STRING|PATH|ENVIRON|FILE$|URL|LABEL|SOCKET |NETWORKINTERFACE)/;
 
-/** Among the settings whose type systemd does not print, those that hold free text. */
-const textKeys =
-  /(User|Groups?|Host|Directory|Environment|Name|Namespace|Argument|Line|Profile|Label|File|Text|Instance|Credential)$/;
+/** Among the settings whose type systemd does not print, those that hold free text. Newer ones may accept booleans. */
+const textKeys = [
+  /^(Socket)?(User|Group)$|^SupplementaryGroups$/,
+  /^(Assert|Condition)(Credential|Environment|Group|Host|KernelCommandLine|PathIsDirectory|User)$/,
+  /^(Cache|Configuration|Logs|Runtime|State|Working)Directory$/,
+  /^(Pass|Unset)Environment$|^(Import|Load|Set)Credential$|^(JobTimeout)?RebootArgument$/,
+  /^(AppArmorProfile|BusName|DefaultInstance|FileDescriptorName|LogNamespace|PIDFile)$/,
+  /^(SmackProcessLabel|StandardInputText)$/,
+];
 
 /**
  * Returns the fields that need quotes. Writing them as they were typed would not be enough: `get` translates the manifest,
@@ -27,7 +33,9 @@ export function retypedFields(entry: StoredEntry, settings: Settings): readonly 
     for (const [key, value] of content as Mapping) {
       const type = settings.get(section)?.get(key);
       if (type === undefined) continue;
-      const isText = /^(OTHER|CONDITION)$/.test(type) ? textKeys.test(key) : textTypes.test(type);
+      const isText = /^(OTHER|CONDITION)$/.test(type)
+        ? textKeys.some((keys) => keys.test(key))
+        : textTypes.test(type);
       const typed = itemsOf(member(member(typedSpec, section), key));
       if (itemsOf(value).some((item, index) => isRetyped(item, typed[index], isText)))
         fields.push(`spec.${section}.${key}`);

@@ -1,7 +1,9 @@
 /** Has the running systemd load a unit under a temporary name, to find out whether it accepts the unit. */
 
 import { randomUUID } from "node:crypto";
+import { basename } from "node:path";
 import { BackendError } from "@engenho/sdk";
+import type { SupervisorParts } from "../supervisor.ts";
 import type { UnitFiles } from "../unit-files.ts";
 import type { UnitValidator } from "../unit-validator.ts";
 import type { RenderedUnit } from "./render-unit.ts";
@@ -19,21 +21,48 @@ import { lastAssignment, readAssignments } from "./unit-syntax.ts";
 /** A template may use its instance as a name, as a number, or with `%I` as an absolute path. */
 const sampleInstances = ["sample", "1", "-sample"];
 
-/** Returns systemd's refusal, or undefined if it loads the unit. */
+/** Returns the texts of the files that are written together with the unit, by path. */
+export type ComingFiles = () => ReadonlyMap<string, string>;
+
+/** Returns systemd's refusal, or undefined if it loads the unit, either alone or with its drop-ins. */
 export async function trialLoad(
   { name, path, text }: RenderedUnit,
-  files: UnitFiles,
-  validator: UnitValidator,
+  { files, validator }: Pick<SupervisorParts, "files" | "validator">,
+  coming: ComingFiles,
 ): Promise<BackendError | undefined> {
   const unit = unitOf(name);
-  if (!isDropIn(path)) return await refusalOf(unit, text, validator);
+  const baseIn = (read: (file: string) => string | undefined): string | undefined =>
+    (isDropIn(name) ? read(unit) : undefined) ?? read(templateOf(unit));
+  const base = isDropIn(path) ? baseIn((file) => files.readAny(file)) : "";
   // Settings that are added to another file are tried together with it, unless it is missing or fails alone.
-  const base =
-    (isDropIn(name) ? files.readAny(unit) : undefined) ?? files.readAny(templateOf(unit));
   if (base === undefined) return undefined;
-  const refusal = await refusalOf(unit, `${base}\n\n${text}`, validator);
+  const refusal = await refusalOf(unit, isDropIn(path) ? `${base}\n\n${text}` : text, validator);
   if (refusal === undefined) return undefined;
-  return (await refusalOf(unit, base, validator)) === undefined ? refusal : undefined;
+  if (isDropIn(path) && (await refusalOf(unit, base, validator)) !== undefined) return undefined;
+
+  const texts = new Map([...coming(), [path, text]]);
+  const read = (file: string): string | undefined => texts.get(file) ?? files.readAny(file);
+  const parts = [
+    isDropIn(path) ? baseIn(read) : text,
+    ...dropInPaths(unit, files, texts).map(read),
+  ];
+  if (parts.length === 1) return refusal;
+  return (await refusalOf(unit, parts.join("\n\n"), validator)) && refusal;
+}
+
+/** The present and coming drop-ins of a unit and its template, in the order in which systemd reads them. */
+function dropInPaths(
+  unit: string,
+  files: UnitFiles,
+  coming: ReadonlyMap<string, string>,
+): readonly string[] {
+  // An instance's drop-in hides its template's drop-in of the same name.
+  const paths = [templateOf(unit), unit].flatMap((owner) => [
+    ...files.dropInsOf(owner).map((path) => `${owner}.d/${basename(path)}`),
+    ...[...coming.keys()].filter((path) => path.startsWith(`${owner}.d/`)),
+  ]);
+  const byName = new Map(paths.map((path) => [basename(path), path]));
+  return [...byName].toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([, path]) => path);
 }
 
 async function refusalOf(

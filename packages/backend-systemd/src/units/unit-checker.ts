@@ -9,8 +9,8 @@ import { analyzeUnit } from "./analyze-unit.ts";
 import { fieldOf, type RenderedUnit } from "./render-unit.ts";
 import { retypedFields } from "./retyped-values.ts";
 import type { Settings } from "./settings.ts";
-import { trialLoad } from "./trial-load.ts";
-import { templateOf } from "./unit-names.ts";
+import { type ComingFiles, trialLoad } from "./trial-load.ts";
+import { isDropIn, otherUnitOf, templateOf, unitOf } from "./unit-names.ts";
 import { readAssignments } from "./unit-syntax.ts";
 
 /** A field whose value cannot be what its author meant. */
@@ -35,19 +35,18 @@ export class UnitChecker {
   /**
    * Returns warnings.
    *
-   * @param isRestored Whether the entry comes from a snapshot. Earlier releases accepted mistakes, so they are then only warnings.
+   * @param restored For an entry of a snapshot, its files. Earlier releases accepted mistakes, so they are then only warnings.
    * @throws BackendError `invalid_manifest`.
    */
   async check(
     entry: StoredEntry,
     unit: RenderedUnit,
-    isRestored: boolean,
+    restored: ComingFiles | undefined,
   ): Promise<readonly string[]> {
-    const [mistake] = isRestored ? [] : this.#mistakes(entry, unit);
+    const [mistake] = restored === undefined ? this.#mistakes(entry, unit) : [];
     if (mistake !== undefined) refuse(mistake.field, mistake.problem);
-    const { files, validator } = this.#parts;
     const [refusal, warnings] = await Promise.all([
-      trialLoad(unit, files, validator),
+      trialLoad(unit, this.#parts, restored ?? (() => new Map())),
       this.warnings(entry, unit),
     ]);
     if (refusal === undefined) return warnings;
@@ -72,7 +71,20 @@ export class UnitChecker {
   #mistakes(entry: StoredEntry, unit: RenderedUnit): readonly Mistake[] {
     const retyped = unit.isPlain ? [] : retypedFields(entry, this.#settings);
     const problem = "is read as a boolean or a number, which changes its text: put it in quotes";
-    return [...retyped.map((field) => ({ field, problem })), ...this.#systemTargets(unit)];
+    return [
+      ...retyped.map((field) => ({ field, problem })),
+      ...this.#systemTargets(unit),
+      ...this.#ambiguousName(unit),
+    ];
+  }
+
+  #ambiguousName({ name }: RenderedUnit): readonly Mistake[] {
+    const { files } = this.#parts;
+    const unit = unitOf(name);
+    const other = isDropIn(name) ? otherUnitOf(name) : undefined;
+    if (other === undefined || (files.locate(unit) ?? files.locate(templateOf(unit)))) return [];
+    const problem = `fits two units: for ${other}, rename the drop-in; for ${unit}, apply that unit first`;
+    return [{ field: "metadata.name", problem }];
   }
 
   /** A user's systemd lacks most of the system's targets, so the unit would run now and never again. */

@@ -99,10 +99,11 @@ export class UnitFileSupervisor implements Supervisor {
     };
   }
 
-  async check(entry: StoredEntry, isRestored = false): Promise<readonly string[]> {
+  async check(entry: StoredEntry, restored?: readonly StoredEntry[]): Promise<readonly string[]> {
     const unit = this.#render(entry);
     this.#installer.checkOwnership(unit);
-    return await this.#checker.check(entry, unit, isRestored);
+    await this.#installer.checkUnused(unit);
+    return await this.#checker.check(entry, unit, restored && (() => this.#filesOf(restored)));
   }
 
   run(entry: StoredEntry): Promise<readonly string[]> {
@@ -150,7 +151,8 @@ export class UnitFileSupervisor implements Supervisor {
     // Even if the manifest now has the edit, the process may not have been restarted after it.
     if (drift === "edited")
       warnings.push(...(await this.#installer.install(unit, entry.revision, true)));
-    else if (findDrift(unit, this.#parts) === undefined) await this.#installer.ensureStarted(unit);
+    else if (findDrift(unit, this.#parts) === undefined)
+      warnings.push(...(await this.#installer.ensureStarted(unit)));
     else warnings.push(...(await this.#installer.install(unit, entry.revision)));
 
     this.#drift.delete(name);
@@ -175,10 +177,11 @@ export class UnitFileSupervisor implements Supervisor {
   #remove(name: string): Promise<void> {
     const { autoReload, files, manager, signal, units } = this.#parts;
     return this.#queue.enqueue(name, async () => {
+      const links = units.get(name)?.links;
       for (const map of [units, this.#drift, this.#unusable, this.#missing]) map.delete(name);
       await retryUntilAborted(async () => {
         await this.#starter.forget(name);
-        if (!isDropIn(name)) return await removeUnit(name, this.#parts);
+        if (!isDropIn(name)) return await removeUnit(name, links, this.#parts);
         if (files.read(name) !== undefined) files.remove(name);
         if (!autoReload) return;
         await manager.reload();
@@ -219,6 +222,11 @@ export class UnitFileSupervisor implements Supervisor {
   #missingWarnings(name: string): readonly string[] {
     const missing = this.#missing.get(name) ?? [];
     return missing.filter(({ unit }) => !this.#parts.units.has(unit)).map(({ warning }) => warning);
+  }
+
+  #filesOf(entries: readonly StoredEntry[]): ReadonlyMap<string, string> {
+    const units = entries.map((entry) => this.#render(entry));
+    return new Map(units.map(({ path, text }) => [path, text]));
   }
 
   #store(entry: StoredEntry): RenderedUnit {

@@ -5,7 +5,8 @@ import { isRunning } from "../manager.ts";
 import type { SupervisorParts } from "../supervisor.ts";
 import { withoutMark } from "../unit-files.ts";
 import { blockedBy } from "./blocked-units.ts";
-import { readInstallation } from "./install-section.ts";
+import { findForeignUse } from "./fileless-units.ts";
+import { linksIn } from "./install-section.ts";
 import type { PendingMarks } from "./pending-marks.ts";
 import { instancePath, type RenderedUnit } from "./render-unit.ts";
 import { targetName, type UnitLinks } from "./unit-links.ts";
@@ -38,6 +39,15 @@ export class UnitInstaller {
     const mask = targetName(foreign) === "null" ? ", and masks the unit" : "";
     throw new ForeignObjectError(
       `${foreign} is not this store's${mask}; to overwrite it, set adopt: true (in an address: ?adopt=true)`,
+    );
+  }
+
+  /** @throws ForeignObjectError If the unit is new to the store, and exists on the machine without a file. */
+  async checkUnused({ name }: RenderedUnit): Promise<void> {
+    const use = this.#parts.adopt ? undefined : await findForeignUse(name, this.#parts);
+    if (use === undefined) return;
+    throw new ForeignObjectError(
+      `${use}; to take the unit over, set adopt: true (in an address: ?adopt=true)`,
     );
   }
 
@@ -80,21 +90,21 @@ export class UnitInstaller {
     // Until a reload, systemd would go on showing a loaded unit as disabled.
     const isStale = !isWritten || wasDisabled || unfinished?.step === "write";
     if (isAdopted || (await this.#needsReload(unit, isStale))) await manager.reload();
-    await starter.startWaiting(unit);
-    const warnings = await this.#activate(unit, { isChanged, isNew: earlier === undefined });
-    for (const other of blocked) await starter.start(other, false);
+    const warnings = [...(await starter.startWaiting(unit))];
+    warnings.push(...(await this.#activate(unit, { isChanged, isNew: earlier === undefined })));
+    for (const other of blocked) warnings.push(...(await starter.start(other, false)));
     return warnings;
   }
 
-  /** Starts an enabled unit that is installed as it should be, unless it runs or has done its work. */
-  async ensureStarted(unit: RenderedUnit): Promise<void> {
+  /** Starts an enabled unit that is installed as it should be, unless it runs or has done its work. Returns warnings. */
+  async ensureStarted(unit: RenderedUnit): Promise<readonly string[]> {
     const { autoReload, manager, marks, starter } = this.#parts;
-    if (!autoReload) return;
+    if (!autoReload) return [];
     if (await this.#needsReload(unit, false)) await manager.reload();
     const unfinished = marks.read(unit.name);
-    if (unfinished !== undefined) await starter.start(unit, unfinished.isChanged);
-    else if (unit.starts !== undefined && !(await this.#hasCompleted(unit.starts)))
-      await starter.start(unit, false);
+    if (unfinished !== undefined) return await starter.start(unit, unfinished.isChanged);
+    if (unit.starts === undefined || (await this.#hasCompleted(unit.starts))) return [];
+    return await starter.start(unit, false);
   }
 
   /** Restarts the running or failed units that use the settings of this unit or template, as far as the store starts them. Returns warnings. */
@@ -103,22 +113,26 @@ export class UnitInstaller {
     const instances = isTemplate(name) ? await manager.instancesOf(name) : undefined;
     const users = instances?.filter((one) => files.locate(one) === undefined) ?? [name];
     const outdated: string[] = [];
+    const warnings: string[] = [];
     for (const user of users) {
       // A reload gives a slice its new limits, and a restart would restart everything in it.
       if (user.endsWith(".slice")) continue;
       const own = units.get(user) ?? units.get(name);
       if (!(await this.#isRunning(user))) {
         if (own?.starts === user && (await this.#hasFailed(own, user)))
-          await starter.start(own, true);
+          warnings.push(...(await starter.start(own, true)));
         continue;
       }
       // A socket whose addresses have changed listens nowhere until it is restarted.
       if (own?.starts === user || (own?.name === user && isTrigger(user)))
-        await starter.start(own, true);
+        warnings.push(...(await starter.start(own, true)));
       else outdated.push(user);
     }
-    if (outdated.length === 0) return [];
-    return [`the change takes effect at the next start: systemctl restart ${outdated.join(" ")}`];
+    if (outdated.length === 0) return warnings;
+    return [
+      ...warnings,
+      `the change takes effect at the next start: systemctl restart ${outdated.join(" ")}`,
+    ];
   }
 
   async #activate(
@@ -127,10 +141,8 @@ export class UnitInstaller {
   ): Promise<readonly string[]> {
     const { marks, starter } = this.#parts;
     const isDue = unit.starts !== undefined || (isNew && (await this.#isWanted(unit.name)));
-    if (isDue && !isTemplate(unit.name)) {
-      await starter.start(unit, isChanged && !unit.name.endsWith(".slice"));
-      return [];
-    }
+    if (isDue && !isTemplate(unit.name))
+      return await starter.start(unit, isChanged && !unit.name.endsWith(".slice"));
     const warnings = isChanged ? await this.restartUsers(unitOf(unit.name)) : [];
     // Unless a restart of this unit has been tried just now, it is still marked.
     if (marks.read(unit.name)?.step === "write")
@@ -142,6 +154,9 @@ export class UnitInstaller {
   async #changes({ name, path, text }: RenderedUnit): Promise<boolean> {
     const { files } = this.#parts;
     const present = files.readAny(path);
+    // Restarting a socket stops its service, which is too much for a comment.
+    if (present !== undefined && /\.(socket|automount)$/.test(unitOf(name)))
+      return settingsIn(present) !== settingsIn(text);
     if (present !== undefined) return withoutMark(present).trimEnd() !== text.trimEnd();
     if (isDropIn(name) || isTemplate(name)) return true;
     // A mount that is active without a file was mounted by hand, and may be in use.
@@ -204,11 +219,8 @@ export class UnitInstaller {
   }
 }
 
-/** The links that an earlier text asked for. That text may have been edited into one that is not valid. */
-function linksIn(name: string, text: string): readonly string[] {
-  try {
-    return readInstallation(name, readAssignments(text), ({ key }) => key).links;
-  } catch {
-    return [];
-  }
+function settingsIn(text: string): string {
+  return readAssignments(text)
+    .map(({ section, key, value }) => `${section}.${key}=${value}`)
+    .join("\n");
 }

@@ -29,6 +29,12 @@ export class UnitLinks {
     return this.missing(unit).find((path) => fs.lstatSync(path, { throwIfNoEntry: false }));
   }
 
+  /** The path of a link that makes another unit pull this one in, in any of systemd's directories. */
+  findNamed(name: string): string | undefined {
+    const directories = this.#parts.files.searchPath.filter((path) => fs.existsSync(path));
+    return directories.flatMap((one) => this.#all(one)).find((path) => basename(path) === name);
+  }
+
   /** The path of one of the unit's links that exists, wherever it leads. */
   findAny({ links }: RenderedUnit): string | undefined {
     const paths = links.map((link) => join(this.#directory, link));
@@ -44,7 +50,10 @@ export class UnitLinks {
   }
 
   /** Removes the links of an earlier version that the unit no longer has. Links from `systemctl add-wants` stay. */
-  removeOutdated({ name, links }: RenderedUnit, earlier: readonly string[]): void {
+  removeOutdated(
+    { name, links }: Pick<RenderedUnit, "name" | "links">,
+    earlier: readonly string[],
+  ): void {
     for (const link of earlier.filter((one) => !links.includes(one))) {
       const path = join(this.#directory, link);
       if ([name, templateOf(name)].includes(targetName(path) ?? "")) this.#remove(path);

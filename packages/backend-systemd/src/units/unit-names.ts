@@ -98,6 +98,16 @@ export function templateOf(unit: string): string {
   return withInstance(unit, "");
 }
 
+/** Whether the unit or its template is one of these. */
+export function isAmong(unit: string, units: ReadonlyMap<string, unknown>): boolean {
+  return units.has(unit) || units.has(templateOf(unit));
+}
+
+/** `web.service` for a drop-in of `web.service.wait.socket`, whose resource name would fit both. */
+export function otherUnitOf(dropIn: string): string | undefined {
+  return new RegExp(`^(.+?\\.(?:${suffixes}))\\.\\w`).exec(unitOf(dropIn))?.[1];
+}
+
 /** What `systemd-escape --path` prints: `srv-my\x2ddata` for `/srv/my-data`. */
 export function escapePath(path: string): string {
   const parts = path.split("/").filter((part) => part !== "" && part !== ".");

@@ -6,7 +6,7 @@ import type { SupervisorParts } from "../supervisor.ts";
 import type { PendingMarks } from "./pending-marks.ts";
 import type { RenderedUnit } from "./render-unit.ts";
 import { restartListener, stoppedWith } from "./restart-listener.ts";
-import { isTemplate, isTrigger, templateOf } from "./unit-names.ts";
+import { isAmong, isTemplate, isTrigger, templateOf } from "./unit-names.ts";
 import type { UnitLinks } from "./unit-links.ts";
 
 export interface StarterParts extends Pick<SupervisorParts, "files" | "manager"> {
@@ -16,6 +16,13 @@ export interface StarterParts extends Pick<SupervisorParts, "files" | "manager">
   readonly units: ReadonlyMap<string, RenderedUnit>;
   /** Aborted when the store closes. */
   readonly signal: AbortSignal;
+}
+
+interface Attempt {
+  /** Why the unit cannot be started. */
+  readonly reason: string | undefined;
+  /** The units that were restarted with it. */
+  readonly restarted?: readonly string[];
 }
 
 export class UnitStarter {
@@ -31,16 +38,16 @@ export class UnitStarter {
   }
 
   /**
-   * Resolves when systemd has queued the job or refused it.
+   * Resolves when systemd has queued the job or refused it. Like the other methods that start units, it returns warnings.
    *
    * @param isChanged Whether the unit is restarted if it is running.
    */
-  start(unit: RenderedUnit, isChanged: boolean): Promise<void> {
+  start(unit: RenderedUnit, isChanged: boolean): Promise<readonly string[]> {
     return this.#queue.enqueue(unit.name, () => this.#start(unit, isChanged));
   }
 
   /** Tries again to start the units that were refused for lack of this one. */
-  async startWaiting({ name, links }: RenderedUnit): Promise<void> {
+  async startWaiting({ name, links }: RenderedUnit): Promise<readonly string[]> {
     this.#arrivals++;
     const aliases = links.filter((link) => !link.includes("/"));
     // A refusal names the missing unit, which may be any instance of a template.
@@ -50,19 +57,23 @@ export class UnitStarter {
     );
     // Sockets go first, because a service may need their descriptors.
     const names = waiting.map(([other]) => other);
+    const warnings: string[] = [];
     for (const other of names.toSorted((a, b) => Number(isTrigger(b)) - Number(isTrigger(a))))
-      await this.resume(other);
+      warnings.push(...(await this.resume(other)));
+    return warnings;
   }
 
   /** Starts a unit whose start was refused or interrupted, unless it has been started or disabled since then. */
-  resume(name: string): Promise<void> {
+  resume(name: string): Promise<readonly string[]> {
     return this.#queue.enqueue(name, async () => {
       const { units, marks } = this.#parts;
       const unit = units.get(name);
       const mark = marks.read(name);
-      if (unit === undefined || mark?.step !== "start") return;
-      if (await this.#isStillDue(unit, mark.sinceMs)) await this.#start(unit, mark.isChanged);
-      else this.#settle(name);
+      if (unit === undefined || mark?.step !== "start") return [];
+      if (await this.#isStillDue(unit, mark.sinceMs))
+        return await this.#start(unit, mark.isChanged);
+      this.#settle(name);
+      return [];
     });
   }
 
@@ -91,43 +102,63 @@ export class UnitStarter {
     return Number(InactiveExitTimestamp) / 1_000 <= sinceMs;
   }
 
-  async #start(unit: RenderedUnit, isChanged: boolean): Promise<void> {
+  async #start(unit: RenderedUnit, isChanged: boolean): Promise<readonly string[]> {
+    const { marks, units } = this.#parts;
+    const warnings: string[] = [];
     for (;;) {
       const arrivals = this.#arrivals;
-      const reason = await this.#attempt(unit.starts ?? unit.name, isChanged);
-      if (reason === undefined) return this.#settle(unit.name);
+      const { reason, restarted = [] } = await this.#attempt(unit.starts ?? unit.name, isChanged);
+      const foreign = restarted.filter((name) => !isAmong(name, units)).join(", ");
+      if (foreign !== "")
+        warnings.push(
+          `${unit.name}: its restart also restarted units that are not this store's: ${foreign}`,
+        );
+      if (reason === undefined) {
+        this.#settle(unit.name);
+        return warnings;
+      }
       // The missing unit may have arrived during the attempt, too early to find this one waiting.
       if (arrivals !== this.#arrivals) continue;
       const refusal = `systemd refused to start it: ${reason}`;
       this.refused.set(unit.name, refusal);
-      return this.#parts.marks.write(unit.name, { step: "start", isChanged, refusal });
+      marks.write(unit.name, { step: "start", isChanged, refusal });
+      return warnings;
     }
   }
 
-  /** Returns the reason if the unit cannot be started. */
-  async #attempt(name: string, isChanged: boolean): Promise<string | undefined> {
+  async #attempt(name: string, isChanged: boolean): Promise<Attempt> {
     const { manager } = this.#parts;
     // A unit that is not loaded is neither running nor failed, and reading its state would load it twice.
     if (!isTrigger(name) && (await manager.find(name)) === undefined)
-      return await manager.start(name, "Start");
+      return { reason: await manager.start(name, "Start") };
     let state = await manager.load(name);
     if (state.LoadState === "not-found" && isTrigger(name)) {
       // systemd can overlook a new file, and what a trigger activates must be known before it is started.
       await manager.reload();
       state = await manager.load(name);
     }
-    if (isRunning(state) && !isChanged)
-      return state.ActiveState === "deactivating" ? await manager.start(name, "Start") : undefined;
+    if (isRunning(state) && !isChanged) {
+      const isStopping = state.ActiveState === "deactivating";
+      return { reason: isStopping ? await manager.start(name, "Start") : undefined };
+    }
     // systemd accepts the job of such a trigger, and then fails it.
     const missing = isTrigger(name) ? await this.#missingTarget(name, state) : undefined;
-    if (missing !== undefined) return `${missing}, which it activates, does not exist`;
+    if (missing !== undefined) return { reason: `${missing}, which it activates, does not exist` };
     // A unit that has failed too often is not started until its counter is reset.
     if (state.ActiveState === "failed") await manager.resetFailed(name);
 
     const verb = isRunning(state) ? "Restart" : "Start";
     const [activated] = /\.(socket|automount)$/.test(name) ? state.Triggers : [];
-    if (activated === undefined) return await manager.start(name, verb);
+    if (activated === undefined) return await this.#queueJob(name, verb);
     return await this.#queue.enqueue(activated, () => this.#listen(name, activated, verb));
+  }
+
+  /** systemd passes a restart on to the running units that require this one. */
+  async #queueJob(name: string, verb: "Start" | "Restart"): Promise<Attempt> {
+    const { manager } = this.#parts;
+    const restarted = verb === "Restart" ? await stoppedWith([name], manager) : [];
+    const reason = await manager.start(name, verb);
+    return reason === undefined ? { reason, restarted } : { reason };
   }
 
   async #missingTarget(trigger: string, state: UnitState): Promise<string | undefined> {
@@ -145,16 +176,12 @@ export class UnitStarter {
     return undefined;
   }
 
-  async #listen(
-    listener: string,
-    activated: string,
-    verb: "Start" | "Restart",
-  ): Promise<string | undefined> {
+  async #listen(listener: string, activated: string, verb: "Start" | "Restart"): Promise<Attempt> {
     const { links, manager, marks, signal, units } = this.#parts;
     const state = await manager.load(activated);
     const own = units.get(activated);
     if (!isRunning(state)) {
-      const refusal = await manager.start(listener, verb);
+      const attempt = await this.#queueJob(listener, verb);
       // A service that was applied first may have failed for lack of its socket.
       if (
         own?.starts !== undefined &&
@@ -164,18 +191,20 @@ export class UnitStarter {
         await manager.resetFailed(activated);
         await manager.start(activated, "Start");
       }
-      return refusal;
+      return attempt;
     }
     if (own === undefined && verb === "Start")
-      return `${activated} is running, and is not this store's: stop it, and apply again`;
+      return {
+        reason: `${activated} is running, and is not this store's: stop it, and apply again`,
+      };
 
     const running = await stoppedWith([activated, listener], manager);
     const others = running.filter((name) => name !== listener);
     // After a crash between stop and start, the next open starts them.
     const marked = others.filter((name) => units.has(name) && marks.read(name) === undefined);
     for (const name of marked) marks.write(name, { step: "start", isChanged: false });
-    const refusal = await restartListener({ listener, activated, others }, manager, signal);
+    const reason = await restartListener({ listener, activated, others }, manager, signal);
     for (const name of marked) if (marks.read(name)?.step === "start") marks.remove(name);
-    return refusal;
+    return { reason, restarted: others };
   }
 }
