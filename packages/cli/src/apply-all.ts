@@ -10,6 +10,7 @@ import { type Applied, isContainer, type Kind, nameOf } from "./kinds/kind.ts";
 import type { ReadManifest } from "./read-files.ts";
 import { counted } from "./table-text.ts";
 import { unitGroup } from "./unit-file.ts";
+import { applyRank } from "./unit-order.ts";
 import { visible } from "./visible.ts";
 
 /** How often, and how many times, to check whether a cluster serves a newly defined kind. */
@@ -36,16 +37,15 @@ export async function applyAll(
   terminal: Terminal,
 ): Promise<Failures> {
   const others = manifests.filter((one) => !isContainer(one));
-  const stages = [
-    manifests.filter(isContainer),
-    [...others.filter(isSetting), ...others.filter((one) => !isSetting(one))],
-  ];
+  const stages = [manifests.filter(isContainer), others.toSorted((a, b) => rankOf(a) - rankOf(b))];
   const applied: ReadManifest[] = [];
   const results = new Map<ReadManifest, Applied>();
   for (const stage of stages) {
     if (stage.length === 0) continue;
     const kinds = await kindsIncluding(client, applied);
-    for (const manifest of stage) {
+    const queue = [...stage];
+    // The loop also visits what it adds.
+    for (const [index, manifest] of queue.entries()) {
       try {
         const kind = kindOf(manifest, kinds);
         const answer = await kind.apply(manifest, namespace);
@@ -57,7 +57,9 @@ export async function applyAll(
         terminal.print(visible(`${nameOf(kind, manifest.ref.name)} ${result}`));
       } catch (error) {
         if (!BackendError.is(error)) throw error;
-        terminal.log(visible(`${manifest.place}: ${error.reason}`));
+        const isEarly = index < stage.length - 1 && mayNeedLaterUnit(manifest, error);
+        if (isEarly) queue.push(manifest);
+        else terminal.log(visible(`${manifest.place}: ${error.reason}`));
       }
     }
   }
@@ -65,9 +67,13 @@ export async function applyAll(
   return { rejected: manifests.length - applied.length, notRunning };
 }
 
-/** Whether this is a unit that a service should not start without, although systemd would start it. */
-function isSetting({ apiVersion, kind }: ReadManifest): boolean {
-  return groupOf(apiVersion) === unitGroup && ["DropIn", "Mount", "Slice", "Socket"].includes(kind);
+function rankOf({ apiVersion, kind, ref }: ReadManifest): number {
+  return applyRank({ group: groupOf(apiVersion), kind, name: ref.name });
+}
+
+/** A drop-in is checked against its unit as it is now, and the same apply may create or change that unit. */
+function mayNeedLaterUnit({ apiVersion, kind }: ReadManifest, { code }: BackendError): boolean {
+  return groupOf(apiVersion) === unitGroup && kind === "DropIn" && code === "invalid_manifest";
 }
 
 /** Returns the number of failures. */

@@ -20,16 +20,29 @@ export interface FindOptions {
   readonly onSkipped?: (directory: string) => void;
 }
 
+export interface FoundFile {
+  readonly file: string;
+  /** False for a file that was found in a directory. */
+  readonly isNamed: boolean;
+}
+
 /**
  * Accepts files, directories, `-`, comma-separated lists and glob patterns.
  *
  * @throws BackendError `not_found` for a pattern that matches nothing.
  */
-export function findFiles(values: readonly string[], options: FindOptions = {}): readonly string[] {
+export function findFiles(
+  values: readonly string[],
+  options: FindOptions = {},
+): readonly FoundFile[] {
   return values
     .flatMap(splitList)
     .flatMap(expandPattern)
-    .flatMap((path) => (isDirectory(path) ? directoryFiles(path, options) : [path]));
+    .flatMap((path) =>
+      isDirectory(path)
+        ? directoryFiles(path, options).map((file) => ({ file, isNamed: false }))
+        : [{ file: path, isNamed: true }],
+    );
 }
 
 /**
@@ -44,9 +57,9 @@ export function* walkManifestFiles(directory: string, depth: number): Generator<
     const path = join(directory, entry.name);
     // Symbolic links to directories are not followed, because they can form a loop.
     if (entry.isDirectory()) {
-      if (isDropInDirectory(entry.name)) yield* walkManifestFiles(path, 0);
-      else if (depth > 0 && !linkDirectory.test(entry.name))
-        yield* walkManifestFiles(path, depth - 1);
+      if (depth > 0 && !linkDirectory.test(entry.name)) yield* walkManifestFiles(path, depth - 1);
+      else if (isDropInDirectory(entry.name))
+        yield* [...walkManifestFiles(path, 0)].filter(isUnitFile);
     } else if (isManifestFile(path) && !isDirectory(path)) {
       yield path;
     }

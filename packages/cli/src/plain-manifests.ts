@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { isDirectory, isFile, storeMarker, walkManifestFiles } from "./find-files.ts";
 import { parseFile } from "./read-files.ts";
 import { readText } from "./read-input.ts";
+import { isUnitFile } from "./unit-file.ts";
 
 /** These limits keep the search short in a large directory, such as a home directory. */
 const maxDepth = 3;
@@ -22,6 +23,8 @@ export async function findPlainManifest(directory: string): Promise<string | und
     const files = walkManifestFiles(directory, containsStore(directory) ? 0 : maxDepth);
     let count = 0;
     for (const file of files) {
+      // A unit next to a store is more likely the one that runs `engenho serve`.
+      if (isUnitFile(file)) continue;
       if (++count > maxFiles) break;
       if (await hasManifests(file)) return file;
     }

@@ -1,5 +1,6 @@
 /** Reads the manifests that `-f` names. */
 
+import { stat } from "node:fs/promises";
 import {
   BackendError,
   type FileManifest,
@@ -15,7 +16,7 @@ import {
 import { findFiles, type FindOptions } from "./find-files.ts";
 import { findPasteMistake } from "./paste-mistakes.ts";
 import { at, readText } from "./read-input.ts";
-import { isUnitFile, looksLikeUnitFile, unitManifest } from "./unit-file.ts";
+import { isUnitFile, looksLikeUnitFile, unitGroup, unitManifest } from "./unit-file.ts";
 
 /** A manifest and the place it was read from. */
 export interface ReadManifest {
@@ -28,7 +29,12 @@ export interface ReadManifest {
   readonly json?: string;
   readonly apiVersion: string;
   readonly kind: string;
+  /** Set for a unit file that was found in a directory. It counts only if the store runs units, and so does its error. */
+  readonly found?: { readonly error?: BackendError };
 }
+
+/** No store accepts a larger unit, and a swap file may be called `x.swap`. */
+const maxUnitBytes = 8 * 1024 * 1024;
 
 /**
  * Returns all manifests in the order of their files.
@@ -40,7 +46,11 @@ export async function readFiles(
   options: FindOptions = {},
 ): Promise<readonly ReadManifest[]> {
   const files: (readonly ReadManifest[])[] = [];
-  for (const file of findFiles(names, options)) {
+  for (const { file, isNamed } of findFiles(names, options)) {
+    if (!isNamed && isUnitFile(file)) {
+      files.push(await readFoundUnit(file));
+      continue;
+    }
     const text = await readText(file);
     const parsed = await at(file, () => parseFile(file, text)).catch((cause: unknown) => {
       if (!isUnitFile(file) && looksLikeUnitFile(text)) {
@@ -57,6 +67,32 @@ export async function readFiles(
   const manifests = files.flat();
   if (names.length === 0 || manifests.length > 0) return manifests;
   throw new BackendError("not_found", `no manifests found in ${names.join(", ")}`);
+}
+
+/** Returns nothing for a file that only has the name of a unit. */
+async function readFoundUnit(file: string): Promise<readonly ReadManifest[]> {
+  try {
+    const stats = await at(file, () => stat(file));
+    if (!stats.isFile() || stats.size > maxUnitBytes) return [];
+    const text = await readText(file);
+    if (!looksLikeUnitFile(text)) return [];
+    const manifests = await at(file, () => parseFile(file, text));
+    return manifests.map((manifest) => ({ ...manifest, found: {} }));
+  } catch (cause) {
+    const error = BackendError.from(cause);
+    const ref = { kind: "Unit", name: file };
+    const content = { format: "yaml", body: new Uint8Array() } as const;
+    return [
+      {
+        place: file,
+        ref,
+        ...content,
+        apiVersion: `${unitGroup}/v1`,
+        kind: ref.kind,
+        found: { error },
+      },
+    ];
+  }
 }
 
 /** @throws BackendError if the text contains anything other than manifests. */

@@ -2,11 +2,14 @@
 
 import { readlinkSync } from "node:fs";
 import { basename, dirname, resolve } from "node:path";
-import { type ManifestValue, writeYaml } from "@engenho/sdk";
+import { BackendError, type ManifestValue, writeYaml } from "@engenho/sdk";
 
 export const unitGroup = "systemd.engenho.dev";
 
 const unitName = /^(.+)\.(service|timer|socket|path|target|mount|automount|slice|swap)$/;
+
+/** In the name of a DropIn, the last such word ends the name of the unit. */
+const typeWord = /(?:^|\.)(service|timer|socket|path|target|mount|automount|slice)\.\w/;
 
 /** Whether the path is like `web.service` or `web.service.d/limits.conf`. */
 export function isUnitFile(path: string): boolean {
@@ -28,16 +31,26 @@ export function isAliasOrMask(path: string): boolean {
   }
 }
 
-/** Whether the text starts, after any comments, with a section of a unit file. */
+/** Whether the text has the title of a section. In a manifest, only an indented line can look like one. */
 export function looksLikeUnitFile(text: string): boolean {
-  const first = text.split("\n").find((line) => !/^\s*([#;]|$)/.test(line)) ?? "";
-  return /^\[(Unit|Service|Timer|Socket|Path|Mount|Automount|Slice|Install)\]$/.test(first.trim());
+  const lines = text.split("\n").filter((line) => !/^\s*([#;]|$)/.test(line));
+  const isTitle = (line: string): boolean => /^\[[A-Z][\w-]*\]$/.test(line.trimEnd());
+  return isTitle(lines[0]?.trimStart() ?? "") || lines.some(isTitle);
 }
 
-/** Returns a manifest in YAML, or undefined if the path is not that of a unit file. A unit's name is its file's. */
+/**
+ * Returns a manifest in YAML, or undefined unless both the path and the text are those of a unit. A unit's name is its file's.
+ *
+ * @throws BackendError `invalid_manifest` for a drop-in whose name would give it to another unit.
+ */
 export function unitManifest(path: string, text: string): Uint8Array | undefined {
   const identity = identityOf(path);
-  if (identity === undefined) return undefined;
+  if (identity === undefined || !looksLikeUnitFile(text)) return undefined;
+  const word = identity.kind === "DropIn" ? typeWord.exec(basename(path, ".conf")) : null;
+  if (word !== null) {
+    const reason = `"${word[1]}." would be read as the end of its unit's name: rename the file, with a dash for that dot`;
+    throw new BackendError("invalid_manifest", reason);
+  }
   const [, namespace, name = ""] = /^(?:([^:@]+):)?(.*)/s.exec(identity.name) ?? [];
   const metadata = new Map([["name", name]]);
   if (namespace !== undefined) metadata.set("namespace", namespace);

@@ -63,6 +63,18 @@ describe.skipIf(problem !== undefined)("units", () => {
     expect(await show("b.service", "LoadState")).toBe("not-found");
   });
 
+  test("change together with their drop-ins, and are deleted before them", async () => {
+    writeFiles({ "j/j.service": `[Service]\nExecStart=/bin/true\n` });
+    await engenho("apply", "-f", "j");
+    writeFiles({
+      "j/j.service": `[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=/bin/true\n${install}`,
+      "j/j.service.d/more.conf": "[Service]\nExecStart=/bin/true\n",
+    });
+    expect(await engenho("apply", "-f", "j")).toMatchObject({ code: 0, complaint: "" });
+    const { output } = await engenho("delete", "-f", "j/j.service.d/more.conf,j/j.service");
+    expect(output).toMatch(/^service.* deleted\ndropin.* deleted\n$/);
+  });
+
   test("that do not run make apply fail, with the reason", async () => {
     writeFiles({
       "bad/after.service": `[Unit]\nRequires=setup.service\nAfter=setup.service\n${sleeps}${install}`,

@@ -14,6 +14,7 @@ import {
   UsageError,
 } from "../command.ts";
 import { fileOptions, readFileOptions } from "../file-options.ts";
+import { manifestsFor } from "../found-units.ts";
 
 export const apply: Command = {
   name: "apply",
@@ -27,10 +28,11 @@ export const apply: Command = {
       throw new UsageError(`unexpected argument ${values[0]}: put -f before each file`);
     const address = addressOf(options, terminal);
     const namespace = textOption(options, "namespace");
-    const manifests = await readFileOptions(options, terminal);
+    const read = await readFileOptions(options, terminal);
     // The first check comes before opening, so that the common mistake creates no directory.
-    checkNamespace(manifests, namespace);
-    await using client = await connect(terminal, address, "create", manifests);
+    checkNamespace(read, namespace);
+    await using client = await connect(terminal, address, "create", read);
+    const manifests = await manifestsFor(client, read, terminal);
     if (namespace !== undefined) checkNamespace(manifests, namespace, await client.kinds());
     const { rejected, notRunning } = await applyAll(client, manifests, namespace, terminal);
     if (rejected > 0) {

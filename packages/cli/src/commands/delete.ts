@@ -16,11 +16,13 @@ import {
   UsageError,
 } from "../command.ts";
 import { fileOptions, readFileOptions } from "../file-options.ts";
+import { manifestsFor } from "../found-units.ts";
 import { groupOf } from "../kinds/definitions.ts";
 import { isContainer, nameOf } from "../kinds/kind.ts";
 import { withProgress } from "../progress.ts";
 import { type Selected, selectObjects } from "../select-objects.ts";
 import type { RowMetadata } from "../table-text.ts";
+import { deleteRank } from "../unit-order.ts";
 import { visible } from "../visible.ts";
 
 const pollIntervalMs = 100;
@@ -36,8 +38,9 @@ export const remove: Command = {
     if (hasFiles === hasNames) throw new UsageError("give either KIND NAME or -f FILE");
     const address = addressOf(options, terminal);
     const namespace = textOption(options, "namespace");
-    const manifests = await readFileOptions(options, terminal);
+    const read = await readFileOptions(options, terminal);
     await using client = await connect(terminal, address, "existing");
+    const manifests = await manifestsFor(client, read, terminal);
     const kinds = await client.kinds();
     checkNamespace(manifests, namespace, kinds);
 
@@ -58,6 +61,9 @@ export const remove: Command = {
     // Custom resources go first, because they cannot be reached once their definition is gone.
     const containers = targets.filter(({ kind }) => isContainer(kind));
     const others = targets.filter(({ kind }) => !isContainer(kind));
+    const rank = ({ kind: { group, kind }, query }: Selected): number =>
+      deleteRank({ group, kind, name: query.name ?? "" });
+    others.sort((a, b) => rank(a) - rank(b));
     let deleted = await deleteAll(others, terminal);
     deleted += await deleteAll(containers, terminal);
     if (deleted < total)

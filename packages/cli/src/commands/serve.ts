@@ -28,6 +28,7 @@ import {
 } from "../command.ts";
 import { controllerHint, storedWorkloadKind } from "../controller-hint.ts";
 import { fileOptions, readFileOptions } from "../file-options.ts";
+import { manifestsFor } from "../found-units.ts";
 import { faceOptionsOf, listenerKeys, listenerSwitches } from "../listener.ts";
 import { openFaceFor, openFor } from "../open-store.ts";
 import { containsStore, findPlainManifest } from "../plain-manifests.ts";
@@ -159,7 +160,8 @@ async function start(
     await using client = await clientOf(store, service.faceOptions);
     // Standard output is kept for the `export` line, so that a script can evaluate it.
     const toStderr = { ...terminal, print: terminal.log };
-    failures = await applyAll(client, service.manifests, undefined, toStderr);
+    const manifests = await manifestsFor(client, service.manifests, terminal);
+    failures = await applyAll(client, manifests, undefined, toStderr);
   }
   const { promise: announced, resolve: onAnnounced } = Promise.withResolvers<string>();
   const onMissingController = (kind: string): void =>

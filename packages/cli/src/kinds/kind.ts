@@ -42,6 +42,8 @@ export interface Kind {
   /** Plural, singular, then short names. */
   readonly names: readonly string[];
   readonly categories: readonly string[];
+  /** Whether this is a kind of unit, and the store does more than store it. */
+  readonly isRunBySystemd?: boolean;
   apply(manifest: ReadManifest, namespace: string | undefined): Promise<Applied>;
   /** @throws BackendError `not_found` if the query names an object that does not exist. */
   table(query: Query): Promise<Table>;

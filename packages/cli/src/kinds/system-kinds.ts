@@ -93,6 +93,7 @@ function systemKind(store: StoreBackend, group: string, kind: string): readonly 
         `this Nomad job would replace the Kubernetes Job ${name}: rename one of them`,
       );
   };
+  const isRunBySystemd = !isJob && lists(store, stored) && store.live !== undefined;
   const described: Kind = {
     group,
     kind,
@@ -100,6 +101,7 @@ function systemKind(store: StoreBackend, group: string, kind: string): readonly 
     isNamespaced: true,
     names: [`${singular}s`, singular],
     categories: [],
+    isRunBySystemd,
     async apply(manifest, namespace) {
       if (namespace !== undefined && manifest.ref.namespace === undefined)
         throw new BackendError(
@@ -115,8 +117,7 @@ function systemKind(store: StoreBackend, group: string, kind: string): readonly 
         result,
         warnings: [...warnings, ...onlyStoredWarning(store, stored)],
       };
-      const isRun = !isJob && lists(store, stored) && store.live !== undefined;
-      return isRun ? awaitingOutcome(store, ref, applied) : applied;
+      return isRunBySystemd ? awaitingOutcome(store, ref, applied) : applied;
     },
     table: async (query) => tableOf(store, await find(query)),
     async text(query, wanted) {
