@@ -112,6 +112,32 @@ describe.skipIf(problem !== undefined)("a unit that needs another", () => {
     await machine.expectActive("back.timer");
   });
 
+  test("is listed when a delete of that stops it, and starts when that is back", async () => {
+    const options = { root: machine.root, directory: makeDirectory() };
+    const first = await openStore(options);
+    const { ref } = await first.apply("json", daemon("zdb"));
+    const needs = { app: "zdb", front: "app", paused: "zdb" };
+    for (const [name, needed] of Object.entries(needs)) {
+      const Unit = { Requires: `${needed}.service` };
+      await first.apply("json", unit("Service", name, { Unit, ...sleeps, ...enabled }));
+    }
+    await machine.expectActive("app", "front", "paused");
+    await machine.systemctl("stop", "paused");
+    await first.delete(ref);
+    const reason = expect.stringContaining("zdb.service");
+    expect(first.diagnostics()["notRun"]).toEqual({
+      "app.service": reason,
+      "front.service": reason,
+    });
+    await first.close();
+
+    const second = await openStore(options);
+    await second.apply("json", daemon("zdb"));
+    await machine.expectActive("app", "front");
+    expect(await machine.show("paused", "ActiveState")).toBe("inactive");
+    expect(second.diagnostics()["notRun"]).toEqual({});
+  });
+
   test("stays stopped if it was disabled while it waited", async () => {
     const store = await openStore({ root: machine.root });
     await store.apply("json", unit("Timer", "off", { Timer: { OnActiveSec: "1d" }, ...enabled }));

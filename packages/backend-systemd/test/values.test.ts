@@ -54,10 +54,10 @@ describe.skipIf(problem !== undefined)("a value", () => {
   test("that has no effect is named by its line in a plain file", async () => {
     const store = await openStore({ root: machine.root });
     const text =
-      "# note\n[Service]\nExecStart=/bin/sleep \\\n# note\n  1\nNice=99\nRestrat=no\noops\n";
+      "# note\n[Service]\nExecStart=/bin/sleep \\\n# note\n  1\nNice=99\nRestrat=no\noops\nuser=a\n";
     const { warnings = [] } = await store.apply("json", plainUnit("Service", "lines", text));
     const places = warnings.map((warning) => warning.split(":")[0]);
-    expect(places).toEqual(["Nice in line 6", "Restrat in line 7", "line 8"]);
+    expect(places).toEqual(["Nice in line 6", "Restrat in line 7", "line 8", "user in line 9"]);
   });
 
   test("is not printed, even in part", async () => {

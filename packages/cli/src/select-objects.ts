@@ -2,6 +2,7 @@
 
 import { type Command, namespaceOption, type Options, textOption, UsageError } from "./command.ts";
 import type { Kind, Query } from "./kinds/kind.ts";
+import { unitGroup } from "./unit-file.ts";
 
 /** All objects of a kind, or one by name. */
 export interface Selected {
@@ -83,6 +84,10 @@ function findKind(word: string, kinds: readonly Kind[]): Kind {
     ({ names, group }) =>
       names.includes(name) && parts.every((part, index) => group.split(".")[index] === part),
   );
-  if (found === undefined) throw new UsageError(`there is no kind ${word}`);
-  return found;
+  if (found !== undefined) return found;
+  const type = parts.at(-1) ?? "";
+  const unitKind = kinds.find(({ names, group }) => group === unitGroup && names.includes(type));
+  if (unitKind === undefined) throw new UsageError(`there is no kind ${word}`);
+  const unit = `${unitKind.names[0]}.systemd ${word.slice(0, word.lastIndexOf("."))}`;
+  throw new UsageError(`there is no kind ${word}: for that unit, write ${unit}`);
 }

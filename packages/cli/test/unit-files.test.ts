@@ -66,3 +66,8 @@ test.for(["wait.socket.first.conf", "timer.a.conf"])(
     });
   },
 );
+
+test("a unit's full name in the place of a kind gives a hint", async () => {
+  const { told } = await engenho("get", "my.web.service", "-s", "memory:");
+  expect(told).toContain("services.systemd my.web");
+});

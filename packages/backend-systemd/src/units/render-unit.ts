@@ -61,7 +61,7 @@ export function fieldOf(
 ): string {
   if (!isPlain) return `spec.${section}.${key}`;
   // After a forgotten backslash, the rest of a value is read as a key.
-  return /^[A-Z][A-Za-z0-9-]*$/.test(key) ? `${key} in line ${firstLine}` : `line ${firstLine}`;
+  return /^[A-Za-z][\w-]*$/.test(key) ? `${key} in line ${firstLine}` : `line ${firstLine}`;
 }
 
 /** The drop-in that holds an instance's settings. No DropIn resource can have this name, and it is read before theirs. */

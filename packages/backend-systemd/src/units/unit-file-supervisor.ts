@@ -3,6 +3,7 @@
 import { BackendError, type LiveState, type ResourceRef, type StoredEntry } from "@engenho/sdk";
 import { endsWithin, inBatches, OperationQueue, retryUntilAborted } from "../operations.ts";
 import type { Supervisor, SupervisorParts } from "../supervisor.ts";
+import { runningDependents, stillRequiring } from "./dependents.ts";
 import { type Drift, driftMessages, findDrift } from "./drift.ts";
 import { type MissingUnit, missingUnits } from "./missing-units.ts";
 import { PendingMarks } from "./pending-marks.ts";
@@ -181,13 +182,22 @@ export class UnitFileSupervisor implements Supervisor {
       for (const map of [units, this.#drift, this.#unusable, this.#missing]) map.delete(name);
       await retryUntilAborted(async () => {
         await this.#starter.forget(name);
-        if (!isDropIn(name)) return await removeUnit(name, links, this.#parts);
+        if (!isDropIn(name)) return await this.#removeUnit(name, links);
         if (files.read(name) !== undefined) files.remove(name);
         if (!autoReload) return;
         await manager.reload();
         await this.#installer.restartUsers(unitOf(name));
       }, signal);
     });
+  }
+
+  async #removeUnit(name: string, links: readonly string[] | undefined): Promise<void> {
+    const { autoReload, manager, signal } = this.#parts;
+    const running = autoReload ? await runningDependents(name, manager) : [];
+    await removeUnit(name, links, this.#parts);
+    if (signal.aborted) return;
+    for (const other of await stillRequiring(name, running, manager))
+      await this.#starter.startAfter(other, name);
   }
 
   /** Updates the diagnostics of a unit from the machine. */

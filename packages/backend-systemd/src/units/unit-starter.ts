@@ -77,6 +77,17 @@ export class UnitStarter {
     });
   }
 
+  /** Records that an enabled unit of the store is to start when a deleted unit is applied again. */
+  startAfter(name: string, deleted: string): Promise<void> {
+    return this.#queue.enqueue(name, async () => {
+      const { marks, units } = this.#parts;
+      if (units.get(name)?.starts !== name || marks.read(name) !== undefined) return;
+      const refusal = `it needs ${deleted}, which was deleted`;
+      this.refused.set(name, refusal);
+      marks.write(name, { step: "start", isChanged: false, refusal });
+    });
+  }
+
   /** Reads the refusal that an earlier handle recorded. Changes nothing on the machine. */
   async recall(unit: RenderedUnit): Promise<void> {
     const mark = this.#parts.marks.read(unit.name);

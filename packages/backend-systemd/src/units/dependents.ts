@@ -1,0 +1,32 @@
+/** Finds the units that a delete stops, and that cannot start again until the deleted unit is back. */
+
+import type { Manager } from "../manager.ts";
+import { stoppedWith } from "./restart-listener.ts";
+
+/** The other running units that stop with this one. Call it before the delete. */
+export async function runningDependents(
+  name: string,
+  manager: Manager,
+): Promise<readonly string[]> {
+  if ((await manager.find(name)) === undefined) return [];
+  return (await stoppedWith([name], manager)).filter((other) => other !== name);
+}
+
+/**
+ * The candidates that still require the deleted unit. The others must not be marked for a start: the next open would start
+ * them without their mount, or the limits of their slice.
+ */
+export async function stillRequiring(
+  deleted: string,
+  candidates: readonly string[],
+  manager: Manager,
+): Promise<readonly string[]> {
+  if (candidates.length === 0 || (await manager.load(deleted)).LoadState !== "not-found") return [];
+  const found = new Set([deleted]);
+  // The loop also visits what it adds.
+  for (const name of found) {
+    const { RequiredBy, BoundBy } = await manager.load(name);
+    for (const other of [...RequiredBy, ...BoundBy]) found.add(other);
+  }
+  return candidates.filter((name) => found.has(name));
+}
