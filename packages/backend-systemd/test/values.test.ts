@@ -1,7 +1,7 @@
 /** Values that systemd would ignore, or that YAML would change, are reported. */
 
 import { readFileSync } from "node:fs";
-import { createInMemoryBackend, encodeEnvelope } from "@engenho/sdk";
+import { createInMemoryBackend, encodeEnvelope, type Revision } from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
 import { retypedFields } from "../src/units/retyped-values.ts";
 import { useMachine } from "./machine.ts";
@@ -156,6 +156,10 @@ test("a boolean needs no quotes in a newer setting whose name ends like that of 
   const Service = Object.fromEntries(keys.map((key) => [key, true]));
   const ref = service("new");
   const payload = unit("Service", "new", { Service });
-  const entry = { ref, revision: "1", envelope: encodeEnvelope({ ref, format: "json", payload }) };
+  const entry = {
+    ref,
+    revision: "1" as Revision,
+    envelope: encodeEnvelope({ ref, format: "json", payload }),
+  };
   expect(retypedFields(entry, settings)).toEqual(["spec.Service.SupplementaryGroups"]);
 });

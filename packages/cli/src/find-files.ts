@@ -38,7 +38,7 @@ export function findFiles(
   return values
     .flatMap(splitList)
     .flatMap(expandPattern)
-    .flatMap((path) =>
+    .flatMap((path): readonly FoundFile[] =>
       isDirectory(path)
         ? directoryFiles(path, options).map((file) => ({ file, isNamed: false }))
         : [{ file: path, isNamed: true }],
