@@ -48,7 +48,8 @@ type Answer = readonly [status: number, body: unknown];
 
 /** The server. It creates a store on first use. */
 export class SchemaServer implements AsyncDisposable {
-  readonly #server = createServer((request, response) => {
+  /** Idle connections stay open: after a stall of the shared event loop, the client would reuse one as it is being closed. */
+  readonly #server = createServer({ keepAliveTimeout: 0 }, (request, response) => {
     this.#answer(request, response).catch((error: unknown) => response.destroy(error as Error));
   });
   readonly #stores = new Map<string, Store>();
