@@ -112,7 +112,9 @@ const reviving: Contestant = {
       return store.apply("json", Buffer.from(JSON.stringify(manifest)));
     };
     const image = "localhost/busybox:1";
-    const containers = [8080, 8081].map((port) => ({
+    // Each round kills another container, because only a container's first restart has no back-off.
+    const ports = Array.from({ length: rounds.full }, (_, index) => 8080 + index);
+    const containers = ports.map((port) => ({
       name: `port${port}`,
       image,
       command: ["httpd", "-f", "-p", `${port}`, "-h", "/www"],
@@ -132,12 +134,12 @@ const reviving: Contestant = {
       if (code !== 0) throw new Error(complaint);
       return output.trim();
     };
-    let port = 8080;
+    let port = 8079;
     let pid = "";
     const answered = () => `until busybox wget -qO/dev/null 127.0.0.1:${port}; do sleep 0.02; done`;
     return {
       async before() {
-        port = port === 8080 ? 8081 : 8080;
+        port += 1;
         pid = await shell(
           `${answered()}; podman inspect -f {{.State.Pid}} default_web_port${port}`,
         );
