@@ -48,7 +48,7 @@ export class UnitFiles {
     return { revision, text, isIntact: checksum === checksumOf(text) };
   }
 
-  /** The path of the file or link that systemd finds under this name, whoever wrote it. */
+  /** The path of the file or link that systemd finds under this name, whether or not it is the store's. */
   locate(name: string): string | undefined {
     const paths = this.searchPath.map((directory) => join(directory, name));
     return paths.find((path) => lstat(path) !== undefined);
@@ -127,7 +127,7 @@ export class UnitFiles {
     return [...sameName, ...this.missingLinks(unit)].find((path) => lstat(path) !== undefined);
   }
 
-  /** The full paths of the unit's drop-ins, whoever wrote them. */
+  /** The full paths of the unit's drop-ins, including those that are not the store's. */
   dropInsOf(name: string): readonly string[] {
     return this.searchPath
       .map((directory) => join(directory, `${name}.d`))

@@ -151,9 +151,9 @@ describe.skipIf(problem !== undefined).concurrent("a container", () => {
       { name: "made", mountPath: "/made" },
       { name: "file", mountPath: "/file" },
     ];
-    const fields = { workingDir: "/work/dir", volumeMounts, env: [field("NAME", "metadata.name")] };
+    const fields = { workingDir: "/app/new", volumeMounts, env: [field("NAME", "metadata.name")] };
     const container = shell("pwd; ls -A; echo 1 >/plain/x; echo 2 >/made/x; echo 3 >/file", fields);
-    expect(await host.output("paths", { volumes, containers: [container] })).toBe("/work/dir\n");
+    expect(await host.output("paths", { volumes, containers: [container] })).toBe("/app/new\n");
     expect(await host.sh("cat /srv/plain/paths/logs/x /srv/made/here/x /tmp/file")).toBe(
       "1\n2\n3\n",
     );

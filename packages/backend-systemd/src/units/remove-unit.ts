@@ -27,7 +27,7 @@ export async function removeUnit(
   parts: RemovalParts,
 ): Promise<void> {
   const { autoReload, files, links, manager, signal, units } = parts;
-  // A file that has replaced or masked the store's makes the unit somebody else's.
+  // If another file has replaced or masked the store's, the store no longer owns the unit.
   if (files.read(name) === undefined && files.locate(name) !== undefined)
     return await leaveUnit(name, ownLinks, parts);
   links.removeAll(name, (linkName) => units.has(linkName));

@@ -212,7 +212,7 @@ export class UnitInstaller {
   #findForeign(unit: RenderedUnit): string | undefined {
     const { files, links, units } = this.#parts;
     const sameName = files.read(unit.name) === undefined ? files.locate(unit.name) : undefined;
-    // An instance that somebody else has enabled consists of nothing but its links.
+    // An instance that was enabled outside the store consists of nothing but its links.
     const isNewInstance =
       unit.path !== unit.name && !units.has(unit.name) && files.read(unit.path) === undefined;
     return sameName ?? (isNewInstance ? links.findAny(unit) : links.findForeign(unit));
