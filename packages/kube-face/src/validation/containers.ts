@@ -1,13 +1,17 @@
 /** Validates the fields of one container. */
 
-import type { InvalidField } from "../http/api-error.ts";
 import { type Json, plainText } from "../values/json.ts";
 import { amountOf } from "../values/quantity.ts";
 import { at, listAt, numberAt, objectAt, textAt } from "../values/read.ts";
 import { checkPort, checkPortName, checkPortReference, checkProtocol } from "./ports.ts";
-import { checkOneOf, checkUnique, forbiddenField, invalidValue, required } from "./problems.ts";
-
-type Problems = Generator<InvalidField>;
+import {
+  checkOneOf,
+  checkUnique,
+  forbiddenField,
+  invalidValue,
+  required,
+  type Problems,
+} from "./problems.ts";
 
 /** @param mountable The names of the Pod's volumes. */
 export function* checkContainer(

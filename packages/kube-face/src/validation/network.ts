@@ -14,9 +14,8 @@ import {
   forbiddenField,
   invalidValue,
   required,
+  type Problems,
 } from "./problems.ts";
-
-type Problems = Generator<InvalidField>;
 
 export const checkService: Check = (service, before) => {
   const spec = objectAt(service, "spec");

@@ -12,9 +12,8 @@ import {
   forbiddenField,
   invalidValue,
   required,
+  type Problems,
 } from "./problems.ts";
-
-type Problems = Generator<InvalidField>;
 
 /** @param claims The names of a StatefulSet's claim templates, which containers can mount like volumes. */
 export function checkPodSpec(

@@ -10,9 +10,7 @@ import {
   omit,
 } from "../values/json.ts";
 import { at, listAt, objectAt, textAt } from "../values/read.ts";
-import { forbiddenField, invalidValue } from "./problems.ts";
-
-type Problems = Generator<InvalidField>;
+import { forbiddenField, invalidValue, type Problems } from "./problems.ts";
 
 export function checkPodUpdate(
   pod: JsonObject,

@@ -4,6 +4,8 @@ import type { InvalidField } from "../http/api-error.ts";
 import { canonicalJson, isSame, type Json, type JsonObject, plainText } from "../values/json.ts";
 import { at, numberAt, textAt } from "../values/read.ts";
 
+export type Problems = Generator<InvalidField>;
+
 export interface Validation {
   /** Any problem refuses the write. */
   readonly problems: readonly InvalidField[];

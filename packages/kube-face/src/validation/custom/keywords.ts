@@ -16,13 +16,18 @@ import {
 } from "../../values/json.ts";
 import { at, listAt, textAt } from "../../values/read.ts";
 import { checkLabels } from "../names.ts";
-import { duplicate, invalidValue, required, tooLong, unsupported } from "../problems.ts";
+import {
+  duplicate,
+  invalidValue,
+  required,
+  tooLong,
+  unsupported,
+  type Problems,
+} from "../problems.ts";
 import type { Budget } from "./budget.ts";
 import { hasFormat } from "./formats.ts";
 import { compilePattern } from "./patterns.ts";
 import { childrenOf, type Node } from "./schema-walk.ts";
-
-type Problems = Generator<InvalidField>;
 
 export function checkKeywords(root: Node, budget: Budget): readonly InvalidField[] {
   const problems: InvalidField[] = [];

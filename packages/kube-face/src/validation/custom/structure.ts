@@ -1,15 +1,12 @@
 /** Checks that a schema of a CustomResourceDefinition is structural, and uses its keywords as Kubernetes allows. */
 
-import type { InvalidField } from "../../http/api-error.ts";
 import { pruneBySchema, withCustomDefaults } from "../../schema/custom-schema.ts";
 import { isObject, type JsonObject, plainText } from "../../values/json.ts";
 import { at, listAt, objectAt, textAt } from "../../values/read.ts";
-import { checkOneOf, forbiddenField, invalidValue, required } from "../problems.ts";
+import { checkOneOf, forbiddenField, invalidValue, required, type Problems } from "../problems.ts";
 import type { Budget } from "./budget.ts";
 import { checkKeywords } from "./keywords.ts";
 import { compilePattern } from "./patterns.ts";
-
-type Problems = Generator<InvalidField>;
 
 /** Every list item is identified by all of its list's keys, so their number multiplies the cost of each write. */
 const maxListKeys = 32;
