@@ -50,6 +50,7 @@ export {
   type SubjectManifest,
 } from "./runner/subject.ts";
 export { type BackendWrapper, wrapSubject } from "./runner/wrap-subject.ts";
+export { type Relay, type RelayOptions, startRelay } from "./fixtures/relay/relay.ts";
 export { createSimulatedDisk, type SimulatedDisk } from "./fixtures/simulated-disk.ts";
 export { renderReport, type ReportFormat } from "./report/formats.ts";
 export {

@@ -63,6 +63,7 @@ const subjectKeys: ReadonlySet<string> = new Set(
     cutPower: true,
     kill: true,
     fail: true,
+    endpoint: true,
     disconnect: true,
     compact: true,
     cleanup: true,

@@ -1,6 +1,6 @@
 /** A subject tells the suite how to open a backend, and supplies optional test hooks. */
 
-import type { ResourceFormat, ResourceRef, StoreBackend } from "@engenho/sdk";
+import type { ResourceFormat, ResourceRef, StoreBackend, TcpEndpoint } from "@engenho/sdk";
 
 /** Identifies one test store. The suite creates its directory and removes it afterwards. */
 export interface StoreContext {
@@ -14,6 +14,11 @@ export interface StoreContext {
    * only matters for power loss, such as fsync. The suite may simulate a crash during the call.
    */
   readonly step: (kind?: "change" | "sync") => void;
+  /**
+   * For subjects that set `endpoint`: a relay that this handle must connect to instead. It is only
+   * set in `open` and `reopen`, by requirements that break connections.
+   */
+  readonly endpoint?: TcpEndpoint | undefined;
 }
 
 /** A manifest to test with, in addition to those that the suite generates. */
@@ -131,6 +136,15 @@ export interface Subject {
    * unless the store is `shared`, where the suite uses a second handle.
    */
   outside?(context: StoreContext): Promise<OutsideWriter>;
+  /**
+   * The server that the backend connects to. The suite then tests broken connections through a
+   * relay, so `open` and `reopen` must connect to `context.endpoint` whenever that is set.
+   *
+   * @example
+   * endpoint: server,
+   * open: ({ directory, endpoint = server }) => openMyBackend(endpoint, prefixOf(directory)),
+   */
+  readonly endpoint?: TcpEndpoint | undefined;
   /**
    * Breaks the connections of the store's open handles. `outside` and handles opened later must
    * still work. If the hook also blocks reconnecting, it returns a function that unblocks it.

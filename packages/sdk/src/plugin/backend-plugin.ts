@@ -55,8 +55,22 @@ export interface StoreLocation {
    * the two, unless a cluster file has routes of its own. Default: other kinds are refused.
    */
   readonly otherKinds?: string;
+  /**
+   * The server that the store connects to. `conformance ADDRESS` then tests broken connections
+   * through a relay, which it passes to `open` as {@link StoreOpenOptions.endpoint}. Leave it out
+   * if a relay on 127.0.0.1 cannot stand in for the server, as with TLS.
+   */
+  readonly endpoint?: TcpEndpoint | undefined;
   /** Opens the store. */
   open(options: StoreOpenOptions): Promise<StoreBackend>;
+}
+
+/** Where a server accepts TCP connections. */
+export interface TcpEndpoint {
+  /** A host name or an IP address, without brackets. */
+  readonly host: string;
+  /** The port number. */
+  readonly port: number;
 }
 
 /** How a command opens a store. */
@@ -67,6 +81,8 @@ export interface StoreOpenOptions {
   readonly readOnly?: boolean | undefined;
   /** Pass this on to `createBackend`, unless the system has a default namespace of its own. */
   readonly defaultNamespace: string;
+  /** If set, connect only to this relay, in place of {@link StoreLocation.endpoint}. */
+  readonly endpoint?: TcpEndpoint | undefined;
   /** Receives progress of a slow open, such as `1000 of 5000 files`. */
   readonly onProgress?: ((detail: string) => void) | undefined;
 }
