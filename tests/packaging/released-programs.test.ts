@@ -8,6 +8,7 @@ import { etcd, serverForTests } from "@engenho/testbed";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { runCommand } from "../run-command.ts";
 import { firstRelease, makeReleasedProject, releaseDirectory } from "./released-project.ts";
+import { quickMode } from "./suite-part.ts";
 
 const repository = join(import.meta.dirname, "../..");
 const server = await serverForTests(etcd);
@@ -49,21 +50,25 @@ test("every subcommand and option is there", { timeout }, async () => {
   }
 });
 
-test("every flag of the second release is still offered", { timeout }, async () => {
-  const commands: Readonly<Record<string, readonly string[]>> = JSON.parse(
-    readFileSync(join(releaseDirectory("second"), "commands.json"), "utf8"),
-  );
-  for (const [command, flags] of Object.entries(commands)) {
-    const [name, ...subcommand] = command.split(" ");
-    const bin = name === "engenho" ? "cli/dist/bin.js" : "conformance/dist/cli/bin.js";
-    const help = await expectToRun("node", [
-      `node_modules/@engenho/${bin}`,
-      ...subcommand,
-      "--help",
-    ]);
-    expect(help.split(/[\s,]+/), command).toEqual(expect.arrayContaining([...flags]));
-  }
-});
+test.for(["second", "third"])(
+  "the %s release's flags are offered",
+  { timeout },
+  async (release) => {
+    const commands: Readonly<Record<string, readonly string[]>> = JSON.parse(
+      readFileSync(join(releaseDirectory(release), "commands.json"), "utf8"),
+    );
+    for (const [command, flags] of Object.entries(commands)) {
+      const [name, ...subcommand] = command.split(" ");
+      const bin = name === "engenho" ? "cli/dist/bin.js" : "conformance/dist/cli/bin.js";
+      const help = await expectToRun("node", [
+        `node_modules/@engenho/${bin}`,
+        ...subcommand,
+        "--help",
+      ]);
+      expect(help.split(/[\s,]+/), command).toEqual(expect.arrayContaining([...flags]));
+    }
+  },
+);
 
 test("the backends are conformant", { timeout }, async () => {
   const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
@@ -83,6 +88,15 @@ test("the backends are conformant", { timeout }, async () => {
     "--filter",
     filter,
   ]);
+});
+
+test.for([
+  ["plugin", ["sqlite:./shop.db", "--backend", "sqlite=./third/programs/plugin.ts"]],
+  ["subject", ["./third/programs/sqlite-subject.ts", "--filter", "/^(DUR|EXT)-/"]],
+  ["driver program", ["--exec", "python3 third/programs/driver.py", "--filter", "/-00[1-4]/"]],
+] as const)("the third release's %s is conformant", { timeout }, async ([, args]) => {
+  const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
+  await expectToRun("node", [program, ...args, ...quickMode]);
 });
 
 test("the programs' own tests pass", { timeout }, async () => {

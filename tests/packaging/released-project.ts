@@ -29,8 +29,8 @@ export async function makeReleasedProject(
   }
   for (const folder of ["examples", "exports"])
     cpSync(join(firstRelease, folder), join(directory, folder), { recursive: true });
-  const secondExports = join(releaseDirectory("second"), "exports");
-  cpSync(secondExports, join(directory, "second-exports"), { recursive: true });
+  for (const folder of ["second/exports", "third/exports", "third/programs"])
+    cpSync(releaseDirectory(folder), join(directory, folder), { recursive: true });
 }
 
 /** The third-party dependencies of all packages and examples, by name. */

@@ -1,0 +1,59 @@
+/** Lays out the files that a release recorded, and compares a store with what the release showed. */
+
+import * as fs from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { createKubeApi } from "@engenho/kube-face";
+import { decodeEnvelope, decodeSnapshot, type StoreBackend } from "@engenho/sdk";
+import { expect, onTestFinished } from "vitest";
+
+type Files = Record<string, { link: string } | { mode: number; modified: number; bytes: string }>;
+
+export function writeFiles(files: Files, root: string): void {
+  for (const [name, file] of Object.entries(files)) {
+    const path = join(root, name);
+    fs.mkdirSync(dirname(path), { recursive: true });
+    if ("link" in file) {
+      fs.symlinkSync(file.link, path);
+    } else {
+      fs.writeFileSync(path, Buffer.from(file.bytes, "base64"), { mode: file.mode });
+      // Half a microsecond keeps the conversion to seconds from rounding down.
+      const seconds = (file.modified + 0.5) / 1e6;
+      fs.utimesSync(path, seconds, seconds);
+    }
+  }
+}
+
+export function directoryWith(files: Files): string {
+  const root = fs.mkdtempSync(join(tmpdir(), "engenho-released-"));
+  onTestFinished(() => fs.rmSync(root, { recursive: true }));
+  writeFiles(files, root);
+  return root;
+}
+
+/** Compares decoded entries, for a readable diff. */
+export async function expectSnapshot(store: StoreBackend, expected: Uint8Array): Promise<void> {
+  const read = (snapshot: Uint8Array) =>
+    decodeSnapshot(snapshot).map(({ ref, envelope }) => [
+      ref,
+      Buffer.from(decodeEnvelope(envelope).payload).toString(),
+    ]);
+  expect(read(await store.snapshot())).toEqual(read(expected));
+}
+
+/** The API shows the recorded objects, with the same uids, addresses and owners of fields. */
+export async function expectShown(
+  store: StoreBackend,
+  shown: Record<string, { metadata: object }>,
+) {
+  const api = await createKubeApi(store);
+  try {
+    for (const [path, object] of Object.entries(shown)) {
+      // It is counted from the start of the server.
+      const metadata = { ...object.metadata, resourceVersion: expect.any(String) };
+      expect(await (await api.fetch(path)).json(), path).toEqual({ ...object, metadata });
+    }
+  } finally {
+    await api.close();
+  }
+}
