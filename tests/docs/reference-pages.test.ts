@@ -35,7 +35,9 @@ test("every import path and every text has a page", async () => {
     const manifest = JSON.parse(await readFile(join(copy, path), "utf8"));
     if (manifest.private === true) continue; // Not for users.
     const { name, exports } = manifest;
-    const subpaths = Object.keys(exports).filter((subpath) => subpath !== "./package.json");
+    const subpaths = Object.keys(exports).filter(
+      (subpath) => !["./package.json", "./internal"].includes(subpath),
+    );
     expect(subpaths).not.toEqual([]);
     for (const subpath of subpaths) {
       const page = join(name, subpath).replace(/[@/]/g, "_");
@@ -49,6 +51,28 @@ test("every import path and every text has a page", async () => {
     const [, title = ""] = /^# (.+)/.exec(await readFile(join(copy, path), "utf8")) ?? [];
     expect(texts.map(letters)).toContain(`documents${letters(title)}html`);
   }
+});
+
+test("the SDK's names are grouped by task, and its internal names are left out", async () => {
+  const modules = join(copy, "reports/docs/modules");
+  const page = await readFile(join(modules, "_engenho_sdk.html"), "utf8");
+  const inOrder = [
+    "Using a store",
+    "StoreBackend",
+    "Writing a backend",
+    "createBackend",
+    "Plugins",
+    "parseAddress",
+    "Formats",
+    "decodeEnvelope",
+    "Low level",
+    "nextTurn",
+  ];
+  const index = page.slice(page.indexOf("tsd-member-group"));
+  const places = inOrder.map((text) => index.replaceAll("<wbr/>", "").indexOf(`>${text}<`));
+  expect(places).not.toContain(-1);
+  expect(places).toEqual(places.toSorted((a, b) => a - b));
+  expect(globSync("*internal*", { cwd: modules })).toEqual([]);
 });
 
 test("undocumented exports and broken links fail the build, and nothing else does", () => {

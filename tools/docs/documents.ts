@@ -11,9 +11,9 @@ const FIRST = [
   "docs/architecture.md",
 ];
 
-/** The pages in the root and in `docs`, and the README of every example. */
+/** The pages in the root and in `docs`, the README of every example, and the benchmark results. */
 export function documents(repository: string): string[] {
-  const others = globSync(["*.md", "docs/**/*.md", "examples/*/README.md"], {
+  const others = globSync(["*.md", "docs/**/*.md", "examples/*/README.md", "bench/*.md"], {
     cwd: repository,
   }).toSorted();
   const paths = [...FIRST, ...others.filter((path) => path !== "README.md")];

@@ -17,7 +17,7 @@ export interface EntryPoint {
   readonly readme: string | undefined;
 }
 
-/** Every entry point of every package that is published. */
+/** Every entry point of every published package, except the unstable `internal`. */
 export function entryPoints(repository: string): readonly EntryPoint[] {
   return publishedPackages(repository).flatMap(ofPackage);
 }
@@ -26,6 +26,7 @@ function ofPackage({ directory, manifest }: PublishedPackage): readonly EntryPoi
   const { name: packageName, exports } = manifest;
   return Object.entries(exports).flatMap(([subpath, target]) => {
     if (typeof target === "string") return []; // package.json itself
+    if (subpath === "./internal") return [];
     const specifier = posix.join(packageName, subpath);
     const source = target["@engenho/source"];
     if (source === undefined) throw new Error(`${specifier} names no source`);

@@ -8,6 +8,7 @@ import { parseArgs } from "node:util";
 import { Application, Converter, OptionDefaults, type SourceReference } from "typedoc";
 import { documents } from "./documents.ts";
 import { entryPoints } from "./entry-points.ts";
+import { groupByTask, taskOrder } from "./group-by-task.ts";
 import { nameModules } from "./name-modules.ts";
 import { titleDocuments } from "./title-documents.ts";
 
@@ -47,8 +48,9 @@ const app = await Application.bootstrap({
   },
   packagesRequiringDocumentation: packageNames,
   requiredToBeDocumented: [...OptionDefaults.requiredToBeDocumented, "Constructor"],
+  categoryOrder: [...taskOrder],
   headings: { readme: false, document: true },
-  navigation: { includeFolders: false, includeCategories: false, includeGroups: false },
+  navigation: { includeFolders: false, includeCategories: true, includeGroups: false },
   highlightLanguages: [
     "typescript",
     "json",
@@ -63,6 +65,7 @@ const app = await Application.bootstrap({
   hideGenerator: true,
 });
 nameModules(app, points);
+groupByTask(app);
 titleDocuments(app);
 app.converter.on(Converter.EVENT_RESOLVE_END, ({ project }) => {
   // Source files are named but not linked, because the repository has no fixed URL.
