@@ -36,7 +36,7 @@ function usageProblem(): string | undefined {
   }
   const isPart = size !== "full" || values.only !== undefined;
   if (!values.write || !isPart) return undefined;
-  return "--write replaces a suite's results in docs/benchmarks.md, so it cannot be combined with --only, --small or --tiny.";
+  return "--write replaces a suite's results in bench/results.md, so it cannot be combined with --only, --small or --tiny.";
 }
 
 async function run(names: readonly string[]): Promise<void> {
@@ -69,8 +69,8 @@ async function run(names: readonly string[]): Promise<void> {
   console.log(`${barsLine(suites)}. Report: reports/bench.json`);
   if (values.write) {
     writeFileSync(
-      "docs/benchmarks.md",
-      withResults(readFileSync("docs/benchmarks.md", "utf8"), report),
+      "bench/results.md",
+      withResults(readFileSync("bench/results.md", "utf8"), report),
     );
   }
 }

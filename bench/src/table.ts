@@ -1,4 +1,4 @@
-/** Formats results as tables for the terminal and for docs/benchmarks.md. */
+/** Formats results as tables for the terminal and for bench/results.md. */
 
 import type { Bar } from "./bench-case.ts";
 import type { CaseResult, Row, SuiteResult } from "./results.ts";

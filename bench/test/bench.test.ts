@@ -153,8 +153,8 @@ test("manifests have 1 KB each and no two are alike", () => {
   expect(texts.size).toBe(3_000);
 });
 
-test("results replace the text between their suite's markers in docs/benchmarks.md", () => {
-  const document = readFileSync(join(import.meta.dirname, "../../docs/benchmarks.md"), "utf8");
+test("results replace the text between their suite's markers in bench/results.md", () => {
+  const document = readFileSync(join(import.meta.dirname, "../results.md"), "utf8");
   const report: BenchReport = {
     schema: "engenho.bench/v1",
     date: "2001-02-03T04:05:06.000Z",
@@ -168,5 +168,5 @@ test("results replace the text between their suite's markers in docs/benchmarks.
   const one = { ...report, suites: report.suites.slice(0, 1) };
   expect(withResults(document, one).split("2001-02-03")).toHaveLength(2);
   expect(withResults(written, report)).toBe(written);
-  expect(() => withResults("no marks", one)).toThrow("no markers");
+  expect(withResults("# Results\n", one)).toMatch(/^# Results\n\n## \S+\n\n<!-- results of /);
 });

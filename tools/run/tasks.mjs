@@ -143,7 +143,7 @@ export const tasks = {
   bench: (passedArguments) => [
     [bench(passedArguments)],
     passedArguments.includes("--write")
-      ? [{ name: "format", command: ["oxfmt", "docs/benchmarks.md"] }]
+      ? [{ name: "format", command: ["oxfmt", "bench/results.md"] }]
       : [],
   ],
   mutants: (passedArguments) => [[mutants(passedArguments)]],

@@ -88,7 +88,7 @@ function applies(name: string, isNew: boolean, operations: BenchCase["operations
     rounds: { full: 3, small: 2, tiny: 1 },
     isWarm: true,
     subject: contestant("face in memory", openFace),
-    floor: contestant("kube-apiserver 1.35", openCluster),
+    floor: contestant(`kube-apiserver ${server?.version}`, openCluster),
     bar: { atMost: 0.5 },
   };
 }

@@ -111,7 +111,10 @@ function startUp(name: string, measures: "seconds" | "memory"): BenchCase {
     operations: { full: 1, small: 1, tiny: 1 },
     rounds: { full: 3, small: 1, tiny: 1 },
     subject: contestant("engenho serve memory:", startFace),
-    floor: contestant("kube-apiserver 1.35 and etcd", startCluster),
+    floor: contestant(
+      `kube-apiserver ${server?.version} and etcd ${storage?.version}`,
+      startCluster,
+    ),
     bar: { atMost: 0.33 },
   };
 }
