@@ -3,6 +3,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError } from "@engenho/sdk";
 import dbus from "dbus-native";
+import { connectPrivately } from "./private-socket.ts";
 
 /** One method call. */
 interface BusCall {
@@ -79,8 +80,13 @@ export class Bus {
 
   #connect(): dbus.MessageBus {
     // The manager's own socket is not a bus, so it does not expect the greeting of one.
-    const direct = this.#socket.endsWith("/systemd/private");
-    const client = dbus.createClient({ socket: this.#socket, direct });
+    const client = this.#socket.endsWith("/systemd/private")
+      ? dbus.createClient({
+          stream: connectPrivately(this.#socket),
+          direct: true,
+          authMethods: ["EXTERNAL"],
+        })
+      : dbus.createClient({ socket: this.#socket });
     // The library also rejects the pending calls with this error.
     client.connection.on("error", () => undefined);
     return client;

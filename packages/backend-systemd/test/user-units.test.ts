@@ -19,13 +19,17 @@ async function stateOf(name: string): Promise<string> {
   return (await machine.run("env", ...words)).output.trim();
 }
 
-async function expectToRunAfterRestart(name: string): Promise<void> {
-  // The manager's own socket accepts only processes that it can see, so the program joins its PID namespace.
+/** The manager's own socket accepts only processes that it can see, so this joins its PID namespace. */
+async function runBesideManager(file: string, ...args: readonly string[]): Promise<string> {
   const node = [process.execPath, "--conditions=@engenho/source"];
-  const program = [...node, join(import.meta.dirname, "apply-user-unit.ts")];
+  const program = [...node, join(import.meta.dirname, file), ...args];
+  const words = [`--target=${machine.pid}`, "--pid", ...program];
+  return (await promisify(execFile)("nsenter", words)).stdout;
+}
+
+async function expectToRunAfterRestart(name: string): Promise<void> {
   const manifest = Buffer.from(wantedBy(name, "default.target")).toString();
-  const words = [`--target=${machine.pid}`, "--pid", ...program, machine.root, manifest];
-  await promisify(execFile)("nsenter", words);
+  await runBesideManager("apply-user-unit.ts", machine.root, manifest);
   await expect.poll(() => stateOf(name)).toBe("active");
   await machine.systemctl("restart", manager);
   await expect.poll(() => stateOf(name)).toBe("active");
@@ -60,5 +64,13 @@ describe.skipIf(problem !== undefined)("a user's unit", () => {
     await machine.systemctl("restart", manager);
     rmSync(join(machine.root, "run/user/0/bus"), { force: true });
     await expectToRunAfterRestart("busless");
+  });
+});
+
+describe.skipIf(problem !== undefined)("the manager's own socket", () => {
+  test("replies to the first call of 200 connections in a row", async () => {
+    const socket = join(machine.root, "run/systemd/private");
+    const replies = await runBesideManager("programs/connect-repeatedly.ts", socket, "200");
+    expect(replies).toMatch(/^(\S+\.target\n){200}$/);
   });
 });
