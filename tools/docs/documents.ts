@@ -7,6 +7,7 @@ import { join } from "node:path";
 const FIRST = [
   "docs/using-a-store.md",
   "docs/writing-a-backend.md",
+  "docs/backends/README.md",
   "docs/specification.md",
   "docs/architecture.md",
 ];
