@@ -147,9 +147,6 @@ importers:
       '@bufbuild/cel':
         specifier: ~0.6.2
         version: 0.6.2(@bufbuild/protobuf@2.17.0)
-      '@bufbuild/protobuf':
-        specifier: ^2.17.0
-        version: 2.17.0
       '@grpc/grpc-js':
         specifier: ~1.14.7
         version: 1.14.7
@@ -372,9 +369,6 @@ importers:
 
   packages/backend-raft:
     dependencies:
-      '@bufbuild/protobuf':
-        specifier: 'catalog:'
-        version: 2.17.0
       '@engenho/sdk':
         specifier: workspace:^
         version: link:../sdk

@@ -6,7 +6,7 @@
  */
 
 import { BackendError } from "@engenho/sdk";
-import type { Draft } from "./etcd/codec.ts";
+import type { Draft } from "@engenho/sdk/internal";
 import { type EtcdClient, outcomeCheckShare } from "./etcd/etcd-client.ts";
 import { etcdError } from "./etcd/etcd-error.ts";
 import { type Compare, compareTarget, txnCall } from "./etcd/messages.ts";

@@ -8,7 +8,7 @@ import {
   type LoadedStore,
   type Position,
 } from "@engenho/sdk";
-import type { Draft } from "./etcd/codec.ts";
+import type { Draft } from "@engenho/sdk/internal";
 import type { EtcdClient } from "./etcd/etcd-client.ts";
 import { isServiceError } from "./etcd/etcd-error.ts";
 import { type Compare, compareTarget, type KeyValue, rangeCall, txnCall } from "./etcd/messages.ts";

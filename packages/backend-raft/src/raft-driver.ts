@@ -11,8 +11,8 @@ import {
   type StoredEntry,
   type Written,
 } from "@engenho/sdk";
+import type { Draft } from "@engenho/sdk/internal";
 import { revisionIn, translated, withoutEffect } from "./responses.ts";
-import type { Draft } from "./etcd/codec.ts";
 import { type EtcdClient, outcomeCheckShare } from "./etcd/etcd-client.ts";
 import {
   type Compare,

@@ -1,6 +1,6 @@
 /** Deletes a range of keys in batches. */
 
-import type { Draft } from "./etcd/codec.ts";
+import type { Draft } from "@engenho/sdk/internal";
 import type { EtcdClient } from "./etcd/etcd-client.ts";
 import { type Compare, rangeCall, txnCall } from "./etcd/messages.ts";
 import type { KeyRange } from "./layout.ts";

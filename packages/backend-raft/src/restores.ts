@@ -1,8 +1,8 @@
 /** Atomic restore: write a new generation, switch the pointer to it, then delete the old generations. */
 
 import { BackendError, type Position, type StoredEntry } from "@engenho/sdk";
+import type { Draft } from "@engenho/sdk/internal";
 import { revisionIn, translated, withoutEffect } from "./responses.ts";
-import type { Draft } from "./etcd/codec.ts";
 import { type EtcdClient, outcomeCheckShare } from "./etcd/etcd-client.ts";
 import { type Compare, rangeCall, txnCall } from "./etcd/messages.ts";
 import type { Layout } from "./layout.ts";

@@ -1,9 +1,9 @@
 /** Writes a whole generation in transactions that fit etcd's limits. */
 
 import { BackendError, type StoredEntry } from "@engenho/sdk";
+import type { Draft } from "@engenho/sdk/internal";
 import type { EtcdClient } from "./etcd/etcd-client.ts";
 import { type Compare, type RequestOperation, txnCall } from "./etcd/messages.ts";
-import type { Draft } from "./etcd/codec.ts";
 import type { Layout } from "./layout.ts";
 import { revisionOf } from "./read-entry.ts";
 import { newOperationId, writeValue } from "./stored-value.ts";

@@ -8,8 +8,8 @@
 
 import { nextTick } from "node:process";
 import { BackendError, nextTurn } from "@engenho/sdk";
+import type { Draft } from "@engenho/sdk/internal";
 import { revisionIn } from "./responses.ts";
-import type { Draft } from "./etcd/codec.ts";
 import type { EtcdClient } from "./etcd/etcd-client.ts";
 import { isTooLarge } from "./etcd/etcd-error.ts";
 import { groupCall, type RequestOperation, txnCall, type TxnRequest } from "./etcd/messages.ts";

@@ -1,8 +1,8 @@
 /** A change stream that is aborted before it has started. */
 
+import type { Draft } from "@engenho/sdk/internal";
 import { etcd, serverForTests, startEtcd } from "@engenho/testbed";
 import { expect, onTestFinished, test } from "vitest";
-import type { Draft } from "../src/etcd/codec.ts";
 import { EtcdClient } from "../src/etcd/etcd-client.ts";
 import type { Call } from "../src/etcd/messages.ts";
 import { layoutOf } from "../src/layout.ts";

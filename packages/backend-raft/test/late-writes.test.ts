@@ -9,9 +9,9 @@ import {
   type StoreBackend,
   type StoredEntry,
 } from "@engenho/sdk";
+import type { Draft } from "@engenho/sdk/internal";
 import { etcd, type EtcdCluster, serverForTests, startEtcd } from "@engenho/testbed";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import type { Draft } from "../src/etcd/codec.ts";
 import { EtcdClient } from "../src/etcd/etcd-client.ts";
 import type { Call } from "../src/etcd/messages.ts";
 import { layoutOf } from "../src/layout.ts";

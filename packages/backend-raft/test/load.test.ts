@@ -3,9 +3,9 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { inspect } from "node:util";
+import type { Draft } from "@engenho/sdk/internal";
 import { etcd, serverForTests, startEtcd } from "@engenho/testbed";
 import { expect, onTestFinished, test } from "vitest";
-import type { Draft } from "../src/etcd/codec.ts";
 import { EtcdClient } from "../src/etcd/etcd-client.ts";
 import { type Call, rangeCall } from "../src/etcd/messages.ts";
 import { createRaftBackend } from "../src/index.ts";

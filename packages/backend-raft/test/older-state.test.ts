@@ -3,9 +3,9 @@
 import { cpSync, renameSync, rmSync } from "node:fs";
 import { status } from "@grpc/grpc-js";
 import { createBackend, encodeEnvelope, type Revision, type StoreBackend } from "@engenho/sdk";
+import type { Draft } from "@engenho/sdk/internal";
 import { etcd, serverForTests, startEtcd } from "@engenho/testbed";
 import { describe, expect, onTestFinished, test } from "vitest";
-import type { Draft } from "../src/etcd/codec.ts";
 import { EtcdClient } from "../src/etcd/etcd-client.ts";
 import { type Call, groupCall, rangeCall, type WatchResponse } from "../src/etcd/messages.ts";
 import { layoutOf } from "../src/layout.ts";

@@ -2,9 +2,9 @@
 
 import { inspect } from "node:util";
 import { encodeEnvelope, type Revision, type StoredEntry } from "@engenho/sdk";
+import type { Draft } from "@engenho/sdk/internal";
 import { etcd, serverForTests, startEtcd } from "@engenho/testbed";
 import { expect, onTestFinished, test } from "vitest";
-import type { Draft } from "../src/etcd/codec.ts";
 import { EtcdClient } from "../src/etcd/etcd-client.ts";
 import { type Call, compareTarget, rangeCall, txnCall } from "../src/etcd/messages.ts";
 import { layoutOf } from "../src/layout.ts";

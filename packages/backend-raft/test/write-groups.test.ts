@@ -1,6 +1,7 @@
 /** Grouped writes on a real member: each gets its own result, and none waits for a stalled transaction. */
 
 import { BackendError } from "@engenho/sdk";
+import type { Draft } from "@engenho/sdk/internal";
 import {
   etcd,
   type EtcdCluster,
@@ -10,7 +11,6 @@ import {
   startEtcd,
 } from "@engenho/testbed";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import type { Draft } from "../src/etcd/codec.ts";
 import { EtcdClient } from "../src/etcd/etcd-client.ts";
 import type { Call } from "../src/etcd/messages.ts";
 import { type GroupedWrite, WriteGroups } from "../src/write-groups.ts";

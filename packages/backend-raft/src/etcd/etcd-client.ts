@@ -11,9 +11,9 @@ import {
   status,
 } from "@grpc/grpc-js";
 import { type Clock, systemClock } from "@engenho/sdk";
+import type { Draft } from "@engenho/sdk/internal";
 import { connected } from "./connected.ts";
 import { Connections } from "./connections.ts";
-import type { Draft } from "./codec.ts";
 import {
   isServiceError,
   isStaleToken,

@@ -3,20 +3,10 @@
  * `api/etcdserverpb/rpc.proto` and `api/mvccpb/kv.proto` (3.4 to 3.6).
  */
 
-import {
-  bool,
-  bytes,
-  bytesInPieces,
-  enumeration,
-  field,
-  int64,
-  message,
-  type Message,
-  nested,
-  repeated,
-  repeatedText,
-  text,
-} from "./codec.ts";
+import { type Message, protobuf } from "@engenho/sdk/internal";
+
+const { bool, bytes, bytesInPieces, int64, integer, text } = protobuf;
+const { field, message, nested, repeated, repeatedText } = protobuf;
 
 const none: Uint8Array = new Uint8Array();
 
@@ -102,7 +92,7 @@ export interface Compare {
   readonly modRevision: bigint;
 }
 const compare: Message<Compare> = message({
-  target: field(2, enumeration, 0),
+  target: field(2, integer, 0),
   key: field(3, bytes, none),
   createRevision: field(5, int64, 0n),
   modRevision: field(6, int64, 0n),
@@ -186,7 +176,7 @@ export interface WatchedEvent {
   readonly kv: KeyValue | undefined;
 }
 const watchedEvent: Message<WatchedEvent> = message({
-  type: field(1, enumeration, 0),
+  type: field(1, integer, 0),
   kv: nested(2, keyValue),
 });
 

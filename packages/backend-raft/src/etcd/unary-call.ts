@@ -11,7 +11,7 @@ import {
   status,
 } from "@grpc/grpc-js";
 import type { Clock } from "@engenho/sdk";
-import type { Draft } from "./codec.ts";
+import type { Draft } from "@engenho/sdk/internal";
 import { deadlineAt } from "./deadline.ts";
 import type { Call } from "./messages.ts";
 

@@ -2,15 +2,17 @@
 
 import { describe, expect, test } from "vitest";
 import {
+  binaryText,
   bytes,
   bytesInPieces,
   field,
   int64,
+  integer,
   message,
   nested,
   repeated,
   text,
-} from "../src/etcd/codec.ts";
+} from "../../src/internal/protobuf/index.ts";
 
 const inner = message<{ readonly count: bigint }>({ count: field(1, int64, 0n) });
 const outer = message<{
@@ -72,7 +74,45 @@ describe("a message", () => {
 
   test("that is truncated is an error", () => {
     const encoded = outer.encode({ name: "testing" });
-    expect(() => outer.decode(encoded.subarray(0, -1))).toThrow("premature EOF");
+    expect(() => outer.decode(encoded.subarray(0, -1))).toThrow("truncated");
+  });
+
+  test.each([0, 127, 128, 2 ** 32, 2 ** 49, 1_798_296_447_000_123, 2 ** 53 - 1, -1, -300])(
+    "encodes the number %d as it does the bigint",
+    (count) => {
+      const plain = message<{ readonly count: number }>({ count: field(1, integer, 0) });
+      const encoded = plain.encode({ count });
+      expect(hex(encoded)).toBe(hex(inner.encode({ count: BigInt(count) })));
+      expect(plain.decode(encoded)).toEqual({ count });
+    },
+  );
+
+  test("reads any bytes as binary text", () => {
+    const keyed = message<{ readonly key: string }>({ key: field(5, binaryText, "") });
+    const encoded = outer.encode({ raw: Uint8Array.of(0, 0xc3, 0xff) });
+    expect(keyed.decode(encoded)).toEqual({ key: "\0\xc3\xff" });
+    expect(hex(keyed.encode({ key: "\0\xc3\xff" }))).toBe(hex(encoded));
+  });
+
+  test.each([
+    ["a nested message that reads past its own end", "1a01089601"],
+    ["a known field with another wire type", "1001"],
+    ["the field number 0", "0001"],
+    ["a group", "7b"],
+    ["an integer of eleven bytes", "78ffffffffffffffffffff01"],
+    ["a negative length", "12ffffffffffffffffff01"],
+  ])("with %s is corrupt", (_, encoded) => {
+    expect(() => outer.decode(Buffer.from(encoded, "hex"))).toThrow(
+      expect.objectContaining({ code: "corrupt" }),
+    );
+  });
+
+  test("with more items than a repeated field allows is too large", () => {
+    const few = message({ many: repeated(16, inner, 2) });
+    expect(few.decode(outer.encode({ many: [{}, {}] })).many).toHaveLength(2);
+    expect(() => few.decode(outer.encode({ many: [{}, {}, {}] }))).toThrow(
+      expect.objectContaining({ code: "too_large" }),
+    );
   });
 
   test("that fails to encode does not corrupt the next one", () => {
