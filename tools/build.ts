@@ -2,6 +2,8 @@
 
 import { spawnSync } from "node:child_process";
 import { globSync, rmSync } from "node:fs";
+import { withoutShell } from "./run/without-shell.mjs";
 
 for (const directory of globSync("packages/*/dist")) rmSync(directory, { recursive: true });
-process.exitCode = spawnSync("tsc", ["-b"], { stdio: "inherit" }).status ?? 1;
+const [file = "", ...args] = withoutShell(["tsc", "-b"]);
+process.exitCode = spawnSync(file, args, { stdio: "inherit" }).status ?? 1;

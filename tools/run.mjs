@@ -7,17 +7,19 @@
 import { tmpdir } from "node:os";
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { platformProblem } from "./run/platform.mjs";
+import { installStages } from "./run/install.mjs";
+import { platformProblem, thisMachine } from "./run/platform.mjs";
 import { runSteps } from "./run/run-steps.mjs";
-import { install, tasks } from "./run/tasks.mjs";
+import { needsOf, tasks } from "./run/tasks.mjs";
 import { temporaryDirectory } from "./run/temporary-directory.mjs";
 
 const [taskName = "", ...passedArguments] = process.argv.slice(2);
 const task = Object.hasOwn(tasks, taskName) ? tasks[taskName] : undefined;
+const needs = needsOf(taskName);
 const problem =
   task === undefined
     ? `Unknown task "${taskName}". Tasks: ${Object.keys(tasks).join(", ")}.`
-    : platformProblem(process);
+    : platformProblem(thisMachine(), needs.node);
 
 if (task === undefined || problem !== undefined) {
   console.error(problem);
@@ -30,5 +32,5 @@ if (task === undefined || problem !== undefined) {
   process.env.TMPDIR = temporary;
   // Tests start hundreds of processes, each of which would strip the types of the same sources.
   process.env.NODE_COMPILE_CACHE ??= resolve("node_modules/.cache/node");
-  process.exitCode = await runSteps([[install()], ...task(passedArguments)]);
+  process.exitCode = await runSteps([...installStages(needs), ...task(passedArguments)]);
 }

@@ -15,6 +15,16 @@ test("a lockfile with a download address is refused, with the line", () => {
   expect(problem).toMatch(/^pnpm-lock\.yaml:3: .*packages\.example/);
 });
 
+test("a lockfile must have a native package for every platform", () => {
+  const lockfile = (...platforms: readonly string[]): string =>
+    platforms.map((platform) => `  '@parser/binding-${platform}@1.0.0':\n`).join("");
+  const most = ["linux-x64-gnu", "linux-arm64-gnu", "darwin-x64", "win32-x64-msvc"];
+  expect(lockfileProblems(lockfile(...most, "darwin-arm64"))).toEqual([]);
+  expect(lockfileProblems(lockfile(...most))).toEqual([
+    expect.stringContaining("@parser/binding-darwin-arm64 is missing"),
+  ]);
+});
+
 describe("paths of one machine", () => {
   const machine = { checkout: "/srv/me/engenho", home: "/var/people/me" };
   // In two parts, so that this file passes the check that it tests.

@@ -3,6 +3,7 @@
 import { spawn } from "node:child_process";
 import { constants } from "node:os";
 import { delimiter, resolve } from "node:path";
+import { withoutShell } from "./without-shell.mjs";
 
 /** @typedef {import("./tasks.mjs").Step} Step */
 
@@ -58,7 +59,8 @@ export async function runSteps(stages) {
  * @param {Set<import("node:child_process").ChildProcess>} children Holds the child while it runs.
  * @returns {Promise<{ code: number, output: string, seconds: string }>}
  */
-function runStep({ command: [file = "", ...args], environment, name, live, announce }, children) {
+function runStep({ command, environment, name, live, announce }, children) {
+  const [file = "", ...args] = withoutShell(command);
   const started = performance.now();
   if (announce !== undefined) console.log(`… ${announce}`);
   if (live) console.log(`▶ ${name}`);

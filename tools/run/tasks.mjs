@@ -1,7 +1,7 @@
 /** The tasks as data: each is a list of stages, and the steps of one stage may run at once. */
 
 import { spawnSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
+import { isAtLeast } from "./platform.mjs";
 
 /**
  * One command.
@@ -22,6 +22,26 @@ const SUBJECTS = [
 ];
 
 const isCi = process.env["CI"] === "true";
+
+/** The oldest Node that the published packages support. */
+const OLDEST_FOR_USERS = "22.19";
+
+/** Node 22 cannot parse `await using`, so tsx compiles the sources for it. Older ones are replaced. */
+const compiler =
+  isAtLeast(process.version, OLDEST_FOR_USERS) && !isAtLeast(process.version, "24.0")
+    ? ["--import", "tsx"]
+    : [];
+
+/** The tests that need no real server, no root and no POSIX system. */
+const PORTABLE_TESTS = [
+  "packages/sdk/test/adapters/",
+  "packages/sdk/test/backend/",
+  "packages/sdk/test/codec/",
+  "packages/sdk/test/contract/",
+  "packages/sdk/test/reference/",
+  "packages/backend-fs/test/layout",
+  "tests/platforms/native",
+];
 
 const TESTBED = "packages/testbed/src/cli/main.ts";
 
@@ -83,6 +103,26 @@ function vitest() {
 const servers = { name: "servers", command: ["node", TESTBED, "prepare"], live: true };
 
 /**
+ * @param {readonly string[]} passedArguments
+ * @returns {Stages}
+ */
+function tests(passedArguments) {
+  if (process.platform !== "linux") {
+    const files = passedArguments.length > 0 ? passedArguments : PORTABLE_TESTS;
+    const announce = "The tests with real servers, filesystems and systemd need Linux: left out";
+    return [[{ name: "portable tests", command: [...vitest(), ...files], live: true, announce }]];
+  }
+  const step = {
+    name: "tests",
+    command: [...vitest(), ...passedArguments],
+    // Files that are named on the command line always run, even the slow ones.
+    environment: isCi || passedArguments.length > 0 ? {} : { QUICK: "true" },
+    live: true,
+  };
+  return [[servers], [step]];
+}
+
+/**
  * Runs a program of the workspace from source. The program prints its own result.
  * @param {string} name
  * @param {string} file
@@ -91,7 +131,7 @@ const servers = { name: "servers", command: ["node", TESTBED, "prepare"], live: 
 function program(name, file) {
   return (passedArguments) => ({
     name,
-    command: ["node", "--conditions=@engenho/source", file, ...passedArguments],
+    command: ["node", ...compiler, "--conditions=@engenho/source", file, ...passedArguments],
     live: true,
     hasLastWord: true,
   });
@@ -110,6 +150,7 @@ export const tasks = {
         name: "conformance",
         command: [
           "node",
+          ...compiler,
           "--conditions=@engenho/source",
           "packages/conformance/src/cli/bin.ts",
           ...SUBJECTS,
@@ -179,41 +220,21 @@ export const tasks = {
   testbed: (passedArguments) => [
     [{ name: "testbed", command: ["node", TESTBED, ...passedArguments], live: true }],
   ],
-  test: (passedArguments) => [
-    checks(),
-    [build],
-    [servers],
-    [
-      {
-        name: "tests",
-        command: [...vitest(), ...passedArguments],
-        // Files that are named on the command line always run, even the slow ones.
-        environment: isCi || passedArguments.length > 0 ? {} : { QUICK: "true" },
-        live: true,
-      },
-    ],
-  ],
+  test: (passedArguments) => [checks(), [build], ...tests(passedArguments)],
 };
 
 /**
- * Updates node_modules to match the lockfile. The first run fetches pnpm through npm; later runs use the installed one.
- * @returns {Step}
+ * What a task needs before it starts.
+ * @typedef {object} Needs
+ * @property {string} node The oldest Node that runs it. An older one is replaced with Node 24.
+ * @property {boolean} tools Whether it needs the development tools.
  */
-export function install() {
-  const pnpmInstall = ["pnpm", "install", "--frozen-lockfile"];
-  if (existsSync("node_modules/.bin/pnpm")) return { name: "install", command: pnpmInstall };
-  // --yes, because a user's npm may be configured to refuse instead of prompting.
-  const fetchPnpm = ["npm", "exec", "--yes", `--package=pnpm@${pinnedPnpm()}`, "--"];
-  return {
-    name: "install",
-    command: [...fetchPnpm, ...pnpmInstall],
-    announce: "Installing for the first time",
-  };
-}
 
-/** The version that the workspace's catalog names. */
-function pinnedPnpm() {
-  const pin = /^ {2}pnpm: (\S+)$/m.exec(readFileSync("pnpm-workspace.yaml", "utf8"));
-  if (pin?.[1] === undefined) throw new Error("pnpm-workspace.yaml names no version of pnpm");
-  return pin[1];
+/**
+ * @param {string} task
+ * @returns {Needs}
+ */
+export function needsOf(task) {
+  if (task === "start" || task === "engenho") return { node: OLDEST_FOR_USERS, tools: false };
+  return { node: task === "pack" ? OLDEST_FOR_USERS : "24.0", tools: true };
 }

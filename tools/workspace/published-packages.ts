@@ -25,8 +25,9 @@ export interface PublishedPackage {
 
 /** Sorted by name. A new package needs no registration. */
 export function publishedPackages(repository: string): readonly PublishedPackage[] {
-  return globSync(join(repository, "packages/*/package.json"))
-    .map((path) => ({ directory: dirname(path), manifest: readManifest(dirname(path)) }))
+  return globSync("packages/*/package.json", { cwd: repository })
+    .map((path) => join(repository, dirname(path)))
+    .map((directory) => ({ directory, manifest: readManifest(directory) }))
     .filter(({ manifest }) => manifest.private !== true)
     .toSorted((a, b) => a.manifest.name.localeCompare(b.manifest.name, "en"));
 }

@@ -1,6 +1,7 @@
 /** Runs a program that has to succeed. */
 
 import { execFile } from "node:child_process";
+import { withoutShell } from "../run/without-shell.mjs";
 
 /** Only for programs that hang. */
 const TIMEOUT_MS = 300_000;
@@ -14,7 +15,8 @@ export function runOrThrow(
 ): Promise<string> {
   return new Promise((resolve, reject) => {
     const options = { cwd, env: environment, maxBuffer: 64 * 1024 * 1024, timeout: TIMEOUT_MS };
-    execFile(file, args, options, (error, stdout, stderr) => {
+    const [program = "", ...words] = withoutShell([file, ...args]);
+    execFile(program, words, options, (error, stdout, stderr) => {
       if (error === null) resolve(stdout);
       else reject(new Error(`${file} ${args.join(" ")} failed:\n${stdout}${stderr}`));
     });

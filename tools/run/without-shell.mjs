@@ -1,0 +1,47 @@
+/**
+ * On Windows, npm and the tools in node_modules/.bin are batch files, which only cmd.exe can run.
+ * It would interpret the user's arguments, so their scripts are started with Node instead.
+ */
+
+import { existsSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+
+const modules = fileURLToPath(new URL("../../node_modules", import.meta.url));
+
+/**
+ * The script of each tool whose package.json does not lead to it by the tool's name.
+ * @type {Readonly<Record<string, string>>}
+ */
+const SCRIPTS = { pnpm: "pnpm/bin/pnpm.mjs", tsc: "typescript/bin/tsc" };
+
+/**
+ * @param {readonly string[]} command
+ * @param {string} platform
+ * @returns {readonly string[]} A command that `spawn` can start.
+ */
+export function withoutShell(command, platform = process.platform) {
+  if (platform !== "win32") return command;
+  const [tool = "", ...args] = command;
+  const script = tool === "npm" ? npmScript() : scriptOf(tool);
+  return script === undefined ? command : ["node", script, ...args];
+}
+
+function npmScript() {
+  const running = process.env["npm_execpath"];
+  if (running?.endsWith("npm-cli.js")) return running;
+  return join(dirname(process.execPath), "node_modules/npm/bin/npm-cli.js");
+}
+
+/**
+ * @param {string} tool
+ * @returns {string | undefined}
+ */
+function scriptOf(tool) {
+  const known = SCRIPTS[tool];
+  if (known !== undefined) return join(modules, known);
+  const manifest = join(modules, tool, "package.json");
+  if (!existsSync(manifest)) return undefined;
+  const { bin } = JSON.parse(readFileSync(manifest, "utf8"));
+  return join(modules, tool, typeof bin === "string" ? bin : bin[tool]);
+}
