@@ -28,3 +28,9 @@ process.exitCode = await main(process.argv.slice(2), {
   environment: process.env,
   untilInterrupted,
 });
+
+// A connection that a plugin left open must not keep a finished command running. The timer does not
+// delay a clean exit.
+process.stdout.write("", () => {
+  process.stderr.write("", () => setTimeout(() => process.exit(), 1_000).unref());
+});

@@ -4,18 +4,16 @@ import { BackendError, type StoreBackend } from "../contract/index.ts";
 import {
   type AddressContext,
   type BackendPlugin,
+  redactAddress,
   redactMessage,
   type StoreLocation,
 } from "../plugin/index.ts";
+import type { PluginOrigin } from "./load-plugin.ts";
 
-/**
- * Parses an address with a plugin.
- *
- * @param module The plugin's name in messages.
- */
+/** Parses an address with a plugin. */
 export function guardedLocation(
   plugin: BackendPlugin,
-  module: string,
+  { module, source }: PluginOrigin,
   address: string,
   context: AddressContext,
 ): StoreLocation {
@@ -45,13 +43,25 @@ export function guardedLocation(
       try {
         store = await parsed.open(options);
       } catch (error) {
-        throw withoutSecrets(error, address);
+        // The built-in plugins name their directory or server themselves.
+        const named = source === "built-in" ? error : withAddress(error, address);
+        throw withoutSecrets(named, address);
       }
       if (typeof store?.apply === "function") return store;
       const reason = `the plugin ${module} is invalid: open must return a StoreBackend, such as createBackend(driver, options)`;
       throw new BackendError("unsupported", reason);
     },
   };
+}
+
+/** A command may open several stores, and a client library's error seldom says which one failed. */
+function withAddress(error: unknown, address: string): unknown {
+  const known = BackendError.from(error);
+  const shown = redactAddress(address);
+  if (known.reason.includes(address) || known.reason.includes(shown)) return error;
+  const { code, reason, backend, verb, field, outcome, retryable } = known;
+  const details = { backend, verb, field, outcome, retryable, cause: error };
+  return new BackendError(code, `${shown}: ${reason}`, details);
 }
 
 /** Returns the same error unless it quotes a secret. The cause is dropped then, because it would quote it too. */

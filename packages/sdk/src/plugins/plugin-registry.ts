@@ -94,7 +94,7 @@ export class PluginRegistry {
     }
     const plugin = await this.#load(origin);
     const context = { base: directory, environment: this.#environment };
-    const location = guardedLocation(plugin, origin.module, text, context);
+    const location = guardedLocation(plugin, origin, text, context);
     return { scheme, plugin, origin, location };
   }
 
