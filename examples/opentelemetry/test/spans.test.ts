@@ -3,7 +3,12 @@
 import { execFile } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { promisify } from "node:util";
-import { createInMemoryBackend, type ResourceRef, type StoreBackend } from "@engenho/sdk";
+import {
+  createInMemoryBackend,
+  type ResourceRef,
+  type StoreBackend,
+  wrapBackend,
+} from "@engenho/sdk";
 import { traceBackend } from "@engenho/sdk/tracing";
 import { context, ROOT_CONTEXT, SpanKind, SpanStatusCode, trace } from "@opentelemetry/api";
 import {
@@ -223,12 +228,5 @@ function forwardingTo(inner: StoreBackend): StoreBackend {
     await new Promise((resolve) => setImmediate(resolve));
     return inner.get(...args);
   };
-  return new Proxy(inner, {
-    get(target, key) {
-      if (key === "name") return "outer";
-      if (key === "get") return get;
-      const own: unknown = Reflect.get(target, key);
-      return typeof own === "function" ? own.bind(target) : own;
-    },
-  });
+  return wrapBackend(inner, { name: "outer", get });
 }

@@ -73,6 +73,8 @@ export async function openKubeBackend(
     return await createBackend(kubeDriver(sources, parts), {
       name: backendName,
       feedTimeoutMs: Math.max(timeoutMs, 10_000),
+      // A sync costs one request for each kind.
+      idleSyncMs: 300_000,
       capabilities: {
         durability: "process",
         snapshot: "per-kind",

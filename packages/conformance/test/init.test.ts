@@ -207,6 +207,7 @@ const namedOnly = [
   "checkReadable",
   "apiResources",
   "failureSignal",
+  "maxEnvelopeBytes",
 ] as const;
 
 test("the scaffolded driver implements or mentions every member of Driver", () => {

@@ -1,15 +1,15 @@
 /** The capabilities that a mix derives from its parts, and the combinations that it rejects. */
 
-import type { StoreBackend } from "@engenho/sdk";
+import { type StoreBackend, wrapBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { mix } from "../src/index.ts";
-import { altered, failureOf, manifest, memory, scheduler } from "./support.ts";
+import { failureOf, manifest, memory, scheduler } from "./support.ts";
 
 /** A shared store with external writers. */
 async function cluster(name: string): Promise<StoreBackend> {
   const store = await memory(name);
   const capabilities = { ...store.capabilities, externalWrites: true, sharing: "shared" } as const;
-  return altered(store, { capabilities });
+  return wrapBackend(store, { capabilities });
 }
 
 test("a mix declares the capabilities of its weakest part", async () => {

@@ -6,10 +6,11 @@ import {
   type KindDomain,
   managedBy,
   type StoreBackend,
+  wrapBackend,
 } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { Face, faces, mix } from "../src/index.ts";
-import { altered, failureOf, manifest, memory } from "./support.ts";
+import { failureOf, manifest, memory } from "./support.ts";
 
 const clusterKinds: readonly KindDomain[] = [
   { kind: "ConfigMap", scope: "namespaced", defaultNamespace: "team", names: "[a-z]+" },
@@ -34,7 +35,7 @@ async function cluster(members: Partial<StoreBackend> = {}): Promise<StoreBacken
     apiResource("ConfigMap", true),
     apiResource("Namespace", false),
   ];
-  return altered(store, { apiResources, ...members });
+  return wrapBackend(store, { apiResources, ...members });
 }
 
 test("a namespace can be routed to a cluster, which then manages only that namespace", async () => {
@@ -119,7 +120,7 @@ const stayOpen = { close: async (): Promise<void> => {} };
 
 test("misplaced resources move into a cluster, but never into another namespace", async () => {
   const managed = await cluster(stayOpen);
-  const plain = altered(await memory("plain"), stayOpen);
+  const plain = wrapBackend(await memory("plain"), stayOpen);
   await plain.apply("json", manifest("ConfigMap", "one", "other"));
   const routes = [{ namespaces: ["other"], backend: managed }];
   await mix({ routes, otherwise: plain, misplaced: "move" });

@@ -1,9 +1,9 @@
 /** Opening a mix whose parts contain misplaced resources, with and without concurrent writers. */
 
-import type { StoreBackend } from "@engenho/sdk";
+import { type StoreBackend, wrapBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { mix } from "../src/index.ts";
-import { altered, failureOf, manifest, memory } from "./support.ts";
+import { failureOf, manifest, memory } from "./support.ts";
 
 const pod = { kind: "Pod", name: "one", namespace: "a" } as const;
 
@@ -13,8 +13,8 @@ test("a mix does not open if a part contains a kind that the mix cannot hold", a
   const pods = await memory("pods", { kinds: [{ kind: "Pod" }] });
   for (const misplaced of ["refuse", "move"] as const) {
     const keep = { close: async (): Promise<void> => {} };
-    const routes = [{ namespaces: ["a"], backend: altered(pods, keep) }];
-    const mixing = mix({ routes, otherwise: altered(rest, keep), misplaced });
+    const routes = [{ namespaces: ["a"], backend: wrapBackend(pods, keep) }];
+    const mixing = mix({ routes, otherwise: wrapBackend(rest, keep), misplaced });
     const refused = await failureOf(mixing);
     expect(refused).toMatchObject({ code: "conflict", verb: "open", outcome: "none" });
     expect(refused.message).toMatch(/Secret b\/one is in rest, but .*Secret/);
@@ -29,8 +29,8 @@ test("a resource stored without a namespace is moved into the default namespace"
   const team = await memory("team");
   const options = {
     defaultNamespace: "a",
-    routes: [{ namespaces: ["a"], backend: altered(team, keep) }],
-    otherwise: altered(rest, keep),
+    routes: [{ namespaces: ["a"], backend: wrapBackend(team, keep) }],
+    otherwise: wrapBackend(rest, keep),
   };
   const refused = await failureOf(mix(options));
   expect(refused.message).toMatch(/Pod one is in rest, not Pod a\/one in team/);
@@ -51,7 +51,7 @@ test("a move does not delete a resource that was modified concurrently", async (
   };
   const mixing = mix({
     routes: [{ kinds: ["Pod"], backend: await memory("to") }],
-    otherwise: altered(from, { delete: remove, close: async () => {} }),
+    otherwise: wrapBackend(from, { delete: remove, close: async () => {} }),
     misplaced: "move",
   });
   expect(await failureOf(mixing)).toMatchObject({ code: "conflict" });
@@ -66,8 +66,8 @@ test("a move does not overwrite a resource that was created concurrently", async
     return to.apply(...args);
   };
   const mixing = mix({
-    routes: [{ kinds: ["Pod"], backend: altered(to, { apply, close: async () => {} }) }],
-    otherwise: altered(from, { close: async () => {} }),
+    routes: [{ kinds: ["Pod"], backend: wrapBackend(to, { apply, close: async () => {} }) }],
+    otherwise: wrapBackend(from, { close: async () => {} }),
     misplaced: "move",
   });
   expect(await failureOf(mixing)).toMatchObject({ code: "conflict" });
@@ -79,7 +79,7 @@ test("a move between two handles of one store deletes nothing", async () => {
   await using store = await memory("one");
   await store.apply("json", manifest("Pod", "one", "a"));
   const capabilities = { ...store.capabilities, sharing: "shared" } as const;
-  const handle = () => altered(store, { capabilities, close: async () => {} });
+  const handle = () => wrapBackend(store, { capabilities, close: async () => {} });
   const routes = [{ kinds: ["Pod"], backend: handle() }];
   await expect(mix({ routes, otherwise: handle(), misplaced: "move" })).rejects.toThrow(
     "if they are one store",

@@ -6,18 +6,11 @@ import {
   nextTurn,
   type StoreBackend,
   type WatchEvent,
+  wrapBackend,
 } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { mix } from "../src/index.ts";
-import {
-  altered,
-  eventsOf,
-  failureOf,
-  manifest,
-  memory,
-  scheduler,
-  upToBookmark,
-} from "./support.ts";
+import { eventsOf, failureOf, manifest, memory, scheduler, upToBookmark } from "./support.ts";
 
 test("each resource is stored by the first matching route", async () => {
   const [jobs, team, rest] = [await memory("jobs"), await memory("team"), await memory("rest")];
@@ -88,7 +81,7 @@ test("a watch fails if it cannot be reopened after a reset", async () => {
   const watch: StoreBackend["watch"] = (...args) =>
     isAway ? Promise.reject(new BackendError("unavailable", "away")) : part.watch(...args);
   await using store = await mix({
-    routes: [{ namespaces: ["team-a"], backend: altered(part, { watch }) }],
+    routes: [{ namespaces: ["team-a"], backend: wrapBackend(part, { watch }) }],
     otherwise: await memory("rest"),
   });
   const events = eventsOf(await store.watch("Pod", undefined, "json"));
@@ -102,7 +95,7 @@ test("a watch fails if it cannot be reopened after a reset", async () => {
 test("after a change of routes, misplaced resources are reported or moved", async () => {
   const [one, other] = [await memory("one"), await memory("other")];
   // These parts ignore close, so that their content persists as a directory's would.
-  const kept = [one, other].map((part) => altered(part, { close: async () => {} }));
+  const kept = [one, other].map((part) => wrapBackend(part, { close: async () => {} }));
   const [first, second] = kept as [StoreBackend, StoreBackend];
   const before = await mix({ routes: [{ kinds: ["Job"], backend: first }], otherwise: second });
   await before.apply("json", manifest("Job", "job", "a"));
@@ -131,8 +124,8 @@ test("a move changes nothing if the target has different content", async () => {
   await other.apply("json", manifest("Pod", "pod", "a", 2));
   const keep = { close: async (): Promise<void> => {} };
   const mixing = mix({
-    routes: [{ kinds: ["Job"], backend: altered(one, keep) }],
-    otherwise: altered(other, keep),
+    routes: [{ kinds: ["Job"], backend: wrapBackend(one, keep) }],
+    otherwise: wrapBackend(other, keep),
     misplaced: "move",
   });
   expect(await failureOf(mixing)).toMatchObject({ code: "conflict", verb: "open" });
@@ -151,7 +144,7 @@ test("a restore stops at the first part that fails, and can be repeated", async 
       away.has(name)
         ? Promise.reject(new BackendError("unavailable", "away", { outcome: "none" }))
         : store.restore(...args);
-    return altered(store, { restore });
+    return wrapBackend(store, { restore });
   };
   await using store = await mix({
     routes: [{ namespaces: ["team-a"], backend: await part("first") }],
@@ -178,7 +171,7 @@ test("a part with a fixed list of kinds is restored first, so its failure leaves
   await using store = await mix({
     routes: [
       { kinds: ["Event"], backend: await memory("events") },
-      { kinds: ["Job"], backend: altered(jobs, { restore }) },
+      { kinds: ["Job"], backend: wrapBackend(jobs, { restore }) },
     ],
     otherwise: await memory("rest"),
   });
@@ -219,7 +212,7 @@ test("bookmarks do not make a slow reader fall behind", async () => {
       [Symbol.asyncDispose]: () => events.close(),
     });
   };
-  await using store = await mix({ routes: [], otherwise: altered(part, { watch }) });
+  await using store = await mix({ routes: [], otherwise: wrapBackend(part, { watch }) });
   const events = eventsOf(await store.watch("Pod", undefined, "json", { bufferLimit: 1 }));
   expect(await upToBookmark(events)).toEqual(["bookmark"]);
   await store.apply("json", manifest("Pod", "one", "a"));
@@ -247,7 +240,7 @@ test("an event from before another part's reset is not delivered after the reset
       const close = () => events.close();
       return Object.assign(withExtraEvent(), { close, [Symbol.asyncDispose]: close });
     };
-    return altered(part, { watch });
+    return wrapBackend(part, { watch });
   });
   const [backend, otherwise] = backends as [StoreBackend, StoreBackend];
   await using store = await mix({ routes: [{ namespaces: ["a"], backend }], otherwise });
@@ -281,7 +274,7 @@ test("a write that waits for a read of several parts can be aborted", async () =
   const { promise: isRead, resolve: read } = Promise.withResolvers<void>();
   const list: StoreBackend["list"] = (...args) => isRead.then(() => slow.list(...args));
   await using store = await mix({
-    routes: [{ namespaces: ["a"], backend: altered(slow, { list }) }],
+    routes: [{ namespaces: ["a"], backend: wrapBackend(slow, { list }) }],
     otherwise: await memory("rest"),
   });
   const listing = store.list("Pod", undefined, "json");
@@ -305,7 +298,7 @@ test("ready is null for a resource whose part has no live state", async () => {
     object: { state: "active" },
   });
   await using store = await mix({
-    routes: [{ kinds: ["Pod"], backend: altered(running, { live }) }],
+    routes: [{ kinds: ["Pod"], backend: wrapBackend(running, { live }) }],
     otherwise: await memory("rest"),
   });
   await store.apply("json", manifest("Pod", "one", "a"));

@@ -4,10 +4,10 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createFsBackend } from "@engenho/backend-fs";
-import type { ListOptions, StoreBackend } from "@engenho/sdk";
+import { type ListOptions, type StoreBackend, wrapBackend } from "@engenho/sdk";
 import { expect, onTestFinished, test } from "vitest";
 import { Face, faces, mix } from "../src/index.ts";
-import { altered, eventsOf, failureOf, manifest, memory, scheduler } from "./support.ts";
+import { eventsOf, failureOf, manifest, memory, scheduler } from "./support.ts";
 
 const mixOf = async (backend: StoreBackend) =>
   mix({ routes: [{ namespaces: ["b"], backend }], otherwise: await memory("rest") });
@@ -39,7 +39,7 @@ test("pages and selectors match a single store's, even with misplaced resources"
 test("a mix rejects list options if one part does not support them", async () => {
   const part = await memory("part");
   await using store = await mixOf(
-    altered(part, { capabilities: { ...part.capabilities, selection: false } }),
+    wrapBackend(part, { capabilities: { ...part.capabilities, selection: false } }),
   );
   expect(store.capabilities.selection).toBeUndefined();
   expect((await failureOf(store.list("Pod", "a", "json", { limit: 1 }))).code).toBe("unsupported");

@@ -31,16 +31,6 @@ export function scheduler(): Promise<StoreBackend> {
   return memory("scheduler", { kinds: [job], preconditions: ["create", "replace"] });
 }
 
-/** Wraps a store and replaces some of its members. */
-export function altered(store: StoreBackend, members: Partial<StoreBackend>): StoreBackend {
-  return new Proxy(store, {
-    get(target, key) {
-      const value: unknown = Reflect.get(key in members ? members : target, key);
-      return typeof value === "function" ? value.bind(target) : value;
-    },
-  });
-}
-
 /** Returns the BackendError with which the promise rejects. */
 export async function failureOf(promise: Promise<unknown>): Promise<BackendError> {
   const failure = await promise.then(

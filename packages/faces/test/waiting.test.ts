@@ -1,9 +1,9 @@
 /** Locking and time limits in a mix: unresponsive parts and overlapping calls. */
 
-import { nextTurn, type StoreBackend } from "@engenho/sdk";
+import { nextTurn, type StoreBackend, wrapBackend } from "@engenho/sdk";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { mix } from "../src/index.ts";
-import { altered, eventsOf, failureOf, manifest, memory, upToBookmark } from "./support.ts";
+import { eventsOf, failureOf, manifest, memory, upToBookmark } from "./support.ts";
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] }));
 afterEach(() => void vi.useRealTimers());
@@ -20,7 +20,7 @@ test("a hung write makes a list time out, which unblocks later writes", async ()
   const part = await memory("part");
   const { promise: answered, resolve: answer } = Promise.withResolvers<void>();
   const apply: StoreBackend["apply"] = (...args) => answered.then(() => part.apply(...args));
-  await using store = await mixOf(altered(part, { apply }));
+  await using store = await mixOf(wrapBackend(part, { apply }));
   const hung = store.apply("json", manifest("Pod", "hung", "a"));
   const listing = failureOf(store.list("Pod", undefined, "json"));
   const other = store.apply("json", manifest("Pod", "other", "b"));
@@ -34,7 +34,7 @@ test("a hung write makes a list time out, which unblocks later writes", async ()
 
 test("a list that times out names the unresponsive part and unblocks writes", async () => {
   const list: StoreBackend["list"] = () => new Promise(() => {});
-  await using store = await mixOf(altered(await memory("silent"), { list }));
+  await using store = await mixOf(wrapBackend(await memory("silent"), { list }));
   const listing = failureOf(store.list("Pod", undefined, "json"));
   const write = store.apply("json", manifest("Pod", "one", "b"));
   await vi.advanceTimersByTimeAsync(30_000);
@@ -45,7 +45,7 @@ test("a list that times out names the unresponsive part and unblocks writes", as
 
 test("close does not wait forever for an unresponsive part", async () => {
   const list: StoreBackend["list"] = () => new Promise(() => {});
-  const store = await mixOf(altered(await memory("silent"), { list }));
+  const store = await mixOf(wrapBackend(await memory("silent"), { list }));
   const listing = failureOf(store.list("Pod", undefined, "json"));
   const closing = store.close();
   await vi.advanceTimersByTimeAsync(10_000);
@@ -78,7 +78,7 @@ test("overlapping restores cause one reset, and the last one wins", async () => 
   // The part that answers at once is restored first.
   await using store = await mix({
     routes: [{ namespaces: ["b"], backend: await memory("first") }],
-    otherwise: altered(part, { restore }),
+    otherwise: wrapBackend(part, { restore }),
   });
   const empty = await store.snapshot();
   await store.apply("json", manifest("Pod", "one", "a"));
@@ -103,7 +103,7 @@ test("a part that throws synchronously does not block later lists", async () => 
   const apply = (): never => {
     throw new Error("broken");
   };
-  await using store = await mixOf(altered(await memory("part"), { apply }));
+  await using store = await mixOf(wrapBackend(await memory("part"), { apply }));
   const failure = await failureOf(store.apply("json", manifest("Pod", "one", "a")));
   expect(failure).toMatchObject({ code: "internal" });
   const listing = store.list("Pod", undefined, "json");

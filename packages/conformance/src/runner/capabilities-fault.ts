@@ -36,6 +36,7 @@ const shape: Readonly<Record<keyof Capabilities, Test>> = {
   reads: oneOf("linearizable", "read-your-writes"),
   formats: isTextList,
   maxBodyBytes: (value) => Number.isSafeInteger(value) && (value as number) > 0,
+  maxEnvelopeBytes: (value) => value === undefined || Number.isSafeInteger(value),
   position: oneOf(undefined, true, false),
   selection: oneOf(undefined, true, false),
   defaultNamespace: (value) => value === undefined || (typeof value === "string" && value !== ""),

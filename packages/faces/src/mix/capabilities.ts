@@ -28,6 +28,7 @@ export function capabilitiesOf(
   const restore = restoreOf(ofParts("restore"));
   const formats = ofParts("formats").map((list) => list.filter((one) => readable.includes(one)));
   const sizes = ofParts("maxBodyBytes");
+  const envelopeSizes = ofParts("maxEnvelopeBytes").filter((size) => size !== undefined);
   const commandNamespace = commandNamespaceOf(routing);
   const capabilities: Capabilities = {
     contract: 1,
@@ -52,6 +53,8 @@ export function capabilitiesOf(
     // With a list of kinds, each entry has its own limits and these two are the upper bounds.
     formats: kinds === "any" ? common(formats) : [...new Set(formats.flat())],
     maxBodyBytes: kinds === "any" ? Math.min(...sizes) : Math.max(...sizes),
+    ...(kinds === "any" &&
+      envelopeSizes.length > 0 && { maxEnvelopeBytes: Math.min(...envelopeSizes) }),
     kinds,
     ...(ofParts("selection").every(Boolean) && { selection: true }),
     ...(defaultNamespace !== undefined && { implicitNamespace: defaultNamespace }),

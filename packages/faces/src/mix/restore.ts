@@ -48,6 +48,7 @@ export async function restoreParts(
   entries: readonly SnapshotEntry[],
   options: RestoreOptions,
 ): Promise<void> {
+  for (const entry of entries) checkEnvelopeSize(entry, placement.partOf(entry.ref));
   const entriesByPart = Map.groupBy(entries, ({ ref }) => placement.partOf(ref));
   const parts = inRestoreOrder(placement.parts);
   for (const [restored, part] of parts.entries()) {
@@ -64,6 +65,14 @@ export async function restoreParts(
       });
     }
   }
+}
+
+/** The capabilities of a mix cannot express a different envelope limit for each part. */
+function checkEnvelopeSize({ ref, envelope }: SnapshotEntry, part: StoreBackend): void {
+  const { maxEnvelopeBytes = Infinity } = part.capabilities;
+  if (envelope.length <= maxEnvelopeBytes) return;
+  const reason = `the envelope has ${envelope.length} bytes, the limit of ${part.name} is ${maxEnvelopeBytes}`;
+  throw new BackendError("too_large", reason, { ref });
 }
 
 /** Asks each part about its own resources. A delete in one part never cascades into another. */

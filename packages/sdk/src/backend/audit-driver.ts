@@ -4,10 +4,9 @@
  */
 
 import type { ResourceRef, StoreBackend } from "../contract/index.ts";
+import { auditDriver } from "../contract/wrap-backend.ts";
 import type { EntryFinder } from "./cache/entry-finder.ts";
 import type { StoreState } from "./store-state.ts";
-
-const auditDriver = Symbol.for("engenho.backend.auditDriver");
 
 /** A resource's envelope in the cache and in the driver. Undefined where it is missing. */
 interface AuditedEntry {

@@ -138,7 +138,8 @@ export class Domain {
    * other data.
    */
   envelope(bytes: number, payloadBytes: number): void {
-    const limit = maxEnvelopeBytes(payloadBytes);
+    const { maxEnvelopeBytes: declared = Infinity } = this.#capabilities;
+    const limit = Math.min(maxEnvelopeBytes(payloadBytes), declared);
     if (bytes <= limit) return;
     throw new BackendError(
       "too_large",

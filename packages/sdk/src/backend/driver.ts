@@ -131,6 +131,11 @@ export interface Driver {
   readonly failureSignal?: AbortSignal | undefined;
   /** The maximum number of concurrent writes to different resources. Default: 64. */
   readonly maxConcurrentWrites?: number;
+  /**
+   * The largest envelope that the system can store, in bytes, after what you store next to it. The
+   * SDK passes no larger one, and lowers `maxBodyBytes` to 4 KiB less than this. Default: no limit.
+   */
+  readonly maxEnvelopeBytes?: number | undefined;
 }
 
 /** The result of {@link Driver.load}. */

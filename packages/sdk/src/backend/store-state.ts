@@ -16,7 +16,7 @@ import type { LoadedEntry, StoredEntry } from "./stored-entry.ts";
 import { equalBytes } from "./cache/bytes.ts";
 import type { Entry } from "./cache/entry.ts";
 import type { EntryFinder } from "./cache/entry-finder.ts";
-import type { Position } from "./feed-event.ts";
+import type { Position, StoreChange } from "./feed-event.ts";
 import type { PositionSource } from "./positions.ts";
 import { checkPosition } from "./changes/event-order.ts";
 import { EntryCache } from "./cache/cache.ts";
@@ -149,8 +149,19 @@ export class StoreState {
     this.broadcaster.publish("deleted", entry, this.#advance());
   }
 
+  /** Records one event of the change stream and notifies watches. */
+  apply(position: Position, changes: readonly StoreChange[]): void {
+    this.moveTo(position);
+    for (const change of changes) {
+      if (change.type === "put") this.#found(change.entry);
+      else if (change.type === "remove") this.removed(change.ref);
+      else if (change.type === "damage") this.damage.add(change.damaged);
+      else this.damage.removeAt(change.where);
+    }
+  }
+
   /** Records an entry from the change stream. An entry that is already cached produces no event. */
-  found(found: StoredEntry): void {
+  #found(found: StoredEntry): void {
     const entry = entryFound(found, () => found.revision);
     if ("where" in entry) {
       this.damage.repair(found.ref);

@@ -104,6 +104,12 @@ export interface Capabilities {
   readonly formats: readonly ResourceFormat[];
   /** The maximum size of a manifest in bytes. A larger one is `too_large`. */
   readonly maxBodyBytes: number;
+  /**
+   * The maximum size of an envelope in bytes. Every manifest of `maxBodyBytes` fits, so only a
+   * `native` body in a wasteful encoding can exceed it, and is then `too_large`. Default: twice the
+   * payload plus 64 KiB.
+   */
+  readonly maxEnvelopeBytes?: number;
   /** The supported kinds. `"any"` accepts every valid reference. */
   readonly kinds: "any" | readonly KindDomain[];
   /**

@@ -9,3 +9,4 @@ export * from "./options.ts";
 export * from "./resource.ts";
 export * from "./store-backend.ts";
 export * from "./watch.ts";
+export { wrapBackend } from "./wrap-backend.ts";

@@ -3,7 +3,12 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { inspect } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
-import { BackendError, createInMemoryBackend, type StoreBackend } from "../../src/index.ts";
+import {
+  BackendError,
+  createInMemoryBackend,
+  type StoreBackend,
+  wrapBackend,
+} from "../../src/index.ts";
 import {
   backendChannels,
   followVerbs,
@@ -18,7 +23,6 @@ import {
   secret,
   secretManifest,
   secretRef,
-  withParts,
 } from "./support.ts";
 
 const body = secretManifest("web");
@@ -139,7 +143,7 @@ test("a backend runs inside the stores that are bound to start, and its caller d
     seen.push(storage.getStore());
     return inner.get(...args);
   };
-  const store = traceBackend(withParts(inner, { get }));
+  const store = traceBackend(wrapBackend(inner, { get }));
   backendChannels.get.start.bindStore(storage, ({ verb }: VerbContext) => verb);
   onTestFinished(() => void backendChannels.get.start.unbindStore(storage));
   await store.apply("yaml", body);
@@ -176,7 +180,7 @@ test("no message contains a body, a manifest value or an error's cause", async (
 test("an error other than BackendError is published with its name only", async () => {
   const inner = await createInMemoryBackend();
   const error = new RangeError(secret);
-  const store = traceBackend(withParts(inner, { snapshot: () => Promise.reject(error) }));
+  const store = traceBackend(wrapBackend(inner, { snapshot: () => Promise.reject(error) }));
   const calls = recordCalls();
   await expect(store.snapshot()).rejects.toBe(error);
   expect(calls).toEqual([
@@ -187,7 +191,7 @@ test("an error other than BackendError is published with its name only", async (
 test("a BackendError reaches the caller as it is", async () => {
   const inner = await createInMemoryBackend();
   const error = new BackendError("timeout", "no answer");
-  const store = traceBackend(withParts(inner, { snapshot: () => Promise.reject(error) }));
+  const store = traceBackend(wrapBackend(inner, { snapshot: () => Promise.reject(error) }));
   recordCalls();
   await expect(store.snapshot()).rejects.toBe(error);
 });

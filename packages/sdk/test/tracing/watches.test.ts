@@ -14,16 +14,10 @@ import {
   StoreFailedError,
   type Watch,
   type WatchEvent,
+  wrapBackend,
 } from "../../src/index.ts";
 import { followVerbs, followWatches, traceBackend } from "../../src/tracing/index.ts";
-import {
-  openTraced,
-  recordCalls,
-  recordWatches,
-  secretManifest,
-  secretRef,
-  withParts,
-} from "./support.ts";
+import { openTraced, recordCalls, recordWatches, secretManifest, secretRef } from "./support.ts";
 
 const body = secretManifest("web");
 const about = { ref: secretRef("web"), format: "yaml", bytesOut: body.length };
@@ -185,7 +179,7 @@ test("nothing is published after the end", async () => {
 test("a failed close does not end any watch", async () => {
   const inner = await createInMemoryBackend();
   const store = traceBackend(
-    withParts(inner, { close: () => Promise.reject(new BackendError("unavailable", "not now")) }),
+    wrapBackend(inner, { close: () => Promise.reject(new BackendError("unavailable", "not now")) }),
   );
   const told = recordOrder();
   const watch = await store.watch("Secret", undefined, "yaml");
@@ -200,7 +194,7 @@ test("a watch aborted while opening publishes its end after its opening", async 
   const controller = new AbortController();
   const inner = await createInMemoryBackend();
   const store = traceBackend(
-    withParts(inner, {
+    wrapBackend(inner, {
       watch: async (...args) => {
         const watch = await inner.watch(...args);
         controller.abort();
@@ -219,7 +213,7 @@ test("a watch aborted while opening publishes its end after its opening", async 
 test("a watch that opens while the backend closes also publishes its end", async () => {
   const inner = await createInMemoryBackend();
   const store = traceBackend(
-    withParts(inner, {
+    wrapBackend(inner, {
       watch: async (...args) => {
         const watch = await inner.watch(...args);
         await store.close();
@@ -261,7 +255,7 @@ test("optional iterator methods and their arguments are forwarded", async () => 
     return undefined;
   }
   const store = traceBackend(
-    withParts(inner, {
+    wrapBackend(inner, {
       watch: async (...args) => {
         const watch = await inner.watch(...args);
         return {

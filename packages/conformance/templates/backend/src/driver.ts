@@ -70,6 +70,9 @@ export function createMyBackendDriver(system: MyBackendSystem): Driver {
     /** Optional: how many writes of different references may run at once. 64 is the default. */
     maxConcurrentWrites: 64,
 
+    // If your system limits the size of a value, declare it as `maxEnvelopeBytes`. The SDK then
+    // refuses larger manifests.
+
     /**
      * Optional: extra fields for `diagnostics()`. Return plain data without secrets, and do no I/O.
      */

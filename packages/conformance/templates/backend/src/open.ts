@@ -34,7 +34,6 @@ export async function openMyBackend(options: MyBackendOptions = {}): Promise<Sto
       //   with an expiry time does not do that.
       // - "shared": any number of handles. The driver then needs `changes` and `sync`.
       sharing: "private",
-      // maxBodyBytes: 1024 * 1024, // if your system limits a value to less than 16 MiB
       // kinds: [{ kind: "Job" }], // if your system stores only certain kinds
     },
   });

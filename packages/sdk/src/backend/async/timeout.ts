@@ -18,6 +18,10 @@ export class Timeout {
     this.#onExpired = onExpired;
   }
 
+  get isRunning(): boolean {
+    return this.#timer !== undefined;
+  }
+
   /** Starts the timer, unless it is already running. */
   begin(): void {
     if (this.#timer !== undefined || this.#ms > longestTimerMs) return;

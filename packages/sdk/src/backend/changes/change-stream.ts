@@ -3,41 +3,22 @@
 import { BackendError } from "../../contract/index.ts";
 import { boundedCall } from "../async/bounded-call.ts";
 import type { Clock } from "../async/clock.ts";
-import { SharedCall } from "../async/shared-call.ts";
 import { pause } from "../async/sleep.ts";
-import { settledWithin, Timeout } from "../async/timeout.ts";
-import type { StoreContent } from "../cache/read-store.ts";
-import type { Driver } from "../driver.ts";
+import { settledWithin } from "../async/timeout.ts";
 import { StoreFailedError } from "../driver-errors.ts";
-import type { FeedEvent, Position } from "../feed-event.ts";
+import type { FeedEvent, Position, StoreChange } from "../feed-event.ts";
 import type { Lifecycle } from "../lifecycle.ts";
 import type { StoreState } from "../store-state.ts";
-import { Connection, type Gap } from "./connection.ts";
+import { AbortedConnections, ignoredAbort } from "./aborted-connections.ts";
+import { backOffMs, Connection, type Gap } from "./connection.ts";
 import type { WritePosition } from "./event-order.ts";
-import { isUnreachable, readHead } from "./head.ts";
+import { Head, readHead } from "./head.ts";
+import { Liveness } from "./liveness.ts";
 import { Outage, StreamTimeout } from "./outage.ts";
 import { PositionWaiters } from "./position-waiters.ts";
+import { Reloader } from "./reloader.ts";
 import { StagedLoad } from "./staged-load.ts";
-
-/** A driver that has a change stream. */
-export type FollowedDriver = Driver & Required<Pick<Driver, "changes">>;
-
-export function isFollowed(driver: Driver): driver is FollowedDriver {
-  return driver.changes !== undefined;
-}
-
-/** The dependencies of a ChangeStream. */
-export interface ChangeStreamParts {
-  readonly driver: FollowedDriver;
-  readonly state: StoreState;
-  readonly lifecycle: Lifecycle;
-  readonly clock: Clock;
-  /** The `feedTimeoutMs` option. */
-  readonly timeoutMs: number;
-}
-
-/** A reload may take this many times as long as the last load, and at least `timeoutMs`. */
-const loadTimeoutFactor = 10;
+import type { ChangeStreamParts, FollowedDriver, StreamStatus } from "./stream-parts.ts";
 
 /** A connection that lasts this many milliseconds resets the reconnect back-off. */
 const stableMs = 100;
@@ -52,12 +33,11 @@ export class ChangeStream {
   readonly #lifecycle: Lifecycle;
   readonly #clock: Clock;
   readonly #timeoutMs: number;
-  #loadTimeoutMs: number;
+  readonly #reloader: Reloader;
+  readonly #liveness: Liveness;
   readonly #waiters: PositionWaiters;
   readonly #outage: Outage;
-  readonly #head: SharedCall<Position>;
-  /** Runs while a caller is waiting and the stream is not advancing. */
-  readonly #stall: Timeout;
+  readonly #head: Head;
   readonly #ending = new AbortController();
   #connection: Connection;
   #isLoading = false;
@@ -70,8 +50,9 @@ export class ChangeStream {
   /** Connection attempts since the stream last advanced or a connection was stable. */
   #attempts = 0;
   #running: Promise<void> = Promise.resolve();
-  /** Earlier connections that the driver has not released yet. */
-  readonly #freeing = new Set<Promise<void>>();
+  readonly #aborted: AbortedConnections;
+  /** A gap that the SDK has inferred. The next attempt reloads instead of connecting. */
+  #inferredGap: Gap | undefined;
 
   /** Loads the store and starts the stream. Resolves when the cache holds a consistent state. */
   static async open(parts: ChangeStreamParts): Promise<ChangeStream> {
@@ -84,7 +65,7 @@ export class ChangeStream {
       await stream.#start(load);
       return stream;
     } catch (error) {
-      await settledWithin(clock, stream.close(), parts.timeoutMs);
+      await stream.close(parts.timeoutMs);
       throw error;
     }
   }
@@ -97,23 +78,50 @@ export class ChangeStream {
     this.#clock = clock;
     this.#connection = new Connection(clock);
     this.#timeoutMs = timeoutMs;
-    this.#loadTimeoutMs = this.#loadTimeoutAfter(loadMs);
+    this.#aborted = new AbortedConnections(clock);
+    this.#reloader = new Reloader(
+      { read: (signal) => state.read(driver, signal), clock, timeoutMs },
+      loadMs,
+    );
+    this.#liveness = new Liveness({
+      clock,
+      timeoutMs,
+      idleSyncMs: parts.idleSyncMs,
+      received: () => this.#received,
+      isWatched: () => state.broadcaster.subscriberCount > 0,
+      probe: driver.sync === undefined ? undefined : () => this.head(),
+      reconnect: (cause) => this.#disconnect(cause),
+      reload: (reason) => this.#inferGap({ type: "gap", reason }),
+      beginOutage: (cause) => this.#outage.stalled(cause),
+      fail: (cause) => lifecycle.fail(cause),
+    });
     this.#waiters = new PositionWaiters(position);
-    this.#head = new SharedCall(() => this.#readHead(), isUnreachable);
-    this.#stall = new Timeout(clock, timeoutMs, () => this.#stalled());
+    this.#head = new Head(
+      () => this.#readHead(),
+      (reason) => this.#inferGap({ type: "gap", reason, isOtherHistory: true }),
+    );
     const giveUp = (error: BackendError): void => this.#giveUp(error);
     this.#outage = new Outage({ lifecycle, clock, timeoutMs, giveUp });
     lifecycle.whenFailed((failure) => this.#end(failure));
   }
 
-  /** For diagnostics: whether the stream is connected, and the position that readers see. */
-  get status(): { readonly following: boolean; readonly position: string } {
-    return { following: this.#outage.isFollowing, position: String(this.#waiters.reached) };
+  get status(): StreamStatus {
+    return {
+      following: this.#outage.isFollowing,
+      position: String(this.#waiters.reached),
+      ...(this.#aborted.wasIgnored && { ignoredAbort: true }),
+      ...(this.#liveness.stalls > 0 && { stalls: this.#liveness.stalls }),
+    };
+  }
+
+  /** Starts checking that the stream is alive, for as long as a watch is open. */
+  watchOpened(): void {
+    this.#liveness.watchOpened();
   }
 
   /** Returns a position that includes every write acknowledged before this call. */
   head(): Promise<Position> {
-    return this.#head.result();
+    return this.#head.checked();
   }
 
   /**
@@ -124,12 +132,13 @@ export class ChangeStream {
     if (position <= this.#waiters.reached) return;
     this.#ending.signal.throwIfAborted();
     if (this.#outage.error !== undefined) throw this.#outage.error;
+    this.#liveness.expect(position);
     const reached = this.#waiters.wait(position, signal);
-    if (this.#waiters.size > 0) this.#stall.begin();
+    if (this.#waiters.size > 0) this.#liveness.stall.begin();
     try {
       await reached;
     } finally {
-      if (this.#waiters.size === 0) this.#stall.end();
+      if (this.#waiters.size === 0) this.#liveness.stall.end();
     }
   }
 
@@ -148,6 +157,8 @@ export class ChangeStream {
     this.#state.moveTo(position);
     applyToCache();
     this.#waiters.reach(position);
+    this.#head.changedAt(position);
+    this.#liveness.advanced();
   }
 
   /** Calls a driver method, and cancels it after the time limit or when the stream is closed. */
@@ -159,15 +170,16 @@ export class ChangeStream {
     return boundedCall(call, { name, clock: this.#clock, timeoutMs, until: this.#ending.signal });
   }
 
-  /** Stops the stream and rejects all waiters. Resolves when the driver has released its connections. */
-  async close(): Promise<void> {
+  /** Stops the stream, rejects all waiters, and gives the driver time to release its connections. */
+  async close(timeoutMs: number): Promise<void> {
     this.#end(
       new BackendError("closed", "the backend was closed before the change was seen", {
         outcome: "unknown",
       }),
     );
-    await this.#running;
-    await Promise.all(this.#freeing);
+    const freed = this.#running.then(() => this.#aborted.freed());
+    await settledWithin(this.#clock, freed, timeoutMs);
+    if (this.#aborted.giveUp()) this.#lifecycle.lastError = ignoredAbort;
   }
 
   /** The position of the last event that was applied, whether or not readers can see it. */
@@ -192,8 +204,13 @@ export class ChangeStream {
       const began = this.#clock.now();
       const wasStaged = this.#staged !== undefined;
       try {
-        if (!isConnected) await this.#connect();
-        await this.#follow(this.#connection);
+        if (!isConnected) this.#connection = new Connection(this.#clock);
+        if (this.#inferredGap !== undefined) {
+          await this.#reload(this.#inferredGap, this.#connection);
+        } else {
+          if (!isConnected) await this.#connect();
+          await this.#follow(this.#connection);
+        }
       } catch (error) {
         if (!this.#ending.signal.aborted) this.#lost(error);
       }
@@ -208,10 +225,10 @@ export class ChangeStream {
   }
 
   async #connect(): Promise<void> {
-    this.#connection = new Connection(this.#clock);
     this.#outage.connecting();
     await this.#connection.open(this.#driver, this.#received);
     this.#outage.following();
+    this.#liveness.reconnected();
   }
 
   /** Consumes one connection until it ends. If it ends in a gap, reloads the store. */
@@ -223,39 +240,46 @@ export class ChangeStream {
       });
     }
     const gap = await connection.follow(
-      (event) => this.#apply(event),
-      (reason) => this.#outage.reloading(reason),
+      (event) => this.#receive(event),
+      (reason) => this.#gapFound(reason),
     );
     if (gap === undefined) this.#outage.ended();
     else await this.#reload(gap, connection);
   }
 
-  #apply({ position, changes }: FeedEvent & { type: "changes" }): void {
+  #gapFound(reason: string): void {
+    this.#liveness.disconnected();
+    this.#outage.reloading(reason);
+  }
+
+  #receive({ position, changes }: FeedEvent & { type: "changes" }): void {
     if (position <= this.#received) return;
+    this.#apply(position, changes);
+    this.#liveness.delivered();
+  }
+
+  #apply(position: Position, changes: readonly StoreChange[]): void {
     if (this.#staged !== undefined) {
       this.#staged.apply(position, changes);
       if (this.#staged.hasFence) this.#progressed();
       this.#publishIfReady();
       return;
     }
-    this.#state.moveTo(position);
-    for (const change of changes) {
-      if (change.type === "put") this.#state.found(change.entry);
-      else if (change.type === "remove") this.#state.removed(change.ref);
-      else if (change.type === "damage") this.#state.damage.add(change.damaged);
-      else this.#state.damage.removeAt(change.where);
-    }
+    this.#state.apply(position, changes);
+    if (changes.length > 0) this.#head.changedAt(position);
     this.#advance(position);
   }
 
   /** Reloads after a gap. The stream continues from the loaded position, even if that is lower. */
   async #reload(gap: Gap, connection: Connection): Promise<void> {
     const abandoned = this.#staged;
+    this.#inferredGap = undefined;
     this.#isLoading = true;
     try {
       // Without `sync`, the fence request is itself a load, and two loads must not overlap.
       await this.#fenceRequest;
-      const load = new StagedLoad(await this.#load(connection), gap.reason);
+      const load = new StagedLoad(await this.#reloader.load(connection), gap.reason);
+      this.#liveness.reloaded();
       load.isOtherHistory =
         gap.isOtherHistory === true ||
         abandoned?.isOtherHistory === true ||
@@ -270,42 +294,22 @@ export class ChangeStream {
     }
   }
 
-  async #load(connection: Connection): Promise<StoreContent> {
-    const timeout = new Timeout(this.#clock, this.#loadTimeoutMs, () => {
-      const reason = `driver.load did not finish within ${this.#loadTimeoutMs} ms`;
-      connection.abort(new BackendError("timeout", reason, { timeLimit: "feedTimeoutMs" }));
-      // The store may have grown. With a fixed limit, every attempt would then time out.
-      this.#loadTimeoutMs *= 2;
-    });
-    const began = this.#clock.now();
-    timeout.begin();
-    try {
-      const content = await connection.step(this.#state.read(this.#driver, connection.signal));
-      this.#loadTimeoutMs = this.#loadTimeoutAfter(this.#clock.now() - began);
-      return content;
-    } finally {
-      timeout.end();
-    }
-  }
-
-  #loadTimeoutAfter(loadMs: number): number {
-    return Math.max(this.#timeoutMs, loadTimeoutFactor * loadMs);
-  }
-
-  #readHead(): Promise<Position> {
+  async #readHead(): Promise<Position> {
     const read = (signal: AbortSignal): Promise<Position> => readHead(this.#driver, signal);
-    return this.#driver.sync === undefined
-      ? this.query("load", read, this.#loadTimeoutMs)
-      : this.query("sync", read);
+    const head = await (this.#driver.sync === undefined
+      ? this.query("load", read, this.#reloader.timeoutMs)
+      : this.query("sync", read));
+    this.#liveness.expect(head);
+    return head;
   }
 
   /** Finds the position that a staged load must reach. A failure counts as a lost connection. */
   async #requestFence(load: StagedLoad): Promise<void> {
     try {
-      const fence = await this.head();
+      const fence = await this.#head.unchecked();
       if (this.#isLoading) return;
       load.setFence(fence);
-      if (this.#opening !== undefined) this.#stall.restart();
+      if (this.#opening !== undefined) this.#liveness.stall.restart();
       this.#publishIfReady();
     } catch (error) {
       if (this.#opening !== undefined) this.#opening.reject(error);
@@ -319,10 +323,11 @@ export class ChangeStream {
     if (load === undefined || !load.isReady || this.#ending.signal.aborted) return;
     this.#staged = undefined;
     this.#state.replace(load.content);
+    this.#head.reset();
     if (this.#opening !== undefined) {
       this.#opening.resolve();
       this.#opening = undefined;
-      this.#stall.end();
+      this.#liveness.stall.end();
       this.#waiters.reach(load.position);
       if (load.gapReason !== undefined) this.#outage.proven();
       return;
@@ -346,7 +351,7 @@ export class ChangeStream {
 
   #progressed(): void {
     this.#attempts = 0;
-    if (this.#waiters.size > 0 || this.#opening !== undefined) this.#stall.restart();
+    if (this.#waiters.size > 0 || this.#opening !== undefined) this.#liveness.stall.restart();
   }
 
   #lost(error: unknown): void {
@@ -355,10 +360,12 @@ export class ChangeStream {
     else this.#outage.lost(cause);
   }
 
-  /** A caller has waited `timeoutMs` and the stream has not advanced. The connection may be half-open. */
-  #stalled(): void {
-    const problem = `no event after position ${this.#received} arrived within ${this.#timeoutMs} ms, although a later position exists`;
-    this.#outage.stalled(new StreamTimeout(problem));
+  /** Acts as if the driver had reported this gap, unless a reload is already on its way. */
+  #inferGap(gap: Gap): void {
+    if (this.#isLoading || (gap.isOtherHistory === true && this.#staged !== undefined)) return;
+    this.#inferredGap = gap;
+    this.#gapFound(gap.reason);
+    this.#connection.abort(new StreamTimeout(`changes were lost: ${gap.reason}`));
   }
 
   /** Fails all watches and waiters at the start of an outage, and drops the connection. */
@@ -366,14 +373,18 @@ export class ChangeStream {
     this.#state.broadcaster.end(this.#lifecycle.watchFailure());
     this.#waiters.reject(error);
     this.#opening?.reject(error);
+    this.#disconnect(error.cause);
+  }
+
+  #disconnect(cause: unknown): void {
     // A load has its own time limit.
-    if (!this.#isLoading) this.#connection.abort(error.cause);
+    if (!this.#isLoading) this.#connection.abort(cause);
   }
 
   #free(connection: Connection): void {
     connection.abort(this.#ending.signal.reason ?? new Error("the connection has ended"));
-    const freed = connection.freed().finally(() => this.#freeing.delete(freed));
-    this.#freeing.add(freed);
+    this.#liveness.disconnected();
+    this.#aborted.add(connection);
   }
 
   #end(error: BackendError): void {
@@ -381,13 +392,8 @@ export class ChangeStream {
     this.#ending.abort(error);
     this.#connection.abort(error);
     this.#outage.close();
-    this.#stall.end();
+    this.#liveness.close();
     this.#waiters.reject(error);
     this.#opening?.reject(error);
   }
-}
-
-/** The delay before a reconnect, in milliseconds: 0 at first, then 20, 40 and so on up to 2,000. */
-function backOffMs(attempts: number): number {
-  return attempts === 0 ? 0 : Math.min(10 * 2 ** attempts, 2_000);
 }

@@ -94,3 +94,8 @@ export class Connection {
     return gap;
   }
 }
+
+/** The delay before a reconnect, in milliseconds: 0 at first, then 20, 40 and so on up to 2,000. */
+export function backOffMs(attempts: number): number {
+  return attempts === 0 ? 0 : Math.min(10 * 2 ** attempts, 2_000);
+}

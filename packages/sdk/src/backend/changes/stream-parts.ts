@@ -1,0 +1,37 @@
+/** What a change stream is built from, and what it reports. */
+
+import type { Clock } from "../async/clock.ts";
+import type { Driver } from "../driver.ts";
+import type { Lifecycle } from "../lifecycle.ts";
+import type { StoreState } from "../store-state.ts";
+
+/** A driver that has a change stream. */
+export type FollowedDriver = Driver & Required<Pick<Driver, "changes">>;
+
+export function isFollowed(driver: Driver): driver is FollowedDriver {
+  return driver.changes !== undefined;
+}
+
+/** The dependencies of a ChangeStream. */
+export interface ChangeStreamParts {
+  readonly driver: FollowedDriver;
+  readonly state: StoreState;
+  readonly lifecycle: Lifecycle;
+  readonly clock: Clock;
+  /** The `feedTimeoutMs` option. */
+  readonly timeoutMs: number;
+  /** The `idleSyncMs` option. */
+  readonly idleSyncMs: number;
+}
+
+/** The `feed` field of a store's diagnostics. */
+export interface StreamStatus {
+  /** Whether the stream is connected. */
+  readonly following: boolean;
+  /** The position that readers see. */
+  readonly position: string;
+  /** Set if `changes` has not ended although its signal was aborted. */
+  readonly ignoredAbort?: true;
+  /** How often the stream was behind the system and delivered nothing. Omitted if never. */
+  readonly stalls?: number;
+}
