@@ -2,7 +2,6 @@
 
 import { workloadKinds } from "@engenho/kube-face";
 import { managedBy, type StoreBackend } from "@engenho/sdk";
-import { shellWord } from "./shell-word.ts";
 
 /** The default set includes controllers for Nodes. One of them force-deletes every terminating Pod that has no Node. */
 const controllers = [
@@ -16,10 +15,11 @@ const controllers = [
   "ttl-after-finished",
 ];
 
-export function controllerHint(kind: string, kubeconfig: string): string {
+/** @param connection The flag that names the kubeconfig or the server, quoted for a shell. */
+export function controllerHint(kind: string, connection: string): string {
   const command = [
     "kube-controller-manager",
-    `--kubeconfig=${shellWord(kubeconfig)}`,
+    connection,
     `--controllers=${controllers.join(",")}`,
     "--leader-elect=false",
     "--secure-port=0",

@@ -3,17 +3,25 @@
 import { createPrivateKey, type KeyObject, randomBytes, X509Certificate } from "node:crypto";
 import { hostname } from "node:os";
 import type { KubeFaceOptions } from "@engenho/kube-face";
-import { BackendError } from "@engenho/sdk";
+import { BackendError, parameter } from "@engenho/sdk";
 import { UsageError } from "./command.ts";
 import { readText } from "./read-input.ts";
 import { readCertificate, readToken } from "./server/credentials.ts";
 import { selfSignedCertificate } from "./server/self-signed-certificate.ts";
 
 /** The settings that have a value. */
-export const listenerKeys = ["port", "host", "tls-cert", "tls-key", "token-file"] as const;
+export const listenerKeys = [
+  "port",
+  "host",
+  "tls-cert",
+  "tls-key",
+  "token-file",
+  "kubeconfig",
+  "event-ttl",
+] as const;
 
 /** The settings that are on or off. */
-export const listenerSwitches = ["secure", "require-namespaces"] as const;
+export const listenerSwitches = ["secure", "require-namespaces", "log-requests"] as const;
 
 export type Listener = Partial<
   Record<(typeof listenerKeys)[number], string | undefined> &
@@ -38,6 +46,7 @@ export async function faceOptionsOf(listener: Listener): Promise<KubeFaceOptions
   if (!isPort(port)) throw new UsageError("--port must be a number from 0 to 65535");
   if ((certFile === undefined) !== (keyFile === undefined))
     throw new UsageError("tls-cert and tls-key must be given together");
+  const eventTtlMs = eventTtlOf(listener["event-ttl"]);
 
   let tls = certFile && keyFile ? await readTls(certFile, keyFile) : undefined;
   let token = tokenFile === undefined ? undefined : await readToken(tokenFile);
@@ -59,7 +68,24 @@ export async function faceOptionsOf(listener: Listener): Promise<KubeFaceOptions
     ...(tls !== undefined && { tls }),
     ...(token !== undefined && { token }),
     ...(listener["require-namespaces"] === true && { requireNamespaces: true }),
+    ...(listener["log-requests"] === true && { logRequests: true }),
+    ...(eventTtlMs !== undefined && { eventTtlMs }),
   };
+}
+
+/** Accepts Go's notation, such as `1h30m`, because people copy the value from kube-apiserver's flag. */
+function eventTtlOf(text: string | undefined): number | undefined {
+  if (text === undefined) return undefined;
+  const terms = text.match(/[\d.]+[a-z]+/g) ?? [];
+  let total = 0;
+  for (const term of terms) {
+    const [, amount = "", unit = ""] = /^([\d.]+)(.+)$/.exec(term) ?? [];
+    total += Number(amount) * (parameter.duration.parse(`1${unit}`) ?? Number.NaN);
+  }
+  if (terms.join("") === text && total > 0) return total;
+  throw new UsageError(
+    "event-ttl must be a duration above 0 with its unit, such as 90s, 30m or 1h",
+  );
 }
 
 /** Clients on other machines reach a server that listens on all addresses by the machine's name. */

@@ -2,7 +2,9 @@
 
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Writable } from "node:stream";
-import type { StoreBackend } from "@engenho/sdk";
+import type { BackendError, StoreBackend } from "@engenho/sdk";
+import { Monitor } from "@engenho/sdk/internal";
+import type { ApiContext } from "./http/exchange.ts";
 import {
   type KubeReply,
   type KubeRequest,
@@ -11,6 +13,7 @@ import {
   serveInProcess,
 } from "./http/transport.ts";
 import { Cleaner } from "./resources/cleaner.ts";
+import { EventExpiry } from "./resources/event-expiry.ts";
 import { ObjectStore } from "./resources/object-store.ts";
 import { Controllers } from "./workloads/controllers.ts";
 
@@ -23,6 +26,20 @@ export interface KubeApiOptions {
    * is not connected. It is called again only after one has connected and left.
    */
   readonly onMissingController?: (kind: string) => void;
+  /**
+   * Deletes an Event this many milliseconds after its last update. A cluster does so after an hour.
+   * Default: Events are kept.
+   */
+  readonly eventTtlMs?: number;
+  /**
+   * Receives one line for the start and the end of an outage, for each damaged entry, and at most
+   * once a minute for each kind of response from 500 up. Default: nothing is logged.
+   */
+  readonly log?: (line: string) => void;
+  /** Whether `log` also receives a line for each request. Default: false. */
+  readonly logRequests?: boolean;
+  /** Called once if the store has failed for good. Only opening it again helps. */
+  readonly onStoreFailure?: (error: BackendError) => void;
 }
 
 /** An open Kubernetes API. */
@@ -43,6 +60,7 @@ export interface KubeApi extends AsyncDisposable {
 /**
  * Opens the Kubernetes API of a store.
  *
+ * @throws TypeError If `eventTtlMs` is not a positive number.
  * @throws BackendError If the store cannot be watched.
  * @example
  * await using api = await createKubeApi(store);
@@ -51,17 +69,33 @@ export interface KubeApi extends AsyncDisposable {
  */
 export async function createKubeApi(
   backend: StoreBackend,
-  { requireNamespaces = false, onMissingController }: KubeApiOptions = {},
+  options: KubeApiOptions = {},
 ): Promise<KubeApi> {
+  return (await openApi(backend, options)).api;
+}
+
+/** Also returns the parts of the API, which a server needs. */
+export async function openApi(
+  backend: StoreBackend,
+  options: KubeApiOptions,
+): Promise<{ readonly api: KubeApi; readonly context: ApiContext }> {
+  const { requireNamespaces = false, onMissingController, eventTtlMs } = options;
+  if (eventTtlMs !== undefined && !(eventTtlMs > 0)) {
+    throw new TypeError("eventTtlMs must be a positive number");
+  }
+  const monitor = new Monitor(backend, options);
   const store = new ObjectStore(backend, requireNamespaces);
   const cleaner = new Cleaner(store);
-  const context = { store, cleaner, controllers: new Controllers(onMissingController) };
+  const eventExpiry = new EventExpiry(store, eventTtlMs, options.log);
+  const context = { store, cleaner, monitor, controllers: new Controllers(onMissingController) };
   const openResponses = new Set<Writable>();
   const track = (response: Writable): void => {
     openResponses.add(response);
     response.once("close", () => openResponses.delete(response));
   };
   const close = async (): Promise<void> => {
+    monitor.close();
+    eventExpiry.close();
     cleaner.close();
     await store.close();
     // An HTTP server cannot close while a watch is still streaming.
@@ -73,7 +107,7 @@ export async function createKubeApi(
     await close();
     throw error;
   }
-  return {
+  const api: KubeApi = {
     handle(request, response) {
       track(response);
       void serveHttp(context, request, response);
@@ -83,4 +117,5 @@ export async function createKubeApi(
     close,
     [Symbol.asyncDispose]: close,
   };
+  return { api, context };
 }

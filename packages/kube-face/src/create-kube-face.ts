@@ -3,9 +3,10 @@
 import type { IncomingMessage, Server, ServerResponse } from "node:http";
 import type { AddressInfo, Socket } from "node:net";
 import { BackendError, type StoreBackend } from "@engenho/sdk";
-import { createKubeApi } from "./create-kube-api.ts";
+import { isHealthPath } from "@engenho/sdk/internal";
+import { openApi } from "./create-kube-api.ts";
 import { checkToken, refuseWebPages } from "./http/authenticate.ts";
-import { errorResponse } from "./http/route.ts";
+import { refuse } from "./http/route.ts";
 import { sendHttp } from "./http/transport.ts";
 import { checkOptions, isLoopback, type KubeFaceOptions } from "./kube-face-options.ts";
 import { kubeconfigOf } from "./kubeconfig.ts";
@@ -36,13 +37,14 @@ export async function createKubeFace(
 ): Promise<KubeFace> {
   checkOptions(options);
   const { port = 0, host = "127.0.0.1", tls, token } = options;
-  const api = await createKubeApi(backend, options);
+  const { api, context } = await openApi(backend, options);
   const listener = (request: IncomingMessage, response: ServerResponse): void => {
     try {
       refuseWebPages(request, isLoopback(host));
-      if (token !== undefined) checkToken(request, token);
+      const [path = ""] = (request.url ?? "").split("?", 1);
+      if (token !== undefined && !isHealthPath(path)) checkToken(request, token);
     } catch (error) {
-      sendHttp(errorResponse(error), request, response);
+      sendHttp(refuse(context, request, error), request, response);
       return;
     }
     api.handle(request, response);

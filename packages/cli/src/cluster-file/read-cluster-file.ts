@@ -130,7 +130,15 @@ class FaceReader {
   }
 
   #listener(settings: Partial<Record<keyof Listener, Setting>>): Listener {
-    const { port, host, secure, "require-namespaces": requireNamespaces, ...files } = settings;
+    const {
+      port,
+      host,
+      secure,
+      "require-namespaces": requireNamespaces,
+      "log-requests": logRequests,
+      "event-ttl": eventTtl,
+      ...files
+    } = settings;
     if (port !== undefined && !isPort(port.text()))
       throw port.error("must be a number from 0 to 65535");
     const number = Number(port?.text() ?? this.#nextPort);
@@ -142,6 +150,8 @@ class FaceReader {
       host: host?.text(),
       secure: secure?.boolean(),
       "require-namespaces": requireNamespaces?.boolean(),
+      "log-requests": logRequests?.boolean(),
+      "event-ttl": eventTtl?.text(),
     };
   }
 

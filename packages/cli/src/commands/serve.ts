@@ -1,8 +1,6 @@
 /** `engenho serve`: serves a store to kubectl, or starts the faces of a cluster file. */
 
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { dirname, join, resolve } from "node:path";
+import { dirname, resolve } from "node:path";
 import {
   createKubeFace,
   type KubeApiOptions,
@@ -29,7 +27,8 @@ import {
 import { controllerHint, storedWorkloadKind } from "../controller-hint.ts";
 import { fileOptions, readFileOptions } from "../file-options.ts";
 import { manifestsFor } from "../found-units.ts";
-import { faceOptionsOf, listenerKeys, listenerSwitches } from "../listener.ts";
+import { checkKubeconfigPath, kubeconfigCommands, KubeconfigFiles } from "../kubeconfig-file.ts";
+import { faceOptionsOf, type Listener, listenerKeys, listenerSwitches } from "../listener.ts";
 import { openFaceFor, openFor } from "../open-store.ts";
 import { containsStore, findPlainManifest } from "../plain-manifests.ts";
 import type { ReadManifest } from "../read-files.ts";
@@ -46,6 +45,7 @@ interface Service {
   readonly secureSetting: string;
   /** Undefined for a face that does not listen. */
   readonly faceOptions: KubeFaceOptions | undefined;
+  readonly listener: Listener;
   readonly open: () => Promise<StoreBackend>;
   readonly listen: (store: StoreBackend, options: KubeApiOptions) => Promise<KubeFace | undefined>;
 }
@@ -56,8 +56,10 @@ interface Started extends Service {
   /** The number of manifests that the store rejected. */
   readonly rejected: number;
   readonly notRunning: number;
-  /** Receives the path of the kubeconfig once it has been announced. */
-  readonly onAnnounced: (kubeconfig: string) => void;
+  /** Receives the flag with which a controller connects, once the server has been announced. */
+  readonly onAnnounced: (connection: string) => void;
+  /** Resolves if the store fails for good. */
+  readonly failed: Promise<BackendError>;
 }
 
 export const serve: Command = {
@@ -80,6 +82,17 @@ export const serve: Command = {
       type: "boolean",
       help: "reject objects whose Namespace does not exist, as a cluster does",
     },
+    kubeconfig: {
+      type: "string",
+      value: "FILE",
+      help: "write the kubeconfig here; default: a temporary file",
+    },
+    "event-ttl": {
+      type: "string",
+      value: "DURATION",
+      help: "delete Events this long after their last update, as in 1h; default: keep them",
+    },
+    "log-requests": { type: "boolean", help: "write a line for each request to standard error" },
   },
   async run(values, options, terminal) {
     const [address = ""] = exactly(values, "one ADDRESS");
@@ -99,10 +112,11 @@ async function addressService(
   options: Options,
   terminal: Terminal,
 ): Promise<Service> {
-  const faceOptions = await faceOptionsOf({
+  const listener: Listener = {
     ...Object.fromEntries(listenerKeys.map((key) => [key, textOption(options, key)])),
     ...Object.fromEntries(listenerSwitches.map((key) => [key, options[key] === true])),
-  });
+  };
+  const faceOptions = await checkedFaceOptions(listener);
   const manifests = await readFileOptions(options, terminal);
   if (manifests.length === 0) await checkForPlainManifests(address, terminal);
   return {
@@ -110,9 +124,16 @@ async function addressService(
     manifests,
     secureSetting: "--secure",
     faceOptions,
+    listener,
     open: () => openFor(terminal, address, "create"),
     listen: (store, more) => createKubeFace(store, { ...faceOptions, ...more }),
   };
+}
+
+async function checkedFaceOptions(listener: Listener): Promise<KubeFaceOptions> {
+  if (listener.kubeconfig === "") throw new UsageError("kubeconfig must name a file");
+  if (listener.kubeconfig !== undefined) await checkKubeconfigPath(listener.kubeconfig);
+  return faceOptionsOf(listener);
 }
 
 /** A store does not read manifest files in its directory, so kubectl would show nothing. An existing store still opens. */
@@ -134,13 +155,15 @@ async function checkForPlainManifests(address: string, terminal: Terminal): Prom
 async function faceService(plan: FacePlan, terminal: Terminal): Promise<Service> {
   const { declaration, listener } = plan;
   const name = `${declaration.name} (${declaration.kind.protocol})`;
-  const faceOptions = listener && (await at(listener.place, () => faceOptionsOf(listener.value)));
+  const faceOptions =
+    listener && (await at(listener.place, () => checkedFaceOptions(listener.value)));
   const manifests = await readFaceManifests(plan);
   return {
     name,
     manifests,
     secureSetting: '"secure: true"',
     faceOptions,
+    listener: listener?.value ?? {},
     open: () => openFaceFor(terminal, plan, "create", manifests),
     listen: async (store, more) =>
       listener && at(listener.place, () => createKubeFace(store, { ...faceOptions, ...more })),
@@ -157,7 +180,9 @@ async function start(
   await using store = await service.open();
   let failures: Failures = { rejected: 0, notRunning: 0 };
   if (service.manifests.length > 0) {
-    await using client = await clientOf(store, service.faceOptions);
+    await using client = await clientOf(store, {
+      requireNamespaces: service.faceOptions?.requireNamespaces === true,
+    });
     // Standard output is kept for the `export` line, so that a script can evaluate it.
     const toStderr = { ...terminal, print: terminal.log };
     const manifests = await manifestsFor(client, service.manifests, terminal);
@@ -165,13 +190,16 @@ async function start(
   }
   const { promise: announced, resolve: onAnnounced } = Promise.withResolvers<string>();
   const onMissingController = (kind: string): void =>
-    void announced.then((kubeconfig) => terminal.log(controllerHint(kind, kubeconfig)));
+    void announced.then((connection) => terminal.log(controllerHint(kind, connection)));
   const workloadKind = await storedWorkloadKind(store);
   if (workloadKind !== undefined) onMissingController(workloadKind);
-  await using server = await service.listen(store, { onMissingController });
+  const { promise: failed, resolve: onStoreFailure } = Promise.withResolvers<BackendError>();
+  const isOnly = rest.length === 0 && started.length === 0;
+  const log = (line: string): void => terminal.log(isOnly ? line : `${service.name}: ${line}`);
+  await using server = await service.listen(store, { onMissingController, onStoreFailure, log });
   await start(
     rest,
-    [...started, { ...service, store, server, ...failures, onAnnounced }],
+    [...started, { ...service, store, server, ...failures, onAnnounced, failed }],
     terminal,
   );
 }
@@ -187,26 +215,39 @@ async function announceAndWait(started: readonly Started[], terminal: Terminal):
     return;
   }
   const interrupted = terminal.untilInterrupted();
-  const directory = await mkdtemp(join(tmpdir(), "engenho-"));
-  try {
-    for (const [
-      index,
-      { name, server, faceOptions, secureSetting, onAnnounced },
-    ] of started.entries()) {
-      if (server === undefined) continue;
-      const kubeconfig = join(directory, index === 0 ? "kubeconfig" : `kubeconfig-${index + 1}`);
-      await writeFile(kubeconfig, server.kubeconfig, { mode: 0o600 });
-      if (faceOptions?.token === undefined)
-        terminal.log(
-          `Every user of this machine has full access. Add ${secureSetting} to require a token.`,
-        );
-      terminal.log(`${name} is at ${server.url}, until Ctrl-C. In another terminal:\n`);
-      terminal.print(`export KUBECONFIG=${shellWord(kubeconfig)}`);
-      terminal.log("kubectl get all --all-namespaces");
-      onAnnounced(kubeconfig);
-    }
-    await interrupted;
-  } finally {
-    await rm(directory, { recursive: true, force: true });
+  await using files = new KubeconfigFiles();
+  for (const one of started) await announce(one, files, terminal);
+  // Only opening a failed store again repairs it, and a service manager does that after an exit with 1.
+  const failure = await Promise.race([interrupted, ...started.map(({ failed }) => failed)]);
+  if (failure !== undefined) throw failure;
+}
+
+async function announce(
+  { name, server, faceOptions, listener, secureSetting, onAnnounced }: Started,
+  files: KubeconfigFiles,
+  terminal: Terminal,
+): Promise<void> {
+  if (server === undefined) return;
+  const kubeconfig = await files
+    .write(server.kubeconfig, listener.kubeconfig)
+    .catch((error: unknown) => {
+      // A generated token or certificate exists nowhere else, so no client could connect.
+      if (listener.kubeconfig !== undefined || listener.secure === true) throw error;
+      terminal.log(visible(`warning: ${BackendError.from(error).reason}`));
+    });
+  if (faceOptions?.token === undefined) {
+    terminal.log(
+      `Every user of this machine has full access. Add ${secureSetting} to require a token.`,
+    );
   }
+  terminal.log(`${name} is at ${server.url}, until Ctrl-C. In another terminal:\n`);
+  if (kubeconfig === undefined) {
+    terminal.log(`kubectl --server ${server.url} get all --all-namespaces`);
+    onAnnounced(`--master=${server.url}`);
+    return;
+  }
+  const { setVariable, example } = kubeconfigCommands(kubeconfig);
+  terminal.print(setVariable);
+  terminal.log(example);
+  onAnnounced(`--kubeconfig=${shellWord(kubeconfig)}`);
 }

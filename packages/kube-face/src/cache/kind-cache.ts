@@ -95,6 +95,10 @@ export class KindCache {
     return this.#latest;
   }
 
+  get size(): number {
+    return this.#objects.size;
+  }
+
   get(key: ObjectKey): CachedObject | undefined {
     return this.#objects.get(cacheKey(key));
   }

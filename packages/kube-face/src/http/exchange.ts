@@ -1,6 +1,7 @@
 /** Requests and responses as the handlers see them, whether they travel over HTTP or stay in the process. */
 
 import type { Writable } from "node:stream";
+import type { Monitor } from "@engenho/sdk/internal";
 import type { Cleaner } from "../resources/cleaner.ts";
 import type { ObjectStore } from "../resources/object-store.ts";
 import type { JsonObject } from "../values/json.ts";
@@ -10,6 +11,7 @@ export interface ApiContext {
   readonly store: ObjectStore;
   readonly cleaner: Cleaner;
   readonly controllers: Controllers;
+  readonly monitor: Monitor;
 }
 
 export interface ApiRequest {

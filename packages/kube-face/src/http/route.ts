@@ -1,5 +1,6 @@
 /** Sends each request to its handler. */
 
+import type { IncomingMessage } from "node:http";
 import { builtInKinds } from "../kinds/built-in-kinds.ts";
 import { aggregatedDiscovery, aggregatedType, discoveryAt } from "../kinds/discovery.ts";
 import { apiVersionOf, type Kind } from "../kinds/kind.ts";
@@ -15,6 +16,7 @@ import {
 } from "./exchange.ts";
 import { handleLog, isLog } from "./log-handler.ts";
 import { handleRead } from "./read-handler.ts";
+import { RequestRecord } from "./request-record.ts";
 import { reviewAt } from "./reviews.ts";
 import { handleStoreRoute, storeRoutes } from "./store-routes.ts";
 import { checkSubresource, handleAction, isAction } from "./subresource-handler.ts";
@@ -38,27 +40,46 @@ const version = {
 export async function route(
   context: ApiContext,
   url: string,
-  request: Omit<ApiRequest, "path" | "query">,
+  sent: Omit<ApiRequest, "path" | "query">,
 ): Promise<ApiResponse> {
+  const record = new RequestRecord(context.monitor, sent.method, url);
   try {
     const parsed = URL.parse(url, "http://localhost");
     if (parsed === null) throw unknownPath();
     const path = parsed.pathname.replace(/(?<=.)\/$/, "");
-    return await dispatch(context, { ...request, path, query: parsed.searchParams });
+    const response = await dispatch(context, { ...sent, path, query: parsed.searchParams }, record);
+    record.answered(response.code);
+    return response;
   } catch (error) {
-    return errorResponse(error);
+    return errorResponse(error, record);
   }
 }
 
-export function errorResponse(error: unknown): ApiResponse {
-  const { status, code, reason, message } = toApiError(error);
+/** The response to a request that may not reach the API. */
+export function refuse(
+  { monitor }: ApiContext,
+  { method = "GET", url = "/" }: IncomingMessage,
+  error: unknown,
+): ApiResponse {
+  return errorResponse(error, new RequestRecord(monitor, method, url));
+}
+
+function errorResponse(error: unknown, record: RequestRecord): ApiResponse {
+  const apiError = toApiError(error);
+  record.failed(apiError);
+  const { status, code, reason, message } = apiError;
   return reason === noPath ? textResponse(code, `${message}\n`) : jsonResponse(code, status);
 }
 
-async function dispatch(context: ApiContext, request: ApiRequest): Promise<ApiResponse> {
-  const { store } = context;
+async function dispatch(
+  context: ApiContext,
+  request: ApiRequest,
+  record: RequestRecord,
+): Promise<ApiResponse> {
+  const { store, monitor } = context;
   const { path } = request;
-  if (/^\/(?:healthz|livez|readyz)(?:\/|$)/.test(path)) return textResponse(200, "ok");
+  const monitored = monitor.answer(path);
+  if (monitored !== undefined) return monitored;
   if (path === "/version") return jsonResponse(200, version);
   if (path.startsWith(storeRoutes)) return handleStoreRoute(store.backend, request);
   const review = request.method === "POST" ? reviewAt(path) : undefined;
@@ -75,6 +96,7 @@ async function dispatch(context: ApiContext, request: ApiRequest): Promise<ApiRe
     targetOf(resource, await store.kinds()) ??
     targetOf(resource, await store.discover());
   if (target === undefined) throw unknownResource(resource, await store.kinds());
+  record.resolved(target, request);
   return handleObjects(context, target, request);
 }
 

@@ -2,6 +2,7 @@
 
 import { apiVersionOf, type Kind } from "../kinds/kind.ts";
 import { badRequest } from "./api-error.ts";
+import { isTrue } from "./exchange.ts";
 
 interface Location {
   /** Undefined for all namespaces, and for a cluster-scoped kind. */
@@ -31,14 +32,14 @@ export function parsePath(path: string): ResourcePath | undefined {
   const apiVersion = core ?? grouped;
   if (apiVersion === undefined || rest === undefined) return undefined;
   const steps = rest.split("/").map(decode);
-  const isWatch = steps[0] === "watch" && steps.length > 1;
-  if (isWatch) steps.shift();
+  const hasWatchPrefix = steps[0] === "watch" && steps.length > 1;
+  if (hasWatchPrefix) steps.shift();
   const isInNamespace =
     steps[0] === "namespaces" && steps.length > 2 && !namespaceSubresources.has(steps[2] ?? "");
   const namespace = isInNamespace ? steps.splice(0, 2)[1] : undefined;
   const [plural = "", name, subresource] = steps;
   if (steps.length > 3) return undefined;
-  return { apiVersion, plural, namespace, name, subresource, isWatch };
+  return { apiVersion, plural, namespace, name, subresource, isWatch: hasWatchPrefix };
 }
 
 export function targetOf(path: ResourcePath, kinds: readonly Kind[]): Target | undefined {
@@ -46,6 +47,10 @@ export function targetOf(path: ResourcePath, kinds: readonly Kind[]): Target | u
   const kind = kinds.find((one) => one.plural === plural && apiVersionOf(one) === apiVersion);
   if (kind === undefined || (!kind.isNamespaced && path.namespace !== undefined)) return undefined;
   return { kind, ...location };
+}
+
+export function isWatch(target: Target, query: URLSearchParams): boolean {
+  return target.isWatch || isTrue(query, "watch");
 }
 
 /** Such a path can be read, but not written. */

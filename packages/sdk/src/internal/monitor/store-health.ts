@@ -1,0 +1,45 @@
+/** Finds out whether a store works. */
+
+import { BackendError, type Diagnostics, type StoreBackend } from "../../contract/index.ts";
+
+/** A store that takes longer than this to answer counts as unavailable. */
+const probeTimeoutMs = 3_000;
+
+/** A store that gives one of these errors has answered. */
+const answers = new Set(["corrupt", "invalid_reference", "unsupported"]);
+
+/** The diagnostics of a store and, if it is a mix, of its parts. */
+function withParts(diagnostics: Diagnostics): readonly Diagnostics[] {
+  const { parts } = diagnostics;
+  return [
+    diagnostics,
+    ...(Array.isArray(parts) ? (parts as Diagnostics[]).flatMap(withParts) : []),
+  ];
+}
+
+/** Why the store, or a part of a mix, works only after it is opened again. It does no I/O. */
+export function failureOf(diagnostics: Diagnostics): string | undefined {
+  const failed = withParts(diagnostics).findLast(({ state }) => state === "failed");
+  if (failed === undefined) return undefined;
+  return failed.lastError ?? `${failed.backend}: the store has failed and must be reopened`;
+}
+
+/** Whether a change stream is down, which may be the start of an outage. It does no I/O. */
+export function isDisconnected(diagnostics: Diagnostics): boolean {
+  return withParts(diagnostics).some(
+    ({ feed }) => (feed as { following?: boolean } | undefined)?.following === false,
+  );
+}
+
+/** Reads from the store. Resolves to the reason if that fails, and never rejects. */
+export async function probe(store: StoreBackend): Promise<string | undefined> {
+  const options = { signal: AbortSignal.timeout(probeTimeoutMs) };
+  try {
+    await (store.kinds?.(options) ?? store.list("Namespace", undefined, "native", options));
+    return undefined;
+  } catch (error) {
+    const { code, reason } = BackendError.from(error);
+    if (options.signal.aborted) return `${store.name}: no answer within ${probeTimeoutMs} ms`;
+    return answers.has(code) ? undefined : reason;
+  }
+}
