@@ -19,7 +19,9 @@ const commands: Readonly<Record<string, () => Promise<void>>> = {
   async prepare() {
     for (const kind of serverKinds) await serverForTests(kind);
     const problem = await systemdProblem({ podman: true });
-    if (problem !== undefined && process.env["CI"] === "true") throw new Error(problem);
+    if (process.env["CI"] !== "true") return;
+    const firstProblem = problem ?? (await systemdProblem({ current: true }));
+    if (firstProblem !== undefined) throw new Error(firstProblem);
   },
 };
 

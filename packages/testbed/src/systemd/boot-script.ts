@@ -18,22 +18,22 @@ const masked = [
 ].join(" ");
 
 /**
- * Arguments: the machine's directory on the host, a `NAME=VALUE` pair for the environment of PID 1, an optional tree of
- * extra files, and any directories to share. The machine's directory must contain `units` and `state`, which are mounted as
+ * Arguments: the machine's directory on the host, a `NAME=VALUE` pair for the environment of PID 1, the tree of its root
+ * directory, an optional tree of extra files, and any directories to share. The machine's directory must contain `units` and `state`, which are mounted as
  * /etc/systemd/system and /var/lib/engenho, and survive a reboot. All other writes go to memory.
  *
- * The root is an overlay on the host's `/`. /dev is separate, because systemd creates sockets and directories in it. /proc/sys is
+ * The root is an overlay on that tree. /dev is separate, because systemd creates sockets and directories in it. /proc/sys is
  * read-only except for its network settings, because PID 1 raises limits that all namespaces share.
  */
 export const bootScript: string = `
 set -e
-own=$1 mark=$2 over=$3
+own=$1 mark=$2 base=$3 over=$4
 mount --make-rprivate /
 mkdir -p "$own/tree"
 mount -t tmpfs tree "$own/tree"
 cd "$own/tree"
 mkdir upper work root
-mount -t overlay overlay -o lowerdir=/,upperdir=upper,workdir=work root
+mount -t overlay overlay -o lowerdir="$base",upperdir=upper,workdir=work root
 cd root
 # Link the extra files, because one lower directory of an overlay cannot be inside another.
 [ -z "$over" ] || cp --archive --symbolic-link --force "$over/." .
@@ -63,7 +63,7 @@ mount -t tmpfs vartmp var/tmp
 mkdir -p var/lib/containers
 mount -t tmpfs containers var/lib/containers
 
-shift 3
+shift 4
 for shared in "$@"; do
   mkdir -p ".$shared"
   mount --bind -o ro "$shared" ".$shared"

@@ -1,10 +1,10 @@
 /** Debian's podman and docker, extracted into a directory that is added to a test machine. Nothing is installed on the host. */
 
 import { existsSync } from "node:fs";
-import { cp, mkdir, mkdtemp, readdir, rename, rm, symlink, writeFile } from "node:fs/promises";
+import { cp, mkdir, readdir, rm, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { cacheDirectory, withDirectoryLock } from "../servers/cache-directory.ts";
 import { mustRun, runProgram } from "../servers/run-program.ts";
+import { cachedTree } from "./cached-tree.ts";
 
 /** podman, docker, their dependencies beyond a minimal Debian, and busybox for the test image. */
 const packages = [
@@ -47,7 +47,7 @@ KillMode=mixed
 `;
 
 /** Builds the image `localhost/busybox:1`, whose default command sleeps, without a registry. Its argument is the runtime. */
-const imageScript = `#!/bin/sh
+export const imageScript: string = `#!/bin/sh
 set -e
 place=$(mktemp -d)
 trap 'rm -rf "$place"' EXIT
@@ -60,23 +60,11 @@ tar -c . | "$1" import --change 'CMD ["/bin/sleep", "1000d"]' - localhost/busybo
 `;
 
 /** Returns the path of the directory, which is created once and cached. Throws an Error if apt cannot download the packages. */
-export async function podmanTree(environment: NodeJS.ProcessEnv = process.env): Promise<string> {
-  const place = join(cacheDirectory(environment), "podman-debian");
-  const tree = join(place, "tree-2");
-  await withDirectoryLock(place, async () => {
-    if (existsSync(tree)) return;
-    const fresh = await mkdtemp(join(place, "unfinished-"));
-    try {
-      await unpack(fresh);
-      await rename(join(fresh, "tree"), tree);
-    } finally {
-      await rm(fresh, { recursive: true, force: true });
-    }
-  });
-  return tree;
+export function podmanTree(): Promise<string> {
+  return cachedTree("podman-debian", "tree-2", unpack);
 }
 
-async function unpack(place: string): Promise<void> {
+async function unpack(tree: string, place: string): Promise<void> {
   const download = ["download", ...packages];
   const options = { cwd: place, timeoutMs: 300_000 };
   // apt's package lists are empty on a new machine, and can be out of date on an old one.
@@ -84,7 +72,6 @@ async function unpack(place: string): Promise<void> {
     await mustRun("apt-get", ["update"], options);
     await mustRun("apt-get", download, options);
   }
-  const tree = join(place, "tree");
   for (const name of await readdir(place))
     if (name.endsWith(".deb")) await mustRun("dpkg-deb", ["--extract", join(place, name), tree]);
   // In the test machine, these directories are links into /usr.

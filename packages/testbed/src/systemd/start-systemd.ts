@@ -9,6 +9,7 @@ import { until } from "../run/until.ts";
 import { openWorkspace, type Workspace } from "../run/workspace.ts";
 import { type ProgramResult, runProgram } from "../servers/run-program.ts";
 import { bootScript } from "./boot-script.ts";
+import { currentTree } from "./current-tree.ts";
 import { podmanTree } from "./podman-tree.ts";
 import { controlGroupRoot, makeControlGroup, removeControlGroup } from "./control-groups.ts";
 
@@ -35,11 +36,16 @@ export interface SystemdOptions {
   readonly podman?: boolean;
   /** Whether it has a running docker, with the same image. Default false. */
   readonly docker?: boolean;
+  /**
+   * Whether it has the systemd and podman of Debian's next release, instead of the host's systemd
+   * and files. A machine with docker never has. Default: true if `ENGENHO_SYSTEMD` is `current`.
+   */
+  readonly current?: boolean;
   /** Absolute paths of directories that it must see, read-only, even if they are in /tmp or on another filesystem. Default: none. */
   readonly shared?: readonly string[];
 }
 
-/** Returns the reason why such a machine cannot be booted here, or undefined if it can. Downloads podman if it is needed. */
+/** Returns the reason why such a machine cannot be booted here, or undefined if it can. Downloads the packages that it needs. */
 export async function systemdProblem(options: SystemdOptions = {}): Promise<string | undefined> {
   const programs = ["/lib/systemd/systemd", "/usr/bin/dbus-daemon", "/usr/bin/unshare"];
   const missing = programs.filter((path) => !existsSync(path));
@@ -47,11 +53,18 @@ export async function systemdProblem(options: SystemdOptions = {}): Promise<stri
   if (process.getuid?.() !== 0) return "a systemd in namespaces needs root";
   if ((await controlGroupRoot()) === undefined)
     return "a systemd in namespaces needs cgroup2 mounted";
-  if (!options.podman && !options.docker) return undefined;
-  return await podmanTree().then(
+  return await treesOf(options).then(
     () => undefined,
-    (error: unknown) => `cannot download podman: ${String(error)}`,
+    (error: unknown) => `cannot download the machine's packages: ${String(error)}`,
   );
+}
+
+/** The tree of the machine's root directory, and that of its extra files, which may be empty. */
+async function treesOf(options: SystemdOptions): Promise<readonly [base: string, over: string]> {
+  const { podman = false, docker = false } = options;
+  const { current = process.env["ENGENHO_SYSTEMD"] === "current" } = options;
+  if (current && !docker) return [await currentTree(), ""];
+  return ["/", podman || docker ? await podmanTree() : ""];
 }
 
 /**
@@ -99,7 +112,7 @@ interface Booted {
 
 async function boot(workspace: Workspace, options: SystemdOptions): Promise<Booted> {
   const runtimes = (["podman", "docker"] as const).filter((name) => options[name]);
-  const over = runtimes.length > 0 ? await podmanTree() : "";
+  const trees = await treesOf(options);
   const { directory } = workspace;
   const group = await makeControlGroup(directory);
   // Join the control group first, so that it becomes the root of the new cgroup namespace.
@@ -114,7 +127,7 @@ async function boot(workspace: Workspace, options: SystemdOptions): Promise<Boot
     "sh",
     directory,
     `${mark}=${directory}`,
-    over,
+    ...trees,
     ...(options.shared ?? []),
   ];
   const process = await workspace.start("systemd", "sh", [...joinGroup, ...unshare, ...init]);
