@@ -3,7 +3,7 @@
 import type { FindConfiguration } from "../configuration.ts";
 import type { DataDirectory, DataFile } from "../data-files.ts";
 import type { Pod } from "../pod.ts";
-import { podScript } from "../script/pod-script.ts";
+import { podScript } from "../pod-script.ts";
 import type { Variable } from "../spec/expansion.ts";
 import { renderContainerSettings } from "./container-settings.ts";
 import { renderSandboxSettings } from "./sandbox-settings.ts";
@@ -47,7 +47,7 @@ export function renderPodFiles(pod: Pod, find: FindConfiguration): PodFiles {
   const files = new Map([
     ["pod.conf", privateFile(renderSandboxSettings(pod))],
     ...settings.map(({ name, text }) => [`container-${name}.conf`, privateFile(text)] as const),
-    ["pod.sh", privateFile(podScript)],
+    ["pod.sh", privateFile(podScript())],
   ]);
   const complete = settings.filter((each) => each.problems.length === 0);
   const variables = new Map(complete.map((each) => [each.name, each.variables]));

@@ -1,6 +1,6 @@
-/** The script's functions that prepare volumes and mounts. On failure, each prints what is wrong. */
+# shellcheck shell=bash
+# Functions that prepare volumes and mounts. On failure, each prints what is wrong.
 
-export const volumeFunctions: string = `
 # Gives a volume to the Pod's fsGroup. Links are not followed.
 apply_fs_group() {
   [[ -n $fs_group ]] || return 0
@@ -30,10 +30,10 @@ unmount_memory() {
 link_claim() {
   local directory is_new=false options=()
   # Without an explicit owner, podman resets the volume's owner and mode at its first mount.
-  [[ $runtime == docker ]] || options=(--opt o=uid=0,gid=0)
+  [[ $runtime == docker ]] || options=(--opt "o=uid=0,gid=0")
   if ! "$runtime" volume inspect "$2" >/dev/null 2>&1; then
     # This fails if another Pod has just created it.
-    "$runtime" volume create "\${options[@]}" "$2" >/dev/null && is_new=true
+    "$runtime" volume create "${options[@]}" "$2" >/dev/null && is_new=true
   fi
   directory=$("$runtime" volume inspect --format '{{.Mountpoint}}' "$2") && ln -sfnT "$directory" "$1" || return 1
   ! "$is_new" || chmod 777 "$directory"
@@ -52,7 +52,7 @@ check_host_path() {
     CharDevice) [[ -c $1 ]] ;;
     BlockDevice) [[ -b $1 ]] ;;
   esac && return 0
-  [[ -z $2 ]] || echo "hostPath type check failed: $1 is not a \${2%OrCreate}"
+  [[ -z $2 ]] || echo "hostPath type check failed: $1 is not a ${2%OrCreate}"
   return 1
 }
 
@@ -60,7 +60,7 @@ check_host_path() {
 check_inside() {
   local volume target
   volume=$(realpath -e "$1") && target=$(realpath -m "$1/$2") || return 1
-  [[ $target/ != "\${volume%/}"/* ]] || return 0
+  [[ $target/ != "${volume%/}"/* ]] || return 0
   echo "the path $2 is a link that leaves its volume"
   return 1
 }
@@ -69,8 +69,8 @@ check_inside() {
 make_sub_path() {
   local path=$1 part parts
   check_inside "$1" "$2" || return 1
-  IFS=/ read -r -d "" -a parts < <(printf '%s\\0' "$2")
-  for part in "\${parts[@]}"; do
+  IFS=/ read -r -d "" -a parts < <(printf '%s\0' "$2")
+  for part in "${parts[@]}"; do
     path+=/$part
     [[ -e $path ]] || { mkdir "$path" && chmod --reference="$1/" "$path"; } || return 1
   done
@@ -82,4 +82,3 @@ make_mount_point() {
   [[ ! -e $1/$2 ]] || return 0
   if [[ -d $3 ]]; then mkdir -p "$1/$2"; else mkdir -p "$(dirname "$1/$2")" && : >"$1/$2"; fi
 }
-`;

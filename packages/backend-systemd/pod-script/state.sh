@@ -1,11 +1,11 @@
-/** The script's functions for the files in `_state`. `PodDirectory` reads those files. */
+# shellcheck shell=bash
+# Functions for the files in _state. The class PodDirectory reads those files.
 
-export const stateFunctions: string = `
 # Prints the time in microseconds.
-now() { echo "\${EPOCHREALTIME/./}"; }
+now() { echo "${EPOCHREALTIME/./}"; }
 
 # Logs one line to the unit's journal, as a notice.
-say() { echo "<5>\${1//$'\\n'/ }"; }
+say() { echo "<5>${1//$'\n'/ }"; }
 
 # Tells systemd that the unit has started, and waits until systemd has processed that. podman's own notification is lost if
 # systemd is reloading, because podman exits before systemd can see which unit it belonged to.
@@ -18,25 +18,25 @@ report_ready() {
 
 # Sleeps without a child process, so that waiting in a loop is cheap.
 nap() {
-  [[ -n \${silent_pipe-} ]] || exec {silent_pipe}<> <(:)
+  [[ -n ${silent_pipe-} ]] || exec {silent_pipe}<> <(:)
   read -r -t "$1" -u "$silent_pipe" || true
 }
 
 # write_state FILE TEXT
 write_state() {
   local temporary=$state/.$1.$BASHPID
-  printf '%s\\n' "$2" >"$temporary" && mv -f "$temporary" "$state/$1"
+  printf '%s\n' "$2" >"$temporary" && mv -f "$temporary" "$state/$1"
 }
 
 # For what must survive a power loss, such as the end of a container that must not run again.
 write_durable_state() {
   local temporary=$state/.$1.$BASHPID
-  printf '%s\\n' "$2" >"$temporary" && sync "$temporary" && mv -f "$temporary" "$state/$1" && sync "$state"
+  printf '%s\n' "$2" >"$temporary" && sync "$temporary" && mv -f "$temporary" "$state/$1" && sync "$state"
 }
 
 # set_waiting NAME REASON MESSAGE
 set_waiting() {
-  [[ \${last_waiting-} != "$*" ]] || return 0
+  [[ ${last_waiting-} != "$*" ]] || return 0
   last_waiting=$*
   write_state "$1.waiting" "$2 $3"
   say "$2: $3"
@@ -56,14 +56,14 @@ is_running() { read_run "$1" && ((finished == 0)); }
 
 # finish_run NAME EXIT-CODE REASON [CONTAINER-ID]: records the end of a run, and decides whether another follows.
 finish_run() {
-  local name=$1 end=\${EPOCHREALTIME/./} delay=0
+  local name=$1 end=${EPOCHREALTIME/./} delay=0
   read_run "$name"
   # As in Kubernetes, the first restart is immediate, and ten minutes of running reset the back-off.
   if [[ -e $state/$name.backoff ]] && ((end - started < 600000000)); then
     delay=$(next_backoff "$(<"$state/$name.backoff")")
   fi
   write_state "$name.backoff" "$delay"
-  write_durable_state "$name.run" "$restarts $started $end $2 $3 \${4:--}"
+  write_durable_state "$name.run" "$restarts $started $end $2 $3 ${4:--}"
   apply_restart_policy "$name"
 }
 
@@ -72,7 +72,7 @@ apply_restart_policy() {
   local name=$1 other is_init=false has_failed=false
   [[ ! -e $state/$name.new-image ]] || return 0
   read_run "$name"
-  [[ " \${init_containers[*]} " != *" $name "* ]] || is_init=true
+  [[ " ${init_containers[*]} " != *" $name "* ]] || is_init=true
   if ((exit_code != 0)) || [[ -e $state/$name.interrupted ]]; then has_failed=true; fi
   if [[ $restart_policy != Never ]]; then
     ! "$has_failed" || return 0
@@ -85,7 +85,6 @@ apply_restart_policy() {
   else
     write_durable_state "$name.done" succeeded
   fi
-  for other in "\${main_containers[@]}"; do [[ -e $state/$other.done ]] || return 0; done
+  for other in "${main_containers[@]}"; do [[ -e $state/$other.done ]] || return 0; done
   write_durable_state finished ""
 }
-`;

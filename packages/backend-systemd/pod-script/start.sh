@@ -1,16 +1,17 @@
-/** The script's commands that start a container. */
+# shellcheck shell=bash
+# The commands that start a container.
 
-export const startFunctions: string = `
 # Waits until the container can start. Returns 1 if it must not run again, which makes systemd skip the unit.
 await_container() {
   local other output pull_delay=0
-  for other in "\${init_containers_before[@]}"; do
+  for other in "${init_containers_before[@]}"; do
     until [[ -e $state/$other.done || -e $state/finished ]]; do nap 0.2; done
   done
   [[ ! -e $state/finished && ! -e $state/$name.done ]] || return 1
   [[ -e $state/$name.new-image ]] || await_backoff
   while true; do
     # The store rewrites the settings when a ConfigMap or Secret changes.
+    # shellcheck source=example-settings.sh
     source "$data/_run/container-$name.conf"
     if [[ -n $problem ]]; then
       set_waiting "$name" CreateContainerConfigError "$problem"
@@ -22,7 +23,7 @@ await_container() {
       pull_delay=$(next_backoff "$pull_delay")
       await_image "$output" "$pull_delay"
     elif read -r _ _ image_user <<<"$output" && "$must_not_be_root" && may_be_root; then
-      set_waiting "$name" CreateContainerConfigError \\
+      set_waiting "$name" CreateContainerConfigError \
         "runAsNonRoot is set, and the user is root or not a number: set runAsUser to another user ID"
       nap 10
     else
@@ -40,7 +41,7 @@ await_backoff() {
   # The clock may have been set back.
   ((remaining <= delay)) || remaining=$delay
   ((remaining > 0)) || return 0
-  set_waiting "$name" CrashLoopBackOff "back-off \${delay}s restarting failed container $name"
+  set_waiting "$name" CrashLoopBackOff "back-off ${delay}s restarting failed container $name"
   nap "$remaining"
 }
 
@@ -58,7 +59,7 @@ await_image() {
 }
 
 may_be_root() {
-  [[ ! \${run_as_user:-\${image_user%%:*}} =~ ^0*[1-9][0-9]*$ ]]
+  [[ ! ${run_as_user:-${image_user%%:*}} =~ ^0*[1-9][0-9]*$ ]]
 }
 
 # Prints the name, ID and user of the image, and pulls it if the policy says so. On failure, prints the runtime's error.
@@ -67,12 +68,12 @@ find_image() {
   [[ $qualified_image == "$image" || $runtime == docker ]] || candidates+=("$qualified_image")
   if [[ $pull_policy != Always ]] && inspect_image "$image"; then return 0; fi
   [[ $pull_policy != Never ]] || return 1
-  for candidate in "\${candidates[@]}"; do
+  for candidate in "${candidates[@]}"; do
     # A unit of its own keeps the pull from counting against the container's limits.
-    output=$(systemd-run --quiet --wait --pipe --collect --property="PartOf=$container.service" \\
+    output=$(systemd-run --quiet --wait --pipe --collect --property="PartOf=$container.service" \
       "$runtime" pull --quiet "$candidate" 2>&1 </dev/null) && inspect_image "$candidate" && return 0
   done
-  echo "\${output##*$'\\n'}"
+  echo "${output##*$'\n'}"
   return 1
 }
 
@@ -87,8 +88,8 @@ start_container() {
   begin_run || return 1
   options+=(--name="$container" --pull=never --no-healthcheck --stop-timeout="$grace_seconds")
   if [[ -n $run_as_user$run_as_group ]]; then
-    image_user=\${image_user%%:*}
-    options+=(--user="\${run_as_user:-\${image_user:-0}}\${run_as_group:+:$run_as_group}")
+    image_user=${image_user%%:*}
+    options+=(--user="${run_as_user:-${image_user:-0}}${run_as_group:+:$run_as_group}")
   fi
   if ! pass_environment; then
     finish_run "$name" 128 StartError
@@ -130,14 +131,14 @@ begin_run() {
 pass_environment() {
   local variable index=0 lines=""
   environment_words=""
-  for variable in "\${environment[@]}"; do
-    if [[ $variable == *[$'\\r\\n']* ]] || ((\${#variable} > 60000)); then
+  for variable in "${environment[@]}"; do
+    if [[ $variable == *[$'\r\n']* ]] || ((${#variable} > 60000)); then
       index=$((index + 1))
-      export "ENGENHO_VALUE_$index=\${variable#*=}"
-      environment_words+=" \${variable%%=*}=\\\${ENGENHO_VALUE_$index}"
-      options+=(--env="\${variable%%=*}")
+      export "ENGENHO_VALUE_$index=${variable#*=}"
+      environment_words+=" ${variable%%=*}=\${ENGENHO_VALUE_$index}"
+      options+=(--env="${variable%%=*}")
     else
-      lines+=$variable$'\\n'
+      lines+=$variable$'\n'
     fi
   done
   options+=(--env-file="$state/$name.env")
@@ -151,11 +152,11 @@ with_environment() { env -S "--$environment_words $runtime" "$@"; }
 run_with_podman() {
   local error run=(run --replace --detach --pod="$pod" --cgroups=split --sdnotify=ignore --log-driver=journald)
   run+=(--conmon-pidfile="$state/$name.pid")
-  error=$(with_environment "\${run[@]}" "\${options[@]}" "$found_image" "\${arguments[@]}" 2>&1 >/dev/null) && return 0
+  error=$(with_environment "${run[@]}" "${options[@]}" "$found_image" "${arguments[@]}" 2>&1 >/dev/null) && return 0
   # podman refuses a working directory that the image lacks. An anonymous volume provides it.
   if [[ -n $working_directory ]]; then
     options+=(--volume="$working_directory")
-    with_environment "\${run[@]}" "\${options[@]}" "$found_image" "\${arguments[@]}" 2>/dev/null && return 0
+    with_environment "${run[@]}" "${options[@]}" "$found_image" "${arguments[@]}" 2>/dev/null && return 0
   fi
   echo "$error" >&2
   return 1
@@ -163,7 +164,6 @@ run_with_podman() {
 
 run_with_docker() {
   docker rm --force --volumes "$container" >/dev/null 2>&1
-  with_environment create --network="container:$pod" --ipc="container:$pod" --log-driver=journald \\
-    "\${options[@]}" "$found_image" "\${arguments[@]}" && docker start "$container"
+  with_environment create --network="container:$pod" --ipc="container:$pod" --log-driver=journald \
+    "${options[@]}" "$found_image" "${arguments[@]}" && docker start "$container"
 }
-`;

@@ -1,12 +1,12 @@
-/** The script's commands that stop a container and record its end. */
+# shellcheck shell=bash
+# The commands that stop a container and record its end.
 
-export const stopFunctions: string = `
 # Sends the stop signal, and kills the container after this many seconds.
 stop_within() { "$runtime" stop -t "$1" "$container" >/dev/null; }
 
 stop_container() {
   # systemd also calls this after the container has exited.
-  [[ -n \${MAINPID-} ]] || return 0
+  [[ -n ${MAINPID-} ]] || return 0
   # A container that exits with 0 because the host shuts down has not done its work.
   [[ -e $state/finished || -e $state/$name.interrupted ]] || write_durable_state "$name.interrupted" ""
   [[ ! -e $state/grace ]] || grace_seconds=$(<"$state/grace")
@@ -57,4 +57,3 @@ record_exit() {
   fi
   finish_run "$name" "$code" "$reason" "$id"
 }
-`;

@@ -1,10 +1,10 @@
-/** The script's commands for the sandbox's unit. */
+# shellcheck shell=bash
+# The commands of the sandbox's unit.
 
-export const sandboxFunctions: string = `
 # Returns 1 if the Pod has finished, which makes systemd skip the unit.
 await_sandbox() {
   local name
-  for name in "\${init_containers[@]}" "\${main_containers[@]}"; do
+  for name in "${init_containers[@]}" "${main_containers[@]}"; do
     # A run without an end was cut off by a crash of the host.
     if is_running "$name"; then
       finish_run "$name" 255 Unknown
@@ -15,7 +15,7 @@ await_sandbox() {
   done
   [[ ! -e $state/finished ]] || return 1
   # As in Kubernetes, a new sandbox runs its init containers again.
-  for name in "\${init_containers[@]}"; do rm -f "$state/$name.done"; done
+  for name in "${init_containers[@]}"; do rm -f "$state/$name.done"; done
   [[ -e $state/start-time ]] || write_state start-time "$(now)"
   [[ ! -e $state/_sandbox.backoff ]] || nap "$(<"$state/_sandbox.backoff")"
 }
@@ -39,25 +39,25 @@ create_sandbox() {
   mkdir -p "$data/_volumes" && prepare_volumes || return 1
   if [[ $runtime == docker ]]; then
     docker rm --force "$pod" >/dev/null 2>&1
-    docker run --detach --name="$pod" --ipc=shareable --stop-timeout=0 "\${sandbox_options[@]}" "$pause_image" \\
+    docker run --detach --name="$pod" --ipc=shareable --stop-timeout=0 "${sandbox_options[@]}" "$pause_image" \
       >/dev/null || return 1
   else
     # A container's name in the spec cannot start with an underscore, so this name is free.
-    holder=\${pod}__infra
-    podman pod create --replace --name="$pod" --infra-name="$holder" --exit-policy=continue \\
-      --infra-conmon-pidfile="/run/$pod.pid" "\${sandbox_options[@]}" >/dev/null &&
+    holder=${pod}__infra
+    podman pod create --replace --name="$pod" --infra-name="$holder" --exit-policy=continue \
+      --infra-conmon-pidfile="/run/$pod.pid" "${sandbox_options[@]}" >/dev/null &&
       podman pod start "$pod" >/dev/null || return 1
   fi
   host_ip=$(find_host_ip)
   pod_ip=$host_ip
   "$uses_host_network" || pod_ip=$("$runtime" inspect --type=container --format "$addresses" "$holder") || return 1
-  write_state addresses "$host_ip \${pod_ip%% *}"
+  write_state addresses "$host_ip ${pod_ip%% *}"
 }
 
 # Prints the source address of the default route. Looking up a route sends nothing.
 find_host_ip() {
-  if [[ $(ip -4 route get 203.0.113.1 2>/dev/null) =~ src\\ ([0-9.]+) ]]; then
-    echo "\${BASH_REMATCH[1]}"
+  if [[ $(ip -4 route get 203.0.113.1 2>/dev/null) =~ src\ ([0-9.]+) ]]; then
+    echo "${BASH_REMATCH[1]}"
   else
     echo 127.0.0.1
   fi
@@ -81,4 +81,3 @@ remove_sandbox() {
   unmount_memory
   return 0
 }
-`;

@@ -1,6 +1,6 @@
-/** The script's command for the unit that probes a container. */
+# shellcheck shell=bash
+# The command of the unit that probes a container.
 
-export const probeFunctions: string = `
 probe_container() {
   # Every initial delay counts from the start of the container.
   probing_since=$(now)
@@ -24,7 +24,7 @@ run_probe() {
   [[ ! -e $state/$name.readiness ]] || read -r is_ready _ <"$state/$name.readiness"
   while true; do
     nap_until "$due"
-    due=$((\${EPOCHREALTIME/./} + period * 1000000))
+    due=$((${EPOCHREALTIME/./} + period * 1000000))
     if "$@"; then
       ((failures == 0)) || rm -f "$state/$name.probe-failure"
       failures=0 successes=$((successes + 1))
@@ -59,7 +59,7 @@ update_readiness() {
 }
 
 nap_until() {
-  local remaining=$(($1 - \${EPOCHREALTIME/./})) seconds
+  local remaining=$(($1 - ${EPOCHREALTIME/./})) seconds
   ((remaining > 0)) || return 0
   printf -v seconds '%d.%06d' $((remaining / 1000000)) $((remaining % 1000000))
   nap "$seconds"
@@ -80,7 +80,7 @@ probe_exec() {
     fi
   done
   exec {result}<&-
-  if [[ $code == timeout ]]; then failure="no result within \${timeout}s"; else failure="exit code $code"; fi
+  if [[ $code == timeout ]]; then failure="no result within ${timeout}s"; else failure="exit code $code"; fi
   [[ $code == 0 ]]
 }
 
@@ -92,8 +92,8 @@ has_timed_out() {
   for pid in $(marked_processes "$1"); do
     { read -r line <"/proc/$pid/stat"; } 2>/dev/null || continue
     # The start time is the 20th field after the name. Both times are in hundredths of a second.
-    read -r -a fields <<<"\${line##*) }"
-    ((10#\${uptime/./} - fields[19] < timeout * 100)) || return 0
+    read -r -a fields <<<"${line##*) }"
+    ((10#${uptime/./} - fields[19] < timeout * 100)) || return 0
   done
   return 1
 }
@@ -103,18 +103,20 @@ kill_probe() {
   local pids
   mapfile -t pids < <(marked_processes "$1")
   # Without a marked process, the runtime itself hangs.
-  ((\${#pids[@]} > 0)) || read -r -a pids <"/proc/$2/task/$2/children"
-  kill -KILL "\${pids[@]}"
+  ((${#pids[@]} > 0)) || read -r -a pids <"/proc/$2/task/$2/children"
+  kill -KILL "${pids[@]}"
 }
 
 # probe_tcp HOST PORT
 probe_tcp() {
   failure="cannot connect to port $2"
+  # shellcheck disable=SC2016 # The inner shell expands its arguments.
   timeout "$timeout" bash -c 'exec 3<>"/dev/tcp/$1/$2"' bash "$1" "$2" 2>/dev/null
 }
 
 # probe_http HOST PORT REQUEST. The request can contain a token, so it is not passed as an argument.
 probe_http() {
+  # shellcheck disable=SC2016 # The inner shell expands its arguments.
   local exchange='exec 3<>"/dev/tcp/$1/$2" && cat >&3 && exec cat <&3'
   printf %s "$3" | timeout "$timeout" bash -c "$exchange" bash "$1" "$2" 2>/dev/null | is_http_success
 }
@@ -129,15 +131,14 @@ probe_https() {
 # Reads the start of the body too, so that the server does not see a reset connection.
 is_http_success() {
   local protocol status
-  failure="no response within \${timeout}s, or no connection"
+  failure="no response within ${timeout}s, or no connection"
   while read -r protocol status _; do
     # Skip informational responses and their headers.
     [[ $protocol == HTTP/* && $status != 1* ]] || continue
-    failure="HTTP status \${status:0:3}"
+    failure="HTTP status ${status:0:3}"
     head -c 10240 >/dev/null
     [[ $status == [23][0-9][0-9]* ]]
     return
   done
   return 1
 }
-`;
