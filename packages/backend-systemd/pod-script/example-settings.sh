@@ -27,6 +27,7 @@ run_as_group=""
 must_not_be_root=false
 working_directory=""
 falls_back_to_logs=false
+mounts_shared_memory=true
 options=(--read-only)
 arguments=(nginx)
 environment=(MODE=test)

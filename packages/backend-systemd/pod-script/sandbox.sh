@@ -44,6 +44,7 @@ create_sandbox() {
   else
     # A container's name in the spec cannot start with an underscore, so this name is free.
     holder=${pod}__infra
+    "$uses_host_network" || add_default_sysctls
     podman pod create --replace --name="$pod" --infra-name="$holder" --exit-policy=continue \
       --infra-conmon-pidfile="/run/$pod.pid" "${sandbox_options[@]}" >/dev/null &&
       podman pod start "$pod" >/dev/null || return 1
@@ -52,6 +53,16 @@ create_sandbox() {
   pod_ip=$host_ip
   "$uses_host_network" || pod_ip=$("$runtime" inspect --type=container --format "$addresses" "$holder") || return 1
   write_state addresses "$host_ip ${pod_ip%% *}"
+}
+
+# As with containerd 2 and docker, any user may listen on low ports and send pings. The Pod's own
+# sysctls come later, and so override these.
+add_default_sysctls() {
+  local group_count defaults=(--sysctl=net.ipv4.ip_unprivileged_port_start=0)
+  # In a user namespace, the kernel refuses a range with groups that are not mapped.
+  read -r _ _ group_count </proc/self/gid_map
+  if ((group_count > 2147483647)); then defaults+=("--sysctl=net.ipv4.ping_group_range=0 2147483647"); fi
+  sandbox_options=("${defaults[@]}" "${sandbox_options[@]}")
 }
 
 # Prints the source address of the default route. Looking up a route sends nothing.

@@ -62,24 +62,34 @@ may_be_root() {
   [[ ! ${run_as_user:-${image_user%%:*}} =~ ^0*[1-9][0-9]*$ ]]
 }
 
-# Prints the name, ID and user of the image, and pulls it if the policy says so. On failure, prints the runtime's error.
+# Prints the name, ID and user of the image, and pulls it if the policy says so. On failure, prints
+# the runtime's error. podman would match a short name with an image of any registry and owner, so
+# it is given only full names.
 find_image() {
-  local candidate output candidates=("$image")
-  [[ $qualified_image == "$image" || $runtime == docker ]] || candidates+=("$qualified_image")
-  if [[ $pull_policy != Always ]] && inspect_image "$image"; then return 0; fi
+  local output
+  if [[ $pull_policy != Always ]]; then
+    inspect_image "$qualified_image" 2>/dev/null && return 0
+    # This is where "podman build --tag NAME" puts an image.
+    if [[ $runtime == podman && $qualified_image != "$image" ]]; then
+      inspect_image "localhost/$image" 2>/dev/null && return 0
+    fi
+  fi
   [[ $pull_policy != Never ]] || return 1
-  for candidate in "${candidates[@]}"; do
-    # A unit of its own keeps the pull from counting against the container's limits.
-    output=$(systemd-run --quiet --wait --pipe --collect --property="PartOf=$container.service" \
-      "$runtime" pull --quiet "$candidate" 2>&1 </dev/null) && inspect_image "$candidate" && return 0
-  done
+  # A unit of its own keeps the pull from counting against the container's limits.
+  if output=$(systemd-run --quiet --wait --pipe --collect --property="PartOf=$container.service" \
+    "$runtime" pull --quiet "$qualified_image" 2>&1 </dev/null); then
+    inspect_image "$qualified_image" 2>/dev/null && return 0
+    output=$(inspect_image "$qualified_image" 2>&1)
+  fi
   echo "${output##*$'\n'}"
   return 1
 }
 
+# With the spelling ".Id", docker applies a template to the daemon's JSON, where a missing key is an
+# error. Docker 29 leaves out empty fields.
 inspect_image() {
   local found
-  found=$("$runtime" image inspect --format '{{.Id}} {{.Config.User}}' "$1" 2>/dev/null) && echo "$1 $found"
+  found=$("$runtime" image inspect --format '{{.ID}} {{.Config.User}}' "$1") && echo "$1 $found"
 }
 
 start_container() {
@@ -151,7 +161,8 @@ with_environment() { env -S "--$environment_words $runtime" "$@"; }
 # process, conmon, becomes the unit's main process. With the journald driver the container can open /dev/stdout.
 run_with_podman() {
   local error run=(run --replace --detach --pod="$pod" --cgroups=split --sdnotify=ignore --log-driver=journald)
-  run+=(--conmon-pidfile="$state/$name.pid")
+  run+=(--conmon-pidfile="$state/$name.pid" --pids-limit="$(no_process_limit)")
+  ! "$mounts_shared_memory" || mount_shared_memory || return 1
   error=$(with_environment "${run[@]}" "${options[@]}" "$found_image" "${arguments[@]}" 2>&1 >/dev/null) && return 0
   # podman refuses a working directory that the image lacks. An anonymous volume provides it.
   if [[ -n $working_directory ]]; then
@@ -160,6 +171,26 @@ run_with_podman() {
   fi
   echo "$error" >&2
   return 1
+}
+
+# A kubelet sets no limit on processes, and podman's default is 2,048. The value -1 lifts it, but
+# fails on a host without the pids controller. There, 0 leaves the limit unset.
+no_process_limit() {
+  if [[ -d /sys/fs/cgroup/pids ]] || grep -qsw pids /sys/fs/cgroup/cgroup.controllers; then
+    echo -1
+  else
+    echo 0
+  fi
+}
+
+# From podman 4.7, a read-only root makes /dev/shm read-only too, unless it is mounted explicitly.
+# The Pod's is next to the configuration of its infra container.
+mount_shared_memory() {
+  local configuration
+  configuration=$(podman container inspect --format '{{.OCIConfigPath}}' "${pod}__infra") || return 1
+  if mountpoint -q "${configuration%/*}/shm"; then
+    options+=(--volume="${configuration%/*}/shm:/dev/shm:rw,nosuid,nodev,noexec")
+  fi
 }
 
 run_with_docker() {

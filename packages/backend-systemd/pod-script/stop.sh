@@ -36,7 +36,7 @@ remove_container() {
 
 record_exit() {
   local id status code is_out_of_memory reason=Error
-  local format='{{.Id}} {{.State.Status}} {{.State.ExitCode}} {{.State.OOMKilled}}'
+  local format='{{.ID}} {{.State.Status}} {{.State.ExitCode}} {{.State.OOMKilled}}'
   read -r id status code is_out_of_memory < <("$runtime" inspect --type=container --format "$format" "$container" 2>/dev/null)
   case $status:$code in
     exited:[0-9]* | stopped:[0-9]* | created:[1-9]*) ;;

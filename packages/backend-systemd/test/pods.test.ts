@@ -6,8 +6,8 @@ import type { ResourceRef, StoreBackend } from "@engenho/sdk";
 import { startSystemd, type SystemdMachine } from "@engenho/testbed";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { createSupervisedBackend } from "../src/index.ts";
-import { manifest as manifestOf, readLogs, shell } from "./pod-support.ts";
 import { lookForSystemd, makeDirectory } from "./support.ts";
+import { login, pages, web } from "./web-pod.ts";
 
 const problem = await lookForSystemd(true);
 let machine: SystemdMachine;
@@ -28,41 +28,6 @@ const encode = (text: string): Uint8Array => new TextEncoder().encode(text);
 const pod = (name: string): ResourceRef => ({ kind: "Pod", namespace: "shop", name });
 const inside = async (command: string): Promise<string> =>
   (await machine.run("sh", "-c", command)).output;
-
-const web = `
-apiVersion: v1
-kind: Pod
-metadata: { name: web, namespace: shop, labels: { app: web } }
-spec:
-  terminationGracePeriodSeconds: 1
-  initContainers:
-    - name: prepare
-      image: localhost/busybox:1
-      command: [sh, -c, 'cp /config/index.html /www/ && echo "$1" >> /www/index.html', sh, $(GREETING)]
-      env: [{ name: GREETING, value: "100% \\"sure\\" $$HOME" }]
-      volumeMounts: [{ name: www, mountPath: /www }, { name: config, mountPath: /config }]
-  containers:
-    - name: server
-      image: localhost/busybox:1
-      command: [httpd, -f, -p, "80", -h, /www]
-      ports: [{ containerPort: 80, hostPort: 8080 }]
-      resources: { limits: { memory: 64Mi, cpu: 500m }, requests: { cpu: 100m } }
-      volumeMounts: [{ name: www, mountPath: /www, readOnly: true }]
-      livenessProbe: { exec: { command: [test, -e, /www/index.html] }, periodSeconds: 1, timeoutSeconds: 30 }
-    - name: worker
-      image: localhost/busybox:1
-      args: [sh, -c, 'echo "the password has $\${#PASSWORD} letters"; exec sleep 1000']
-      env:
-        - name: PASSWORD
-          valueFrom: { secretKeyRef: { name: login, key: password } }
-  volumes:
-    - { name: www, emptyDir: {} }
-    - { name: config, configMap: { name: pages } }
-`;
-const pages = `{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"pages","namespace":"shop"},
-  "data":{"index.html":"welcome\\n"}}`;
-const login = `{"apiVersion":"v1","kind":"Secret","metadata":{"name":"login","namespace":"shop"},
-  "stringData":{"password":"hunter2hunter2"}}`;
 
 describe.skipIf(problem !== undefined)("a pod", () => {
   test("waits for its ConfigMap and Secret, responds, restarts after kills, and leaves nothing after a delete", async () => {
@@ -158,75 +123,5 @@ spec:
     await expect.poll(() => second.live?.(pod("web"))).toMatchObject({ ready: true });
     expect(await inside("busybox wget -qO- http://127.0.0.1:8080/")).toContain("welcome");
     await second.delete(pod("web"));
-  });
-});
-
-describe.skipIf(problem !== undefined)("with docker, a pod", () => {
-  const docker = { runtime: "docker", pauseImage: "localhost/busybox:1" } as const;
-
-  test("responds, restarts after kills and a docker restart, and leaves nothing after a delete", async () => {
-    // Use a separate machine, because docker and podman both rewrite the firewall rules.
-    await using own = await startSystemd({ docker: true });
-    const run = async (command: string) => (await own.run("sh", "-c", command)).output;
-    await using store = await createSupervisedBackend({
-      ...docker,
-      root: own.root,
-      stopTimeoutMs: 60_000,
-    });
-    const unlimited = web.replace(/ +resources:.*\n/, "");
-    await expect(store.apply("yaml", encode(web))).rejects.toThrow("limits needs podman");
-    for (const manifest of [pages, login]) await store.apply("json", encode(manifest));
-    await store.apply("yaml", encode(unlimited));
-
-    const server = () => run("docker ps --quiet --filter name=shop_web_server");
-    const answers = async (): Promise<void> => {
-      await expect
-        .poll(() => run("busybox wget -qO- http://127.0.0.1:8080/"))
-        .toBe('welcome\n100% "sure" $HOME\n');
-      await expect.poll(() => run("docker ps --quiet | wc -l")).toBe("3\n");
-    };
-    await answers();
-    await expect.poll(() => run("journalctl -u shop_web_worker")).toContain("has 14 letters");
-    expect(await run("systemctl show 'shop_web*'; cat /proc/[0-9]*/cmdline")).not.toContain(
-      "hunter2",
-    );
-    for (const blow of [
-      "docker kill shop_web_server",
-      "docker kill shop_web",
-      "systemctl restart docker",
-    ]) {
-      const before = await server();
-      await run(blow);
-      await expect.poll(async () => (await server()) || before, { message: blow }).not.toBe(before);
-      await answers();
-    }
-    await expect.poll(() => store.live?.(pod("web"))).toMatchObject({ ready: true });
-    await expect
-      .poll(() => readLogs(store, pod("web"), { container: "worker" }))
-      .toBe("the password has 14 letters\n");
-    await store.delete(pod("web"));
-
-    const text = "a\n\n<3>b\n  c  \n";
-    const livenessProbe = { exec: { command: ["true"] }, timeoutSeconds: 60, failureThreshold: 1 };
-    const readinessProbe = livenessProbe;
-    const printer = shell('printf %s "$0"; exec sleep 999', {
-      args: [text],
-      livenessProbe,
-      readinessProbe,
-    });
-    const spec = { terminationGracePeriodSeconds: 0, containers: [printer] };
-    const { ref } = await store.apply("json", manifestOf("Pod", "printer", { spec }));
-    const status = { containerStatuses: [{ ready: true, restartCount: 0 }] };
-    await expect.poll(() => store.live?.(ref)).toMatchObject({ object: { status } });
-    await expect.poll(() => readLogs(store, ref)).toBe(text);
-    await store.delete(ref);
-    expect(await run("docker ps -aq; docker volume ls -q; ls /var/lib/engenho/pods")).toBe("");
-  });
-
-  test("requires pauseImage, and an unknown runtime is refused", async () => {
-    const open = (runtime: string) =>
-      createSupervisedBackend({ root: machine.root, runtime: runtime as never });
-    await expect(open("docker")).rejects.toThrow("docker needs pauseImage");
-    await expect(open("lxc")).rejects.toThrow("runtime must be");
   });
 });

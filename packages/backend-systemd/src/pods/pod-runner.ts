@@ -120,7 +120,9 @@ export class PodRunner {
     for (const unit of units) {
       const written = files.read(unit.name);
       if (written === undefined) drift.set(unit.name, "its file is missing or masked");
-      else if (!isSameText(written.text, unit.text)) drift.set(unit.name, "its file was edited");
+      // An intact file with another text is that of an earlier release.
+      else if (!written.isIntact && !isSameText(written.text, unit.text))
+        drift.set(unit.name, "its file was edited");
     }
     return drift;
   }
@@ -189,7 +191,7 @@ export class PodRunner {
       await this.#parts.manager.stop(sandboxUnitName(pod.name), AbortSignal.abort());
   }
 
-  /** @param overwrites Whether edited files are overwritten and the Pod is started. Missing files are always written. */
+  /** @param overwrites Whether edited and outdated files are overwritten and the Pod is started. Missing files are always written. */
   async #installUnits(
     pod: Pod,
     directory: PodDirectory,

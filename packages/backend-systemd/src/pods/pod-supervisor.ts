@@ -25,6 +25,7 @@ import {
 } from "./pod.ts";
 import { PodDirectory } from "./pod-directory.ts";
 import { type Occasion, PodRunner } from "./pod-runner.ts";
+import { podScript } from "./pod-script.ts";
 import { type PodFiles, renderPodFiles } from "./render/pod-files.ts";
 import { renderUnits } from "./render/units.ts";
 import { dnsLabel } from "./spec/patterns.ts";
@@ -95,6 +96,8 @@ export class PodSupervisor implements Supervisor {
     }
     const pod = readPod(entry, this.#context);
     this.#runner.checkOwnership(pod);
+    // If a bundler has left out the script's files, this fails before the Pod is stored.
+    podScript();
     await Promise.all(renderUnits(pod).map((unit) => this.#parts.validator.validate(unit)));
     return pod.warnings;
   }

@@ -10,6 +10,7 @@ import {
   type MountPoint,
   mountPointsOf,
   mountSteps,
+  relabel,
   type ResolvedMount,
 } from "./mount-steps.ts";
 import { probeFunctions } from "./probe-steps.ts";
@@ -60,6 +61,8 @@ export function renderContainerSettings(
     must_not_be_root: security.mustNotBeRoot,
     working_directory: container.workingDirectory,
     falls_back_to_logs: container.fallsBackToLogs,
+    mounts_shared_memory:
+      security.hasReadOnlyRoot && !mounts.some(({ path }) => ["/dev", "/dev/shm"].includes(path)),
     options: [
       ...option("entrypoint", entrypoint && entrypointValue(pod, entrypoint)),
       ...option("workdir", container.workingDirectory),
@@ -77,11 +80,12 @@ export function renderContainerSettings(
   return { text, variables, mountPoints: mountPointsOf(mounts), problems };
 }
 
-/** Kubernetes' runtimes pull a name without a registry from Docker Hub. podman does so only if it is configured to. */
+/** In Kubernetes, a name without a registry means Docker Hub. The ID of an image stays as it is. */
 function qualifiedImage(image: string): string {
+  if (/^(sha256:)?[\da-f]{64}$/.test(image)) return image;
   const [first = "", second] = image.split("/");
   if (second === undefined) return `docker.io/library/${image}`;
-  return /[.:]|^localhost$/.test(first) ? image : `docker.io/${image}`;
+  return /[.:A-Z]|^localhost$/.test(first) ? image : `docker.io/${image}`;
 }
 
 /** podman parses an entrypoint that looks like a JSON array. */
@@ -111,5 +115,6 @@ function securityOptions({ spec, context }: Pod, { security }: Container): reado
 
 function messageOption(pod: Pod, { name, terminationMessagePath }: Container): readonly string[] {
   if (terminationMessagePath === undefined) return [];
-  return [`--volume=${pod.directory}/_state/${name}.termination-log:${terminationMessagePath}`];
+  const source = `${pod.directory}/_state/${name}.termination-log`;
+  return [`--volume=${source}:${terminationMessagePath}:${relabel}`];
 }

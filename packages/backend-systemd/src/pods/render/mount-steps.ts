@@ -17,6 +17,13 @@ export interface MountPoint {
   readonly path: string;
 }
 
+/**
+ * The mount option that gives files an SELinux label which containers may use. It has no effect
+ * without SELinux. A file that the store writes later inherits the type of its directory but not
+ * its categories, so this is the shared label, which has none, and not the private `Z`.
+ */
+export const relabel = "z";
+
 /** The steps that run when the sandbox starts. */
 export function volumeSteps(pod: Pod): readonly string[] {
   return pod.spec.volumes.flatMap((volume) => {
@@ -61,6 +68,8 @@ export function mountOption(pod: Pod, mount: ResolvedMount): string {
   const flags = [mount.isReadOnly ? "ro" : "rw"];
   if (isNamed) flags.push("nocopy");
   else if (mount.followsHost) flags.push("rslave");
+  // The runtime labels a claim's volume when it creates it. A hostPath is not the store's to change.
+  if (volume.type !== "claim" && volume.type !== "host") flags.push(relabel);
   return `--volume=${source}:${mount.path}:${flags.join(",")}`;
 }
 

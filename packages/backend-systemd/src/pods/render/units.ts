@@ -63,6 +63,7 @@ function containerUnit(pod: Pod, container: Container): Unit {
     "NotifyAccess=all",
     "Delegate=yes",
     "KillMode=mixed",
+    "TasksMax=infinity",
     `SyslogIdentifier=${pod.name}_${container.name}`,
     // The journal would drop a container's output after a burst. systemd 252 reads an interval of 0 as "use the default".
     "LogRateLimitIntervalSec=1s",

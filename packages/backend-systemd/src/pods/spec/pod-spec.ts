@@ -30,6 +30,14 @@ export interface PodHost {
   readonly runtime: RuntimeName;
 }
 
+/** A plain `podman login` is stored in the session's runtime directory, which a unit does not read. */
+const noPullSecrets: Readonly<Record<RuntimeName, string>> = {
+  podman:
+    "is not supported by the systemd backend: remove it, and as root run podman login --authfile ~root/.config/containers/auth.json REGISTRY",
+  docker:
+    "is not supported by the systemd backend: remove it, and as root run docker login REGISTRY",
+};
+
 /** @throws BackendError `invalid_manifest` that names every field that cannot be run as written. */
 export function readPodSpec(
   manifest: Mapping,
@@ -71,6 +79,8 @@ export function readPodSpec(
       ...mainFields.map((container) => readContainer(container, false, context)),
     ],
   };
+  if (fields.has("imagePullSecrets"))
+    fields.refuse("imagePullSecrets", noPullSecrets[host.runtime]);
   fields.onlyDefault("hostIPC", false);
   fields.onlyDefault("hostUsers", true);
   fields.onlyDefault("shareProcessNamespace", false);
