@@ -5,7 +5,7 @@ import { createInMemoryBackend, encodeEnvelope, type Revision } from "@engenho/s
 import { describe, expect, test } from "vitest";
 import { retypedFields } from "../src/units/retyped-values.ts";
 import { useMachine } from "./machine.ts";
-import { openStore, plainUnit, problem, service, sleeps, unit } from "./support.ts";
+import { makeDirectory, openStore, plainUnit, problem, service, sleeps, unit } from "./support.ts";
 
 const machine = useMachine();
 let count = 0;
@@ -58,6 +58,46 @@ describe.skipIf(problem !== undefined)("a value", () => {
     const { warnings = [] } = await store.apply("json", plainUnit("Service", "lines", text));
     const places = warnings.map((warning) => warning.split(":")[0]);
     expect(places).toEqual(["Nice in line 6", "Restrat in line 7", "line 8", "user in line 9"]);
+  });
+
+  test("that has no effect is reported for its own unit only, when many are applied at once", async () => {
+    const store = await openStore({ root: machine.root });
+    // With a specifier, a unit is analyzed under its own name, which a template shares with its instances.
+    const names = ["many@", "many@a", "many@b", "many", "more", "most", "least", "last"];
+    const apply = (name: string, index: number) => {
+      const lines = [`# ${name}${index < 5 ? " %n" : ""}`, "[Service]", "ExecStart=/bin/true"];
+      const text = `${lines.join("\n")}${"\n".repeat(index + 1)}${index % 2 ? "" : "Nice=99"}`;
+      return store.apply("json", plainUnit("Service", name, text));
+    };
+    const results = await Promise.all(names.map(apply));
+    expect(results.map(({ warnings = [] }) => warnings.map((one) => one.split(":")[0]))).toEqual(
+      names.map((_, index) => (index % 2 ? [] : [`Nice in line ${index + 4}`])),
+    );
+  });
+
+  test("of a setting that systemd has removed is a warning, and one that it still reads is not", async () => {
+    const store = await openStore({ root: machine.root });
+    const Service = { ...sleeps.Service, SysVStartPriority: 1, StandardOutput: "syslog" };
+    const { warnings } = await store.apply("json", unit("Service", "removed", { Service }));
+    expect(warnings).toEqual([
+      "spec.Service.SysVStartPriority: systemd has removed this setting, so it has no effect",
+    ]);
+  });
+
+  test("of a setting that only a newer systemd knows is restored, and is a warning afterwards", async () => {
+    const body = unit("Service", "newer", { Service: { ...sleeps.Service, FromTheFuture: "a" } });
+    await using source = await createInMemoryBackend();
+    await source.apply("json", body);
+    const directory = makeDirectory();
+    const first = await openStore({ root: machine.root, directory });
+    await first.restore(await source.snapshot());
+    await first.close();
+
+    const store = await openStore({ root: machine.root, directory });
+    const warnings = [expect.stringContaining("spec.Service.FromTheFuture")];
+    expect(store.diagnostics()).toMatchObject({ warnings });
+    expect(store.diagnostics()["notRun"]).toEqual({});
+    expect(await store.apply("json", body)).toMatchObject({ operation: "unchanged", warnings });
   });
 
   test("is not printed, even in part", async () => {

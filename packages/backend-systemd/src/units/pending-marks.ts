@@ -18,41 +18,72 @@ export interface Pending {
   readonly refusal?: string;
 }
 
-/** The marks are not synced. After a power loss, systemd starts every enabled unit anyway. */
+/**
+ * The marks are not synced. After a power loss, systemd starts every enabled unit anyway.
+ *
+ * They have a directory of their own. Removing one from the unit directory would change that
+ * directory's mtime, and systemd would scan all unit files again when it validates the next unit.
+ */
 export class PendingMarks {
+  readonly #unitDirectory: string;
   readonly #directory: string;
+  #hasChanged = false;
 
-  /** @param directory The unit directory. systemd skips its hidden files. */
-  constructor(directory: string) {
-    this.#directory = directory;
+  /** @param unitDirectory systemd skips its hidden files. */
+  constructor(unitDirectory: string) {
+    this.#unitDirectory = unitDirectory;
+    this.#directory = join(unitDirectory, ".engenho-pending");
   }
 
   read(name: string): (Pending & { readonly sinceMs: number }) | undefined {
-    const path = this.#path(name);
-    const stats = fs.statSync(path, { throwIfNoEntry: false });
-    if (stats === undefined) return undefined;
+    const path = this.#paths(name).find((one) => fs.existsSync(one));
+    if (path === undefined) return undefined;
     const [step, change, refusal] = fs.readFileSync(path, "utf8").split("\n");
     // A mark that a crash left empty asks for every step.
     return {
       step: step === "start" ? "start" : "write",
       isChanged: change !== "unchanged",
       ...(refusal ? { refusal } : {}),
-      sinceMs: stats.mtimeMs,
+      sinceMs: fs.statSync(path).mtimeMs,
     };
   }
 
   write(name: string, { step, isChanged, refusal = "" }: Pending): void {
     const change = isChanged ? "changed" : "unchanged";
-    fs.writeFileSync(this.#path(name), `${step}\n${change}\n${refusal}\n`);
+    const [path] = this.#paths(name);
+    this.#hasChanged = true;
+    // Another store can remove the directory when it closes.
+    for (;;) {
+      try {
+        return fs.writeFileSync(path, `${step}\n${change}\n${refusal}\n`);
+      } catch (error) {
+        if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
+        fs.mkdirSync(this.#directory, { recursive: true });
+      }
+    }
   }
 
   remove(name: string): void {
-    fs.rmSync(this.#path(name), { force: true });
+    // The one that is read goes last, so that a crash does not uncover an older one.
+    for (const path of this.#paths(name).toReversed()) {
+      if (!fs.existsSync(path)) continue;
+      this.#hasChanged = true;
+      fs.rmSync(path);
+    }
   }
 
-  #path(name: string): string {
+  /** Removes the directory if it is empty, unless this handle has only read. */
+  close(): void {
+    try {
+      if (this.#hasChanged) fs.rmdirSync(this.#directory);
+    } catch {
+      // It has marks, or another store has removed it.
+    }
+  }
+
+  #paths(name: string): readonly [current: string, ofEarlierReleases: string] {
     // The path of a drop-in can be too long for a file name.
     const file = isDropIn(name) ? createHash("sha256").update(name).digest("hex") : name;
-    return join(this.#directory, `.${file}.pending`);
+    return [join(this.#directory, file), join(this.#unitDirectory, `.${file}.pending`)];
   }
 }

@@ -14,15 +14,43 @@ const lineProblems: readonly (readonly [pattern: RegExp, problem: string])[] = [
   [/^Ignoring unknown escape/, "systemd does not know one of its backslash escapes"],
   [/^Failed to add dependency/, "systemd ignores a word that is not a full unit name"],
   [/not absolute|an absolute path/, "systemd needs an absolute path"],
-  [/deprecated|obsolete|legacy|has been removed/, "systemd no longer supports or recommends this"],
+  [/deprecated|obsolete|legacy|will be removed/, "systemd no longer recommends this"],
   [/not safe|unsafe/, "systemd considers this unsafe"],
 ];
 
 const advice = "systemd-analyze verify prints the details";
 
-export function lineProblem(message: string): string {
+/** The settings that systemd 258 removed, and those that replace them. */
+const replacements: ReadonlyMap<string | undefined, string> = new Map([
+  ["BlockIOAccounting", "IOAccounting"],
+  ["BlockIODeviceWeight", "IODeviceWeight"],
+  ["BlockIOReadBandwidth", "IOReadBandwidthMax"],
+  ["BlockIOWeight", "IOWeight"],
+  ["BlockIOWriteBandwidth", "IOWriteBandwidthMax"],
+  ["CPUShares", "CPUWeight"],
+  ["MemoryLimit", "MemoryMax"],
+  ["StartupBlockIOWeight", "StartupIOWeight"],
+  ["StartupCPUShares", "StartupCPUWeight"],
+]);
+
+/** Whether the remark is about a setting that only earlier versions of systemd have. */
+export function isRemoval(message: string): boolean {
+  return /^Support for option \w+= has been removed/.test(message);
+}
+
+/** Returns the end of a sentence that names the setting's replacement, or an empty string. */
+export function replacementAdvice(key: string | undefined): string {
+  const replacement = replacements.get(key);
+  return replacement === undefined ? "" : `: use ${replacement}`;
+}
+
+/** @param key The setting in that line, if it has one. */
+export function lineProblem(message: string, key: string | undefined): string {
+  if (isRemoval(message))
+    return `systemd has removed this setting, so it has no effect${replacementAdvice(key)}`;
   const known = lineProblems.find(([pattern]) => pattern.test(message));
-  return known?.[1] ?? `systemd does not accept this value: ${advice}`;
+  if (known === undefined) return `systemd does not accept this value: ${advice}`;
+  return `${known[1]}${replacementAdvice(key)}`;
 }
 
 /** The results of systemd's checks of a whole unit are fixed sentences, except those with a colon, quotes or a path. */

@@ -2,22 +2,20 @@
 
 import { DecimalNumber, type ManifestValue } from "@engenho/sdk";
 import { asMapping, type Mapping, refuse } from "../manifest.ts";
-import type { Settings } from "./settings.ts";
+import { type Settings, unknownSetting } from "./settings.ts";
 import { isContinued } from "./unit-syntax.ts";
 
 /** @throws BackendError `invalid_manifest`, with the invalid field. */
 export function renderSections(spec: Mapping, type: string, settings: Settings): string {
   const lines: string[] = [];
   for (const [section, content] of spec) {
-    const known = settings.get(section);
-    if (!["Unit", type, "Install"].includes(section) || known === undefined)
+    if (!["Unit", type, "Install"].includes(section) || !settings.has(section))
       refuse(`spec.${section}`, `is not a section of a ${type}: use Unit, ${type} or Install`);
     lines.push(`[${section}]`);
     for (const [key, value] of asMapping(content, `spec.${section}`)) {
       const field = `spec.${section}.${key}`;
-      // systemd would only log an unknown setting, and run the unit without it.
-      if (!known.has(key) && !/^X-[A-Za-z0-9-]+$/.test(key))
-        refuse(field, "is not a setting that the installed systemd knows: check its spelling");
+      // Whether systemd knows the setting is checked later: a stored unit may have a removed one.
+      if (!/^[A-Za-z][A-Za-z0-9-]*$/.test(key)) refuse(field, unknownSetting);
       for (const item of itemsOf(value)) lines.push(`${key}=${settingText(key, item, field)}`);
     }
   }

@@ -6,9 +6,10 @@ import type { StoredEntry } from "@engenho/sdk";
 import { refuse } from "../manifest.ts";
 import type { SupervisorParts } from "../supervisor.ts";
 import { analyzeUnit } from "./analyze-unit.ts";
+import { replacementAdvice } from "./remark-wording.ts";
 import { fieldOf, type RenderedUnit } from "./render-unit.ts";
 import { retypedFields } from "./retyped-values.ts";
-import type { Settings } from "./settings.ts";
+import { type Settings, unknownAssignments, unknownSetting } from "./settings.ts";
 import { type ComingFiles, trialLoad } from "./trial-load.ts";
 import { isDropIn, otherUnitOf, templateOf, unitOf } from "./unit-names.ts";
 import { readAssignments } from "./unit-syntax.ts";
@@ -35,7 +36,8 @@ export class UnitChecker {
   /**
    * Returns warnings.
    *
-   * @param restored For an entry of a snapshot, its files. Earlier releases accepted mistakes, so they are then only warnings.
+   * @param restored For an entry of a snapshot, its files. Mistakes are then only warnings, because
+   *   an earlier release or another version of systemd has accepted them.
    * @throws BackendError `invalid_manifest`.
    */
   async check(
@@ -43,6 +45,7 @@ export class UnitChecker {
     unit: RenderedUnit,
     restored: ComingFiles | undefined,
   ): Promise<readonly string[]> {
+    if (restored === undefined) await this.#checkSpelling(unit);
     const [mistake] = restored === undefined ? this.#mistakes(entry, unit) : [];
     if (mistake !== undefined) refuse(mistake.field, mistake.problem);
     const [refusal, warnings] = await Promise.all([
@@ -66,6 +69,23 @@ export class UnitChecker {
       ...this.#unusedInstall(unit),
     ];
     return [...mistakes.map(({ field, problem }) => `${field} ${problem}`), ...warnings];
+  }
+
+  /** Names the settings of a stored unit that have no effect, as after an upgrade of systemd. Does no I/O. */
+  ignoredSettings(unit: RenderedUnit): readonly string[] {
+    const problem = "has no effect, because the installed systemd does not have this setting";
+    return unknownAssignments(unit.assignments, this.#settings).map(
+      (one) => `${unit.name}: ${fieldOf(unit, one)} ${problem}${replacementAdvice(one.key)}`,
+    );
+  }
+
+  /** systemd would only log an unknown setting, and run the unit without it. A removed one is spelled correctly. */
+  async #checkSpelling(unit: RenderedUnit): Promise<void> {
+    const unknown = unit.isPlain ? [] : unknownAssignments(unit.assignments, this.#settings);
+    if (unknown.length === 0) return;
+    const analysis = await analyzeUnit(unit).catch(() => undefined);
+    const misspelled = unknown.find((one) => analysis?.removed.includes(one) !== true);
+    if (misspelled !== undefined) refuse(fieldOf(unit, misspelled), unknownSetting);
   }
 
   #mistakes(entry: StoredEntry, unit: RenderedUnit): readonly Mistake[] {

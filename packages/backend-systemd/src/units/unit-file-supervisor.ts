@@ -92,7 +92,10 @@ export class UnitFileSupervisor implements Supervisor {
     const foreign = [...this.#drift]
       .filter(([, kind]) => kind === "masked" || kind === "replaced")
       .map(([name, kind]) => [name, driftMessages[kind]]);
-    const warnings = [...this.#missing.keys()].flatMap((name) => this.#missingWarnings(name));
+    const warnings = [
+      ...[...this.#missing.keys()].flatMap((name) => this.#missingWarnings(name)),
+      ...[...this.#parts.units.values()].flatMap((unit) => this.#checker.ignoredSettings(unit)),
+    ];
     return {
       notRun: Object.fromEntries([...this.#starter.refused, ...this.#unusable, ...foreign]),
       drift: Object.fromEntries(drift),
@@ -103,8 +106,12 @@ export class UnitFileSupervisor implements Supervisor {
   async check(entry: StoredEntry, restored?: readonly StoredEntry[]): Promise<readonly string[]> {
     const unit = this.#render(entry);
     this.#installer.checkOwnership(unit);
-    await this.#installer.checkUnused(unit);
-    return await this.#checker.check(entry, unit, restored && (() => this.#filesOf(restored)));
+    // Both ask systemd, which then answers them together. A conflict is reported first.
+    const unused = this.#installer.checkUnused(unit);
+    const checked = this.#checker.check(entry, unit, restored && (() => this.#filesOf(restored)));
+    await Promise.allSettled([unused, checked]);
+    await unused;
+    return await checked;
   }
 
   run(entry: StoredEntry): Promise<readonly string[]> {
@@ -140,6 +147,7 @@ export class UnitFileSupervisor implements Supervisor {
 
   close(): void {
     this.#closing.abort();
+    this.#parts.marks.close();
   }
 
   async #apply(entry: StoredEntry): Promise<readonly string[]> {

@@ -66,10 +66,10 @@ export class UnitInstaller {
     const isWritten = restart !== true && files.read(unit.path)?.text === unit.text;
     const isAdopted = earlier === undefined && files.locate(unit.name) !== undefined;
     const unfinished = marks.read(unit.name);
-    const isChanged =
-      unfinished?.isChanged === true || (restart ?? (!isWritten && (await this.#changes(unit))));
-
-    const blocked = autoReload ? await blockedBy(unitOf(unit.name), this.#parts) : [];
+    const [isChanged, blocked] = await Promise.all([
+      unfinished?.isChanged === true || (restart ?? (!isWritten && this.#changes(unit))),
+      autoReload ? blockedBy(unitOf(unit.name), this.#parts) : [],
+    ]);
 
     this.checkOwnership(unit);
     marks.write(unit.name, { step: "write", isChanged });
