@@ -9,7 +9,7 @@ import { expect, onTestFinished } from "vitest";
 
 type Files = Record<string, { link: string } | { mode: number; modified: number; bytes: string }>;
 
-function writeFiles(files: Files, root: string): void {
+export function writeFiles(files: Files, root: string): void {
   for (const [name, file] of Object.entries(files)) {
     const path = join(root, name);
     fs.mkdirSync(dirname(path), { recursive: true });
