@@ -8,10 +8,10 @@ import { SlowestFiles } from "./tools/tests/slowest-files.ts";
 
 type ProjectOptions = NonNullable<TestProjectInlineConfiguration["test"]>;
 
+const isSoak = process.env["SOAK"] === "true";
+
 /** The seed of all random tests. It is fixed, except in `npm run soak`, which tries a new one each time. */
-const seed =
-  process.env["SEED"] ??
-  (process.env["SOAK"] === "true" ? `${Math.floor(Math.random() * 2 ** 31)}` : "1");
+const seed = process.env["SEED"] ?? (isSoak ? `${Math.floor(Math.random() * 2 ** 31)}` : "1");
 
 const setupFiles = [`${import.meta.dirname}/tools/tests/seed-properties.ts`];
 
@@ -41,6 +41,13 @@ const mockable = { server: {} };
 /** For tests of whole programs, which report no progress. Only a program that hangs reaches this limit. */
 const hangsMs = 600_000;
 
+const onSystemd: ProjectOptions = {
+  setupFiles,
+  testTimeout: 240_000,
+  hookTimeout: 240_000,
+  expect: { poll: { timeout: 60_000 } },
+};
+
 const projects: readonly TestProjectInlineConfiguration[] = [
   // Loading the SDK takes longer than most test files, so they share processes. Tests must undo global changes.
   project("packages/sdk", { ...mockable, setupFiles, isolate: false }),
@@ -64,12 +71,14 @@ const projects: readonly TestProjectInlineConfiguration[] = [
   // The mixes include a real etcd.
   project("packages/faces", { env: unsynced, hookTimeout: 240_000 }),
   // A real systemd, shared by the stores of each file.
-  project("packages/backend-systemd", {
-    setupFiles,
-    testTimeout: 240_000,
-    hookTimeout: 240_000,
-    expect: { poll: { timeout: 60_000 } },
+  project("packages/backend-systemd", onSystemd),
+  onCurrentSystemd("packages/backend-systemd", {
+    ...onSystemd,
+    include: [isSoak ? "test/*.test.ts" : "test/{pods,pod-runtime}.test.ts"],
+    // Only the host's release has docker.
+    exclude: ["test/docker.test.ts"],
   }),
+  onCurrentSystemd("packages/cli", { include: ["test/units.test.ts"] }),
   project("packages/cli", { isolate: false }),
   project("packages/backend-kube", {
     env: unsynced,
@@ -130,6 +139,12 @@ function sharingProcesses(
       include: files,
     }),
   ];
+}
+
+/** Runs files a second time, on machines with the systemd and podman of Debian's next release. */
+function onCurrentSystemd(root: string, options: ProjectOptions): TestProjectInlineConfiguration {
+  const name = `${root}, current systemd`;
+  return project(root, { ...options, name, env: { ...env, ENGENHO_SYSTEMD: "current" } });
 }
 
 function project(root: string, options: ProjectOptions = {}): TestProjectInlineConfiguration {

@@ -49,14 +49,21 @@ const longest: Readonly<Record<string, readonly string[]>> = {
   ],
   "packages/backend-systemd": [
     "test/conformance.test.ts",
+    "test/docker.test.ts",
     "test/pod-fields.test.ts",
     "test/pod-host.test.ts",
     "test/pod-lifecycle.test.ts",
     "test/pod-probes.test.ts",
+    "test/pod-runtime.test.ts",
     "test/pods.test.ts",
     "test/steps.test.ts",
   ],
-  "packages/cli": ["test/real-cluster.test.ts", "test/running-pods.test.ts", "test/units.test.ts"],
+  "packages/cli": [
+    "test/real-cluster.test.ts",
+    "test/removed-settings.test.ts",
+    "test/running-pods.test.ts",
+    "test/units.test.ts",
+  ],
   "packages/conformance": [
     "test/capabilities.test.ts",
     "test/command.test.ts",
@@ -82,6 +89,7 @@ const longest: Readonly<Record<string, readonly string[]>> = {
   "packages/sdk": ["test/hostile/cost.test.ts"],
   "packages/testbed": ["test/etcd-cluster.test.ts", "test/leaves-nothing.test.ts"],
   "tests/programs": ["examples.test.ts", "exec.test.ts"],
+  "tests/released": ["third-systemd.test.ts"],
   "tests/docs": ["reference-pages.test.ts"],
   // These install the packages and run the commands from the documentation.
   "tests/packaging": [
