@@ -1,7 +1,7 @@
 /** Gives commands access to the kinds of a store, or of a running `engenho serve`. */
 
 import { createKubeApi, type KubeApiOptions } from "@engenho/kube-face";
-import { BackendError, managedBy, type StoreBackend } from "@engenho/sdk";
+import { BackendError, type Diagnostics, managedBy, type StoreBackend } from "@engenho/sdk";
 import type { Terminal } from "./command.ts";
 import type { Kind } from "./kinds/kind.ts";
 import { kubeKinds } from "./kinds/kube-kinds.ts";
@@ -13,6 +13,7 @@ import { openFor, warnOfDrift } from "./open-store.ts";
 import type { ReadManifest } from "./read-files.ts";
 import { connectToServer, isServerUrl } from "./server/connection.ts";
 import { readServedStore } from "./server/served-store.ts";
+import { visible } from "./visible.ts";
 
 export interface Client extends AsyncDisposable {
   /** Whether the client sees writes from other processes. */
@@ -51,12 +52,13 @@ export async function connect(
   mode: OpenMode,
   manifests: readonly ReadManifest[] = [],
 ): Promise<Client> {
-  if (isServerUrl(address)) return serverClient(address, terminal);
+  if (isServerUrl(address)) return serverClient(address, terminal, mode);
   const store = await openFor(terminal, address, mode, manifests).catch((error: unknown) => {
     throw withLockAdvice(error, useUrlAdvice);
   });
   try {
     if (mode === "read") warnOfDrift(terminal, store);
+    if (mode === "read") warnOfDamage(terminal, store.diagnostics());
     const client = await clientOf(store);
     const close = async (): Promise<void> => {
       await client[Symbol.asyncDispose]();
@@ -69,12 +71,21 @@ export async function connect(
   }
 }
 
-async function serverClient(address: string, terminal: Terminal): Promise<Client> {
+/** Lists and watches leave damaged entries out. */
+function warnOfDamage(terminal: Terminal, { damaged }: Diagnostics): void {
+  const [first] = damaged;
+  if (first === undefined) return;
+  const others = damaged.length > 1 ? ` and ${damaged.length - 1} more` : "";
+  terminal.log(visible(`warning: ${first.where}${others} cannot be read: see engenho doctor`));
+}
+
+async function serverClient(address: string, terminal: Terminal, mode: OpenMode): Promise<Client> {
   const fetch = await connectToServer(address, terminal.environment);
   const served = await readServedStore(fetch).catch((error: unknown) => {
     // An older server has only the Kubernetes API, which is enough here.
     if (!BackendError.is(error, "unsupported")) throw error;
   });
+  if (mode === "read" && served !== undefined) warnOfDamage(terminal, served.diagnostics());
   const defaultNamespace = served?.capabilities.defaultNamespace ?? fallbackNamespace;
   return {
     seesExternalWrites: true,

@@ -38,6 +38,21 @@ test("a damaged entry is named at the start", async () => {
   expect(told).toMatch(/^warning: .*a\.envelope is damaged: .*apply or delete/m);
 });
 
+test.each(["apply", "delete"])(
+  "engenho %s repairs a damaged entry, and get warns of it",
+  async (verb) => {
+    const store = await storeWith(configMap("a") + configMap("b"));
+    await writeFile(join(store, "ConfigMap/default/a.envelope"), "");
+    expect(await engenho("get", "cm", "-o", "name", "-s", store)).toMatchObject({
+      printed: "configmap/b",
+      told: expect.stringContaining("a.envelope cannot be read"),
+    });
+    const file = await fileWith("a.yaml", configMap("a"));
+    expect(await engenho(verb, "-f", file, "-s", store)).toMatchObject({ status: 0 });
+    expect(await engenho("get", "cm", "-s", store)).toMatchObject({ status: 0, told: "" });
+  },
+);
+
 test("--kubeconfig writes a private file that stays, and the next run replaces it", async () => {
   const path = join(await temporaryDirectory(), "new directory", "config");
   const run = async (): Promise<string> => {

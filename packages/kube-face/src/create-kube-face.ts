@@ -68,6 +68,7 @@ export async function createKubeFace(
     if (server.listening) await new Promise((resolve) => server.close(resolve));
   };
   try {
+    await context.store.followAllKinds();
     await listen(server, port, host);
   } catch (error) {
     await close();

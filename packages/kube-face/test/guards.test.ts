@@ -90,6 +90,8 @@ test("over TLS, the API and the snapshot route require the token", async () => {
   expect(await statusOf(url, { authorization: "Bearer secret" }, tls.cert)).toBe(200);
   expect(await statusOf(url, { authorization: "bearer secret" }, tls.cert)).toBe(200);
   expect(await statusOf(url, { authorization: "Bearer SECRET" }, tls.cert)).toBe(401);
+  expect(await statusOf(`${face.url}/readyz`, {}, tls.cert)).toBe(200);
+  expect(await statusOf(`${face.url}/metrics`, {}, tls.cert)).toBe(401);
   const snapshot = `${face.url}/engenho/v1/snapshot`;
   expect(await statusOf(snapshot, {}, tls.cert)).toBe(401);
   expect(await statusOf(snapshot, { authorization: "Bearer secret" }, tls.cert)).toBe(200);

@@ -2,6 +2,7 @@
 
 import { IncomingMessage, ServerResponse } from "node:http";
 import { Socket } from "node:net";
+import { Writable } from "node:stream";
 import { BackendError, createInMemoryBackend } from "@engenho/sdk";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { watchObjects } from "../src/http/watch-objects.ts";
@@ -83,16 +84,19 @@ test("a kind that could not be read at first can be read later", async () => {
   expect((await send("GET", configMaps)).status).toBe(200);
 });
 
-/** A watch whose client reads nothing. */
-async function watchUnread(size: number) {
+/** A watch of `size` objects. By default its client reads nothing. */
+async function watchUnread(
+  size: number,
+  response: Writable = new ServerResponse(new IncomingMessage(new Socket())),
+  text = "x".repeat(1024 * 1024),
+) {
   const backend = await createInMemoryBackend({ defaultNamespace: "default" });
   const store = new ObjectStore(backend, false);
   const kind = builtInKind("ConfigMap");
   const cache = await store.cacheOf(kind);
-  await backend.apply("json", manifest(configMap("a", { text: "x".repeat(1024 * 1024) })));
+  await backend.apply("json", manifest(configMap("a", { text })));
   const object = await vi.waitUntil(() => cache.get({ namespace: "default", name: "a" }));
   vi.spyOn(cache, "values").mockReturnValue(Array.from({ length: size }, () => object).values());
-  const response = new ServerResponse(new IncomingMessage(new Socket()));
   onTestFinished(async () => {
     response.emit("close");
     await store.close();
@@ -118,6 +122,29 @@ test("an ended watch writes nothing more while its client is still reading", asy
 test("the initial state does not count towards the buffer limit", async () => {
   const { response } = await watchUnread(70);
   expect(response.destroyed).toBe(false);
+});
+
+test("the initial state is rendered only as fast as the client reads it", async () => {
+  const { response } = await watchUnread(70);
+  await new Promise(setImmediate);
+  expect(response.writableLength).toBeLessThan(2 * 1024 * 1024);
+});
+
+test("a long initial state lets other work run, and a change during it comes after it", async () => {
+  const output = new Writable({
+    write(line: Buffer, _, done) {
+      types.push((JSON.parse(line.toString()) as WatchedEvent).type);
+      // Each event takes a millisecond, as if it were large.
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
+      done();
+    },
+  });
+  const types: string[] = [];
+  const { change } = await watchUnread(100, output, "");
+  expect(types.length).toBeLessThan(100);
+  await change();
+  await expect.poll(() => types.at(-1)).toBe("DELETED");
+  expect(types.indexOf("DELETED")).toBe(100);
 });
 
 test("large changes shorten the history", async () => {

@@ -86,8 +86,8 @@ function kubeKind(
       const body = !isNamespaced && ref.namespace !== undefined ? withoutNamespace(json) : json;
       const query = { namespace, ...ref };
       const current = await api.send(pathOf(query));
-      const before =
-        current.status === 404 ? undefined : versionOf(checked(current, pathOf(query)));
+      const isAbsent = current.status === 404 || isDamaged(current);
+      const before = isAbsent ? undefined : versionOf(checked(current, pathOf(query)));
       const path = pathOf(query, {
         fieldManager: "engenho",
         force: "true",
@@ -120,6 +120,14 @@ function kubeKind(
       await requestJson(api, path, { method: "DELETE" });
     },
   };
+}
+
+/** An apply replaces an entry that cannot be read. */
+function isDamaged({ status, text }: KubeReply): boolean {
+  if (status !== 500 || !text.startsWith("{")) return false;
+  return (
+    (JSON.parse(text) as { details?: { storeCode?: string } }).details?.storeCode === "corrupt"
+  );
 }
 
 /** Returns text that changes when a write changes the object. A running Pod also gets a new resourceVersion with each status. */

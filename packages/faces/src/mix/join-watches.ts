@@ -17,7 +17,7 @@ interface Owner extends Pick<WatchedParts, "isPlaced" | "restored" | "ended" | "
 
 export async function joinWatches(
   parts: readonly StoreBackend[],
-  { signal, since, bufferLimit = defaultBufferLimit }: WatchOptions,
+  { signal, since, bufferLimit = defaultBufferLimit, skipDamaged }: WatchOptions,
   owner: Owner,
 ): Promise<Watch> {
   const known =
@@ -25,7 +25,11 @@ export async function joinWatches(
   const open = (cursors?: Cursors): Promise<ReadonlyMap<StoreBackend, Watch>> =>
     openAll(parts, (part) => {
       const from = cursors?.get(part);
-      const limits = { bufferLimit, ...(signal && { signal }) };
+      const limits = {
+        bufferLimit,
+        ...(signal && { signal }),
+        ...(skipDamaged && { skipDamaged }),
+      };
       return owner.watch(part, from ? { ...limits, since: from } : limits);
     });
   const abort = (): void => void watch.close();

@@ -12,6 +12,7 @@ export class ChangeLog {
   #bytes = 0;
   /** The lowest position from which a watch can resume. */
   #oldest: bigint;
+  #gaps: readonly { readonly from: bigint; readonly to: bigint }[] = [];
 
   /** @param start The position of the state that the first change applies to. */
   constructor(start: bigint) {
@@ -31,9 +32,22 @@ export class ChangeLog {
     }
   }
 
-  /** Returns the changes after a position, or undefined if some were dropped. If several changes share that position, as after a restore, the client may have received only some of them, so all are repeated. */
+  /**
+   * Notes that only the net effect of the changes between two positions is known. A client of
+   * another server may have seen an object there that is gone again.
+   */
+  addGap(from: bigint, to: bigint): void {
+    if (to - from < 2n) return;
+    this.#gaps = [...this.#gaps.filter((gap) => gap.to > this.#oldest), { from, to }];
+  }
+
+  /**
+   * Returns the changes after a position, or undefined if some are unknown. If several changes share
+   * that position, as after a restore, the client may have received only some, so all are repeated.
+   */
   since(position: bigint): readonly Change[] | undefined {
     if (position < this.#oldest) return undefined;
+    if (this.#gaps.some(({ from, to }) => from < position && position < to)) return undefined;
     const changes = this.#changes.filter((change) => change.position >= position);
     const isAlone = changes[0]?.position === position && changes[1]?.position !== position;
     return isAlone ? changes.slice(1) : changes;

@@ -5,7 +5,7 @@ import {
   type Resource,
   type Revision,
   type StoreBackend,
-  type Watch,
+  type WatchEvent,
 } from "@engenho/sdk";
 import { isObject, isSame, type JsonObject, parseJson, pick } from "../values/json.ts";
 import { objectAt, textAt } from "../values/read.ts";
@@ -18,10 +18,9 @@ import {
   type ObjectKey,
 } from "./cached-object.ts";
 import { ChangeLog } from "./change-log.ts";
+import { KindFeed } from "./kind-feed.ts";
 import { LivePoller } from "./live-poller.ts";
 
-/** The delay before a failed watch is reopened. */
-const retryMs = 1_000;
 /** How long a write waits for its watch event. After that the response is still correct, but reads may lag. */
 const eventMs = 5_000;
 /** The number of concurrent `live()` calls in one refresh. */
@@ -57,20 +56,20 @@ export class KindCache {
   #latest = BigInt(Date.now()) * 1_000n;
   /** The last state that was listed. The pages of a list share it. */
   #sorted: SortedState | undefined;
+  /** The current state in list order, if it has been listed since the last change. */
+  #current: readonly CachedObject[] | undefined;
   /** Numbers the `live()` calls, so that a slow response cannot overwrite a newer one. */
   #liveCalls = 0;
   readonly #liveCallOf = new WeakMap<JsonObject, number>();
   readonly #poller = new LivePoller((isDue) => this.refresh([...this.values()].filter(isDue)));
-  #failure: unknown;
-  #isClosed = false;
-  #watch: Watch | undefined;
-  #retry: NodeJS.Timeout | undefined;
-  /** Settles with the current attempt to load the kind. */
-  #loaded = newAttempt();
+  /** Clients keep seeing the previous state until a replay is complete. */
+  #replay: Map<string, CachedObject> | undefined;
+  readonly #feed: KindFeed | undefined;
   readonly #store: StoreBackend | undefined;
   readonly #kind: CachedKind;
   readonly #bootstrap: ReadonlyMap<string, CachedObject>;
-  readonly #hasPositions: boolean;
+  /** Whether resourceVersions are the store's positions, which all its servers share. */
+  readonly hasPositions: boolean;
 
   /** @param store Undefined if the store does not support the kind. */
   constructor(store: StoreBackend | undefined, kind: CachedKind) {
@@ -78,16 +77,25 @@ export class KindCache {
     this.#kind = kind;
     this.#bootstrap = bootstrapOf(kind);
     // The live view of a managed object changes without a new position in the store.
-    this.#hasPositions =
+    this.hasPositions =
       store?.capabilities.position === true && kind.managementIn(undefined) === undefined;
-    if (store === undefined) this.#replaceAll(this.#bootstrap);
-    else void this.#follow(store);
+    this.#feed =
+      store &&
+      new KindFeed(store, kind.kind, {
+        read: (event) => this.#read(event),
+        reach: (position) => this.#reach(position),
+      });
+    if (store === undefined) this.#replaceAll(this.#bootstrap, undefined);
   }
 
   /** Resolves when the kind is loaded. @throws BackendError While the store cannot be watched. */
   async ready(): Promise<void> {
-    await this.#loaded.promise;
-    if (this.#failure !== undefined) throw this.#failure;
+    await this.#feed?.ready();
+  }
+
+  /** Resolves when the cache has every change that a read of the store would show now. @throws BackendError */
+  async catchUp(): Promise<void> {
+    await this.#feed?.catchUp();
   }
 
   /** The resourceVersion of the current state. */
@@ -116,6 +124,8 @@ export class KindCache {
   /** Returns the objects as they were at a resourceVersion, in list order, or undefined if it is too old or in the future. */
   stateAt(resourceVersion: bigint): readonly CachedObject[] | undefined {
     if (this.#sorted?.resourceVersion === resourceVersion) return this.#sorted.objects;
+    // Writes of other kinds move the position too, and must not make a large kind sort again.
+    if (resourceVersion === this.#latest && this.#current !== undefined) return this.#current;
     const changes = resourceVersion === this.#latest ? [] : this.changesSince(resourceVersion);
     if (changes === undefined) return undefined;
     const state = new Map(this.#objects);
@@ -126,6 +136,7 @@ export class KindCache {
     }
     const objects = [...state].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, object]) => object);
     this.#sorted = { resourceVersion, objects };
+    if (resourceVersion === this.#latest) this.#current = objects;
     return objects;
   }
 
@@ -194,61 +205,42 @@ export class KindCache {
   }
 
   async close(): Promise<void> {
-    this.#isClosed = true;
-    clearTimeout(this.#retry);
-    this.#loaded.reject(new BackendError("closed", "the API is closed"));
-    await this.#watch?.close();
+    await this.#feed?.close();
   }
 
-  async #follow(store: StoreBackend): Promise<void> {
-    try {
-      this.#watch = await store.watch(this.#kind.kind, undefined, "json", { bufferLimit: 65_536 });
-      if (this.#isClosed) await this.#watch.close();
-      await this.#consume(this.#watch);
-      if (!this.#isClosed) throw new BackendError("closed", "the store is closed");
-    } catch (error) {
-      if (this.#isClosed) return;
-      this.#failure = error;
-      this.#loaded.reject(error);
-      // A closed store stays closed, so requests should fail at once.
-      if (BackendError.is(error, "closed")) return;
-      if (this.#log === undefined) this.#loaded = newAttempt();
-      this.#retry = setTimeout(() => void this.#follow(store), retryMs).unref();
+  async #read(event: WatchEvent): Promise<void> {
+    if (event.type === "reset") {
+      this.#replay = new Map(this.#bootstrap);
+      return;
     }
+    if (event.type === "bookmark") {
+      if (this.#replay === undefined) this.#reach(event.position);
+      else this.#replaceAll(this.#replay, this.#positionOf(event));
+      this.#replay = undefined;
+      return;
+    }
+    let object = this.#parse(event.resource);
+    // The first load skips live views: requests read only those that they need.
+    if (object?.management !== undefined && this.#log !== undefined) {
+      object = await this.#withLive(object, event.type === "deleted");
+    }
+    if (this.#replay !== undefined) {
+      if (object !== undefined) this.#replay.set(cacheKey(object), object);
+      return;
+    }
+    this.#reach(event.position);
+    if (object === undefined) return;
+    if (event.type === "deleted") this.#removeStored(object);
+    else this.#put(object);
   }
 
-  async #consume(watch: Watch): Promise<void> {
-    // Clients keep seeing the previous state until a replay is complete.
-    let replay: Map<string, CachedObject> | undefined = new Map(this.#bootstrap);
-    for await (const event of watch) {
-      if (event.type === "reset") {
-        replay = new Map(this.#bootstrap);
-        continue;
-      }
-      if (event.type === "bookmark") {
-        this.#latest = this.#positionOf(event) ?? this.#latest;
-        if (replay !== undefined) this.#replaceAll(replay);
-        replay = undefined;
-        continue;
-      }
-      let object = this.#parse(event.resource);
-      // The first load skips live views: requests read only those that they need.
-      if (object?.management !== undefined && this.#log !== undefined) {
-        object = await this.#withLive(object, event.type === "deleted");
-      }
-      if (replay !== undefined) {
-        if (object !== undefined) replay.set(cacheKey(object), object);
-        continue;
-      }
-      this.#latest = this.#positionOf(event) ?? this.#latest;
-      if (object === undefined) continue;
-      if (event.type === "deleted") this.#removeStored(object);
-      else this.#put(object);
-    }
+  #reach(position: string | undefined): void {
+    if (!this.hasPositions || position === undefined || BigInt(position) <= this.#latest) return;
+    this.#latest = BigInt(position);
   }
 
   #positionOf({ position }: Pick<Resource, "position">): bigint | undefined {
-    return this.#hasPositions && position !== undefined ? BigInt(position) : undefined;
+    return this.hasPositions && position !== undefined ? BigInt(position) : undefined;
   }
 
   /** Returns undefined for a resource that is not a JSON object, such as a Nomad job in HCL. */
@@ -298,7 +290,10 @@ export class KindCache {
   }
 
   /** Records the differences from the cached state as changes. */
-  #replaceAll(state: ReadonlyMap<string, CachedObject>): void {
+  #replaceAll(state: ReadonlyMap<string, CachedObject>, position: bigint | undefined): void {
+    const previous = this.#latest;
+    this.#latest = position ?? previous;
+    this.#sorted = undefined;
     for (const [key, object] of this.#objects) if (!state.has(key)) this.#remove(object);
     for (const [key, object] of state) {
       const known = this.#objects.get(key);
@@ -306,9 +301,9 @@ export class KindCache {
         object.resourceVersion !== undefined && object.resourceVersion !== known?.resourceVersion;
       if (known?.revision !== object.revision || hasNewPosition) this.#put(object);
     }
-    this.#failure = undefined;
-    this.#log ??= new ChangeLog(this.#latest);
-    this.#loaded.resolve();
+    // A position that goes back means that the system was restored, and the logged changes are lost.
+    if (this.#log === undefined || this.#latest < previous) this.#log = new ChangeLog(this.#latest);
+    else if (position !== undefined) this.#log.addGap(previous, position);
   }
 
   #removeStored(object: CachedObject): void {
@@ -321,13 +316,15 @@ export class KindCache {
   }
 
   #nextPosition(): bigint {
-    return this.#hasPositions ? this.#latest : ++this.#latest;
+    return this.hasPositions ? this.#latest : ++this.#latest;
   }
 
   #put(changed: CachedObject): void {
     const before = this.get(changed);
     const position = this.#nextPosition();
-    const resourceVersion = this.#hasPositions ? (changed.resourceVersion ?? position) : position;
+    // An object that is only made up needs the same version on every server, whenever that started.
+    const fallback = this.#log === undefined && position > 1n ? 1n : position;
+    const resourceVersion = this.hasPositions ? (changed.resourceVersion ?? fallback) : position;
     const manifestVersion =
       before?.revision === changed.revision ? before.manifestVersion : resourceVersion;
     const object = { ...changed, resourceVersion, manifestVersion };
@@ -347,6 +344,7 @@ export class KindCache {
     const change = { ...fields, bytes: this.#sizes.get(fields.object.stored) ?? 0 };
     // Several changes can share one position, as those of a restore do.
     if (this.#sorted?.resourceVersion === change.position) this.#sorted = undefined;
+    this.#current = undefined;
     this.#log?.add(change);
     for (const listener of this.#listeners) listener(change);
   }
@@ -370,11 +368,4 @@ function bootstrapOf({ kind, bootstrap }: CachedKind): ReadonlyMap<string, Cache
     return { ref, revision: notStored, stored, namespace, name, resourceVersion: undefined };
   });
   return new Map(objects.map((object) => [cacheKey(object), object]));
-}
-
-/** The rejection is marked as handled, because no request may be waiting when a load fails. */
-function newAttempt(): PromiseWithResolvers<void> {
-  const attempt = Promise.withResolvers<void>();
-  attempt.promise.catch(() => {});
-  return attempt;
 }

@@ -1,20 +1,28 @@
 /** Makes up cluster IPs and node ports for Services. Nothing listens there, but controllers and tables expect them. */
 
-import { createHash } from "node:crypto";
-import { isObject, type JsonObject, plainText } from "../values/json.ts";
-import { at, listAt, objectAt, textAt } from "../values/read.ts";
+import { derivedClusterIp, derivedNodePort } from "@engenho/sdk/internal";
+import { isObject, type Json, type JsonObject, plainText } from "../values/json.ts";
+import { at, listAt, objectAt } from "../values/read.ts";
 
-/** Adds a cluster IP and node ports. They are derived from the Service's name, so they need not be stored. */
-export function allocate(service: JsonObject): JsonObject {
+/**
+ * Adds the cluster IP and the node ports that are derived from the Service's name. A write stores
+ * others if those are taken, so most manifests stay free of them and fit any cluster.
+ *
+ * @param stored The Service before its empty fields were dropped.
+ */
+export function allocate(service: JsonObject, stored: JsonObject): JsonObject {
   const spec = objectAt(service, "spec");
   const { type } = spec;
   if (type === "ExternalName" || typeof type !== "string") return service;
   const key = `${plainText(at(service, "metadata", "namespace"))}/${plainText(at(service, "metadata", "name"))}`;
-  const clusterIP = spec["clusterIP"] ?? clusterAddress(key);
-  const needsPorts = type === "NodePort" || type === "LoadBalancer";
-  const ports = listAt(spec, "ports").map((port) =>
-    needsPorts && isObject(port)
-      ? { nodePort: nodePort(`${key}/${plainText(port["port"])}`), ...port }
+  const clusterIP = spec["clusterIP"] ?? derivedClusterIp(key);
+  // Earlier releases showed node ports despite `allocateLoadBalancerNodePorts: false`, and such a
+  // Service keeps them. So a port without one is stored with 0.
+  const hasNone = (index: number): boolean =>
+    !allocatesNodePorts(spec) && at(listAt(stored, "spec", "ports")[index], "nodePort") === 0;
+  const ports = listAt(spec, "ports").map((port, index) =>
+    mayHaveNodePorts(spec) && isObject(port) && !hasNone(index)
+      ? { nodePort: derivedNodePort(`${key}/${plainText(port["port"])}`), ...port }
       : port,
   );
   const addresses = {
@@ -29,33 +37,12 @@ export function allocate(service: JsonObject): JsonObject {
   };
 }
 
-function hashOf(text: string): number {
-  return createHash("sha256").update(text).digest().readUInt32BE();
+export function mayHaveNodePorts(spec: Json | undefined): boolean {
+  return at(spec, "type") === "NodePort" || at(spec, "type") === "LoadBalancer";
 }
 
-/** An address in 10.96.0.0/12, the usual service range. */
-function clusterAddress(key: string): string {
-  const number = hashOf(key);
-  const second = 96 + (number % 16);
-  const third = (number >> 4) & 255;
-  const fourth = (number >> 12) & 255;
-  return `10.${second}.${third}.${1 + (fourth % 254)}`;
-}
-
-/** From 30000 to 32767. */
-function nodePort(key: string): number {
-  return 30_000 + (hashOf(key) % 2_768);
-}
-
-/** A Service keeps its cluster IP when it is replaced by a manifest that has none. */
-export function keepAddress(service: JsonObject, before: JsonObject | undefined): JsonObject {
-  const spec = objectAt(service, "spec");
-  const clusterIP = at(before, "spec", "clusterIP");
-  if (
-    clusterIP === undefined ||
-    textAt(spec, "clusterIP") !== undefined ||
-    spec["type"] === "ExternalName"
-  )
-    return service;
-  return { ...service, spec: { ...spec, clusterIP } };
+export function allocatesNodePorts(spec: Json | undefined): boolean {
+  const isDeclined =
+    at(spec, "type") === "LoadBalancer" && at(spec, "allocateLoadBalancerNodePorts") === false;
+  return mayHaveNodePorts(spec) && !isDeclined;
 }

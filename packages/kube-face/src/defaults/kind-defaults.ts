@@ -4,7 +4,6 @@ import { defaultNames } from "../kinds/established.ts";
 import type { Kind } from "../kinds/kind.ts";
 import { isObject, type Json, type JsonObject, plainText } from "../values/json.ts";
 import { at, listAt, objectAt, textAt } from "../values/read.ts";
-import { allocate } from "./allocate.ts";
 import { jobSpec, withTypeDefaults } from "./type-defaults.ts";
 
 const pending = { status: { phase: "Pending" } };
@@ -71,7 +70,6 @@ export const serverDefaults: Defaults = {
   Namespace: withPhase,
   Node: nodeDefaults,
   Pod: admitPod,
-  Service: allocate,
   Job: jobDefaults,
   PersistentVolumeClaim: (claim) => protectedBy("kubernetes.io/pvc-protection", claim),
   PersistentVolume: (volume) => protectedBy("kubernetes.io/pv-protection", volume),

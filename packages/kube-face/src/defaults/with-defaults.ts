@@ -5,6 +5,7 @@ import { schemaOf, withCustomDefaults } from "../schema/custom-schema.ts";
 import { type Field, jsonFieldsOf, typeName } from "../schema/schema.ts";
 import { isList, isObject, type Json, type JsonObject, mapValues } from "../values/json.ts";
 import { canonicalQuantity } from "../values/quantity.ts";
+import { allocate } from "./allocate.ts";
 import { decodingDefaults, emptyParts, serverDefaults } from "./kind-defaults.ts";
 import { withTypeDefaults } from "./type-defaults.ts";
 
@@ -17,6 +18,7 @@ export function withDecodingDefaults(kind: Kind, object: JsonObject): JsonObject
 export function withDefaults(kind: Kind, object: JsonObject): JsonObject {
   if (kind.custom !== undefined) return withCustomDefaults(object, schemaOf(kind));
   const decoded = withDecodingDefaults(kind, { ...emptyParts(kind), ...object });
+  if (kind.kind === "Service") return allocate(decoded, object);
   return serverDefaults[kind.kind]?.(decoded) ?? decoded;
 }
 

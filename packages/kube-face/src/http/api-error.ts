@@ -55,9 +55,14 @@ export function conflict(kind: Kind, name: string, why: string = modified): ApiE
   return new ApiError(409, "Conflict", message, detailsOf(kind, name));
 }
 
-export function forbidden(kind: Kind, name: string, why: string): ApiError {
+export function forbidden(
+  kind: Kind,
+  name: string,
+  why: string,
+  causes?: readonly JsonObject[],
+): ApiError {
   const message = `${qualifiedName(kind)} "${name}" is forbidden: ${why}`;
-  return new ApiError(403, "Forbidden", message, detailsOf(kind, name));
+  return new ApiError(403, "Forbidden", message, { ...detailsOf(kind, name), causes });
 }
 
 export function badRequest(message: string): ApiError {
@@ -149,6 +154,7 @@ const statusByStoreCode: Readonly<
   locked: [503, "ServiceUnavailable"],
   closed: [503, "ServiceUnavailable"],
   timeout: [504, "Timeout"],
+  aborted: [504, "Timeout"],
 };
 
 /** Converts anything that was thrown into an API error. */

@@ -1,7 +1,8 @@
 /** Handles DELETE of one object or of a collection. */
 
 import type { CachedObject, ObjectKey } from "../cache/cached-object.ts";
-import { isBuiltIn, type Kind } from "../kinds/kind.ts";
+import { apiVersionOf, isBuiltIn, type Kind } from "../kinds/kind.ts";
+import { damageOf } from "../resources/damage.ts";
 import { deleteObject } from "../resources/delete-object.ts";
 import {
   checkPreconditions,
@@ -104,7 +105,15 @@ export async function deleteByName(
   key: ObjectKey,
   options: RequestedDeletion,
 ): Promise<{ readonly isGone: boolean; readonly object: JsonObject }> {
-  const found = await readObject(context.store, kind, key);
+  const { store } = context;
+  const hasPreconditions = Object.keys(options.preconditions ?? {}).length > 0;
+  if (!hasPreconditions && (await damageOf(store, kind, key)) !== undefined) {
+    if (!options.isDryRun) await store.backend.delete(await store.referenceOf(kind, key));
+    await (await store.cacheOf(kind)).catchUp();
+    const metadata = { name: key.name, namespace: key.namespace };
+    return { isGone: true, object: { apiVersion: apiVersionOf(kind), kind: kind.kind, metadata } };
+  }
+  const found = await readObject(store, kind, key);
   if (found === undefined) throw notFound(kind, key.name);
   const { isGone, object } = await deleteFound(context, kind, found, options);
   if (object === undefined) throw notFound(kind, key.name);

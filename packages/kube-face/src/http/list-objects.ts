@@ -6,6 +6,7 @@ import { selectorOf } from "../resources/selectors.ts";
 import { shownObject } from "../resources/shown-object.ts";
 import type { JsonObject } from "../values/json.ts";
 import { ApiError, badRequest } from "./api-error.ts";
+import { awaitVersion } from "./future-version.ts";
 import type { Target } from "./target.ts";
 
 export interface Selection {
@@ -61,6 +62,7 @@ export async function listObjects(
   const limit = limitOf(query);
   const requested = requestedStart(query);
   if (requested === undefined) await refreshSelection(cache, selection);
+  else await awaitVersion(cache, requested.resourceVersion);
   const { resourceVersion, after } = requested ?? { resourceVersion: cache.latest, after: "" };
   const state = cache.stateAt(resourceVersion);
   if (state === undefined) {

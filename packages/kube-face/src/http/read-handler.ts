@@ -1,6 +1,9 @@
 /** Handles GET: one object, a list, or a watch. */
 
+import type { KindCache } from "../cache/kind-cache.ts";
 import { isBuiltIn } from "../kinds/kind.ts";
+import { damageOf, damageWarnings } from "../resources/damage.ts";
+import { definitionKind } from "../resources/object-store.ts";
 import { readObject } from "../resources/read-object.ts";
 import { scaleOf } from "../resources/scale.ts";
 import { shownObject } from "../resources/shown-object.ts";
@@ -12,45 +15,66 @@ import {
   isTrue,
   jsonResponse,
 } from "./exchange.ts";
+import { awaitVersion, requestedVersion } from "./future-version.ts";
 import { listObjects, refreshSelection, selectionOf } from "./list-objects.ts";
 import { renderingOf, renderList, renderObject } from "./render.ts";
-import type { Target } from "./target.ts";
+import { isWatch, type Target } from "./target.ts";
 import { watchObjects } from "./watch-objects.ts";
 
 const endpointsWarning =
   "v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice";
 
 export async function handleRead(
-  { store, controllers }: ApiContext,
+  context: ApiContext,
   target: Target,
   request: ApiRequest,
 ): Promise<ApiResponse> {
+  const { store } = context;
   const { kind, namespace, name, subresource } = target;
   const { query } = request;
-  const rendering = renderingOf(kind, request);
   const cache = await store.cacheOf(kind);
-  if (target.isWatch || isTrue(query, "watch")) {
-    const selection = selectionOf(target, query);
-    await refreshSelection(cache, selection);
-    const isPolled = store.backend.live !== undefined;
-    return {
-      code: 200,
-      contentType: "application/json",
-      body(output) {
-        controllers.noteWatch(request.header("user-agent"), output);
-        watchObjects(cache, { query, rendering, selection, isPolled }, output);
-      },
-    };
-  }
+  if (isWatch(target, query)) return handleWatch(context, cache, target, request);
+  await awaitVersion(cache, requestedVersion(query));
+  const rendering = renderingOf(kind, request);
   const warnings = isBuiltIn(kind, "Endpoints") ? [endpointsWarning] : [];
   if (name === undefined) {
     const { objects, metadata } = await listObjects(cache, target, query);
     const items = objects.map((object) => shownObject(kind, object));
+    warnings.push(...(await damageWarnings(store, kind, namespace)));
     return jsonResponse(200, renderList(rendering, items, metadata), warnings);
   }
-  const found = await readObject(store, kind, { namespace, name });
+  const key = { namespace, name };
+  // kubectl gives up if it cannot read the object first. After a 404 it sends the whole manifest.
+  const isApply = request.header("kubectl-command") === "kubectl apply";
+  if (isApply && (await damageOf(store, kind, key)) !== undefined) throw notFound(kind, name);
+  const found = await readObject(store, kind, key);
   if (found === undefined) throw notFound(kind, name);
   const object = shownObject(kind, found);
   const body = subresource === "scale" ? scaleOf(kind, object) : object;
   return jsonResponse(200, renderObject(rendering, body), warnings);
+}
+
+async function handleWatch(
+  { store, controllers }: ApiContext,
+  cache: KindCache,
+  target: Target,
+  request: ApiRequest,
+): Promise<ApiResponse> {
+  const { kind } = target;
+  const { query } = request;
+  const rendering = renderingOf(kind, request);
+  const selection = selectionOf(target, query);
+  if (isTrue(query, "sendInitialEvents")) await awaitVersion(cache, requestedVersion(query));
+  await refreshSelection(cache, selection);
+  const isPolled = store.backend.live !== undefined;
+  const hasDefinition = kind.definition !== undefined && store.simulates(definitionKind);
+  const definitions = hasDefinition ? await store.cacheOf(definitionKind) : undefined;
+  return {
+    code: 200,
+    contentType: "application/json",
+    body(output) {
+      controllers.noteWatch(request.header("user-agent"), output);
+      watchObjects(cache, { query, rendering, selection, isPolled, definitions }, output);
+    },
+  };
 }

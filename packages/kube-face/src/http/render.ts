@@ -43,7 +43,12 @@ export function renderList(
     // kube-apiserver leaves the type out of the items of a built-in kind.
     const listed =
       kind.custom === undefined ? items.map((item) => omit(item, "apiVersion", "kind")) : items;
-    return { kind: `${kind.kind}List`, apiVersion: apiVersionOf(kind), metadata, items: listed };
+    return {
+      kind: kind.listKind ?? `${kind.kind}List`,
+      apiVersion: apiVersionOf(kind),
+      metadata,
+      items: listed,
+    };
   }
   const list = { kind: "PartialObjectMetadataList", apiVersion: "meta.k8s.io/v1" };
   return { ...list, metadata, items: items.map(metadataOf) };

@@ -1,11 +1,9 @@
 /** Sends each request to its handler. */
 
 import type { IncomingMessage } from "node:http";
-import { builtInKinds } from "../kinds/built-in-kinds.ts";
 import { aggregatedDiscovery, aggregatedType, discoveryAt } from "../kinds/discovery.ts";
-import { apiVersionOf, type Kind } from "../kinds/kind.ts";
 import { openApiAt } from "../kinds/open-api.ts";
-import { ApiError, noPath, notAllowed, toApiError, unknownPath } from "./api-error.ts";
+import { noPath, notAllowed, toApiError, unknownPath } from "./api-error.ts";
 import { handleDelete } from "./delete-handler.ts";
 import {
   type ApiContext,
@@ -17,10 +15,11 @@ import {
 import { handleLog, isLog } from "./log-handler.ts";
 import { handleRead } from "./read-handler.ts";
 import { RequestRecord } from "./request-record.ts";
+import { resolveTarget } from "./resolve-target.ts";
 import { reviewAt } from "./reviews.ts";
 import { handleStoreRoute, storeRoutes } from "./store-routes.ts";
 import { checkSubresource, handleAction, isAction } from "./subresource-handler.ts";
-import { parsePath, type ResourcePath, type Target, targetOf } from "./target.ts";
+import { parsePath, type Target } from "./target.ts";
 import { handleWrite } from "./write-handler.ts";
 
 /** The Kubernetes release whose API this server has. Clients compare it with their own version. */
@@ -90,14 +89,12 @@ async function dispatch(
   }
   const resource = parsePath(path);
   if (resource === undefined) return describeApi(context, request);
-  // Each step costs more than the one before: a fixed list, the cached definitions, then a call to the backend.
-  const target =
-    targetOf(resource, builtInKinds) ??
-    targetOf(resource, await store.kinds()) ??
-    targetOf(resource, await store.discover());
-  if (target === undefined) throw unknownResource(resource, await store.kinds());
+  const target = await resolveTarget(store, resource, request);
   record.resolved(target, request);
-  return handleObjects(context, target, request);
+  const response = await handleObjects(context, target, request);
+  const { deprecation } = target.kind;
+  if (deprecation === undefined) return response;
+  return { ...response, warnings: [deprecation, ...(response.warnings ?? [])] };
 }
 
 function handleObjects(
@@ -122,16 +119,13 @@ function handleObjects(
   }
 }
 
-function unknownResource({ plural, apiVersion }: ResourcePath, kinds: readonly Kind[]): ApiError {
-  const versions = kinds.filter((kind) => kind.plural === plural).map(apiVersionOf);
-  if (versions.length === 0 || versions.includes(apiVersion)) return unknownPath();
-  const message = `${plural} are not served in ${apiVersion}; use apiVersion ${versions.join(" or ")}`;
-  return new ApiError(404, "NotFound", message);
-}
-
 async function describeApi({ store }: ApiContext, request: ApiRequest): Promise<ApiResponse> {
   const { path } = request;
   if (path === "/openapi/v2") {
+    if (request.header("accept")?.includes("protobuf") !== true) {
+      const info = { title: "engenho", version: version.gitVersion };
+      return jsonResponse(200, { swagger: "2.0", info, paths: {}, definitions: {} });
+    }
     // An empty protobuf document. Go's clients cannot parse the content type that they request, which contains an `@`.
     return { code: 200, body: "", contentType: "application/octet-stream" };
   }

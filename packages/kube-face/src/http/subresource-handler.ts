@@ -96,6 +96,7 @@ async function bindPod(
   if (name === undefined || nodeName === undefined) {
     throw badRequest("a binding requires metadata.name and target.name");
   }
+  await store.catchUp(kind);
   await writeObject(store, {
     kind,
     namespace,

@@ -3,19 +3,21 @@
 import type { Writable } from "node:stream";
 import type { CachedObject, Change } from "../cache/cached-object.ts";
 import type { KindCache } from "../cache/kind-cache.ts";
-import { apiVersionOf } from "../kinds/kind.ts";
+import { apiVersionOf, type Kind } from "../kinds/kind.ts";
 import { shownObject } from "../resources/shown-object.ts";
-import type { JsonObject } from "../values/json.ts";
-import { ApiError } from "./api-error.ts";
+import { isSame, type JsonObject } from "../values/json.ts";
+import { ApiError, toApiError } from "./api-error.ts";
+import { EventWriter, type WatchEvent } from "./event-writer.ts";
 import { isTrue } from "./exchange.ts";
+import { awaitVersion, requestedVersion } from "./future-version.ts";
 import type { Selection } from "./list-objects.ts";
 import { type Rendering, renderObject } from "./render.ts";
 
 const bookmarkMs = 60_000;
 const defaultTimeoutSeconds = 1_800;
 const maxTimeoutSeconds = 86_400;
-/** A client that falls this far behind is disconnected. The initial state does not count. */
-const maxBufferedBytes = 64 * 1024 * 1024;
+/** The memory that a waiting change takes besides its manifest. */
+const changeOverheadBytes = 512;
 
 export interface WatchRequest {
   readonly query: URLSearchParams;
@@ -23,64 +25,114 @@ export interface WatchRequest {
   readonly selection: Selection;
   /** Whether the backend has a live view that can change without a watch event. */
   readonly isPolled: boolean;
+  /** The stored definitions, if one of them declares the kind. */
+  readonly definitions?: KindCache | undefined;
 }
 
 export function watchObjects(cache: KindCache, request: WatchRequest, output: Writable): void {
   // The client left while the cache was loading, so no close event will come.
   if (output.destroyed) return;
-  const { query, rendering, selection } = request;
-  const { kind } = rendering;
-  let bufferLimit = Number.POSITIVE_INFINITY;
-  const send = (type: string, object: JsonObject): void => {
-    // A stream that has ended stays open until a slow client has read the rest.
-    if (output.writableEnded || output.destroyed) return;
-    output.write(`${JSON.stringify({ type, object })}\n`);
-    if (output.writableLength > bufferLimit) output.destroy();
-  };
-  const sendObject = (type: string, object: CachedObject): void =>
-    send(type, renderObject(rendering, shownObject(kind, object)));
-  const sendBookmark = (extra: JsonObject = {}): void => {
-    const metadata = { resourceVersion: String(cache.latest), ...extra };
-    const bookmark = { kind: kind.kind, apiVersion: apiVersionOf(kind), metadata };
-    send("BOOKMARK", rendering.form === "metadata" ? renderObject(rendering, bookmark) : bookmark);
-  };
-  const sendChange = ({ type, object, before }: Change): void => {
-    const wasSelected = before !== undefined && selection.matches(before);
-    if (type === "DELETED") {
-      if (wasSelected) sendObject("DELETED", object);
-    } else if (selection.matches(object)) {
-      sendObject(wasSelected ? "MODIFIED" : "ADDED", object);
-    } else if (wasSelected) {
-      // The object left the selection, which looks like a deletion to this client.
-      sendObject("DELETED", { ...before, resourceVersion: object.resourceVersion });
-    }
-  };
+  const { query, rendering, selection, definitions } = request;
+  const writer = new EventWriter(output);
+  const cleanups: (() => void)[] = [];
+  output.once("close", () => {
+    for (const cleanup of cleanups) cleanup();
+  });
 
-  const version = query.get("resourceVersion") ?? "";
-  const since = /^\d+$/.test(version) ? BigInt(version) : 0n;
+  const after = sendStart(cache, request, writer);
+  const sendChange = (change: Change): void => {
+    if (change.position <= after || !selection.isInScope(change.object)) return;
+    writer.add(changeEvents([change], request), change.bytes + changeOverheadBytes);
+  };
+  cleanups.push(cache.listen(sendChange));
+
+  const seconds = Number(query.get("timeoutSeconds")) || defaultTimeoutSeconds;
+  const timeout = setTimeout(() => writer.end(), Math.min(seconds, maxTimeoutSeconds) * 1_000);
+  cleanups.push(() => clearTimeout(timeout));
+  if (isTrue(query, "allowWatchBookmarks")) {
+    const sendBookmark = async (): Promise<void> => {
+      // A recent position lets the client continue on a server that started later.
+      if (cache.hasPositions) await cache.catchUp().catch(() => {});
+      if (cache.latest >= after) writer.add([bookmark(rendering, cache.latest)]);
+    };
+    const bookmarks = setInterval(() => void sendBookmark(), bookmarkMs);
+    cleanups.push(() => clearInterval(bookmarks));
+  }
+  if (request.isPolled) cleanups.push(cache.poll(selection.isInScope));
+  if (definitions !== undefined) {
+    // As in a cluster, the client has to watch again, and then gets the new schema or a 404.
+    const endIfRedefined = (): void => {
+      if (isRedefined(rendering.kind, definitions)) writer.end();
+    };
+    cleanups.push(definitions.listen(endIfRedefined));
+    endIfRedefined();
+  }
+}
+
+/** Sends the current state or the missed changes. Returns the position up to which later changes are left out. */
+function sendStart(cache: KindCache, request: WatchRequest, writer: EventWriter): bigint {
+  const { query, rendering } = request;
+  const fail = (error: unknown): void => {
+    writer.add([{ type: "ERROR", object: toApiError(error).status }]);
+    writer.end();
+  };
+  const since = requestedVersion(query);
   const wantsInitialEvents = isTrue(query, "sendInitialEvents");
   if (wantsInitialEvents || (since === 0n && !query.has("sendInitialEvents"))) {
-    for (const object of cache.values()) if (selection.matches(object)) sendObject("ADDED", object);
-    if (wantsInitialEvents) sendBookmark({ annotations: { "k8s.io/initial-events-end": "true" } });
+    const end = bookmark(rendering, cache.latest, { "k8s.io/initial-events-end": "true" });
+    writer.add(stateEvents([...cache.values()], request));
+    if (wantsInitialEvents) writer.add([end]);
+  } else if (cache.hasPositions && since > cache.latest) {
+    awaitVersion(cache, since).catch(fail);
+    return since;
   } else if (since > 0n) {
     const missed = cache.changesSince(since);
-    if (missed === undefined) {
-      const message = `too old resource version: ${since} (${cache.latest})`;
-      send("ERROR", new ApiError(410, "Expired", message).status);
-      output.end();
-      return;
-    }
-    for (const change of missed) sendChange(change);
+    if (missed !== undefined) writer.add(changeEvents(missed, request));
+    else fail(new ApiError(410, "Expired", `too old resource version: ${since} (${cache.latest})`));
   }
+  return -1n;
+}
 
-  bufferLimit = output.writableLength + maxBufferedBytes;
-  output.once("close", cache.listen(sendChange));
-  const seconds = Number(query.get("timeoutSeconds")) || defaultTimeoutSeconds;
-  const timeout = setTimeout(() => output.end(), Math.min(seconds, maxTimeoutSeconds) * 1_000);
-  output.once("close", () => clearTimeout(timeout));
-  if (isTrue(query, "allowWatchBookmarks")) {
-    const bookmarks = setInterval(() => sendBookmark(), bookmarkMs);
-    output.once("close", () => clearInterval(bookmarks));
+function* stateEvents(
+  objects: readonly CachedObject[],
+  { rendering, selection }: WatchRequest,
+): Generator<WatchEvent> {
+  for (const object of objects)
+    if (selection.matches(object)) yield event("ADDED", rendering, object);
+}
+
+function* changeEvents(
+  changes: readonly Change[],
+  { rendering, selection }: WatchRequest,
+): Generator<WatchEvent> {
+  for (const { type, object, before } of changes) {
+    const wasSelected = before !== undefined && selection.matches(before);
+    if (type === "DELETED") {
+      if (wasSelected) yield event("DELETED", rendering, object);
+    } else if (selection.matches(object)) {
+      yield event(wasSelected ? "MODIFIED" : "ADDED", rendering, object);
+    } else if (wasSelected) {
+      // The object left the selection, which looks like a deletion to this client.
+      yield event("DELETED", rendering, { ...before, resourceVersion: object.resourceVersion });
+    }
   }
-  if (request.isPolled) output.once("close", cache.poll(selection.isInScope));
+}
+
+function event(type: string, rendering: Rendering, object: CachedObject): WatchEvent {
+  return { type, object: renderObject(rendering, shownObject(rendering.kind, object)) };
+}
+
+function bookmark(rendering: Rendering, position: bigint, annotations?: JsonObject): WatchEvent {
+  const { kind, form } = rendering;
+  const metadata = { resourceVersion: String(position), annotations };
+  const object = { kind: kind.kind, apiVersion: apiVersionOf(kind), metadata };
+  return {
+    type: "BOOKMARK",
+    object: form === "metadata" ? renderObject(rendering, object) : object,
+  };
+}
+
+function isRedefined(kind: Kind, definitions: KindCache): boolean {
+  const current = definitions.get({ namespace: undefined, name: kind.definition?.name ?? "" });
+  return !isSame(current?.stored["spec"], kind.definition?.spec);
 }

@@ -68,6 +68,7 @@ export async function handleWrite(
     subresource,
     manager: managerOf(request),
     isDryRun: request.query.has("dryRun"),
+    repairs: subresource === undefined && (verb === "apply" || isClientSideApply(verb, body)),
     change: isManaged
       ? uncheckedChange(target, request, sent)
       : checkedChange(target, request, sent, warnings),
@@ -91,6 +92,12 @@ function verbOf(request: ApiRequest): WriteRequest["verb"] {
   if (request.method === "POST") return "create";
   if (request.method === "PUT") return "update";
   return contentType(request) === applyPatchType ? "apply" : "patch";
+}
+
+/** `kubectl apply` creates an object that it has not found. Any other create must not replace one that exists. */
+function isClientSideApply(verb: WriteRequest["verb"], body: Json): boolean {
+  const annotation = "kubectl.kubernetes.io/last-applied-configuration";
+  return verb === "create" && at(body, "metadata", "annotations", annotation) !== undefined;
 }
 
 function checkSubresourceIsWritable({ kind, subresource }: Target, management?: string): void {

@@ -2,14 +2,17 @@
 
 import type { ApiResource } from "@engenho/sdk";
 import { isObject, type JsonObject } from "../values/json.ts";
-import { at, listAt, textAt } from "../values/read.ts";
+import { at, listAt, objectAt, textAt } from "../values/read.ts";
+import { isEstablished, nameConflictOf } from "./established.ts";
 import type { Kind } from "./kind.ts";
+import { compareVersions } from "./version-priority.ts";
 
 /** In the order in which kube-apiserver lists them for custom kinds. */
 const verbs = ["delete", "deletecollection", "get", "list", "patch", "create", "update", "watch"];
 
 /** One kind for each served version. */
 export function servedKinds(definition: JsonObject): readonly Kind[] {
+  if (!isEstablished(definition)) return [];
   return declaredKinds(definition).filter(({ custom }) => at(custom, "served") !== false);
 }
 
@@ -19,15 +22,18 @@ export function declaredKinds(definition: JsonObject): readonly Kind[] {
   const plural = textAt(definition, "spec", "names", "plural");
   const kind = textAt(definition, "spec", "names", "kind");
   if (group === undefined || plural === undefined || kind === undefined) return [];
+  const spec = objectAt(definition, "spec");
+  const hasConflict = nameConflictOf(definition) !== undefined;
+  const accepted = hasConflict ? at(definition, "status", "acceptedNames") : spec["names"];
   const names = (field: string): readonly string[] =>
-    listAt(definition, "spec", "names", field).filter((name) => typeof name === "string");
+    listAt(accepted, field).filter((name) => typeof name === "string");
   return listAt(definition, "spec", "versions")
     .filter(isObject)
     .map((custom) => ({
       group,
       version: textAt(custom, "name") ?? "v1",
       plural,
-      singular: textAt(definition, "spec", "names", "singular") ?? kind.toLowerCase(),
+      singular: textAt(accepted, "singular") ?? kind.toLowerCase(),
       kind,
       isNamespaced: at(definition, "spec", "scope") !== "Cluster",
       shortNames: names("shortNames"),
@@ -36,7 +42,25 @@ export function declaredKinds(definition: JsonObject): readonly Kind[] {
       hasScale: at(custom, "subresources", "scale") !== undefined,
       verbs,
       custom,
+      definition: { name: textAt(definition, "metadata", "name") ?? "", spec },
+      listKind: textAt(accepted, "listKind"),
+      deprecation: deprecationOf(spec, custom),
     }));
+}
+
+/** The default text is kube-apiserver's. It names the best version that is newer and not deprecated. */
+function deprecationOf(spec: JsonObject, version: JsonObject): string | undefined {
+  if (version["deprecated"] !== true) return undefined;
+  const name = textAt(version, "name") ?? "";
+  const typeIn = (one: string): string =>
+    `${textAt(spec, "group")}/${one} ${textAt(spec, "names", "kind")}`;
+  const [best] = listAt(spec, "versions")
+    .filter((one) => at(one, "served") === true && at(one, "deprecated") !== true)
+    .map((one) => textAt(one, "name") ?? "")
+    .filter((one) => compareVersions(one, name) < 0)
+    .sort(compareVersions);
+  const advice = best === undefined ? "" : `; use ${typeIn(best)}`;
+  return textAt(version, "deprecationWarning") ?? `${typeIn(name)} is deprecated${advice}`;
 }
 
 /** One kind for each version of a resource that the backend's system serves. The system has its schema. */

@@ -3,6 +3,7 @@
 import { type Json, type JsonObject, plainText } from "../values/json.ts";
 import { apiVersionOf, type Kind } from "./kind.ts";
 import { subresourcesOf } from "./subresources.ts";
+import { compareVersions } from "./version-priority.ts";
 
 /** The content type of aggregated discovery. Clients check it. */
 export const aggregatedType =
@@ -20,13 +21,19 @@ export function aggregatedDiscovery(kinds: readonly Kind[], isCore: boolean): Js
     metadata: {},
     items: [...groups].map(([group, members]) => ({
       metadata: isCore ? {} : { name: group },
-      versions: [...Map.groupBy(members, ({ version }) => version)].map(([version, all]) => ({
+      versions: [...byVersion(members)].map(([version, all]) => ({
         version,
         freshness: "Current",
         resources: all.map(describeKind),
       })),
     })),
   };
+}
+
+/** Clients take the first version of a group as the preferred one. */
+function byVersion(members: readonly Kind[]): ReadonlyMap<string, readonly Kind[]> {
+  const sorted = members.toSorted((a, b) => compareVersions(a.version, b.version));
+  return Map.groupBy(sorted, ({ version }) => version);
 }
 
 function describeKind(kind: Kind): Json {
@@ -79,7 +86,7 @@ export function pathOf(kind: Pick<Kind, "group" | "version">): string {
 }
 
 function describeGroup(name: string, members: readonly Kind[]): JsonObject {
-  const versions = [...new Set(members.map(({ version }) => version))].map((version) => ({
+  const versions = [...byVersion(members).keys()].map((version) => ({
     groupVersion: `${name}/${version}`,
     version,
   }));

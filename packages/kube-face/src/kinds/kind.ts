@@ -18,6 +18,12 @@ export interface Kind {
   readonly verbs: readonly string[];
   /** This version's entry in the CustomResourceDefinition; undefined for a built-in kind. */
   readonly custom?: JsonObject;
+  /** The stored CustomResourceDefinition that declares the kind. */
+  readonly definition?: { readonly name: string; readonly spec: JsonObject };
+  /** Default: the kind followed by `List`. */
+  readonly listKind?: string | undefined;
+  /** The warning for every request, if the version is deprecated. */
+  readonly deprecation?: string | undefined;
 }
 
 export const allVerbs: readonly string[] = [

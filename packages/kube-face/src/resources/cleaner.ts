@@ -11,6 +11,7 @@ import {
 } from "../cache/cached-object.ts";
 import { builtInKinds } from "../kinds/built-in-kinds.ts";
 import { declaredKinds } from "../kinds/custom-kinds.ts";
+import { isEstablished, nameConflictOf } from "../kinds/established.ts";
 import { isBuiltIn, type Kind, storeKind } from "../kinds/kind.ts";
 import { withMetadata } from "../values/json.ts";
 import { at, textAt } from "../values/read.ts";
@@ -88,8 +89,9 @@ export class Cleaner {
    * nothing with it.
    */
   #onChange(kind: Kind, { type, object }: Change): void {
-    if (type === "DELETED" || object.management === "objects") return;
-    if (!isTerminating(object)) return;
+    if (object.management === "objects") return;
+    if (isBuiltIn(kind, definitionKind.kind)) this.#schedule("names", () => this.#acceptNames());
+    if (type === "DELETED" || !isTerminating(object)) return;
     this.#schedule(`${storeKind(kind)}/${cacheKey(object)}`, () => this.finish(kind, object));
   }
 
@@ -103,9 +105,25 @@ export class Cleaner {
     this.#timers.set(id, setTimeout(() => void run(), delayMs).unref());
   }
 
+  /** A definition whose names were in use gets them once they are free. Every write checks that. */
+  async #acceptNames(): Promise<true> {
+    const definitions = await this.#store.cacheOf(definitionKind);
+    for (const { name, stored } of [...definitions.values()]) {
+      if (nameConflictOf(stored) === undefined || isBeingDeleted(stored)) continue;
+      await writeObject(this.#store, {
+        kind: definitionKind,
+        namespace: undefined,
+        name,
+        verb: "internal",
+        change: (shown = {}) => shown,
+      });
+    }
+    return true;
+  }
+
   /** Returns undefined if the object is gone, or was created again in the meantime. */
   async #terminating(kind: Kind, key: ObjectKey): Promise<CachedObject | undefined> {
-    const object = (await this.#store.cacheOf(kind)).get(key);
+    const object = (await this.#store.catchUp(kind)).get(key);
     return object !== undefined && isTerminating(object) ? object : undefined;
   }
 
@@ -159,7 +177,8 @@ export class Cleaner {
     const isWanted = async (): Promise<boolean> =>
       (await this.#terminating(kind, container)) !== undefined;
     if (isBuiltIn(kind, definitionKind.kind)) {
-      const [declared] = declaredKinds(container.stored);
+      // A definition that was never established has no objects. Those of its kind are another's.
+      const [declared] = isEstablished(container.stored) ? declaredKinds(container.stored) : [];
       if (declared === undefined || (await this.#hasOtherDefinition(declared))) return true;
       return this.#deleteAll(declared, undefined, isWanted);
     }
@@ -175,7 +194,7 @@ export class Cleaner {
   async #hasOtherDefinition(kind: Kind): Promise<boolean> {
     const definitions = [...(await this.#store.cacheOf(definitionKind)).values()];
     const remaining = definitions
-      .filter(({ stored }) => !isBeingDeleted(stored))
+      .filter(({ stored }) => isEstablished(stored) && !isBeingDeleted(stored))
       .flatMap(({ stored }) => declaredKinds(stored));
     return [...builtInKinds, ...remaining].some((other) => storeKind(other) === storeKind(kind));
   }
@@ -187,7 +206,7 @@ export class Cleaner {
     isWanted: () => Promise<boolean>,
   ): Promise<boolean> {
     if (this.#store.managementOf(kind, namespace) === "objects") return true;
-    const objects = [...(await this.#store.cacheOf(kind)).values()].filter(
+    const objects = [...(await this.#store.catchUp(kind)).values()].filter(
       (object) =>
         object.management !== "objects" &&
         (namespace === undefined || object.namespace === namespace),

@@ -17,11 +17,11 @@ import {
   isStopping,
 } from "./finalizers.ts";
 import type { ObjectStore } from "./object-store.ts";
-import { removeObject, retryOnConflict } from "./persist.ts";
+import { inTurn, removeObject } from "./persist.ts";
 import { readObject } from "./read-object.ts";
 import { shownObject } from "./shown-object.ts";
 import { stopObject } from "./stop-object.ts";
-import { writeObject } from "./write-object.ts";
+import { attemptWrite } from "./write-object.ts";
 
 /** Longer grace periods are cut to this, which keeps the deadline a valid date. */
 const maxGraceSeconds = 10 * 365 * 86_400;
@@ -33,7 +33,7 @@ export async function deleteObject(
   key: ObjectKey,
   options: DeleteOptions = {},
 ): Promise<DeleteResult> {
-  return retryOnConflict(async () => {
+  return inTurn(store, kind, key, async () => {
     const current = await readObject(store, kind, key);
     if (current === undefined) return { isGone: true, object: undefined };
     const shown = shownObject(kind, current);
@@ -51,6 +51,7 @@ export async function deleteObject(
       await removeObject(store, kind, current);
     } catch (error) {
       if (!BackendError.is(error, "not_found")) throw error;
+      return { isGone: true, object: undefined };
     }
     return { isGone: true, object: shown };
   });
@@ -90,7 +91,7 @@ async function markDeleted(
     serverMetadata["deletionTimestamp"] = timestamp(Date.now() + seconds * 1_000);
     if (isBuiltIn(kind, "Pod")) serverMetadata["deletionGracePeriodSeconds"] = seconds;
   }
-  const { object } = await writeObject(store, {
+  const { object } = await attemptWrite(store, {
     kind,
     namespace: current.namespace,
     name: current.name,

@@ -26,7 +26,7 @@ export async function dependentsOf(
   for (const kind of await store.kindsInUse()) {
     if (namespace !== undefined && !kind.isNamespaced) continue;
     if (store.managementOf(kind, namespace) === "objects") continue;
-    for (const object of (await store.cacheOf(kind)).values()) {
+    for (const object of (await store.catchUp(kind)).values()) {
       const isOwned = ownersOf(object.stored).some((owner) => at(owner, "uid") === uid);
       // An owner reference cannot point into another namespace.
       const isInScope = namespace === undefined || object.namespace === namespace;

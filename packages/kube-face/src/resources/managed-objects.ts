@@ -9,10 +9,11 @@ import { alreadyExists, badRequest, notFound } from "../http/api-error.ts";
 import { apiVersionOf, type Kind, storeKind } from "../kinds/kind.ts";
 import { isSame, type JsonObject, omit, withMetadata } from "../values/json.ts";
 import { objectAt } from "../values/read.ts";
+import { damageOf } from "./damage.ts";
 import type { DeleteOptions, DeleteResult } from "./delete-request.ts";
 import { isBeingDeleted } from "./finalizers.ts";
 import type { ObjectStore } from "./object-store.ts";
-import { putObject, retryOnConflict } from "./persist.ts";
+import { inTurn, putObject } from "./persist.ts";
 import { readObject } from "./read-object.ts";
 import { shownObject } from "./shown-object.ts";
 import { serverMetadataFields } from "./stored-object.ts";
@@ -32,12 +33,17 @@ const dryRunWarning =
 export function writeManaged(store: ObjectStore, request: WriteRequest): Promise<WriteResult> {
   // The system also reports a conflict for an object that belongs to someone else. Only an edit can succeed on a retry.
   const isEdit = request.verb === "patch" || request.verb === "update";
-  return isEdit ? retryOnConflict(() => tryWrite(store, request)) : tryWrite(store, request);
+  return isEdit
+    ? inTurn(store, request.kind, request, () => tryWrite(store, request))
+    : tryWrite(store, request);
 }
 
 async function tryWrite(store: ObjectStore, request: WriteRequest): Promise<WriteResult> {
   const { kind, namespace, name, verb } = request;
-  const current = await readObject(store, kind, request);
+  // The router has caught up with the object, unless only the body names it.
+  if (verb === "create") await store.catchUp(kind, request);
+  const isRepair = request.repairs === true && (await damageOf(store, kind, request)) !== undefined;
+  const current = isRepair ? undefined : await readObject(store, kind, request);
   const isNew = current === undefined;
   if (isNew && !canCreate(request)) throw notFound(kind, name);
   if (!isNew && verb === "create") throw alreadyExists(kind, name);
@@ -63,7 +69,7 @@ async function tryWrite(store: ObjectStore, request: WriteRequest): Promise<Writ
     const object = shownObject(kind, { ...next, live: desired });
     return { isNew, object, warnings: [dryRunWarning] };
   }
-  const ifRevision = verb === "apply" ? undefined : (current?.revision ?? "absent");
+  const ifRevision = verb === "apply" || isRepair ? undefined : (current?.revision ?? "absent");
   const { written, warnings } = await putObject(store, kind, next, ifRevision);
   return { isNew, object: shownObject(kind, written), warnings };
 }

@@ -6,9 +6,11 @@ import {
   type Capabilities,
   type KindDomain,
   managedBy,
+  type ResourceRef,
   type StoreBackend,
 } from "@engenho/sdk";
-import type { Change, Management } from "../cache/cached-object.ts";
+import { WriteQueue } from "@engenho/sdk/internal";
+import type { Change, Management, ObjectKey } from "../cache/cached-object.ts";
 import { KindCache } from "../cache/kind-cache.ts";
 import { builtInKind, builtInKinds } from "../kinds/built-in-kinds.ts";
 import { reportedKinds, servedKinds } from "../kinds/custom-kinds.ts";
@@ -23,6 +25,10 @@ export const definitionKind: Kind = builtInKind("CustomResourceDefinition");
 export class ObjectStore {
   readonly backend: StoreBackend;
   readonly requiresNamespaces: boolean;
+  /** Whether others write to the store, and it can wait until it has seen their writes. */
+  readonly needsCatchUp: boolean;
+  /** Orders this server's writes of each object, and the holders of each lock. */
+  readonly queue: WriteQueue = new WriteQueue(Number.POSITIVE_INFINITY);
   readonly #caches = new Map<string, KindCache>();
   /** The kinds of each stored definition. Reusing them keeps the caches that are keyed by kind or schema valid. */
   readonly #declared = new WeakMap<JsonObject, readonly Kind[]>();
@@ -35,6 +41,8 @@ export class ObjectStore {
   constructor(backend: StoreBackend, requiresNamespaces: boolean) {
     this.backend = backend;
     this.requiresNamespaces = requiresNamespaces;
+    const { externalWrites, reads } = backend.capabilities;
+    this.needsCatchUp = externalWrites && reads === "linearizable";
   }
 
   /** The built-in kinds, those of stored definitions, and those that the backend last reported. */
@@ -43,19 +51,23 @@ export class ObjectStore {
     const pathOf = (kind: Kind): string => `${apiVersionOf(kind)}/${kind.plural}`;
     const paths = new Set(this.#reported.length === 0 ? [] : known.map(pathOf));
     const reported = this.#reported.filter((kind) => !paths.has(pathOf(kind)));
-    return [...known, ...reported].filter((kind) => this.#supports(kind));
+    return [...known, ...reported].filter((kind) => this.supports(kind));
   }
 
   /** Like {@link kinds}, but asks the backend again first. */
   async discover(): Promise<readonly Kind[]> {
     const resources: readonly ApiResource[] = (await this.backend.apiResources?.()) ?? [];
     this.#reported = resources.flatMap(reportedKinds);
+    if (this.simulates(definitionKind)) await this.catchUp(definitionKind);
     return this.kinds();
   }
 
   /** One version of each kind that may have objects now. This avoids opening a watch for every empty kind. */
   async kindsInUse(): Promise<readonly Kind[]> {
-    const present = await this.backend.kinds?.();
+    const present = await this.backend.kinds?.().catch((error: unknown) => {
+      if (!BackendError.is(error, "corrupt")) throw error;
+    });
+    if (this.simulates(definitionKind)) await this.catchUp(definitionKind);
     const inUse = (await this.kinds()).filter(
       (kind) => isStored(kind) && (present?.includes(storeKind(kind)) ?? true),
     );
@@ -64,6 +76,24 @@ export class ObjectStore {
 
   managementOf(kind: Kind, namespace: string | undefined): Management {
     return managedBy(this.backend.capabilities, storeKind(kind), namespace);
+  }
+
+  /** Whether this server, and not the system behind the store, is the authority for the objects. */
+  simulates(kind: Kind, namespace?: string): boolean {
+    return this.managementOf(kind, namespace) !== "objects";
+  }
+
+  /** Whether the store can hold the kind. */
+  supports(kind: Kind): boolean {
+    return this.backend.capabilities.kinds === "any" || this.#domainOf(kind) !== undefined;
+  }
+
+  /** The reference under which an object is stored, or would be. */
+  async referenceOf(kind: Kind, { namespace, name }: ObjectKey): Promise<ResourceRef> {
+    const cached = (await this.cacheOf(kind)).get({ namespace, name });
+    return (
+      cached?.ref ?? { kind: storeKind(kind), name, ...(namespace !== undefined && { namespace }) }
+    );
   }
 
   preconditionsOf(kind: Kind): Capabilities["preconditions"] {
@@ -88,6 +118,45 @@ export class ObjectStore {
     return cache;
   }
 
+  /**
+   * Returns the cache once it has every write that any server acknowledged before this call.
+   *
+   * @param key Set it if only this object matters.
+   * @throws BackendError
+   */
+  async catchUp(kind: Kind, key?: ObjectKey): Promise<KindCache> {
+    const cache = await this.cacheOf(kind);
+    if (!this.needsCatchUp) return cache;
+    // A cluster catches up kind by kind, so one read of the object costs far less.
+    if (key !== undefined && !this.simulates(kind, key.namespace)) {
+      const revision = await this.backend.get(await this.referenceOf(kind, key), "native").then(
+        (resource) => resource.revision,
+        (error: unknown) => (BackendError.is(error, "not_found") ? undefined : "unknown"),
+      );
+      if (revision === cache.get(key)?.revision) return cache;
+    }
+    await cache.catchUp();
+    return cache;
+  }
+
+  /**
+   * Starts the history of every kind now instead of at its first request, so that a watch can
+   * continue here from a version that another server, or an earlier run, gave out.
+   */
+  async followAllKinds(): Promise<void> {
+    const { position, sharing } = this.backend.capabilities;
+    if (position !== true || sharing !== "shared") return;
+    // A kind that cannot be loaded now is tried again by its first request.
+    const load = async (): Promise<void> => {
+      const kinds = await this.kinds().catch(() => []);
+      await Promise.allSettled(kinds.filter(isStored).map((kind) => this.cacheOf(kind)));
+    };
+    this.listen((kind, { type }) => {
+      if (storeKind(kind) === definitionKind.kind && type !== "DELETED") void load();
+    });
+    await load();
+  }
+
   /** Calls the listener for every change in every cache, including each object of a cache's first load. */
   listen(listener: (kind: Kind, change: Change) => void): void {
     this.#listeners.add(listener);
@@ -106,7 +175,7 @@ export class ObjectStore {
     const bootstrap = bootstrapObjects(storeKind(kind)).filter(
       (object) => managementIn(textAt(object, "metadata", "namespace")) !== "objects",
     );
-    const cache = new KindCache(this.#supports(kind) ? this.backend : undefined, {
+    const cache = new KindCache(this.supports(kind) ? this.backend : undefined, {
       kind: storeKind(kind),
       isNamespaced: kind.isNamespaced,
       bootstrap,
@@ -124,7 +193,7 @@ export class ObjectStore {
       definitions = await this.cacheOf(definitionKind);
     } catch (error) {
       // Many users of a cluster may not list definitions. The backend's own discovery has their kinds.
-      if (this.managementOf(definitionKind, undefined) === "objects") return [];
+      if (!this.simulates(definitionKind)) return [];
       throw error;
     }
     return [...definitions.values()].flatMap(({ stored }) => {
@@ -139,9 +208,5 @@ export class ObjectStore {
     if (kinds === "any") return undefined;
     const name = storeKind(kind);
     return kinds.find((one) => one.kind === name) ?? kinds.find((one) => one.kind === "*");
-  }
-
-  #supports(kind: Kind): boolean {
-    return this.backend.capabilities.kinds === "any" || this.#domainOf(kind) !== undefined;
   }
 }

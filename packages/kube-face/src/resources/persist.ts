@@ -2,29 +2,69 @@
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError, type DeleteOptions, type WriteOptions } from "@engenho/sdk";
-import { type CachedObject, notStored } from "../cache/cached-object.ts";
-import { refusedByStore } from "../http/api-error.ts";
-import type { Kind } from "../kinds/kind.ts";
+import { type CachedObject, cacheKey, notStored, type ObjectKey } from "../cache/cached-object.ts";
+import { ApiError, refusedByStore } from "../http/api-error.ts";
+import { type Kind, storeKind } from "../kinds/kind.ts";
 import type { JsonObject } from "../values/json.ts";
 import type { ObjectStore } from "./object-store.ts";
 
-const maxAttempts = 10;
+/** A conflict that no change of the object explains, such as a pending delete, ends the request after this many attempts. */
+const maxUnexplained = 10;
+/** How long a write competes with those of other servers. It is kube-apiserver's request timeout. */
+const competeMs = 60_000;
 /** Small manifests are indented for people who read the store. Indentation can multiply the size of a large one. */
 const maxIndentedBytes = 256 * 1024;
 
 const encoder = new TextEncoder();
 
-/** Runs the attempt again if another writer changed the object first. */
-export async function retryOnConflict<Result>(attempt: () => Promise<Result>): Promise<Result> {
-  for (let count = 1; ; count++) {
-    try {
-      return await attempt();
-    } catch (error) {
-      if (!BackendError.is(error, "conflict") || count === maxAttempts) throw error;
-      // Give the cache time to see the other write.
-      await sleep(5 * count);
+/**
+ * Runs the attempt after this server's earlier writes of the object, and again whenever another
+ * writer changed the object first. An attempt must not call this function for the same object.
+ */
+export function inTurn<Result>(
+  store: ObjectStore,
+  kind: Kind,
+  key: ObjectKey,
+  attempt: () => Promise<Result>,
+): Promise<Result> {
+  return store.queue.run(`${storeKind(kind)}/${cacheKey(key)}`, async () => {
+    const cache = await store.cacheOf(kind);
+    const deadline = performance.now() + competeMs;
+    for (let unexplained = 0; performance.now() < deadline;) {
+      const revision = cache.get(key)?.revision;
+      try {
+        return await attempt();
+      } catch (error) {
+        if (!BackendError.is(error, "conflict")) throw error;
+        // Even a store that does not catch up for reads has done so before it reported the conflict.
+        await (store.needsCatchUp ? store.catchUp(kind, key) : cache.catchUp());
+        if (cache.get(key)?.revision !== revision) continue;
+        if (++unexplained === maxUnexplained) throw error;
+        await sleep(5 * unexplained);
+      }
     }
-  }
+    const message = "other writers kept changing the object, and nothing was written: try again";
+    throw new ApiError(504, "Timeout", message);
+  });
+}
+
+/**
+ * Checks that the object is still the stored one, for a write that would change nothing. A shared
+ * store that does not catch up for reads still does so for this conditional write of the same bytes.
+ *
+ * @throws BackendError `conflict`
+ */
+export async function confirmUnchanged(
+  store: ObjectStore,
+  kind: Kind,
+  { ref, revision, management }: CachedObject,
+): Promise<void> {
+  const { backend } = store;
+  const mayBeStale = backend.capabilities.sharing === "shared" && !store.needsCatchUp;
+  if (!mayBeStale || management !== undefined || revision === notStored) return;
+  if (!store.preconditionsOf(kind).includes("replace")) return;
+  const { body } = await backend.get(ref, "native");
+  await backend.apply("native", body, { ifRevision: revision });
 }
 
 function encode(manifest: JsonObject, maxBodyBytes: number): Uint8Array {
@@ -59,6 +99,7 @@ export async function validateObject(
  * Stores `next` and returns it as the cache has it afterwards, with the backend's warnings.
  *
  * @param ifRevision Ignored if the backend cannot check it.
+ * @param signal Keeps the write from being sent once it is aborted.
  * @throws ApiError @throws BackendError
  */
 export async function putObject(
@@ -66,6 +107,7 @@ export async function putObject(
   kind: Kind,
   next: CachedObject,
   ifRevision: WriteOptions["ifRevision"],
+  signal?: AbortSignal,
 ): Promise<{ readonly written: CachedObject; readonly warnings: readonly string[] }> {
   const cache = await store.cacheOf(kind);
   const canCheck = store
@@ -74,7 +116,7 @@ export async function putObject(
   const options = canCheck && ifRevision !== undefined ? { ifRevision } : {};
   const body = encode(next.stored, store.maxBodyBytesOf(kind));
   const { revision, warnings = [] } = await store.backend
-    .apply("json", body, options)
+    .apply("json", body, { ...options, ...(signal && { signal }) })
     .catch((error: unknown) => {
       throw refusedByStore(kind, next.name, error);
     });

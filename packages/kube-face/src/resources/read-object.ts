@@ -2,15 +2,23 @@
 
 import type { CachedObject, ObjectKey } from "../cache/cached-object.ts";
 import type { Kind } from "../kinds/kind.ts";
+import { damageOf } from "./damage.ts";
 import type { ObjectStore } from "./object-store.ts";
 
-/** Returns the object with the system's current view, if it is managed. @throws BackendError */
+/**
+ * Returns the object with the system's current view, if it is managed.
+ *
+ * @throws ApiError If its entry is damaged.
+ * @throws BackendError
+ */
 export async function readObject(
   store: ObjectStore,
   kind: Kind,
   key: ObjectKey,
 ): Promise<CachedObject | undefined> {
   const cache = await store.cacheOf(kind);
+  const damage = await damageOf(store, kind, key);
+  if (damage !== undefined) throw damage;
   const cached = cache.get(key);
   if (cached?.management === undefined) return cached;
   await cache.refresh([cached]);

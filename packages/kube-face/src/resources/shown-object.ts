@@ -1,8 +1,9 @@
 /** An object as clients see it: the stored manifest with defaults and server fields, or the system's own view. */
 
-import { createHash } from "node:crypto";
+import { derivedUid } from "@engenho/sdk/internal";
 import type { CachedObject } from "../cache/cached-object.ts";
 import { withDefaults } from "../defaults/with-defaults.ts";
+import { withServedFields } from "../kinds/custom-versions.ts";
 import { apiVersionOf, type Kind } from "../kinds/kind.ts";
 import { toServedVersion } from "../kinds/versions.ts";
 import { isObject, type JsonObject, mapValues, omit, withMetadata } from "../values/json.ts";
@@ -39,15 +40,17 @@ function identityOf({ namespace, name, resourceVersion }: CachedObject): JsonObj
 function simulatedView(kind: Kind, cached: CachedObject): JsonObject {
   const metadata = objectAt(cached.stored, "metadata");
   const hasGracePeriod = metadata["deletionTimestamp"] !== undefined && kind.kind !== "Namespace";
+  const fields = kind.custom === undefined ? cached.stored : withServedFields(kind, cached.stored);
   const object = withMetadata(
     {
       apiVersion: apiVersionOf(kind),
       kind: kind.kind,
-      ...omit(cached.stored, "apiVersion", "kind"),
+      ...omit(fields, "apiVersion", "kind"),
     },
     {
       ...identityOf(cached),
-      uid: textAt(metadata, "uid") ?? derivedUid(kind, cached),
+      uid:
+        textAt(metadata, "uid") ?? derivedUid(kind.group, kind.kind, cached.namespace, cached.name),
       creationTimestamp: textAt(metadata, "creationTimestamp"),
       deletionGracePeriodSeconds: hasGracePeriod
         ? (metadata["deletionGracePeriodSeconds"] ?? 0)
@@ -84,17 +87,4 @@ function systemView(kind: Kind, cached: CachedObject): JsonObject {
       annotations: withoutBookkeeping(object, "annotations"),
     },
   );
-}
-
-/** A stable uid for an object that was written to the store directly. */
-function derivedUid(kind: Kind, { namespace, name }: CachedObject): string {
-  const text = JSON.stringify([kind.group, kind.kind, namespace ?? "", name]);
-  const digits = createHash("sha256").update(text).digest("hex");
-  return [
-    digits.slice(0, 8),
-    digits.slice(8, 12),
-    `8${digits.slice(12, 15)}`,
-    `8${digits.slice(15, 18)}`,
-    digits.slice(18, 30),
-  ].join("-");
 }

@@ -2,10 +2,11 @@
 
 import { randomUUID } from "node:crypto";
 import type { CachedObject } from "../cache/cached-object.ts";
-import { establish } from "../kinds/established.ts";
+import { badRequest } from "../http/api-error.ts";
+import { isUnconvertible, toStorageVersion } from "../kinds/custom-versions.ts";
 import { apiVersionOf, isBuiltIn, type Kind } from "../kinds/kind.ts";
 import { toServedVersion, toStoredVersion } from "../kinds/versions.ts";
-import { schemaOf, withCustomDefaults } from "../schema/custom-schema.ts";
+import { pruneCustom, schemaOf, withCustomDefaults } from "../schema/custom-schema.ts";
 import {
   isList,
   isObject,
@@ -54,6 +55,9 @@ export function toStored(
   current: CachedObject | undefined,
 ): JsonObject {
   const { kind } = request;
+  if (current !== undefined && isUnconvertible(kind, current.stored)) {
+    return withNewMetadata(request, desired, current);
+  }
   const before = current?.stored;
   const content = contentOf(kind, desired, current);
   const isStatusWrite = writesStatus(request);
@@ -67,7 +71,29 @@ export function toStored(
     ...omit(isStatusWrite ? (before ?? {}) : content, "apiVersion", "kind", "metadata", "status"),
     ...pick(setsStatus ? content : (before ?? {}), "status"),
   };
-  const stored = toStoredVersion(kind, establish(kind, object), before);
+  const stored =
+    kind.custom === undefined
+      ? toStoredVersion(kind, object, before)
+      : toStorageVersion(kind, object);
+  return withMetadata(stored, { generation: generationOf(request, stored, current) });
+}
+
+/** Labels and finalizers are the same in every version, so they can change without a conversion. @throws ApiError */
+function withNewMetadata(
+  request: WriteRequest,
+  desired: JsonObject,
+  current: CachedObject,
+): JsonObject {
+  const { kind, name } = request;
+  const fieldsOf = (object: JsonObject): JsonObject =>
+    omit(pruneCustom(kind, object).known, "apiVersion", "kind", "metadata");
+  if (!isSame(fieldsOf(desired), fieldsOf(shownObject(kind, current)))) {
+    const version = textAt(current.stored, "apiVersion");
+    throw badRequest(
+      `${kind.kind} "${name}" has fields that ${apiVersionOf(kind)} lacks, and this server calls no conversion webhook: change it through ${version}`,
+    );
+  }
+  const stored = { ...current.stored, metadata: metadataOf(request, desired, current) };
   return withMetadata(stored, { generation: generationOf(request, stored, current) });
 }
 

@@ -1,7 +1,6 @@
 /** Creates or changes an object as kube-apiserver would: defaults, field ownership, validation, then a conditional write. */
 
 import { type CachedObject, notStored } from "../cache/cached-object.ts";
-import { keepAddress } from "../defaults/allocate.ts";
 import {
   alreadyExists,
   conflict,
@@ -11,16 +10,21 @@ import {
   notFound,
   tooLarge,
 } from "../http/api-error.ts";
+import { nameConflictOf, withDefinitionStatus, withStoredVersion } from "../kinds/established.ts";
 import { isBuiltIn, qualifiedName, storeKind } from "../kinds/kind.ts";
 import { maxDefaultBytes } from "../schema/custom-schema.ts";
 import { validate } from "../validation/validate.ts";
 import { type JsonObject, withMetadata } from "../values/json.ts";
 import { checkValue } from "../values/limits.ts";
-import { textAt } from "../values/read.ts";
+import { objectAt, textAt } from "../values/read.ts";
+import { claimsOf, takenByOthers } from "./claims.ts";
+import { damageOf } from "./damage.ts";
 import { hasFinalizers, isBeingDeleted, isRemovable, isStopping } from "./finalizers.ts";
+import { withKindLock } from "./kind-lock.ts";
 import { definitionKind, namespaceKind, type ObjectStore } from "./object-store.ts";
-import { putObject, removeObject, retryOnConflict, validateObject } from "./persist.ts";
+import { confirmUnchanged, inTurn, putObject, removeObject, validateObject } from "./persist.ts";
 import { readObject } from "./read-object.ts";
+import { checkAddresses, withAddresses } from "./service-addresses.ts";
 import { shownObject } from "./shown-object.ts";
 import { stopObject } from "./stop-object.ts";
 import { toStored } from "./stored-object.ts";
@@ -31,16 +35,29 @@ import {
   checkVersion,
   type WriteRequest,
   type WriteResult,
+  writesStatus,
 } from "./write-request.ts";
 
 /** @throws ApiError @throws BackendError */
 export function writeObject(store: ObjectStore, request: WriteRequest): Promise<WriteResult> {
-  return retryOnConflict(() => tryWrite(store, request));
+  return inTurn(store, request.kind, request, () => attemptWrite(store, request));
 }
 
-async function tryWrite(store: ObjectStore, request: WriteRequest): Promise<WriteResult> {
+/**
+ * One attempt, for a caller whose turn it is.
+ *
+ * @param lock Set if the caller holds the kind's lock.
+ * @throws ApiError
+ * @throws BackendError `conflict` if the object has changed.
+ */
+export async function attemptWrite(
+  store: ObjectStore,
+  request: WriteRequest,
+  lock?: { readonly expiry: AbortSignal | undefined },
+): Promise<WriteResult> {
   const { kind, name } = request;
-  const existing = await readObject(store, kind, request);
+  const isRepair = request.repairs === true && (await damageOf(store, kind, request)) !== undefined;
+  const existing = isRepair ? undefined : await readObject(store, kind, request);
   // A create is validated as a new object even if its name is taken, because kube-apiserver reports invalid fields first.
   const current = request.verb === "create" ? undefined : existing;
   const isNew = current === undefined;
@@ -50,9 +67,10 @@ async function tryWrite(store: ObjectStore, request: WriteRequest): Promise<Writ
     await checkDefinition(store, request);
   }
 
-  const { next, shown, warnings } = await prepare(store, request, current);
+  const { next, shown, warnings, claims } = await prepare(store, request, current);
   if (isNew && existing !== undefined) throw alreadyExists(kind, name);
   if (!isNew && isSameManifest(current.stored, next.stored)) {
+    await confirmUnchanged(store, kind, current);
     return { isNew, object: shownObject(kind, current), warnings };
   }
   if (!isNew && isStopping(current)) {
@@ -76,18 +94,32 @@ async function tryWrite(store: ObjectStore, request: WriteRequest): Promise<Writ
     const resourceVersion = await removeObject(store, kind, current);
     return { isNew, object: shownObject(kind, { ...next, resourceVersion }), warnings };
   }
-  const ifRevision = isNew || current.revision === notStored ? "absent" : current.revision;
-  const put = await putObject(store, kind, next, ifRevision);
-  // The object stays until it has stopped, so the removal of its last finalizer had to be stored first.
-  if (isRunning && isBeingDeleted(next.stored) && !hasFinalizers(next.stored)) {
-    // The write has succeeded. If the delete fails, the cleaner repeats it.
-    await stopObject(store, kind, put.written).catch(() => {});
-  }
-  return {
-    isNew,
-    object: shownObject(kind, put.written),
-    warnings: [...warnings, ...put.warnings],
+  const revision = isNew || current.revision === notStored ? "absent" : current.revision;
+  const commit = async (expiry: AbortSignal | undefined): Promise<WriteResult> => {
+    const put = await putObject(store, kind, next, isRepair ? undefined : revision, expiry);
+    // The object stays until it has stopped, so the removal of its last finalizer had to be stored first.
+    if (isRunning && isBeingDeleted(next.stored) && !hasFinalizers(next.stored)) {
+      // The write has succeeded. If the delete fails, the cleaner repeats it.
+      await stopObject(store, kind, put.written).catch(() => {});
+    }
+    const object = shownObject(kind, put.written);
+    return { isNew, object, warnings: [...warnings, ...put.warnings] };
   };
+  if (lock !== undefined || claims.length === 0) return commit(lock?.expiry);
+  return withKindLock(store, kind, async (expiry) => {
+    const cache = await store.cacheOf(kind);
+    if (store.backend.capabilities.externalWrites) await cache.catchUp();
+    const isOvertaken = claims.some(takenByOthers(cache, kind, request));
+    return isOvertaken ? attemptWrite(store, request, { expiry }) : commit(expiry);
+  });
+}
+
+interface Prepared {
+  readonly next: CachedObject;
+  readonly shown: JsonObject;
+  readonly warnings: readonly string[];
+  /** The addresses or names that the object does not have yet. */
+  readonly claims: readonly string[];
 }
 
 /** Computes and validates the object that the request would store. */
@@ -95,15 +127,16 @@ async function prepare(
   store: ObjectStore,
   request: WriteRequest,
   current: CachedObject | undefined,
-): Promise<{ next: CachedObject; shown: WriteResult["object"]; warnings: readonly string[] }> {
+): Promise<Prepared> {
   const { kind, namespace, name, subresource } = request;
   const before = current && shownObject(kind, current);
-  const changed = request.change(before);
-  const desired = isBuiltIn(kind, "Service") ? keepAddress(changed, current?.stored) : changed;
+  const desired = request.change(before);
   checkIdentity(request, desired);
   checkVersion(request, withCurrentVersion(desired, current), before);
 
-  const stored = toStored(request, withMetadata(desired, { managedFields: undefined }), current);
+  const isTaken = takenByOthers(await store.cacheOf(kind), kind, request);
+  const content = toStored(request, withMetadata(desired, { managedFields: undefined }), current);
+  const stored = withClaims(request, content, { desired, current, isTaken });
   if (kind.custom !== undefined && checkValue(stored) > maxDefaultBytes) {
     throw tooLarge(`with its defaults, the object exceeds ${maxDefaultBytes} bytes`);
   }
@@ -125,13 +158,50 @@ async function prepare(
       ? { problems: [], warnings: [] }
       : await validate(kind, after, before, { subresource, isManaged: management !== undefined });
   if (problems.length > 0) throw invalid(kind, name, problems);
+  const held = claimsOf(kind, current);
+  const claims = claimsOf(kind, draft).filter((claim) => !held.includes(claim));
+  if (isBuiltIn(kind, "Service")) {
+    const taken = [...checkAddresses(after, (claim) => claims.includes(claim) && isTaken(claim))];
+    if (taken.length > 0) throw invalid(kind, name, taken);
+  }
+  const nameConflict = isBuiltIn(kind, definitionKind.kind) ? nameConflictOf(stored) : undefined;
 
   const managedFields = managedFieldsAfter(request, desired, before, after);
   return {
     next: { ...draft, stored: withMetadata(stored, { managedFields }) },
     shown: withMetadata(after, { managedFields }),
-    warnings,
+    warnings:
+      nameConflict === undefined
+        ? warnings
+        : [...warnings, `the names of ${name} were not accepted: ${nameConflict}`],
+    claims,
   };
+}
+
+interface ClaimContext {
+  readonly desired: JsonObject;
+  readonly current: CachedObject | undefined;
+  readonly isTaken: (claim: string) => boolean;
+}
+
+/** Adds what depends on the other objects of the kind. */
+function withClaims(
+  request: WriteRequest,
+  stored: JsonObject,
+  { desired, current, isTaken }: ClaimContext,
+): JsonObject {
+  const { kind, namespace, name } = request;
+  if (isBuiltIn(kind, definitionKind.kind)) {
+    const versioned = writesStatus(request) ? stored : withStoredVersion(stored, current?.stored);
+    return withDefinitionStatus(versioned, current?.stored, isTaken);
+  }
+  if (!isBuiltIn(kind, "Service") || writesStatus(request)) return stored;
+  return withAddresses(stored, {
+    key: `${namespace}/${name}`,
+    wanted: objectAt(desired, "spec"),
+    shown: objectAt(current && shownObject(kind, current), "spec"),
+    isTaken,
+  });
 }
 
 /**
@@ -154,10 +224,16 @@ async function checkNamespace(
   if (namespace === undefined || store.managementOf(namespaceKind, undefined) === "objects") return;
   const namespaces = await store.cacheOf(namespaceKind);
   const found = namespaces.get({ namespace: undefined, name: namespace });
-  if (found === undefined && store.requiresNamespaces) throw notFound(namespaceKind, namespace);
+  if (found === undefined && store.requiresNamespaces) {
+    const damage = await damageOf(store, namespaceKind, { namespace: undefined, name: namespace });
+    if (damage === undefined) throw notFound(namespaceKind, namespace);
+  }
   if (isBeingDeleted(found?.stored)) {
     const reason = `unable to create new content in namespace ${namespace} because it is being terminated`;
-    throw forbidden(kind, name, reason);
+    // Controllers recognize the refusal by this cause, and stop retrying.
+    const message = `namespace ${namespace} is being terminated`;
+    const causes = [{ reason: "NamespaceTerminating", message, field: "metadata.namespace" }];
+    throw forbidden(kind, name, reason, causes);
   }
 }
 

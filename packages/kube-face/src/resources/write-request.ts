@@ -16,6 +16,8 @@ export interface WriteRequest extends ObjectKey {
   readonly subresource?: string | undefined;
   /** Validates and responds, but stores nothing. */
   readonly isDryRun?: boolean;
+  /** Whether the client sends a whole manifest, which may replace a damaged entry. */
+  readonly repairs?: boolean;
   /** Metadata that only the server may set, such as `deletionTimestamp`. */
   readonly serverMetadata?: JsonObject;
   /** Computes the desired object from the one that clients currently see. It is called again after a conflict. */

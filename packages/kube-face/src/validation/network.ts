@@ -23,7 +23,8 @@ export const checkService: Check = (service, before) => {
   return [
     ...checkAddress(spec, textAt(before, "spec", "clusterIP")),
     ...checkServicePorts(spec),
-    ...(before === undefined ? checkUnusedNodePorts(spec) : []),
+    ...checkUnusedNodePorts(spec),
+    ...checkNodePort("spec.healthCheckNodePort", numberAt(spec, "healthCheckNodePort")),
     ...checkLabels(spec["selector"], "spec.selector"),
     ...checkOneOf("spec.type", type, ["ClusterIP", "ExternalName", "LoadBalancer", "NodePort"]),
     ...(type === "ExternalName" && textAt(spec, "externalName") === undefined
@@ -61,6 +62,10 @@ function* checkServicePorts(spec: JsonObject): Problems {
     const id = `${plainText(at(port, "port"))}/${plainText(at(port, "protocol"))}`;
     if (seen.has(id)) yield duplicate(path, id);
     seen.add(id);
+    const nodePort = numberAt(port, "nodePort");
+    const nodeId = `node ${nodePort}/${plainText(at(port, "protocol"))}`;
+    if (nodePort !== 0 && seen.has(nodeId)) yield duplicate(`${path}.nodePort`, nodePort);
+    seen.add(nodeId);
   }
 }
 
@@ -73,7 +78,6 @@ function* checkServicePort(port: Json, path: string): Problems {
   yield* checkNodePort(`${path}.nodePort`, numberAt(port, "nodePort"));
 }
 
-/** An update that changes the type may keep the ports, so only a new Service is refused for them. */
 function* checkUnusedNodePorts(spec: JsonObject): Problems {
   if (spec["type"] !== "ClusterIP") return;
   for (const [index, port] of listAt(spec, "ports").entries()) {

@@ -7,11 +7,13 @@ import { createKubeFace } from "../../src/index.ts";
 import { applyTests } from "./apply.ts";
 import { Client } from "./client.ts";
 import { customResourceTests } from "./custom-resources.ts";
+import { definitionTests } from "./definitions.ts";
 import { differentialTests } from "./differential.ts";
 import { managedTests } from "./managed.ts";
 import { mistakeTests } from "./mistakes.ts";
 import { patchTests } from "./patches.ts";
 import { retentionTests } from "./retention.ts";
+import { serviceTests } from "./services.ts";
 import { wireTests } from "./wire.ts";
 
 const server = await serverForTests(kubeApiserver);
@@ -42,6 +44,12 @@ for (const [name, client] of Object.entries({ "this server": simulated, "kube-ap
     });
     describe("custom resources", () => {
       customResourceTests(client);
+    });
+    describe("definitions", () => {
+      definitionTests(client);
+    });
+    describe("Services", () => {
+      serviceTests(client);
     });
     describe("no lost or returning data", () => {
       retentionTests(client);

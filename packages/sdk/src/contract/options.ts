@@ -81,4 +81,9 @@ export interface WatchOptions {
   readonly since?: Cursor;
   /** The number of events buffered for a slow consumer before it gets a `reset`. Default: 1,024. */
   readonly bufferLimit?: number;
+  /**
+   * Leaves out corrupt entries instead of rejecting with `corrupt`. `diagnostics().damaged` lists
+   * them. Default: false.
+   */
+  readonly skipDamaged?: boolean;
 }

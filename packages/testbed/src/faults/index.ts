@@ -5,3 +5,4 @@ export { faultsTable, heapLine, roundLine } from "./report.ts";
 export { Random } from "./random.ts";
 export type { Clients, Fault } from "./run-round.ts";
 export { type RoundsPlan, type RoundsResult, runRounds } from "./run-rounds.ts";
+export { checkTwoServers, type TwoServersPlan, type TwoServersResult } from "./two-servers.ts";

@@ -19,7 +19,7 @@ interface WatchOwner {
 export function openWatch(
   state: StoreState,
   scope: WatchScope,
-  { signal, since }: WatchOptions,
+  { signal, since, skipDamaged = false }: WatchOptions,
   { canResume, reported }: WatchOwner,
 ): Watch {
   // The signal may have been aborted since the caller's last await, when no listener was attached.
@@ -29,7 +29,7 @@ export function openWatch(
   const source = {
     view: () => {
       try {
-        damage.refuseList(scope.kind, scope.namespace);
+        if (!skipDamaged) damage.refuseList(scope.kind, scope.namespace);
       } catch (error) {
         throw reported(error);
       }

@@ -1,0 +1,153 @@
+/** Keeps a watch on one kind of the store open, and finds out when its reader has caught up. */
+
+import { setImmediate as nextTurn } from "node:timers/promises";
+import {
+  BackendError,
+  type Cursor,
+  type StoreBackend,
+  type Watch,
+  type WatchEvent,
+} from "@engenho/sdk";
+import { SharedCall } from "@engenho/sdk/internal";
+
+/** The delay before a failed watch is reopened, unless a request needs it sooner. */
+const retryMs = 1_000;
+
+const watchOptions = { bufferLimit: 65_536, skipDamaged: true };
+
+export interface FeedReader {
+  /** Every watch starts with a `reset`, so the reader need not know when one was reopened. */
+  readonly read: (event: WatchEvent) => Promise<void>;
+  /** The reader has seen every change of the kind up to this position of the store. */
+  readonly reach: (position: string) => void;
+}
+
+export class KindFeed {
+  readonly #store: StoreBackend;
+  readonly #kind: string;
+  readonly #reader: FeedReader;
+  readonly #catchUp = new SharedCall(
+    () => this.#catchUpOnce(),
+    (error) => BackendError.is(error) && error.retryable,
+  );
+  /** Settles with the first bookmark of the current watch. Undefined after that watch has failed. */
+  #loaded: PromiseWithResolvers<void> | undefined;
+  #watch: Watch | undefined;
+  /** A recent point that the reader has reached. */
+  #cursor: Cursor | undefined;
+  #resets = 0;
+  /** Whether the reader is in the middle of an event or of a replay. */
+  #isBusy = false;
+  #onIdle: (() => void) | undefined;
+  #retry: NodeJS.Timeout | undefined;
+  #isClosed = false;
+
+  constructor(store: StoreBackend, kind: string, reader: FeedReader) {
+    this.#store = store;
+    this.#kind = kind;
+    this.#reader = reader;
+  }
+
+  /** Resolves when the reader has the kind's state. @throws BackendError */
+  ready(): Promise<void> {
+    if (this.#loaded !== undefined) return this.#loaded.promise;
+    if (this.#isClosed) return Promise.reject(closedError());
+    clearTimeout(this.#retry);
+    const loaded = Promise.withResolvers<void>();
+    this.#loaded = loaded;
+    void this.#follow(loaded);
+    return loaded.promise;
+  }
+
+  /** Resolves when the reader has every change that a read of the store would show now. @throws BackendError */
+  catchUp(): Promise<void> {
+    return this.#catchUp.result();
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    clearTimeout(this.#retry);
+    this.#loaded?.reject(closedError());
+    await this.#watch?.close();
+  }
+
+  async #catchUpOnce(): Promise<void> {
+    await this.ready();
+    const resets = this.#resets;
+    const position = await this.#synchronize();
+    // The open watch has those changes by now, and hands them over without I/O. So a reader that is
+    // idle after a turn of the event loop has read them all.
+    await nextTurn();
+    while (this.#isBusy) {
+      await new Promise<void>((resolve) => (this.#onIdle = resolve));
+      await nextTurn();
+    }
+    await this.ready();
+    // After a reset, the position may belong to a history that the store has lost.
+    if (position !== undefined && resets === this.#resets) this.#reader.reach(position);
+  }
+
+  /**
+   * Makes the store catch up, and returns its position. Opening a second watch does that for just
+   * the parts of a mix that hold the kind, and unlike a list it sorts nothing.
+   */
+  async #synchronize(): Promise<string | undefined> {
+    const options = { ...watchOptions, ...(this.#cursor !== undefined && { since: this.#cursor }) };
+    const watch = await this.#store.watch(this.#kind, undefined, "json", options);
+    for await (const event of watch) {
+      // Such a store would replay the whole kind for every request.
+      if (!this.#store.capabilities.resume) return undefined;
+      if (event.type !== "bookmark") continue;
+      this.#cursor = event.cursor;
+      return event.position;
+    }
+    throw new BackendError("closed", "the store is closed");
+  }
+
+  async #follow(loaded: PromiseWithResolvers<void>): Promise<void> {
+    try {
+      this.#watch = await this.#store.watch(this.#kind, undefined, "json", watchOptions);
+      if (this.#isClosed) await this.#watch.close();
+      await this.#consume(this.#watch, loaded);
+      throw new BackendError("closed", "the store is closed");
+    } catch (error) {
+      loaded.reject(error);
+      this.#loaded = undefined;
+      this.#becomeIdle();
+      if (this.#isClosed || BackendError.is(error, "closed")) return;
+      // Clients' watches need the feed even if no request comes.
+      this.#retry = setTimeout(() => void this.ready().catch(() => {}), retryMs).unref();
+    }
+  }
+
+  async #consume(watch: Watch, loaded: PromiseWithResolvers<void>): Promise<void> {
+    let isReplay = true;
+    this.#resets++;
+    await this.#reader.read({ type: "reset", reason: "the watch was opened" });
+    for await (const event of watch) {
+      this.#isBusy = true;
+      if (event.type === "reset") {
+        this.#resets++;
+        isReplay = true;
+      }
+      await this.#reader.read(event);
+      if (event.type === "bookmark") {
+        isReplay = false;
+        loaded.resolve();
+      }
+      if (isReplay || event.type === "reset") continue;
+      this.#cursor = event.cursor;
+      this.#becomeIdle();
+    }
+  }
+
+  #becomeIdle(): void {
+    this.#isBusy = false;
+    this.#onIdle?.();
+    this.#onIdle = undefined;
+  }
+}
+
+function closedError(): BackendError {
+  return new BackendError("closed", "the API is closed");
+}

@@ -1,0 +1,41 @@
+/** Finds the objects whose stored entries cannot be read. The caches leave those out. */
+
+import { BackendError } from "@engenho/sdk";
+import type { ObjectKey } from "../cache/cached-object.ts";
+import { ApiError, detailsOf, driverReason } from "../http/api-error.ts";
+import { type Kind, qualifiedName, storeKind } from "../kinds/kind.ts";
+import type { ObjectStore } from "./object-store.ts";
+
+const advice = "apply or delete the object to repair it";
+
+/** Returns the error for a request that needs this object, if its entry is damaged. */
+export async function damageOf(
+  store: ObjectStore,
+  kind: Kind,
+  key: ObjectKey,
+): Promise<ApiError | undefined> {
+  if (store.backend.diagnostics().counts.damaged === 0) return undefined;
+  const reason = await corruption(store.backend.get(await store.referenceOf(kind, key), "native"));
+  if (reason === undefined) return undefined;
+  const message = `${qualifiedName(kind)} "${key.name}" is damaged: ${reason}; ${advice}`;
+  const details = { ...detailsOf(kind, key.name), storeCode: "corrupt" };
+  return new ApiError(500, "InternalError", message, details);
+}
+
+/** Returns a warning if a list may lack an object because its entry is damaged. */
+export async function damageWarnings(
+  { backend }: ObjectStore,
+  kind: Kind,
+  namespace: string | undefined,
+): Promise<readonly string[]> {
+  if (backend.diagnostics().counts.damaged === 0) return [];
+  const reason = await corruption(backend.list(storeKind(kind), namespace, "native", { limit: 1 }));
+  return reason === undefined ? [] : [`this list may be incomplete: ${reason}; ${advice}`];
+}
+
+function corruption(read: Promise<unknown>): Promise<string | undefined> {
+  return read.then(
+    () => undefined,
+    (error: unknown) => (BackendError.is(error, "corrupt") ? driverReason(error) : undefined),
+  );
+}

@@ -1,0 +1,93 @@
+/**
+ * A lock on a kind, for a write that depends on all its other objects. A store can only make a
+ * write conditional on the object itself, so servers that share one take turns through a Lease.
+ */
+
+import { randomInt, randomUUID } from "node:crypto";
+import { setTimeout as sleep } from "node:timers/promises";
+import { BackendError, type ResourceRef, type Revision, type StoreBackend } from "@engenho/sdk";
+import { builtInKind } from "../kinds/built-in-kinds.ts";
+import type { Kind } from "../kinds/kind.ts";
+import type { ObjectStore } from "./object-store.ts";
+
+const leaseKind = builtInKind("Lease");
+const leaseNamespace = "kube-system";
+/** A Lease that stays the same for this long is taken over. Each server uses only its own clock. */
+const leaseMs = 15_000;
+/** The holder sends no write after this time, which leaves the rest for a write that is in flight. */
+const holdMs = 10_000;
+const longestPauseMs = 50;
+
+interface Held {
+  readonly revision: Revision;
+  readonly expiry: AbortSignal;
+}
+
+/**
+ * @param task Must pass the signal to its write. It is aborted before the lock is lost.
+ * @throws BackendError
+ */
+export function withKindLock<Result>(
+  store: ObjectStore,
+  kind: Kind,
+  task: (expiry: AbortSignal | undefined) => Promise<Result>,
+): Promise<Result> {
+  return store.queue.run(`lock ${kind.plural}`, async () => {
+    if (!needsLease(store)) return task(undefined);
+    const { backend } = store;
+    const ref = { kind: leaseKind.kind, namespace: leaseNamespace, name: `engenho-${kind.plural}` };
+    const { revision, expiry } = await acquire(backend, ref);
+    try {
+      return await task(expiry);
+    } finally {
+      // If this fails, the Lease expires.
+      await backend.delete(ref, { ifRevision: revision }).catch(() => {});
+    }
+  });
+}
+
+function needsLease(store: ObjectStore): boolean {
+  return (
+    store.backend.capabilities.sharing === "shared" &&
+    store.supports(leaseKind) &&
+    store.simulates(leaseKind, leaseNamespace) &&
+    (["create", "replace", "delete"] as const).every((write) =>
+      store.preconditionsOf(leaseKind).includes(write),
+    )
+  );
+}
+
+async function acquire(backend: StoreBackend, ref: ResourceRef): Promise<Held> {
+  const lease = {
+    apiVersion: "coordination.k8s.io/v1",
+    kind: ref.kind,
+    metadata: { name: ref.name, namespace: ref.namespace },
+    spec: { holderIdentity: randomUUID(), leaseDurationSeconds: leaseMs / 1_000 },
+  };
+  const body = Buffer.from(JSON.stringify(lease));
+  let seen: { readonly revision: Revision; readonly at: number } | undefined;
+  for (;;) {
+    const ifRevision =
+      seen !== undefined && performance.now() - seen.at >= leaseMs ? seen.revision : "absent";
+    const expiry = AbortSignal.timeout(holdMs);
+    try {
+      const { revision } = await backend.apply("json", body, { ifRevision });
+      return { revision, expiry };
+    } catch (error) {
+      if (!BackendError.is(error, "conflict")) throw error;
+    }
+    const revision = await revisionOf(backend, ref);
+    if (revision === undefined) seen = undefined;
+    else if (revision !== seen?.revision) seen = { revision, at: performance.now() };
+    await sleep(randomInt(longestPauseMs));
+  }
+}
+
+async function revisionOf(backend: StoreBackend, ref: ResourceRef): Promise<Revision | undefined> {
+  try {
+    return (await backend.get(ref, "native")).revision;
+  } catch (error) {
+    if (BackendError.is(error, "not_found")) return undefined;
+    throw error;
+  }
+}
