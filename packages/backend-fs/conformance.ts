@@ -13,6 +13,7 @@ import { type FileOperations, modifiedOf } from "./src/file-operations.ts";
 import { createFsBackend, type FsBackendOptions } from "./src/index.ts";
 import { storePath } from "./src/layout.ts";
 import { openFsBackend } from "./src/open-fs-backend.ts";
+import { plugin } from "./src/plugin.ts";
 import { readRegularFile } from "./src/read-regular-file.ts";
 import { directOperations } from "./test/direct-operations.ts";
 import { RecordedDisk } from "./test/recorded-disk.ts";
@@ -60,6 +61,10 @@ function fsSubject(name: string, options: Options): Subject {
         ? await openObserved(context, options, disk.operations)
         : await createFsBackend({ root: rootOf(context), ...options });
     },
+    openExisting: (context) =>
+      plugin
+        .parse(rootOf(context), { base: ".", environment: {} })
+        .open({ create: false, defaultNamespace: "default" }),
     async crash(context, survivor) {
       // Only this thread writes to a recorded disk, so a plain copy of it is consistent.
       const copy = disks.has(context.directory) ? copyTree : copyAtOneInstant;

@@ -3,8 +3,13 @@
  * would reset the watches of concurrent checks, so the subject with `compact` is in test/disconnect.test.ts.
  */
 
-import { createHash } from "node:crypto";
-import { defineSubject, samplesFrom, type StoreContext, type Subject } from "@engenho/conformance";
+import {
+  defineSubject,
+  samplesFrom,
+  type StoreContext,
+  storeName,
+  type Subject,
+} from "@engenho/conformance";
 import type { ResourceRef, StoreBackend } from "@engenho/sdk";
 import { etcd, findServer, startEtcd } from "@engenho/testbed";
 import { EtcdClient } from "./src/etcd/etcd-client.ts";
@@ -24,15 +29,19 @@ const timeoutMs = 30_000;
 // process.
 const endpoints = (process.env[variable] ??= await startCluster()).split(",");
 
+const firstMember = new URL(endpoints[0] ?? "");
+
 const subject: Subject = defineSubject({
   name: "etcd-raft",
   open,
   reopen: open,
+  endpoint: { host: firstMember.hostname, port: Number(firstMember.port) },
   async crash(context, survivor) {
-    await copyInstant(prefixOf(context), prefixOf(survivor));
+    await copyInstant(storeName(context), storeName(survivor));
     return open(survivor);
   },
-  cleanup: (context) => withClient((client) => removeKeys(client, layoutOf(prefixOf(context)).all)),
+  cleanup: (context) =>
+    withClient((client) => removeKeys(client, layoutOf(storeName(context)).all)),
   damage: { truncate },
   module: import.meta.url,
   samples: samplesFrom(new URL("../../examples/manifests", import.meta.url)),
@@ -46,12 +55,12 @@ async function startCluster(): Promise<string> {
 }
 
 function open(context: StoreContext): Promise<StoreBackend> {
-  return createRaftBackend({ endpoints, prefix: prefixOf(context), timeoutMs });
-}
-
-/** Derives a store's key prefix from the suite's directory. */
-function prefixOf({ directory }: StoreContext): string {
-  return createHash("sha256").update(directory).digest("hex").slice(0, 16);
+  const { endpoint } = context;
+  return createRaftBackend({
+    endpoints: endpoint === undefined ? endpoints : [`http://${endpoint.host}:${endpoint.port}`],
+    prefix: storeName(context),
+    timeoutMs,
+  });
 }
 
 /**
@@ -71,7 +80,7 @@ function copyInstant(from: string, to: string): Promise<void> {
 /** Corrupts a resource by cutting its value in half. */
 function truncate(context: StoreContext, ref: ResourceRef): Promise<void> {
   return withClient(async (client) => {
-    const layout = layoutOf(prefixOf(context));
+    const layout = layoutOf(storeName(context));
     const { generation } = await currentGeneration(client, layout);
     const key = layout.resource(generation.id, ref);
     const { kvs } = await client.retryingCall(rangeCall, { key });

@@ -1,12 +1,9 @@
 /** Connections to the server, and the errors of their commands. */
 
-import { BackendError } from "@engenho/sdk";
+import { BackendError, type TcpEndpoint } from "@engenho/sdk";
 import { Redis, type RedisOptions } from "ioredis";
 
-export type Server = Pick<
-  RedisOptions,
-  "host" | "port" | "db" | "username" | "password" | "connectionName"
->;
+export type Server = TcpEndpoint & Pick<RedisOptions, "db" | "username" | "password">;
 
 export async function connect(server: Server): Promise<Redis> {
   const redis = new Redis({

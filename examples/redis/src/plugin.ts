@@ -15,7 +15,7 @@ import { fieldOf, type Keys, keysOf } from "./layout.ts";
 const copyScript = `for i = 1, 3 do redis.call("COPY", KEYS[i], KEYS[i + 3], "REPLACE") end`;
 
 /** Lets the suite create, copy, corrupt and remove stores next to the one at an address. */
-export const scratchStores: Required<Omit<PluginTesting, "manifest">> = {
+const scratchStores: PluginTesting = {
   scratch: (address, name) => address.replace(/(?=\?)|$/, `.scratch-${name}`),
   destroy: (address) => withStore(address, (redis, keys) => redis.del(...keys)),
   copy(from, to) {
@@ -37,14 +37,16 @@ export const plugin: BackendPlugin = {
     const { server, store } = optionsOf(address, environment);
     return {
       key: `redis://${server.host}:${server.port}/${store}?db=${server.db}`,
-      open: ({ create, defaultNamespace }) =>
-        createRedisBackend({ server, store, create, defaultNamespace }),
+      // The suite breaks connections by passing a relay as `endpoint`.
+      endpoint: { host: server.host, port: server.port },
+      open: ({ create, defaultNamespace, endpoint }) =>
+        createRedisBackend({ server: { ...server, ...endpoint }, store, create, defaultNamespace }),
     };
   },
   testing: scratchStores,
 };
 
-export function optionsOf(address: string, environment: NodeJS.ProcessEnv): RedisBackendOptions {
+function optionsOf(address: string, environment: NodeJS.ProcessEnv): RedisBackendOptions {
   const { target, parameters } = parseAddress(address, {
     db: parameter.integer,
     user: parameter.text,
@@ -56,13 +58,13 @@ export function optionsOf(address: string, environment: NodeJS.ProcessEnv): Redi
   const { db = 0, user: username } = parameters;
   const password = environment["REDISCLI_AUTH"];
   return {
-    server: { host, port: Number(port), db, username, password, connectionName: store },
+    server: { host, port: Number(port), db, username, password },
     store,
   };
 }
 
 /** Runs commands on the keys of a store, bypassing the backend. */
-export async function withStore(
+async function withStore(
   address: string,
   action: (redis: Redis, keys: Keys) => Promise<unknown>,
 ): Promise<void> {

@@ -1,15 +1,76 @@
-import { conformance } from "@engenho/conformance/vitest";
+/** Runs `conformance redis://…` on a real server, as a user of the plugin would. */
+
+import { execFile } from "node:child_process";
+import { cp, mkdtemp, readFile, rm, symlink, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type Report, requirements, runSuite } from "@engenho/conformance";
 import { serverForTests, startValkey, valkey } from "@engenho/testbed";
-import { afterAll, describe } from "vitest";
-import subject from "../conformance.ts";
+import { afterAll, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 
 const server = await serverForTests(valkey);
-
 const running = server && (await startValkey(server));
 afterAll(() => running?.close());
-process.env["REDIS_STORE"] = `redis://127.0.0.1:${running?.port}/test`;
 
-describe.skipIf(running === undefined)("on a real server", () => {
-  // Quick mode. Without the option, the suite also tests large stores.
-  conformance(subject, { thoroughSeconds: 1 });
+const address = `redis://127.0.0.1:${running?.port}/shop`;
+const example = join(import.meta.dirname, "..");
+const command = join(example, "../../packages/conformance/src/cli/bin.ts");
+
+let directory = "";
+beforeEach(async () => {
+  directory = await mkdtemp(join(tmpdir(), "redis-example-"));
+  onTestFinished(() => rm(directory, { recursive: true }));
+});
+
+/** Returns the exit status, and the id, status and message of each result that is not a pass. */
+async function conformance(source: string, ...options: string[]) {
+  const backend = `redis=${join(source, "plugin.ts")}`;
+  const args = [command, address, "--backend", backend, "--report", directory, "--no-full"];
+  const env = { ...process.env, XDG_CACHE_HOME: directory };
+  const status = await new Promise((resolve) => {
+    execFile(process.execPath, [...args, "--timeout", "120", ...options], { env }, (error) =>
+      resolve(error?.code ?? 0),
+    );
+  });
+  const report = JSON.parse(await readFile(join(directory, "conformance.json"), "utf8")) as Report;
+  const results = report.subjects.flatMap((subject) => subject.requirements);
+  return {
+    status,
+    passed: results.filter((each) => each.status === "passed").map(({ id }) => id),
+    others: results.filter((each) => each.status !== "passed"),
+  };
+}
+
+// The command has its own timeout for a store that makes no progress.
+describe.skipIf(running === undefined)("on a real server", { timeout: 0 }, () => {
+  test("the plugin passes at the default size, including broken connections", async () => {
+    const { status, passed, others } = await conformance(join(example, "src"));
+    expect(others.map(({ id, message }) => `${id} ${message}`)).toEqual([]);
+    expect(passed).toEqual(
+      expect.arrayContaining(["CORE-026", "CONC-014", "DUR-024", "EXT-015", "EXT-018", "EXT-019"]),
+    );
+    expect(status).toBe(0);
+  });
+
+  test("without its gap check, the plugin fails", async () => {
+    const source = join(directory, "src");
+    await cp(join(example, "src"), source, { recursive: true });
+    await cp(join(example, "package.json"), join(directory, "package.json"));
+    await symlink(join(example, "node_modules"), join(directory, "node_modules"));
+    const correct = await readFile(join(source, "changes.ts"), "utf8");
+    const broken = correct.replace(/else if \(records\[0\].*\) \{/, "else if (false) {");
+    expect(broken).not.toBe(correct);
+    await writeFile(join(source, "changes.ts"), broken);
+
+    const { status, others } = await conformance(source, "--filter", "EXT-015");
+    expect(others).toMatchObject([{ id: "EXT-015", status: "failed" }]);
+    expect(status).toBe(1);
+  });
+
+  test("the subject module has the same hooks", async () => {
+    vi.stubEnv("REDIS_STORE", address);
+    const { default: subject } = await import("../conformance.ts");
+    const { subjects } = await runSuite([subject], requirements, { ids: ["DUR-001", "EXT-017"] });
+    expect(subjects[0]?.requirements).toMatchObject([{ status: "passed" }, { status: "passed" }]);
+  });
 });

@@ -2,7 +2,7 @@
 
 import { existsSync, realpathSync } from "node:fs";
 import { rm } from "node:fs/promises";
-import { dirname, join, relative, resolve } from "node:path";
+import { basename, dirname, join, relative, resolve } from "node:path";
 import {
   BackendError,
   type BackendPlugin,
@@ -10,8 +10,9 @@ import {
   parameter,
   parseAddress,
 } from "@engenho/sdk";
+import { lateThreadRunner } from "./commit/late-thread-runner.ts";
 import { copyAtOneInstant } from "./copy-tree.ts";
-import { disk } from "./disk.ts";
+import { type Disk, disk } from "./disk.ts";
 import { metaFile } from "./meta-file.ts";
 import { openFsBackend } from "./open-fs-backend.ts";
 
@@ -22,6 +23,11 @@ interface Directory {
     readonly journal?: boolean;
   };
 }
+
+const scratchPrefix = ".engenho-scratch-";
+
+/** The suite opens thousands of small stores, and starting their threads would take most of a run. */
+const scratchDisk: Disk = { ...disk, makeRunner: lateThreadRunner };
 
 /** Opens a directory by its path, or by `dir:PATH` with the parameters `durability` and `journal`. */
 export const plugin: BackendPlugin = {
@@ -46,7 +52,7 @@ export const plugin: BackendPlugin = {
             defaultNamespace,
             onProgress: ({ read, found }) => onProgress?.(`${read} of ${found} files`),
           },
-          disk,
+          basename(root).startsWith(scratchPrefix) ? scratchDisk : disk,
         );
       },
     };
@@ -55,7 +61,7 @@ export const plugin: BackendPlugin = {
     scratch(address, name) {
       const { root, settings } = parseDirectory(address, ".");
       // Inside the directory, which may be a mount point. A store ignores hidden names.
-      const path = join(nearestExisting(root), `.engenho-scratch-${name}`);
+      const path = join(nearestExisting(root), scratchPrefix + name);
       const query = Object.entries(settings).map(([key, value]) => `${key}=${value}`);
       return `dir:${path.replaceAll(/[%?]/g, encodeURIComponent)}?${query.join("&")}`;
     },

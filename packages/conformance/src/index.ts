@@ -37,6 +37,8 @@ export type { FailureKind } from "./runner/findings.ts";
 export type { RequirementOutcome } from "./runner/outcome.ts";
 export type { RunEvent } from "./runner/run-subject.ts";
 export { runSuite, type RunOptions } from "./runner/run-suite.ts";
+export { type ExtraHooks, pluginSubject } from "./runner/plugin-subject.ts";
+export { storeName } from "./runner/store-name.ts";
 export { samplesFrom } from "./runner/samples-from.ts";
 export type { Selection } from "./runner/select-requirements.ts";
 export {

@@ -7,6 +7,8 @@ import { defineSubject, type Subject } from "../src/runner/subject.ts";
 const subject: Subject = defineSubject({
   name: "in-memory",
   open: () => createInMemoryBackend(),
+  // Every handle is a store of its own.
+  reopen: () => createInMemoryBackend(),
   samples: samplesFrom(new URL("../../../examples/manifests", import.meta.url)),
 });
 

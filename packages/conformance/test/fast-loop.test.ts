@@ -24,11 +24,21 @@ const fail = (): never => {
 const hang = (): Promise<never> => new Promise(() => {});
 
 describe("the schedule", () => {
-  test("runs every short requirement before any stress requirement", () => {
-    const tasks = schedule(requirements, resolveSettings({}).lives, false);
+  test("with bail, runs every short requirement before any stress requirement", () => {
+    const tasks = schedule(requirements, resolveSettings({}).lives, { split: false, bail: true });
     const isStress = tasks.map((task) => task.requirement.isBroad === true);
     expect(isStress.indexOf(true)).toBe(isStress.lastIndexOf(false) + 1);
     expect(tasks).toHaveLength(requirements.length);
+  });
+
+  test("without bail, starts every stress scenario right after the basic checks", () => {
+    const tasks = schedule(requirements, resolveSettings({}).lives, { split: true, bail: false });
+    const rest = tasks.filter(
+      ({ requirement: { id } }) => ![...sleepingIds, ...basicIds].includes(id),
+    );
+    const isStress = rest.map((task) => task.requirement.isBroad === true);
+    expect(isStress.indexOf(false)).toBe(isStress.lastIndexOf(true) + 1);
+    expect(tasks.slice(-rest.length)).toEqual(rest);
   });
 
   test("names only requirements that exist", () => {
@@ -39,7 +49,7 @@ describe("the schedule", () => {
   test.each([
     ["runs each scenario once", undefined, [0, 1, 2, 3], "passed"],
     ["drops the remaining scenarios after a failure", 1, [0, 1], "failed"],
-  ])("with workers, it %s", async (_, failing, expected, status) => {
+  ])("with split scenarios, it %s", async (_, failing, expected, status) => {
     const ran: (number | undefined)[] = [];
     const check = splittable(
       async ({ lives }) => {
@@ -48,7 +58,7 @@ describe("the schedule", () => {
       },
       () => 4,
     );
-    const executor = { ...inProcessExecutor(resolveSettings({}), 1), processes: 2 };
+    const executor = { ...inProcessExecutor(resolveSettings({}), 1), splitsScenarios: true };
     const suite = [requirement("T-1", pass, { check })];
     const report = await runSuiteOn(executor, [fakeSubject()], suite, {});
     expect(ran).toEqual(expected);

@@ -46,7 +46,9 @@ test("the report names compact(), also if the requirement lacks a second hook", 
   const needsBoth = requirement("T-2", () => {}, {
     appliesTo: (_, { compact, disconnect }) => compact !== undefined && disconnect !== undefined,
   });
-  const { notJudged } = await runAll([requirement("T-1", () => {}), needsBoth]);
+  const capabilities = { ...defaultCapabilities, externalWrites: true };
+  const subject = fakeSubject({ open: async () => fakeBackend({ capabilities }) });
+  const { notJudged } = await runAll([requirement("T-1", () => {}), needsBoth], subject);
   expect(notJudged).toEqual([
     expect.stringContaining("disconnect()"),
     expect.stringContaining("compact()"),
@@ -72,4 +74,11 @@ test("a cutPower that is the same function as crash does not test power loss", a
     wrapSubject(subject, (same) => same),
   );
   expect(wrapped.requirements).toMatchObject([{ status: "skipped" }]);
+});
+
+test("a store that lives in its handle is not asked for hooks into a system", () => {
+  const prepared = { subject: fakeSubject({ reopen: never }), backend: "fake" };
+  expect(missingHooks({ ...prepared, capabilities: defaultCapabilities }, requirements)).toEqual(
+    [],
+  );
 });

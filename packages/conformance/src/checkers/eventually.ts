@@ -3,6 +3,7 @@
 import { AssertionError } from "node:assert";
 import type { StoreBackend } from "@engenho/sdk";
 import { rejection } from "./assertions.ts";
+import { formatDuration } from "../runner/deadline.ts";
 import { hitLimit, resultTimeoutMs } from "../runner/result-timeout.ts";
 
 /** Runs an assertion once if reads are linearizable. Otherwise repeats it until it passes or the time limit expires. */
@@ -11,13 +12,15 @@ export async function eventually(
   assertion: () => Promise<void>,
 ): Promise<void> {
   const isLive = capabilities.reads === "linearizable";
-  const end = performance.now() + resultTimeoutMs();
+  const limitMs = resultTimeoutMs();
+  const end = performance.now() + limitMs;
   for (let attempts = 0; ; attempts++) {
     const failure = await rejection(assertion());
     if (failure === undefined) return;
     if (isLive || !(failure.value instanceof AssertionError)) throw failure.value;
     // Require a minimum number of attempts, because another check may block the event loop for the whole limit.
-    if (performance.now() >= end && attempts >= 50) hitLimit(failure.value.message);
+    if (performance.now() >= end && attempts >= 50)
+      hitLimit(`${failure.value.message}, still after ${formatDuration(limitMs)}`, limitMs);
     await new Promise((resolve) => setTimeout(resolve, 10));
   }
 }

@@ -1,14 +1,18 @@
 /** Shows a run's progress: each failure as it happens, and a status line or periodic log lines. */
 
-import { causeOf } from "../report/failure-groups.ts";
+import { causeOf, otherViolated } from "../report/failure-groups.ts";
 import type { RequirementReport } from "../report/report.ts";
 import { outcomeOf, outcomeWords } from "../report/verdict.ts";
+import type { Executor } from "../runner/executor.ts";
 import type { RequirementOutcome } from "../runner/outcome.ts";
 import type { RunEvent } from "../runner/run-subject.ts";
+import type { Task } from "../runner/schedule.ts";
 import type { Terminal } from "./terminal.ts";
 
 export interface Progress {
   observe(event: RunEvent): void;
+  /** Returns an executor whose running requirements appear in the status. */
+  follow(executor: Executor): Executor;
   /** Removes the status line. */
   stop(): void;
 }
@@ -18,6 +22,9 @@ export type Replay = (subject: string, result: RequirementReport) => string | un
 
 const statusIntervalMs = 100;
 const logIntervalMs = 10_000;
+
+/** How many running requirements the status names. */
+const mostNamed = 4;
 
 /** With `verbose`, prints every result, the requirements that do not apply, and the stacks and calls of failures. */
 export function createProgress(
@@ -36,11 +43,20 @@ export function createProgress(
   /** The id of the first failure for each cause. */
   const firstIds = new Map<string, string>();
 
+  /** The tasks in progress, oldest first. */
+  const running = new Set<Task>();
+
   const state = (): string => {
     const failures = failed === 0 ? "" : `, ${failed} failed`;
     const others = notApplicable === 0 ? "" : `, ${notApplicable} not applicable`;
     const seconds = ((performance.now() - started) / 1000).toFixed(1);
-    return `${subject}: ${done}/${count} checked${failures}${others}, ${seconds} s`;
+    return `${subject}: ${done}/${count} checked${failures}${others}, ${seconds} s${runningText()}`;
+  };
+  const runningText = (): string => {
+    const ids = [...new Set([...running].map(({ requirement }) => requirement.id))];
+    if (ids.length === 0) return "";
+    const more = ids.length > mostNamed ? ` and ${ids.length - mostNamed} more` : "";
+    return `; running ${ids.slice(0, mostNamed).join(", ")}${more}`;
   };
   const show = (): void => {
     if (terminal.isLive) terminal.status(state());
@@ -55,7 +71,9 @@ export function createProgress(
     if (command !== undefined) terminal.line(paint.dim(`    ${command}`));
   };
   const showFailure = (report: RequirementReport): void => {
-    const head = `${subject}: ${paint.red("failed")} ${report.id}`;
+    const violated = otherViolated(report);
+    const ids = violated === undefined ? report.id : `${violated.id} (found by ${report.id})`;
+    const head = `${subject}: ${paint.red("failed")} ${ids}`;
     const firstId = firstIds.get(causeOf(report));
     if (firstId !== undefined) return terminal.line(`${head} (same cause as ${firstId})`);
     firstIds.set(causeOf(report), report.id);
@@ -75,6 +93,16 @@ export function createProgress(
 
   return {
     stop,
+    follow: (executor) => ({
+      processes: executor.processes,
+      concurrency: executor.concurrency,
+      splitsScenarios: executor.splitsScenarios,
+      takeErrors: () => executor.takeErrors(),
+      run(prepared, task, signal) {
+        running.add(task);
+        return executor.run(prepared, task, signal).finally(() => running.delete(task));
+      },
+    }),
     observe(event) {
       switch (event.type) {
         case "subject-start":

@@ -9,7 +9,8 @@ import { requirements } from "../requirements/index.ts";
 import { CannotRunError } from "../runner/cannot-run-error.ts";
 import { resolveSettings } from "../runner/check-settings.ts";
 import { errorLine } from "../runner/error-line.ts";
-import { type RunOptions, runSuite, runSuiteOn } from "../runner/run-suite.ts";
+import { inProcessExecutor } from "../runner/executor.ts";
+import { defaultConcurrency, type RunOptions, runSuiteOn } from "../runner/run-suite.ts";
 import { selectRequirements } from "../runner/select-requirements.ts";
 import { startWatchdog } from "../runner/watchdog.ts";
 import { WorkerPool } from "../runner/workers/worker-pool.ts";
@@ -17,7 +18,7 @@ import { commandAsRun } from "./command-as-run.ts";
 import { interruptible } from "./interruption.ts";
 import { readLastFailures, recordFailures } from "./last-failures.ts";
 import { type Arguments, workerCount } from "./parse-arguments.ts";
-import { createProgress } from "./progress.ts";
+import { createProgress, type Progress } from "./progress.ts";
 import { withReportErrors } from "./report-errors.ts";
 import { redactReport } from "./secrets.ts";
 import type { ExitStatus } from "./subcommand.ts";
@@ -47,11 +48,17 @@ export async function run(parsed: Arguments, terminal: Terminal): Promise<ExitSt
   terminal.line(terminal.paint.dim(`conformance ${kitVersion()}, seed ${seed}`));
 
   return await interruptible(async (signal) => {
-    const results = await runTargets(targets, workersFor(parsed, options, targets), terminal, {
-      ...options,
-      signal,
-      observe: (event) => progress.observe(event),
-    }).finally(() => progress.stop());
+    const results = await runTargets(
+      targets,
+      workersFor(parsed, options, targets),
+      terminal,
+      progress,
+      {
+        ...options,
+        signal,
+        observe: (event) => progress.observe(event),
+      },
+    ).finally(() => progress.stop());
     const subjects = results.subjects.map((each, index) => ({ ...each, ...targets[index]?.label }));
     return await conclude(redactReport({ ...results, ...typed, subjects }), parsed, terminal);
   });
@@ -96,14 +103,22 @@ async function runTargets(
   targets: readonly Target[],
   workers: number,
   terminal: Terminal,
+  progress: Progress,
   options: RunOptions & { readonly signal: AbortSignal },
 ): Promise<Report> {
   const subjects = targets.map(({ subject }) => subject);
-  if (workers === 1) return await runSuite(subjects, requirements, options);
+  if (workers === 1) {
+    const executor = inProcessExecutor(resolveSettings(options), defaultConcurrency);
+    const splitting = { ...executor, splitsScenarios: true };
+    return await runSuiteOn(progress.follow(splitting), subjects, requirements, options);
+  }
   const pool = new WorkerPool(subjects, resolveSettings(options), workers);
   try {
     const signal = AbortSignal.any([options.signal, pool.failure]);
-    const report = await runSuiteOn(pool, subjects, requirements, { ...options, signal });
+    const report = await runSuiteOn(progress.follow(pool), subjects, requirements, {
+      ...options,
+      signal,
+    });
     // Ctrl-C kills a worker that is still starting, which is not an error.
     if (!options.signal.aborted) pool.failure.throwIfAborted();
     return report;
@@ -128,7 +143,11 @@ async function conclude(
   const [written] = await Promise.allSettled([writing]);
   const reportPath = written.status === "fulfilled" ? written.value?.[0] : undefined;
   // Print the results even if the report could not be written.
-  for (const line of summaryLines(report, { paint: terminal.paint, reportPath })) {
+  for (const line of summaryLines(report, {
+    paint: terminal.paint,
+    reportPath,
+    verbose: parsed.verbose,
+  })) {
     terminal.line(line);
   }
   await withReportErrors(Promise.resolve(writing));

@@ -1,12 +1,18 @@
 /** The text that ends a run: the failures with their commands, a table of counts, the verdict. */
 
-import { type FailureGroup, groupFailures, isSideEffect } from "../report/failure-groups.ts";
+import {
+  type FailureGroup,
+  groupFailures,
+  isSideEffect,
+  otherViolated,
+} from "../report/failure-groups.ts";
 import { replayCommand } from "../report/replay-command.ts";
 import type { Report, RequirementReport, SubjectReport } from "../report/report.ts";
 import { describeSize, untestedLines } from "../report/run-size.ts";
 import { traceLines } from "../report/trace-lines.ts";
 import { labelledCounts, outcomeOf, stoppedWords, verdictOf } from "../report/verdict.ts";
 import { requirements as suite } from "../requirements/index.ts";
+import { plural } from "../scenarios/plural.ts";
 import { align } from "./align.ts";
 import type { Paint } from "./paint.ts";
 
@@ -14,6 +20,8 @@ export interface SummaryOptions {
   readonly paint: Paint;
   /** The report file to point to, if one was written. */
   readonly reportPath: string | undefined;
+  /** Whether to list everything that was not tested, instead of summing it up. Default: false. */
+  readonly verbose?: boolean;
 }
 
 /** This many causes are shown with their traces. The rest get one line each. */
@@ -23,12 +31,13 @@ const detailedCauses = 3;
 const fixedColumns = new Set(["passed", "failed", "skipped"]);
 
 export function summaryLines(report: Report, options: SummaryOptions): string[] {
-  const { paint, reportPath } = options;
+  const { paint, reportPath, verbose = false } = options;
   return [
     ...report.subjects.flatMap((subject) => findings(report, subject, paint)),
     "",
     ...table(report, paint),
-    ...report.subjects.flatMap((subject) => untested(report, subject)),
+    ...report.subjects.flatMap((subject) => untested(report, subject, verbose)),
+    ...(verbose ? [] : untestedSummary(report, reportPath)),
     ...runLimits(report),
     "",
     verdict(report, paint) + (reportPath === undefined ? "" : ` Report: ${reportPath}`),
@@ -57,9 +66,13 @@ function detail(
 ): string[] {
   // The sentence of whichever requirement hit a leak first would only mislead.
   const isShared = isSideEffect(first) && others.length > 0;
-  const heading = isShared ? `${others.length + 1} requirements, for one cause` : headline(first);
+  const violated = otherViolated(first);
+  const heading = isShared
+    ? `${others.length + 1} requirements, for one cause`
+    : headline(violated ?? first);
   const lines = [
     `  ${paint.red("failed")} ${paint.bold(heading)}`,
+    ...(violated === undefined ? [] : [`    found by ${first.id}: ${first.title}`]),
     `    ${first.message}`,
     ...traceLines(first).map((line) => `      ${line}`),
   ];
@@ -86,6 +99,7 @@ function otherResults(report: Report, subject: SubjectReport, paint: Paint): str
   }
   for (const each of byOutcome.get("inconclusive") ?? []) {
     lines.push(`  ${paint.yellow("inconclusive")} ${headline(each)}`, `    ${each.message}`);
+    lines.push(...traceLines(each).map((line) => `      ${line}`));
     lines.push(...replayLine(report, subject, each, paint));
   }
   return lines;
@@ -105,12 +119,12 @@ function nextSteps({ command }: Report, groups: readonly FailureGroup[], paint: 
   const ids = groups
     .slice(0, detailedCauses)
     .filter(({ first }) => !isSideEffect(first) && suite.some(({ id }) => id === first.id))
-    .map(({ first }) => first.id);
+    .flatMap(({ first }) => [otherViolated(first)?.id ?? [], first.id].flat());
   if (ids.length === 0 || command === undefined) return [];
-  return [paint.dim(`  why, and where to look: ${command} explain ${ids.join(" ")}`)];
+  return [paint.dim(`  why, and where to look: ${command} explain ${[...new Set(ids)].join(" ")}`)];
 }
 
-function headline({ id, level, title }: RequirementReport): string {
+function headline({ id, level, title }: Pick<RequirementReport, "id" | "level" | "title">): string {
   return `${id} ${level} ${title}`;
 }
 
@@ -145,16 +159,33 @@ function table(report: Report, paint: Paint): string[] {
   return align([head, ...body], countColumns);
 }
 
-function untested(report: Report, subject: SubjectReport): string[] {
-  const selected = new Set(report.requirements.map(({ profile }) => profile));
-  const absent = [...selected].filter((profile) => subject.profiles[profile] === undefined);
-  const lines = untestedLines(subject);
-  if (absent.length > 0) lines.unshift(`no requirement applies in ${absent.join(", ")}`);
+function untested(report: Report, subject: SubjectReport, verbose: boolean): string[] {
+  const lines = verbose ? untestedLines(subject) : [];
+  const absent = absentProfiles(report, subject);
+  if (verbose && absent.length > 0) lines.unshift(`no requirement applies in ${absent.join(", ")}`);
   if (subject.requirements.length === 0) {
     const reasons = Object.entries(subject.notApplicableReasons ?? {});
     lines.push(...reasons.map(([id, reason]) => `${id} is not applicable: ${reason}`));
   }
   return lines.map((line) => `${subject.name}: ${line}`);
+}
+
+function absentProfiles(report: Report, subject: SubjectReport): string[] {
+  const selected = new Set(report.requirements.map(({ profile }) => profile));
+  return [...selected].filter((profile) => subject.profiles[profile] === undefined);
+}
+
+/** One line for the missing hooks and the remarks of all subjects. */
+function untestedSummary({ subjects }: Report, reportPath: string | undefined): string[] {
+  const hooks = new Set(subjects.flatMap(({ missingHooks = [] }) => missingHooks));
+  const partial = subjects.flatMap(({ requirements }) => requirements).filter(({ notes }) => notes);
+  const parts = [
+    ...(hooks.size > 0 ? [`what needs ${[...hooks].join(", ")}`] : []),
+    ...(partial.length > 0 ? [`parts of ${plural(partial.length, "requirement")}`] : []),
+  ];
+  if (parts.length === 0) return [];
+  const where = reportPath === undefined ? "--verbose" : "The report";
+  return [`Not tested: ${parts.join("; ")}. ${where} has the details.`];
 }
 
 /** Whatever made this run differ from a complete one of the default size. */

@@ -1,7 +1,7 @@
 /** Turns the command's arguments into subjects. Each is a module, a store address or a driver program. */
 
 import { existsSync, statSync } from "node:fs";
-import { isAbsolute, join, relative } from "node:path";
+import { extname, isAbsolute, join, relative } from "node:path";
 import { redactAddress } from "@engenho/sdk";
 import { hasScheme } from "@engenho/sdk/plugins";
 import type { SubjectReport } from "../report/report.ts";
@@ -32,6 +32,7 @@ export async function loadTargets(
       targets.push({ subject, label: { address: redactAddress(text) } });
     } else {
       refuseMistypedSubcommand(text);
+      refuseMissingDirectory(text);
       targets.push({ subject: await loadSubject(text), label: { module: shortPath(text) } });
     }
   }
@@ -54,6 +55,13 @@ function isAddress(text: string): boolean {
   if (!existsSync(join(text, "package.json"))) return true;
   throw new UsageError(
     `${text} is a package: name its subject module, or write dir:${text} to test the directory backend there`,
+  );
+}
+
+function refuseMissingDirectory(path: string): void {
+  if (existsSync(path) || extname(path) !== "") return;
+  throw new UsageError(
+    `${path}: there is no such file or directory; write dir:${path} to test the directory backend there`,
   );
 }
 

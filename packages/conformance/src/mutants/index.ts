@@ -7,6 +7,7 @@ import { errorMutants } from "./core/errors.ts";
 import { jobMutants } from "./core/jobs.ts";
 import { lifecycleMutants } from "./core/lifecycle.ts";
 import { optionalFeatureMutants } from "./core/optional-features.ts";
+import { optionalMethodMutants } from "./core/optional-methods.ts";
 import { preconditionMutants } from "./core/preconditions.ts";
 import { readMutants } from "./core/reads.ts";
 import { referenceMutants } from "./core/references.ts";
@@ -23,8 +24,10 @@ import { durabilityMutants } from "./durability/persistence.ts";
 import { writeAheadLogMutants } from "./durability/write-ahead-log.ts";
 import { externalEdgeCaseMutants } from "./external/edge-cases.ts";
 import { externalMutants } from "./external/other-clients.ts";
+import { serverMutants } from "./external/servers.ts";
 import type { Mutant } from "./mutant.ts";
 import { outsideMutants } from "./outside/index.ts";
+import { reportedMutants } from "./reported/index.ts";
 import { restoreMutants } from "./snapshot/restores.ts";
 import { snapshotMutants } from "./snapshot/snapshots.ts";
 import { watchEndingMutants } from "./watch/ending.ts";
@@ -74,4 +77,7 @@ export const mutants: readonly Mutant[] = [
   ...driverMutants,
   ...historyMutants,
   ...outsideMutants,
+  ...optionalMethodMutants,
+  ...serverMutants,
+  ...reportedMutants,
 ];

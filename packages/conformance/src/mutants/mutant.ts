@@ -22,6 +22,10 @@ export interface Mutant {
   readonly says?: RegExp;
   /** Whether the bug makes a call or watch hang, so that a timeout counts as finding it. Default: false. */
   readonly hangs?: true;
+  /** Whether the bug leaves a handle open, so that a leak counts as finding it. Default: false. */
+  readonly leaks?: true;
+  /** The address of a public bug report in which a real driver made this mistake. */
+  readonly source?: string;
   /** Creates the mutant's subject. */
   readonly make: (reached: Reached) => Subject;
 }

@@ -153,8 +153,8 @@ function survival(mutant: Mutant, id: string, run: MutantRun): string | undefine
   if (outcome === undefined) return `names ${id}, which does not apply to it or does not exist`;
   const { status, message } = outcome.report;
   if (status !== "failed") return `survives ${id}, which ${status}`;
-  const proofs = mutant.hangs === true ? ["assertion", "timeout"] : ["assertion"];
-  if (!outcome.failures.some((kind) => proofs.includes(kind)))
+  const proofs = new Set(["assertion", mutant.hangs && "timeout", mutant.leaks && "leak"]);
+  if (!outcome.failures.some((kind) => proofs.has(kind)))
     return `fails ${id} by ${outcome.failures.join(", ")}, not by an assertion: ${message}`;
   if (!run.reachedIn.has(id)) return `fails ${id} without reaching its bug: ${message}`;
   if (id === mutant.breaks[0] && mutant.says !== undefined && !mutant.says.test(message ?? ""))

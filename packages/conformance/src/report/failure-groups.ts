@@ -1,5 +1,7 @@
 /** Groups failures that appear to have the same cause, so that one bug is reported once. */
 
+import { requirements } from "../requirements/index.ts";
+import type { Requirement } from "../requirements/requirement.ts";
 import { decides } from "./provisional.ts";
 import type { RequirementReport } from "./report.ts";
 
@@ -38,16 +40,28 @@ export function isSideEffect({ failureKind }: RequirementReport): boolean {
 }
 
 function signature(result: RequirementReport): string {
-  const { message = "", story, failureKind } = result;
+  const { message = "", failureKind } = result;
   // The first problem identifies it. For a leak, that includes the line where it was created.
   const [firstProblem = message] = message.split("; ");
   if (failureKind === "leak") return firstProblem;
   if (isSideEffect(result)) return withoutNumbers(firstProblem);
   const fault = quotedFault.exec(firstProblem);
   if (fault !== null) return withoutNumbers(`${fault[1]} ${fault[2]}`);
-  // A scenario's message cites the requirement that was violated.
-  const cited = story === undefined ? undefined : /\b[A-Z]+-\d{3}\b/.exec(message)?.[0];
-  return cited ?? withoutNumbers(message);
+  return citedId(result) ?? withoutNumbers(message);
+}
+
+/** A scenario's message cites the requirement that was violated. */
+function citedId({ message = "", story }: RequirementReport): string | undefined {
+  return story === undefined ? undefined : /\b[A-Z]+-\d{3}\b/.exec(message)?.[0];
+}
+
+/**
+ * The requirement that a failure violates, if that is not the one whose check found it. A scenario
+ * compares everything with its model, so it can find a bug that has nothing to do with its topic.
+ */
+export function otherViolated(result: RequirementReport): Requirement | undefined {
+  const id = result.status === "failed" && !isSideEffect(result) ? citedId(result) : undefined;
+  return id === result.id ? undefined : requirements.find((each) => each.id === id);
 }
 
 function withoutNumbers(text: string): string {

@@ -1,6 +1,6 @@
 /** Renders a report as Markdown, for a CI job summary or a comment. */
 
-import { groupFailures } from "./failure-groups.ts";
+import { groupFailures, otherViolated } from "./failure-groups.ts";
 import { pieces } from "./prose.ts";
 import { replayCommand } from "./replay-command.ts";
 import type { Report, RequirementReport, SubjectReport } from "./report.ts";
@@ -83,10 +83,13 @@ function finding(
   requirement: RequirementReport,
   sameCause: readonly RequirementReport[],
 ): string {
-  const { id, level, provisional, title, status, message, reason } = requirement;
+  const { id, provisional, status, message, reason } = requirement;
+  const violated = otherViolated(requirement) ?? requirement;
+  const { level, title } = violated;
   const isRepeated = status === "failed" || requirement.notJudged === true;
   const replay = isRepeated ? replayCommand(report, [subject], id) : undefined;
   const notes = [
+    ...(violated === requirement ? [] : [`found by ${code(id)}: ${prose(requirement.title)}`]),
     ...(reason === undefined ? [] : [`known: ${code(reason)}`]),
     ...(message === undefined ? [] : [code(message)]),
     ...traceLines(requirement).map(code),
@@ -96,7 +99,7 @@ function finding(
     ...(replay === undefined ? [] : [code(replay)]),
   ];
   const kind = provisional === true ? `${level}, provisional` : level;
-  const head = `- **${outcomeWords[outcomeOf(requirement)]}** ${code(id)} ${kind}: ${prose(title)}`;
+  const head = `- **${outcomeWords[outcomeOf(requirement)]}** ${code(violated.id)} ${kind}: ${prose(title)}`;
   // A trailing backslash is a hard line break.
   return [head, ...notes].join("\\\n  ");
 }

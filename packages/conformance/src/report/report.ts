@@ -125,6 +125,8 @@ export interface SubjectReport {
   readonly notApplicableReasons?: Readonly<Record<string, string>>;
   /** What was not tested because the subject lacks an optional hook, one line per hook. */
   readonly notJudged?: readonly string[];
+  /** The optional hooks that `notJudged` is about, such as `fail()`. */
+  readonly missingHooks?: readonly string[];
   /** Errors that belong to no requirement. Any error makes every profile `not-conformant`. */
   readonly errors: readonly string[];
   /** The wall time for this subject, in milliseconds. */

@@ -31,3 +31,11 @@ export const snapshotMust: Must = mustOf("snapshot");
 export const concurrencyMust: Must = mustOf("concurrency");
 export const durabilityMust: Must = mustOf("durability", isDurable);
 export const externalMust: Must = mustOf("external", declares("externalWrites", true));
+
+/** Creates a SHOULD from the same definition as a MUST. */
+function shouldOf(must: Must): Must {
+  return (own) => ({ ...must(own), level: "SHOULD" });
+}
+
+export const coreShould: Must = shouldOf(coreMust);
+export const externalShould: Must = shouldOf(externalMust);

@@ -3,7 +3,7 @@
 import type { Capabilities, ResourceFormat } from "@engenho/sdk";
 import { Fixtures } from "../fixtures/fixtures.ts";
 import { restores, snapshots } from "../fixtures/snapshot-capabilities.ts";
-import { allOf, type Condition, condition } from "./applicability.ts";
+import { allOf, anyOf, type Condition, condition } from "./applicability.ts";
 
 /** The capability has this value. */
 export function declares<Name extends keyof Capabilities>(
@@ -19,13 +19,27 @@ export function hasVerb(verb: Capabilities["verbs"][number]): Condition {
 }
 
 /** The subject has this hook. */
-export function hasHook(hook: "reopen" | "fail" | "outside" | "disconnect" | "compact"): Condition {
+export function hasHook(
+  hook: "reopen" | "openExisting" | "crash" | "fail" | "outside" | "endpoint" | "compact",
+): Condition {
   return condition(`the subject has \`${hook}\``, (_, subject) => subject[hook] !== undefined);
 }
+
+/** The suite can break the connections of a handle. */
+export const canDisconnect: Condition = condition(
+  "the subject has `endpoint` or `disconnect`",
+  (_, { endpoint, disconnect }) => endpoint !== undefined || disconnect !== undefined,
+);
 
 export const isDurable: Condition = condition(
   "`durability` is not `none`",
   ({ durability }) => durability !== "none",
+);
+
+/** Another handle can show what the system holds, which the first handle's cache may hide. */
+export const outlivesHandle: Condition = allOf(
+  anyOf(isDurable, declares("sharing", "shared")),
+  hasHook("reopen"),
 );
 
 export const supportsWatch: Condition = hasVerb("watch");

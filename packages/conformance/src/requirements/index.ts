@@ -1,6 +1,7 @@
 /** Every requirement of contract 1. */
 
 import { concurrencyHistoryRequirements } from "./concurrency/histories.ts";
+import { lostReplyRequirements } from "./concurrency/lost-replies.ts";
 import { concurrencyStressRequirements } from "./concurrency/stress.ts";
 import { abortRequirements } from "./core/abort.ts";
 import { applyRequirements } from "./core/apply.ts";
@@ -12,17 +13,24 @@ import { failureRequirements } from "./core/failure.ts";
 import { getRequirements } from "./core/get.ts";
 import { jobRequirements } from "./core/jobs.ts";
 import { kindRequirements } from "./core/kinds.ts";
+import { layoutRequirements } from "./core/layouts.ts";
 import { lifecycleRequirements } from "./core/lifecycle.ts";
 import { listRequirements } from "./core/list.ts";
+import { lostLockRequirements } from "./core/lost-lock.ts";
+import { openingRequirements } from "./core/opening.ts";
+import { optionalMethodRequirements } from "./core/optional-methods.ts";
 import { preconditionRequirements } from "./core/preconditions.ts";
 import { referenceRequirements } from "./core/references.ts";
 import { sharingRequirements } from "./core/sharing.ts";
 import { stateRequirements } from "./core/states.ts";
+import { compactionRequirements } from "./durability/compaction.ts";
 import { corruptionRequirements } from "./durability/corruption.ts";
 import { durabilityKilledRequirements } from "./durability/killed.ts";
 import { recoveryRequirements } from "./durability/recovery.ts";
 import { durabilitySequenceRequirements } from "./durability/sequences.ts";
 import { durabilityStressRequirements } from "./durability/stress.ts";
+import { outageRequirements } from "./external/outages.ts";
+import { rollbackRequirements } from "./external/rollback.ts";
 import { externalStressRequirements } from "./external/stress.ts";
 import { externalWriteRequirements } from "./external/writes.ts";
 import type { Requirement } from "./requirement.ts";
@@ -65,6 +73,14 @@ export const requirements: readonly Requirement[] = [
   ...recoveryRequirements,
   ...corruptionRequirements,
   ...externalWriteRequirements,
+  ...layoutRequirements,
+  ...lostLockRequirements,
+  ...openingRequirements,
+  ...optionalMethodRequirements,
+  ...lostReplyRequirements,
+  ...compactionRequirements,
+  ...outageRequirements,
+  ...rollbackRequirements,
   ...concurrencyStressRequirements,
   ...watchStressRequirements,
   ...snapshotStressRequirements,

@@ -33,8 +33,8 @@ export interface Requirement {
    */
   readonly appliesTo?: (capabilities: Capabilities, subject: Subject) => boolean;
   /**
-   * Marks a stress requirement: a long check of many behaviours together, which any other bug may fail too. It runs
-   * after the short requirements.
+   * Marks a stress requirement: a long check of many behaviours together, which any other bug may fail too. With
+   * `bail`, it runs after the short requirements.
    */
   readonly isBroad?: true;
   /** Tests the backend. Throws, preferably an AssertionError, if it violates the requirement. */

@@ -1,6 +1,7 @@
 /** The API that the runner gives to a requirement's check. */
 
 import type { Capabilities, ResourceRef, StoreBackend } from "@engenho/sdk";
+import type { Relay } from "../fixtures/relay/relay.ts";
 import type { Script } from "./kill/script.ts";
 import type { LifeSettings } from "./check-settings.ts";
 import type { Damage, OutsideWriter, Sample, Subject } from "./subject.ts";
@@ -45,7 +46,15 @@ export interface Instance extends Endable {
   cutPower(): Promise<StoreBackend>;
   /** Returns a writer that bypasses this handle. */
   outside(): Promise<OutsideWriter>;
-  /** Breaks the connections of the open handles, as the subject's `disconnect` does. */
+  /** The relay between the first handle and its server, if the store was opened with one. */
+  readonly relay?: Relay | undefined;
+  /**
+   * Makes the store's system hold what it holds for a crash image, and returns a new handle.
+   *
+   * @param clearsFirst Whether to call the subject's `cleanup` before the copy.
+   */
+  rollBackTo?(image: Instance, clearsFirst: boolean): Promise<StoreBackend>;
+  /** Breaks the connections of the open handles, with the relay and the subject's `disconnect`. */
   disconnect?(): Promise<(() => Promise<void>) | void>;
   /** Discards the system's change history, as the subject's `compact` does. */
   compact?(): Promise<void>;
@@ -84,6 +93,12 @@ export interface CheckContext extends Instance {
   readonly hasSteps: boolean;
   /** Opens another fresh store. `onStep` receives its steps, including those of opening it. */
   openAnother(onStep?: StepListener): Promise<Instance>;
+  /** Like `openAnother`. If the subject has an `endpoint`, the first handle connects through a relay. */
+  openRelayed?(onStep?: StepListener): Promise<Instance>;
+  /** Opens fresh stores whose directories and names start with that of the first one. */
+  openRelated?(): Promise<readonly Instance[]>;
+  /** Calls the subject's `openExisting`, each time for the same store, which was never created. */
+  openMissing?(): Promise<StoreBackend>;
   /** Ends the check as skipped. A skipped MUST makes its profile `partial`. */
   skip(reason: string): never;
   /** Ends the check as not applicable to this backend. This does not affect the verdict. */

@@ -11,6 +11,11 @@ export interface Executor {
   readonly processes: number;
   /** The number of tasks to run at once, over all processes. */
   readonly concurrency: number;
+  /**
+   * Whether each scenario of a stress requirement is a task. That shortens the run, but which of
+   * several failing scenarios is reported then depends on timing.
+   */
+  readonly splitsScenarios: boolean;
   /** Runs a task. If the signal aborts, cleans up its stores and resolves to "not run". */
   run(prepared: PreparedSubject, task: Task, signal: AbortSignal): Promise<RequirementOutcome>;
   /** Returns and forgets the errors in other processes that belong to no requirement. */
@@ -21,6 +26,7 @@ export function inProcessExecutor(settings: CheckSettings, concurrency: number):
   return {
     processes: 1,
     concurrency,
+    splitsScenarios: false,
     run: (prepared, { requirement, scenario }, signal) => {
       const lives = scenario === undefined ? settings.lives : { ...settings.lives, scenario };
       return checkRequirement(prepared, requirement, { ...settings, lives }, signal);

@@ -8,6 +8,7 @@ import { importUserModule } from "@engenho/sdk/plugins";
 import { addressSubject } from "./address-subject.ts";
 import { CannotRunError } from "./cannot-run-error.ts";
 import { errorLine } from "./error-line.ts";
+import { isEndpoint } from "./plugin-subject.ts";
 import { programSubject } from "./program/program-subject.ts";
 import type { Subject } from "./subject.ts";
 import { rememberSource, type SubjectSource } from "./subject-source.ts";
@@ -59,6 +60,7 @@ const subjectKeys: ReadonlySet<string> = new Set(
     name: true,
     open: true,
     reopen: true,
+    openExisting: true,
     crash: true,
     cutPower: true,
     kill: true,
@@ -79,6 +81,7 @@ const subjectKeys: ReadonlySet<string> = new Set(
 
 const hooks = [
   "reopen",
+  "openExisting",
   "crash",
   "cutPower",
   "kill",
@@ -109,6 +112,8 @@ function subjectFault(exported: unknown): string | undefined {
   if (steps !== undefined && steps !== true) return "the subject's steps must be true or omitted";
   if (module !== undefined && !(typeof module === "string" && URL.canParse(module)))
     return "the subject's module is not a URL; write: module: import.meta.url";
+  if (members.endpoint !== undefined && !isEndpoint(members.endpoint))
+    return "the subject's endpoint is not a host and a port; write: endpoint: { host, port }";
   if (damage !== undefined && !hasMethods(damage, "truncate"))
     return "the subject's damage has no truncate(): expected a function";
   if (manifest !== undefined && !hasMethods(manifest, "write", "read"))

@@ -8,8 +8,15 @@ const workMs = 100;
 /** The slowdown that counts as overload. The suite's own threads and processes cause less. */
 const slowFactor = 2;
 
-/** Spins for 100 ms of CPU time and compares that with the wall time that passed. */
-export function measureSlowness(): string | undefined {
+/** No correct store needs longer for one result on an idle machine. */
+const ampleMs = 5_000;
+
+/**
+ * Spins for 100 ms of CPU time and compares that with the wall time that passed.
+ *
+ * @param limitMs The limit that expired. A machine at half speed does not explain 30 s of silence.
+ */
+export function measureSlowness(limitMs: number = 0): string | undefined {
   const started = performance.now();
   const before = process.threadCpuUsage();
   for (let worked = 0; worked < workMs;) {
@@ -17,6 +24,6 @@ export function measureSlowness(): string | undefined {
     worked = (user + system) / 1_000;
   }
   const took = performance.now() - started;
-  if (took < slowFactor * workMs) return undefined;
+  if (took < Math.max(slowFactor, limitMs / ampleMs) * workMs) return undefined;
   return `the machine is slow: it took ${formatDuration(took)} for ${formatDuration(workMs)} of work`;
 }

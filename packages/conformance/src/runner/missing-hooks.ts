@@ -1,5 +1,6 @@
 /** Finds the hooks that would let the suite test more of a backend. */
 
+import type { Capabilities } from "@engenho/sdk";
 import type { Requirement } from "../requirements/requirement.ts";
 import type { PreparedSubject } from "./prepare-subject.ts";
 import type { Subject } from "./subject.ts";
@@ -15,9 +16,17 @@ export interface MissingHook {
 interface Candidate extends MissingHook {
   /** A placeholder for the hook, to see which requirements would apply with it. */
   readonly members: Partial<Subject>;
+  /** Whether a backend with these capabilities can have such a hook. Default: any can. */
+  readonly fits?: (capabilities: Capabilities) => boolean;
 }
 
 const placeholder = (): Promise<never> => Promise.reject(new Error("a placeholder was called"));
+
+/** A store that lives in its handle has no system to break, trim or bypass. */
+const hasSystem = ({ durability, sharing, externalWrites }: Capabilities): boolean =>
+  durability !== "none" || sharing !== "private" || externalWrites;
+
+const followsSystem = ({ externalWrites }: Capabilities): boolean => externalWrites;
 
 const candidates: readonly Candidate[] = [
   {
@@ -29,9 +38,10 @@ const candidates: readonly Candidate[] = [
     hook: "fail()",
     untested: "a permanent failure of the system",
     members: { fail: placeholder },
+    fits: hasSystem,
   },
   {
-    hook: "disconnect()",
+    hook: "endpoint or disconnect()",
     untested: "recovery from a lost connection",
     members: { disconnect: placeholder },
   },
@@ -39,11 +49,13 @@ const candidates: readonly Candidate[] = [
     hook: "compact()",
     untested: "gaps in a trimmed change history",
     members: { compact: placeholder },
+    fits: followsSystem,
   },
   {
     hook: "outside()",
     untested: "writes that bypass the backend",
     members: { outside: placeholder },
+    fits: hasSystem,
   },
   {
     hook: "manifest",
@@ -71,7 +83,9 @@ export function missingHooks(
   { capabilities, subject, cutPowerIsCrash }: PreparedSubject,
   selected: readonly Requirement[],
 ): MissingHook[] {
-  const all = [...candidates, ...damageCandidates(subject)];
+  const all = [...candidates, ...damageCandidates(subject)].filter(
+    ({ fits }) => fits?.(capabilities) ?? true,
+  );
   // A requirement may need two hooks, as when `compact` is used during a `disconnect`.
   const variants = [subject, ...all.map(({ members }) => ({ ...subject, ...members }))];
   const enablesMore = ({ members }: Candidate): boolean =>

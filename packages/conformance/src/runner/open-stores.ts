@@ -7,13 +7,20 @@ import type { Instance, StepListener } from "./check-context.ts";
 import { formatDuration, settleUnlessIdle, timedOut } from "./deadline.ts";
 import { errorLine } from "./error-line.ts";
 import { rememberSubject } from "../fixtures/fixtures.ts";
+import { type Relay, startRelay } from "../fixtures/relay/relay.ts";
 import { StoreHistory } from "./history/call-history.ts";
 import { noteLastCall } from "./last-call.ts";
 import { openFilesBelow } from "./open-files.ts";
-import { currentScope, noteProgress } from "./requirement-scope.ts";
+import { currentScope, noteProgress, runOutsideScopes } from "./requirement-scope.ts";
+import { SkipSignal } from "./skip-signal.ts";
 import { type Opening, type StoreOwner, StoreInstance } from "./store-instance.ts";
+import { relatedEndings } from "./store-name.ts";
 import type { Subject } from "./subject.ts";
-import { makeTemporaryDirectory, removeTemporaryDirectory } from "./temporary-directories.ts";
+import {
+  makeRelatedDirectory,
+  makeTemporaryDirectory,
+  removeTemporaryDirectory,
+} from "./temporary-directories.ts";
 
 /** What went wrong while closing a requirement's stores, one line per problem. */
 export interface Closing {
@@ -34,6 +41,9 @@ export class OpenStores {
   readonly #owner: StoreOwner;
   readonly #ending = new AbortController();
   readonly #childProcesses = new Set<Promise<unknown>>();
+  readonly #relays: Relay[] = [];
+  /** The directory of the store that `openMissing` asks for. */
+  #missing: string | undefined;
   #ended = false;
 
   constructor(subject: Subject, seed: number, calls: CallLog = new CallLog()) {
@@ -61,18 +71,57 @@ export class OpenStores {
 
   /** Opens a fresh store in a directory of its own. */
   async openFresh(onStep?: StepListener): Promise<Instance> {
-    return await this.#openInstance(
-      { hook: "open", open: (context) => this.#subject.open(context) },
-      onStep,
+    return await this.#openInstance(this.#fresh(), onStep);
+  }
+
+  /** Opens a fresh store whose first handle connects through a relay, if the subject has an endpoint. */
+  async openRelayed(onStep?: StepListener): Promise<Instance> {
+    const { endpoint } = this.#subject;
+    if (endpoint === undefined) return await this.openFresh(onStep);
+    const { host, port } = endpoint;
+    // The relay's sockets are not the backend's leaks.
+    const relay = await runOutsideScopes(() => startRelay({ host, port }));
+    if (this.#ended) await relay.close();
+    else this.#relays.push(relay);
+    const instance = await this.#openInstance({ ...this.#fresh(), relay }, onStep);
+    if (relay.accepted > 0) return instance;
+    throw new SkipSignal(
+      "the store names an endpoint, but open() did not connect to the relay that it was given as `endpoint`",
     );
   }
 
-  #openInstance(opening: Opening, onStep?: StepListener): Promise<Instance> {
-    // Check first: a directory created after the end would never be removed.
-    if (this.#ended) return Promise.reject(hasEnded());
+  /** Opens fresh stores whose directories, and so their names, start with that of the first one. */
+  async openRelated(): Promise<Instance[]> {
+    const stem = this.#makeDirectory();
+    const instances: Instance[] = [];
+    for (const ending of relatedEndings) {
+      const makeDirectory = (): string =>
+        this.#makeDirectory(() => makeRelatedDirectory(stem, ending));
+      instances.push(await this.#openInstance({ ...this.#fresh(), makeDirectory }));
+    }
+    // The stem only reserved a unique path. It has no store to clean up.
+    this.#directories.delete(stem);
+    await removeTemporaryDirectory(stem);
+    return instances;
+  }
+
+  /** Calls the subject's `openExisting` for a store that was never created. */
+  async openMissing(): Promise<StoreBackend> {
+    const open = this.#subject.openExisting?.bind(this.#subject);
+    if (open === undefined) throw new SkipSignal("the subject has no openExisting()");
+    const makeDirectory = (): string => (this.#missing ??= this.#makeDirectory());
+    return (await this.#openInstance({ hook: "openExisting", open, makeDirectory })).backend;
+  }
+
+  #fresh(): Opening {
+    return { hook: "open", open: (context) => this.#subject.open(context) };
+  }
+
+  async #openInstance(opening: Opening, onStep?: StepListener): Promise<Instance> {
+    const directory = opening.makeDirectory?.() ?? this.#makeDirectory();
     const history = new StoreHistory(this.#calls.history, opening.original);
-    const directory = this.#makeDirectory();
-    return new StoreInstance(this.#owner, history, directory, this.#seed, onStep).open(opening);
+    const instance = new StoreInstance(this.#owner, history, directory, this.#seed, onStep);
+    return await instance.open(opening);
   }
 
   /**
@@ -91,6 +140,8 @@ export class OpenStores {
   async close(boundMs: number): Promise<Closing> {
     this.#ended = true;
     this.#ending.abort();
+    // A check that failed may have left a handle without a working connection.
+    for (const relay of this.#relays) relay.restore();
     const scope = currentScope();
     const problems: string[] = [];
     const late: string[] = [];
@@ -131,8 +182,12 @@ export class OpenStores {
     return [...this.#directories].flatMap((directory) => openFilesBelow(directory));
   }
 
-  /** Removes the directories. Returns one line for each that could not be removed. */
+  /**
+   * Stops the relays and removes the directories. Returns one line for each that could not be
+   * removed. Look for leaks first: a relay that stops also closes a leaked connection.
+   */
   async remove(): Promise<string[]> {
+    for (const relay of this.#relays.splice(0)) await relay.close();
     const problems: string[] = [];
     for (const directory of this.#directories) {
       this.#directories.delete(directory);
@@ -154,8 +209,10 @@ export class OpenStores {
     );
   }
 
-  #makeDirectory(): string {
-    const directory = makeTemporaryDirectory();
+  #makeDirectory(make: () => string = makeTemporaryDirectory): string {
+    // A directory created after the end would never be removed.
+    if (this.#ended) throw hasEnded();
+    const directory = make();
     this.#directories.add(directory);
     return directory;
   }

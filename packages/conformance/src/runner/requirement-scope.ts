@@ -3,8 +3,11 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { CallHistory } from "./history/call-history.ts";
 
-/** Describes how overloaded the machine is right now. Returns undefined if it is not. */
-export type MeasureSlowness = () => string | undefined;
+/**
+ * Describes how overloaded the machine is right now. Returns undefined if it is not, or not enough
+ * to explain why a limit of `limitMs` expired.
+ */
+export type MeasureSlowness = (limitMs?: number) => string | undefined;
 
 /** A resource that stays alive until it is closed. */
 interface LiveHandle {

@@ -90,7 +90,9 @@ export async function checkRequirement(
       `stopped after ${mostProgress} responses and events: the store produces them endlessly`,
     ]);
   } else if (ending === timedOut) {
-    findings.addTimeouts("timeout", [timeoutLine(timeoutMs, calls)], measureSlowness);
+    findings.addTimeouts("timeout", [timeoutLine(timeoutMs, calls)], () =>
+      measureSlowness(timeoutMs),
+    );
   }
   if (ending === timedOut) findings.failedAt = calls.history.position;
   const hasHungCall = ending === timedOut && calls.pending(timeoutMs / 2) !== undefined;
@@ -123,15 +125,15 @@ export async function checkRequirement(
   return { report, details, failures: findings.kinds };
 }
 
-/** The calls that led to a failure: an excerpt for the report, and all of them for the details. */
+/** The calls that led to a failure or an inconclusive timeout: an excerpt for the report, and all of them for the details. */
 function traceCalls(findings: Findings, stores: OpenStores): Pick<RequirementReport, "calls"> {
   const { failedAt, problems, inconclusive } = findings;
-  if (failedAt === undefined || problems.length === 0 || inconclusive !== undefined) return {};
+  if (failedAt === undefined || (problems.length === 0 && inconclusive === undefined)) return {};
   const lines = historyLines(failedAt);
   // A store that was only opened has nothing to show.
   if (lines.every(({ entry, outcome }) => entry.name === "open" && outcome === "resolved"))
     return {};
-  const calls = excerpt(lines, findings.summary());
+  const calls = excerpt(lines, inconclusive ?? findings.summary());
   if (calls.length < lines.length) {
     findings.details.push(["All calls:", ...lines.map(({ text }) => text)].join("\n"));
   }
@@ -211,6 +213,9 @@ function createContext(
     subject: prepared.subject,
     hasSteps: prepared.subject.steps === true,
     openAnother: (onStep) => stores.openFresh(onStep),
+    openRelayed: (onStep) => stores.openRelayed(onStep),
+    openRelated: () => stores.openRelated(),
+    openMissing: () => stores.openMissing(),
     // Both are recorded before throwing, so that a check which catches the signal cannot pass.
     skip: (reason) => {
       findings.skipped = reason;

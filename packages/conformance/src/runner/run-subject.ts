@@ -12,7 +12,7 @@ import { mapConcurrently } from "./map-concurrently.ts";
 import { missingHooks } from "./missing-hooks.ts";
 import { applyKnownFailures, combine, notRun, type RequirementOutcome } from "./outcome.ts";
 import type { PreparedSubject } from "./prepare-subject.ts";
-import { schedule } from "./schedule.ts";
+import { schedule, sleepingIds, type Task } from "./schedule.ts";
 
 /** A progress event of a run. */
 export type RunEvent =
@@ -54,6 +54,8 @@ export interface SubjectRun {
   readonly executor: Executor;
   /** Stops the run. Requirements that have not finished are reported as not run. */
   readonly signal: AbortSignal;
+  /** Whether the run stops at its first failure. */
+  readonly bail: boolean;
   /** Called for each failure that makes the subject not conformant. */
   readonly onFailure: () => void;
   readonly observe: (event: RunEvent) => void;
@@ -125,6 +127,7 @@ export async function runSubject(
     notApplicable: selected.length - requirements.length,
     ...(reasons.length > 0 && { notApplicableReasons: Object.fromEntries(reasons) }),
     notJudged: hooks.map(({ hook, untested }) => `${untested} (the subject has no ${hook})`),
+    ...(hooks.length > 0 && { missingHooks: hooks.map(({ hook }) => hook) }),
     errors: [...errors],
     durationMs: Math.round(performance.now() - started),
   };
@@ -143,16 +146,16 @@ interface Progress {
 async function runTasks(
   prepared: PreparedSubject,
   requirements: readonly Requirement[],
-  { executor, lives, signal, observe, onFailure }: SubjectRun,
+  { executor, lives, bail, signal, observe, onFailure }: SubjectRun,
 ): Promise<RequirementReport[]> {
-  const tasks = schedule(requirements, lives, executor.processes > 1);
+  const tasks = schedule(requirements, lives, { split: executor.splitsScenarios, bail });
   const states = new Map<Requirement, Progress>();
   for (const [requirement, own] of Map.groupBy(tasks, (task) => task.requirement)) {
     const finished = new AbortController();
     states.set(requirement, { tasksLeft: own.length, outcome: undefined, finished });
   }
 
-  await mapConcurrently(tasks, executor.concurrency, async (task) => {
+  const runTask = async (task: Task): Promise<void> => {
     const state = states.get(task.requirement) as Progress;
     const cancel = AbortSignal.any([signal, state.finished.signal]);
     const result = cancel.aborted
@@ -169,6 +172,17 @@ async function runTasks(
     if (outcome.report.notRun === true) return;
     observe({ type: "requirement-end", subject: prepared.subject.name, outcome });
     if (failsRun(outcome.report)) onFailure();
-  });
+  };
+  // A concurrency of 1 is a promise to subjects whose stores affect one another.
+  const isAside = ({ requirement }: Task): boolean =>
+    executor.concurrency > 1 && sleepingIds.includes(requirement.id);
+  await Promise.all([
+    ...tasks.filter(isAside).map(runTask),
+    mapConcurrently(
+      tasks.filter((task) => !isAside(task)),
+      executor.concurrency,
+      runTask,
+    ),
+  ]);
   return requirements.map((each) => (states.get(each)?.outcome ?? notRun(each)).report);
 }

@@ -84,6 +84,7 @@ export async function runSuiteOn(
         suite,
         lives: settings.lives,
         executor,
+        bail: options.bail === true,
         signal,
         onFailure: () => (options.bail === true ? bail.abort() : undefined),
         observe: options.observe ?? (() => {}),

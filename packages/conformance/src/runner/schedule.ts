@@ -1,4 +1,4 @@
-/** Decides in which order requirements run, so that a broken backend fails early. */
+/** Decides in which order requirements run, so that a run ends or fails early. */
 
 import type { Requirement } from "../requirements/requirement.ts";
 import type { LifeSettings } from "./check-settings.ts";
@@ -10,8 +10,8 @@ export interface Task {
   readonly scenario?: number;
 }
 
-/** Started first, because they mostly sleep and would otherwise delay the end of the run. */
-export const sleepingIds: readonly string[] = ["WATCH-038"];
+/** They mostly sleep, so they start at once and take no other task's place. */
+export const sleepingIds: readonly string[] = ["WATCH-038", "EXT-016", "EXT-019", "CORE-120"];
 
 /** Short checks for the mistakes that new backends make most often. */
 export const basicIds: readonly string[] = [
@@ -31,6 +31,11 @@ export const slowIds: readonly string[] = [
   "CORE-056",
   "CORE-101",
   "CORE-106",
+  "CORE-117",
+  "CORE-118",
+  "CORE-027",
+  "CONC-014",
+  "EXT-014",
   "WATCH-020",
   "SNAP-015",
   "CONC-001",
@@ -44,30 +49,41 @@ export const slowIds: readonly string[] = [
   "DUR-011",
 ];
 
+/** How to order a run. */
+export interface Order {
+  /** Whether to make a task of each scenario. */
+  readonly split: boolean;
+  /** Whether the run stops at its first failure. Short requirements then come first. */
+  readonly bail: boolean;
+}
+
 /**
- * Orders the work: basic checks, the other short ones, slow ones, then stress requirements.
- *
- * @param split Whether to make a task of each scenario, to spread them over worker processes.
+ * Orders the work. Basic checks come first, so that a broken backend fails early. Long ones follow,
+ * because a long task that starts last keeps the run waiting on one process.
  */
 export function schedule(
   requirements: readonly Requirement[],
   settings: LifeSettings,
-  split: boolean,
+  { split, bail }: Order,
 ): Task[] {
-  const tasks = requirements
-    .toSorted((a, b) => stageOf(a) - stageOf(b))
-    .flatMap((requirement): Task[] => {
-      const count = split ? scenarioCount(requirement.check, settings) : undefined;
-      if (count === undefined || count < 1) return [{ requirement }];
-      return Array.from({ length: count }, (_, scenario) => ({ requirement, scenario }));
-    });
+  const stages: readonly Stage[] = bail
+    ? ["sleeping", "basic", "short", "slow", "stress"]
+    : ["sleeping", "basic", "stress", "slow", "short"];
+  const tasks = requirements.flatMap((requirement): Task[] => {
+    const count = split ? scenarioCount(requirement.check, settings) : undefined;
+    if (count === undefined || count < 1) return [{ requirement }];
+    return Array.from({ length: count }, (_, scenario) => ({ requirement, scenario }));
+  });
+  const rank = ({ requirement }: Task): number => stages.indexOf(stageOf(requirement));
   // Alternate between requirements, so that one failure can cancel the rest of its scenarios.
-  return tasks.toSorted((a, b) => (a.scenario ?? 0) - (b.scenario ?? 0));
+  return tasks.toSorted((a, b) => rank(a) - rank(b) || (a.scenario ?? 0) - (b.scenario ?? 0));
 }
 
-function stageOf({ id, isBroad }: Requirement): number {
-  if (sleepingIds.includes(id)) return 0;
-  if (basicIds.includes(id)) return 1;
-  if (isBroad === true) return 4;
-  return slowIds.includes(id) ? 3 : 2;
+type Stage = "sleeping" | "basic" | "short" | "slow" | "stress";
+
+function stageOf({ id, isBroad }: Requirement): Stage {
+  if (sleepingIds.includes(id)) return "sleeping";
+  if (basicIds.includes(id)) return "basic";
+  if (isBroad === true) return "stress";
+  return slowIds.includes(id) ? "slow" : "short";
 }

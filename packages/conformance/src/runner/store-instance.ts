@@ -1,8 +1,10 @@
 /** One test store: its open handle, and the subject's hooks bound to it. */
 
+import { readdirSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError, type ResourceRef, type StoreBackend } from "@engenho/sdk";
 import { rejection } from "../checkers/assertions.ts";
+import type { Relay } from "../fixtures/relay/relay.ts";
 import { CannotRunError } from "./cannot-run-error.ts";
 import type { Instance, Killed, StepListener } from "./check-context.ts";
 import { errorLine } from "./error-line.ts";
@@ -35,7 +37,7 @@ export interface StoreOwner {
   removeDirectory(directory: string): Promise<void>;
 }
 
-type OpeningHook = "open" | "reopen" | "crash" | "cutPower";
+type OpeningHook = "open" | "reopen" | "openExisting" | "crash" | "cutPower" | "rollBack";
 
 /** How a store gets its first handle. */
 export interface Opening {
@@ -43,6 +45,10 @@ export interface Opening {
   readonly open: (context: StoreContext) => Promise<StoreBackend>;
   /** For a crash image, the history of the store that it is taken from. */
   readonly original?: StoreHistory;
+  /** The relay that the first handle connects through, also after a reopen. */
+  readonly relay?: Relay;
+  /** Default: a new directory with a random name. */
+  readonly makeDirectory?: () => string;
 }
 
 /** The implementation of {@link Instance}. */
@@ -51,6 +57,7 @@ export class StoreInstance implements Instance {
   readonly #context: StoreContext;
   readonly #history: StoreHistory;
   #backend: StoreBackend | undefined;
+  #relay: Relay | undefined;
   /** Additional handles opened by `openAgain`. */
   readonly #others: StoreBackend[] = [];
 
@@ -73,9 +80,21 @@ export class StoreInstance implements Instance {
   }
 
   /** Opens the first handle. Only `left` works before this. */
-  async open({ hook, open }: Opening): Promise<this> {
-    this.#backend = await this.#owner.track(this.#history, hook, () => open(this.#context));
+  async open({ hook, open, relay }: Opening): Promise<this> {
+    this.#relay = relay;
+    this.#backend = await this.#owner.track(this.#history, hook, () => open(this.#firstContext));
     return this;
+  }
+
+  get relay(): Relay | undefined {
+    return this.#relay;
+  }
+
+  /** The context of the first handle. Other handles and hooks reach the server directly. */
+  get #firstContext(): StoreContext {
+    if (this.#relay === undefined) return this.#context;
+    const { host, port } = this.#relay;
+    return { ...this.#context, endpoint: { host, port } };
   }
 
   get backend(): StoreBackend {
@@ -136,12 +155,36 @@ export class StoreInstance implements Instance {
 
   async disconnect(): Promise<(() => Promise<void>) | void> {
     const { subject } = this.#owner;
-    if (subject.disconnect === undefined) throw new SkipSignal("the subject has no disconnect()");
+    const relay = this.#relay;
+    if (subject.disconnect === undefined && relay === undefined)
+      throw new SkipSignal("the subject has no disconnect()");
     const history = this.#history;
-    const reconnect = await history.hook("disconnect", [], () =>
-      subject.disconnect?.(this.#context),
+    const unblock = await history.hook("disconnect", [], () => {
+      relay?.block();
+      return subject.disconnect?.(this.#context);
+    });
+    if (typeof unblock !== "function" && relay === undefined) return;
+    const reconnect = async (): Promise<void> => {
+      relay?.restore();
+      if (typeof unblock === "function") await unblock();
+    };
+    return () => history.hook("reconnect", [], reconnect);
+  }
+
+  async rollBackTo(image: Instance, clearsFirst: boolean): Promise<StoreBackend> {
+    const copy = this.#crashHook("crash");
+    const { directory } = this.#context;
+    // Replacing files under an open handle can crash the process, as with a mapped database.
+    if (readdirSync(directory).length > 0)
+      throw new Error("the store keeps files in its directory");
+    if (clearsFirst)
+      await this.#history.hook("cleanup", [], () => this.#owner.subject.cleanup?.(this.#context));
+    const from = (image as StoreInstance).#context;
+    const other = await this.#owner.track(this.#history, "rollBack", () =>
+      copy(from, this.#context),
     );
-    if (typeof reconnect === "function") return () => history.hook("reconnect", [], reconnect);
+    this.#others.push(other);
+    return other;
   }
 
   async compact(): Promise<void> {
@@ -188,7 +231,7 @@ export class StoreInstance implements Instance {
     this.#owner.forget(this.backend);
     // A write that `close` stopped waiting for may still hold the lock. Retry for a minute.
     for (let left = this.#owner.calls.hasGivenUp ? 600 : 0; ; left--, await sleep(100)) {
-      const opening = this.#owner.track(this.#history, way, () => open(this.#context));
+      const opening = this.#owner.track(this.#history, way, () => open(this.#firstContext));
       if (left > 0 && BackendError.is((await rejection(opening))?.value, "locked")) continue;
       return (this.#backend = await named(way, opening));
     }

@@ -96,9 +96,15 @@ export interface Subject {
    */
   reopen?(context: StoreContext): Promise<StoreBackend>;
   /**
+   * Opens a store only if it exists, as commands that read do. The suite calls it for a store that
+   * does not exist, and expects `not_found`.
+   */
+  openExisting?(context: StoreContext): Promise<StoreBackend>;
+  /**
    * Simulates a process crash: copies the store to `survivor`, which is empty, and opens the copy.
    * Finish the copy before the first `await`. For a server, copy the data in one transaction
-   * instead, and do not set `steps`.
+   * instead, and do not set `steps`. To roll a shared store back, the suite also passes that store
+   * as `survivor`, before and after its `cleanup`. The hook may reject then.
    */
   crash?(context: StoreContext, survivor: StoreContext): Promise<StoreBackend>;
   /**
@@ -156,8 +162,8 @@ export interface Subject {
    */
   compact?(context: StoreContext): Promise<void>;
   /**
-   * Removes data kept outside the directory, such as a schema or keys. Called once per store, after
-   * its handles are closed.
+   * Removes data kept outside the directory, such as a schema or keys. Called for each store after
+   * its handles are closed, and with a disconnected handle to roll a shared store back.
    */
   cleanup?(context: StoreContext): Promise<void>;
   /**

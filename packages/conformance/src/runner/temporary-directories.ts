@@ -1,6 +1,14 @@
 /** Temporary directories that are removed when the process exits, at the latest. */
 
-import { lstatSync, mkdtempSync, readdirSync, realpathSync, rmSync, unlinkSync } from "node:fs";
+import {
+  lstatSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  realpathSync,
+  rmSync,
+  unlinkSync,
+} from "node:fs";
 import { rm, rmdir, unlink } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -28,7 +36,16 @@ export function directoriesWithPrefix(prefix: string): string[] {
 
 /** Creates an empty directory synchronously and returns its real path. */
 export function makeTemporaryDirectory(): string {
-  const directory = mkdtempSync(join(realpathSync(tmpdir()), workerPrefix ?? "conformance-"));
+  return remember(mkdtempSync(join(realpathSync(tmpdir()), workerPrefix ?? "conformance-")));
+}
+
+/** Creates an empty directory whose path is that of another temporary directory plus an ending. */
+export function makeRelatedDirectory(original: string, ending: string): string {
+  mkdirSync(original + ending, { mode: 0o700 });
+  return remember(original + ending);
+}
+
+function remember(directory: string): string {
   if (present.size === 0 && workerPrefix === undefined) process.once("exit", removeAll);
   present.add(directory);
   return directory;

@@ -31,7 +31,7 @@ export function wrapSubject(
       throw error;
     }
   };
-  const { reopen, crash, fail, outside, compact, steps, damage } = subject;
+  const { reopen, openExisting, endpoint, crash, fail, outside, compact, steps, damage } = subject;
   // A crash keeps unsynced data, so it does not test power loss.
   const cutPower = subject.cutPower === crash ? undefined : subject.cutPower;
   const { kill, disconnect, cleanup, manifest, samples, knownFailures } = subject;
@@ -40,6 +40,9 @@ export function wrapSubject(
     name,
     open: (context) => wrapped(subject.open(context)),
     ...(reopen && { reopen: (context) => wrapped(reopen.call(subject, context)) }),
+    ...(openExisting && {
+      openExisting: (context) => wrapped(openExisting.call(subject, context)),
+    }),
     ...(crash && { crash: (...contexts) => wrapped(crash.call(subject, ...contexts)) }),
     ...(cutPower && { cutPower: (...contexts) => wrapped(cutPower.call(subject, ...contexts)) }),
     ...(kill && { kill: (context) => kill.call(subject, context) }),
@@ -48,6 +51,7 @@ export function wrapSubject(
     ...(disconnect && { disconnect: (context) => disconnect.call(subject, context) }),
     ...(compact && { compact: (context) => compact.call(subject, context) }),
     ...(cleanup && { cleanup: (context) => cleanup.call(subject, context) }),
+    ...(endpoint && { endpoint }),
     ...(steps && { steps }),
     ...(damage && { damage }),
     ...(manifest && { manifest }),

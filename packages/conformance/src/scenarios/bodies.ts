@@ -220,6 +220,15 @@ export class BodyFactory {
     return this.#read(ref, as, this.#fixtures.manifestOf(ref, options).body, value);
   }
 
+  /** A body that no resource has had, with this many bytes of incompressible content. */
+  ofSize(random: Random, ref: ResourceRef, length: number): Entry {
+    if (this.acceptsAnyBytes) return this.opaque(ref, random.bytes(length));
+    const as = this.#anyFormat(random, ref);
+    const value = String(++this.#lastValue);
+    const options = { value, format: as, extra: noise.padEnd(length, noise).slice(0, length) };
+    return this.#read(ref, as, this.#fixtures.manifestOf(ref, options).body, value);
+  }
+
   /** An envelope around arbitrary bytes. Requires `acceptsAnyBytes`. */
   opaque(ref: ResourceRef, payload: Uint8Array): Entry {
     const entry = this.#read(ref, "native", encodeEnvelope({ ref, payload }), "");

@@ -46,9 +46,9 @@ export function scenarioNeeding(
 async function runFocused(context: CheckContext, script: Script): Promise<string | undefined> {
   assertRunnerContext(context);
   const isReduced = isQuickMode(context.lives) && script.some(({ size }) => size > 1_000);
-  const sized = isReduced ? resized(script, (size) => (size > 1_000 ? quickSize : size)) : script;
+  const sized = isReduced ? resized(script, (size) => (size > 100 ? quickSize : size)) : script;
   const { unmetRequirement, notes } = await runScenario(context, 0, [...sized, verifyAll()]);
-  if (isReduced) context.note?.(`quick mode reduced step sizes above 1,000 to ${quickSize}`);
+  if (isReduced) context.note?.(`quick mode reduced step sizes above 100 to ${quickSize}`);
   if (unmetRequirement === undefined) for (const note of notes) context.note?.(note);
   return unmetRequirement;
 }
@@ -102,4 +102,13 @@ export function stressScenarios({ scripts, stepPool }: StressScenarios): Check {
     for (const note of notes) context.note?.(note);
   };
   return splittable(check, ({ count }) => scripts.length + count);
+}
+
+/** A check whose new stores connect through a relay, if the subject has an `endpoint`. */
+export function throughRelay(check: Check): Check {
+  return (context) => {
+    const openAnother: CheckContext["openAnother"] = (onStep) =>
+      context.openRelayed?.(onStep) ?? context.openAnother(onStep);
+    return check({ ...context, openAnother });
+  };
 }

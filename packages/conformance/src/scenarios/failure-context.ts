@@ -23,11 +23,18 @@ export function failureContext(scenario: Scenario, message: string): readonly st
   return [...remarks, `(${heading} of ${name}: ${shown.map(describeChange).join("; ")})`];
 }
 
+/** Names two likenesses, because a scenario that was not fully shrunk also has irrelevant ones. */
 function similarityRemark(ref: ResourceRef, written: readonly ResourceRef[]): string[] {
-  const found = mostSimilar(ref, written);
-  if (found === undefined) return [];
-  const names = found.refs.slice(0, 9).map(describeReference);
-  return [`(also written, and ${found.likeness}: ${names.join(", ")})`];
+  const first = mostSimilar(ref, written);
+  if (first === undefined) return [];
+  const second = mostSimilar(
+    ref,
+    written.filter((each) => !first.refs.includes(each)),
+  );
+  return [first, ...(second === undefined ? [] : [second])].map(({ refs, likeness }) => {
+    const names = refs.slice(0, 9).map(describeReference);
+    return `(also written, and ${likeness}: ${names.join(", ")})`;
+  });
 }
 
 function describeChange({ entry, revision, step, how, isCorruption }: Change): string {

@@ -17,3 +17,6 @@ export * from "./steps/optional-features.ts";
 export * from "./steps/corruption.ts";
 export * from "./steps/resets.ts";
 export * from "./steps/contention.ts";
+export * from "./steps/outages.ts";
+export * from "./steps/layouts.ts";
+export * from "./steps/dry-runs.ts";

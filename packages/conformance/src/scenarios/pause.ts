@@ -21,3 +21,8 @@ export function awaitedLater<T>(promise: Promise<T>): Promise<T> {
   promise.catch(() => {});
   return promise;
 }
+
+/** Waits for this many milliseconds. The timer never counts as the backend's leak. */
+export function wait(milliseconds: number): Promise<void> {
+  return runOutsideScopes(() => sleep(milliseconds));
+}

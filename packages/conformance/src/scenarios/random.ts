@@ -28,7 +28,8 @@ export class Random {
 
   /** Incompressible bytes that are not valid UTF-8. */
   bytes(length: number): Uint8Array {
-    const words = new Uint32Array((length >> 2) + 1).map(() => this.below(2 ** 32));
+    const words = new Uint32Array((length >> 2) + 1);
+    for (let i = 0; i < words.length; i++) words[i] = this.below(2 ** 32);
     return new Uint8Array(words.buffer, 0, length).fill(0xff, 0, 2);
   }
 

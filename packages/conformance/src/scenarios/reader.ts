@@ -4,7 +4,7 @@ import { BackendError, type ResourceRef, type StoreBackend, type WatchEvent } fr
 import { fail, rejection, show } from "../checkers/assertions.ts";
 import { WatchRecorder } from "../checkers/watch-recorder.ts";
 import { blaming } from "../runner/history/suspects.ts";
-import { withResultTimeout } from "../runner/result-timeout.ts";
+import { withRecoveryTimeout, withResultTimeout } from "../runner/result-timeout.ts";
 import { isSkip } from "../runner/skip-signal.ts";
 import type { OpenWatch, ReaderGroup, SavedCursor, WatchRequest } from "./open-watch.ts";
 import { Random } from "./random.ts";
@@ -96,6 +96,24 @@ export class Reader {
 
   /** Waits until the reader has caught up with the model. Fails on a wrong or missing event. */
   async settle(leastResets = 0): Promise<void> {
+    await this.#catchUp(leastResets, (event, missing) => {
+      const what = `${this.name} did not deliver ${missing} (WATCH-034; ${this.#replica.progress()})`;
+      return withResultTimeout(event, what, 1 / 3).catch((limit: unknown) => this.#probe(limit));
+    });
+  }
+
+  /** Like `settle`, for a handle that may still be reconnecting. It makes no call while it waits. */
+  async settleAfterOutage(): Promise<void> {
+    await this.#catchUp(0, (event, missing) => {
+      const what = `after the connection broke, ${this.name} neither rejected nor delivered ${missing}`;
+      return withRecoveryTimeout(event, what);
+    });
+  }
+
+  async #catchUp(
+    leastResets: number,
+    waitFor: (event: Promise<void>, missing: string) => Promise<void>,
+  ): Promise<void> {
     while (!this.isHeld) {
       for (let next = this.#inbox.shift(); next !== undefined; next = this.#inbox.shift()) {
         const { event } = next;
@@ -111,8 +129,7 @@ export class Reader {
         );
       const { promise, resolve } = Promise.withResolvers<void>();
       this.#wake = resolve;
-      const what = `${this.name} did not deliver ${missing} (WATCH-034; ${this.#replica.progress()})`;
-      await withResultTimeout(promise, what, 1 / 3).catch((limit: unknown) => this.#probe(limit));
+      await waitFor(promise, missing);
     }
   }
 

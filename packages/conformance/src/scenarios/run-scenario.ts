@@ -38,6 +38,8 @@ export interface Coverage {
 /** After a step larger than this, other requirements get a turn. An in-memory store would otherwise starve them. */
 const largeStep = 24;
 
+const longWaitMs = 15_000;
+
 /** Runs a script on a new store. If it fails, throws a `ScenarioError` with the shortest failing form that was found. */
 export async function runScenario(
   context: ScenarioContext,
@@ -117,6 +119,8 @@ async function runSteps(
 
 /** Drops steps while the scenario still fails, then finds each step's smallest failing size, which is often a backend limit. */
 async function shrink(context: ScenarioContext, seed: number, first: Failure): Promise<Failure> {
+  // Another attempt would double a wait that is long already.
+  if (first.error instanceof LimitError && first.error.limitMs > longWaitMs) return first;
   const deadline = performance.now() + (context.isStress ? 6_000 : 500);
   // A stress scenario gets some attempts regardless of the deadline, unless each would have to wait for a timeout.
   let freeAttempts = context.isStress && !(first.error instanceof LimitError) ? 12 : 0;

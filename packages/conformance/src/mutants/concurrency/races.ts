@@ -109,7 +109,7 @@ function copyOf(resource: Resource): Resource {
   return { ...resource, body: resource.body.slice() };
 }
 
-function sharesGets(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function sharesGets(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   const share = sharing<Resource>(reached);
   return {
     get: async (ref, format, options) =>
@@ -119,7 +119,7 @@ function sharesGets(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   };
 }
 
-function sharesLists(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function sharesLists(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   const share = sharing<Awaited<ReturnType<StoreBackend["list"]>>>(reached);
   return {
     list: async (kind, namespace, format, options) => {
@@ -131,7 +131,7 @@ function sharesLists(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   };
 }
 
-function sharesSnapshots(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function sharesSnapshots(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   const share = sharing<Uint8Array>(reached);
   return {
     snapshot: async (options) =>
@@ -142,7 +142,7 @@ function sharesSnapshots(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> 
 }
 
 /** A write reaches one replica immediately and the other when it is acknowledged. Reads alternate between them. */
-function readsReplicas(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function readsReplicas(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   const latest = new Map<string, Resource>();
   const behind = new Map<string, { readonly old: Resource; reads: number }>();
   return {
@@ -180,7 +180,7 @@ function readsReplicas(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
 }
 
 /** Accepts a stale `ifRevision` if the resource has the same body again. */
-function comparesBodies(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function comparesBodies(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   const bodies = new Map<Revision, string>();
   const present = async (ref: ResourceRef): Promise<Resource | undefined> => {
     const { items } = await inner.list(ref.kind, ref.namespace, "native");
@@ -221,7 +221,7 @@ function comparesBodies(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   };
 }
 
-function checksDeletesEarly(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function checksDeletesEarly(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   return {
     delete: async (ref, options) => {
       if (options?.ifRevision === undefined || options.signal !== undefined)
@@ -236,7 +236,7 @@ function checksDeletesEarly(...[inner, reached]: Parameters<Bug>): ReturnType<Bu
   };
 }
 
-function deletesLate(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function deletesLate(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   return {
     delete: async (ref, options) => {
       const { signal } = options ?? {};
@@ -251,7 +251,7 @@ function deletesLate(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   };
 }
 
-function listsOneByOne(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function listsOneByOne(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   return {
     list: async (kind, namespace, format, options) => {
       const { items, cursor } = await inner.list(kind, namespace, format, options);
@@ -268,7 +268,7 @@ function listsOneByOne(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
 }
 
 /** Reads the body after the write has returned, when another write may have replaced it. */
-function readsEventsLate(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function readsEventsLate(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   const late = new Map<Revision, Promise<Resource | undefined>>();
   const reading: Bug = distorting(async function* (events) {
     for await (const event of events) {
@@ -298,7 +298,7 @@ function readsEventsLate(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> 
   };
 }
 
-function readsCursorsLate(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function readsCursorsLate(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   return {
     list: async (kind, namespace, format, options) => {
       const { items, cursor: own } = await inner.list(kind, namespace, format, options);

@@ -1,9 +1,9 @@
 /** Mutants whose declared capabilities differ from their behaviour. */
 
-import { type Capabilities, decodeEnvelope, encodeEnvelope } from "@engenho/sdk";
-import { type Bug, inMemory } from "../subjects/bug.ts";
+import { type Capabilities, decodeEnvelope, encodeEnvelope, type StoreBackend } from "@engenho/sdk";
+import { inMemory } from "../subjects/bug.ts";
 import { durable } from "../subjects/durable-memory.ts";
-import type { Mutant } from "../mutant.ts";
+import type { Mutant, Reached } from "../mutant.ts";
 import { shared } from "../subjects/shared-memory.ts";
 import { distorting } from "../subjects/watch-bug.ts";
 
@@ -209,9 +209,9 @@ export const capabilityMutants: readonly Mutant[] = [
     id: "claims-no-durability",
     title: "has no durability and returns truncated manifests after a reopen",
     breaks: ["CORE-016"],
-    make: durable(
-      ({ capabilities }) => ({ capabilities: { ...capabilities, durability: "none" } }),
-      (disk, reached) => ({
+    make: durable({
+      backend: ({ capabilities }) => ({ capabilities: { ...capabilities, durability: "none" } }),
+      driver: (disk, reached) => ({
         load: async () => ({
           entries: [...disk.values()].map((entry) => {
             reached();
@@ -221,7 +221,7 @@ export const capabilityMutants: readonly Mutant[] = [
           }),
         }),
       }),
-    ),
+    }),
   },
   {
     id: "claims-durability",
@@ -250,7 +250,7 @@ export const capabilityMutants: readonly Mutant[] = [
       "DUR-019",
     ],
     mayFail: ["CORE-009", "CORE-112", "CORE-104"],
-    make: durable(undefined, (_, reached) => ({ put: async () => reached() })),
+    make: durable({ driver: (_, reached) => ({ put: async () => reached() }) }),
   },
   {
     id: "claims-exclusive",
@@ -300,7 +300,7 @@ function declaring(capabilities: Declared, truth: Declared = {}): Mutant["make"]
 }
 
 /** Omits live `added` events until this handle has written something. */
-function seesOwnWritesOnly(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function seesOwnWritesOnly(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   let hasWritten = false;
   const watching = distorting(async function* (events) {
     let isLive = false;

@@ -91,7 +91,7 @@ export const lifecycleMutants: readonly Mutant[] = [
     id: "close-drops-writes",
     title: "acknowledges queued writes on close but drops them",
     breaks: ["CORE-006"],
-    make: durable(dropsAtClose),
+    make: durable({ backend: dropsAtClose }),
   },
   {
     id: "dispose-does-nothing",
@@ -116,46 +116,50 @@ export const lifecycleMutants: readonly Mutant[] = [
     title: "accepts calls until close has finished",
     breaks: ["CORE-009"],
     says: /state is "open"|while close is in progress: expected/,
-    make: durable((inner, reached) => ({
-      close: async () => {
-        reached();
-        await nextTurn();
-        await inner.close();
-      },
-    })),
+    make: durable({
+      backend: (inner, reached) => ({
+        close: async () => {
+          reached();
+          await nextTurn();
+          await inner.close();
+        },
+      }),
+    }),
   },
   {
     id: "closing-serves-reads",
     title: "serves reads while it closes",
     breaks: ["CORE-009"],
     says: /get while close is in progress: expected a rejection with "closed"/,
-    make: durable(readsWhile("closing")),
+    make: durable({ backend: readsWhile("closing") }),
   },
   {
     id: "first-delete-not-ready",
     title: "rejects a delete that is its first call",
     breaks: ["CORE-110", "DUR-008"],
     says: /delete .*: expected "not_found", got "unavailable"/,
-    make: durable(warmsUp),
+    make: durable({ backend: warmsUp }),
   },
   {
     id: "closed-count-is-lost",
     title: "returns NaN from resourceCount after close",
     breaks: ["CORE-111"],
-    make: durable((inner, reached) => ({
-      resourceCount: () => {
-        if (inner.diagnostics().state !== "closed") return inner.resourceCount();
-        reached();
-        return Number.NaN;
-      },
-    })),
+    make: durable({
+      backend: (inner, reached) => ({
+        resourceCount: () => {
+          if (inner.diagnostics().state !== "closed") return inner.resourceCount();
+          reached();
+          return Number.NaN;
+        },
+      }),
+    }),
   },
   {
     id: "closed-counts-watches",
     title: "counts watches that close has ended",
     breaks: ["CORE-111"],
     says: /subscriberCount after close: expected 0, got 1/,
-    make: durable(countsEndedWatches),
+    make: durable({ backend: countsEndedWatches }),
   },
   {
     id: "reopen-revives-handles",
@@ -182,41 +186,45 @@ export const lifecycleMutants: readonly Mutant[] = [
     title: "serves reads from a store that has failed",
     breaks: ["CORE-114"],
     says: /get on a failed store: expected a rejection with "unavailable"/,
-    make: durable(readsWhile("failed")),
+    make: durable({ backend: readsWhile("failed") }),
   },
   {
     id: "failed-recommends-retry",
     title: "marks the errors of a failed store as retryable",
     breaks: ["CORE-114"],
     says: /list on a failed store: retryable of the error: expected false/,
-    make: durable(recommendsRetries),
+    make: durable({ backend: recommendsRetries }),
   },
   {
     id: "failed-calls-itself-open",
     title: "reports the state open after it has failed",
     breaks: ["CORE-115"],
     says: /state of a failed store: expected "failed", got "open"/,
-    make: durable((inner, reached) => ({
-      diagnostics: () => {
-        const diagnostics = inner.diagnostics();
-        if (diagnostics.state !== "failed") return diagnostics;
-        reached();
-        return { ...diagnostics, state: "open" };
-      },
-    })),
+    make: durable({
+      backend: (inner, reached) => ({
+        diagnostics: () => {
+          const diagnostics = inner.diagnostics();
+          if (diagnostics.state !== "failed") return diagnostics;
+          reached();
+          return { ...diagnostics, state: "open" };
+        },
+      }),
+    }),
   },
   {
     id: "failed-says-nothing",
     title: "has no lastError after it has failed",
     breaks: ["CORE-115"],
     says: /a failed store has no lastError/,
-    make: durable((inner, reached) => ({
-      diagnostics: () => {
-        const diagnostics = inner.diagnostics();
-        if (diagnostics.lastError !== null) reached();
-        return { ...diagnostics, lastError: null };
-      },
-    })),
+    make: durable({
+      backend: (inner, reached) => ({
+        diagnostics: () => {
+          const diagnostics = inner.diagnostics();
+          if (diagnostics.lastError !== null) reached();
+          return { ...diagnostics, lastError: null };
+        },
+      }),
+    }),
   },
   {
     id: "failed-comes-back-empty",
@@ -229,8 +237,8 @@ export const lifecycleMutants: readonly Mutant[] = [
     title: "ends watches without an error when it fails",
     breaks: ["WATCH-036"],
     says: /the watch ended instead of delivering an event/,
-    make: durable(
-      distorting(async function* (events, reached) {
+    make: durable({
+      backend: distorting(async function* (events, reached) {
         try {
           yield* events;
         } catch (error) {
@@ -238,7 +246,7 @@ export const lifecycleMutants: readonly Mutant[] = [
           reached();
         }
       }),
-    ),
+    }),
   },
 ];
 
@@ -287,7 +295,7 @@ function cachingIn(cache: Map<string, Resource>): Bug {
 }
 
 /** Forwards each apply one turn later. If the backend has closed by then, it reports success without writing. */
-function dropsAtClose(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function dropsAtClose(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   const isOpen = (): boolean => inner.diagnostics().state === "open";
   return {
     apply: async (format, body, options) => {
@@ -322,7 +330,7 @@ function readsWhile(state: Diagnostics["state"]): Bug {
   };
 }
 
-function warmsUp(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function warmsUp(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   let isWarm = false;
   const warming = <A extends unknown[], R>(verb: (...args: A) => R): ((...args: A) => R) => {
     return (...args) => {
@@ -343,7 +351,7 @@ function warmsUp(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   };
 }
 
-function countsEndedWatches(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function countsEndedWatches(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   let left = 0;
   const subscriberCount = (): number => left + inner.subscriberCount();
   return {
@@ -427,7 +435,7 @@ function losesWatchesToOthers(reached: Reached): Subject {
   return { ...inner, open: opening(inner.open), reopen: opening(inner.reopen ?? inner.open) };
 }
 
-function recommendsRetries(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function recommendsRetries(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   return {
     list: async (...args) => {
       try {

@@ -2,8 +2,8 @@
 
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { type ApplyResult, BackendError, type StoreBackend } from "@engenho/sdk";
-import { type Bug, inMemory } from "../subjects/bug.ts";
-import type { Mutant } from "../mutant.ts";
+import { inMemory } from "../subjects/bug.ts";
+import type { Mutant, Reached } from "../mutant.ts";
 import { onRejection } from "../subjects/on-rejection.ts";
 
 export const preconditionMutants: readonly Mutant[] = [
@@ -203,7 +203,7 @@ async function present(
   return found && { ref: found.ref, operation: "unchanged", revision: found.revision };
 }
 
-function checksThenWrites(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function checksThenWrites(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   return {
     apply: async (format, body, options) => {
       const { ifRevision } = options ?? {};

@@ -314,7 +314,7 @@ function listing(
   });
 }
 
-function sharesBodies(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function sharesBodies(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   const bodies = new Map<string, Uint8Array>();
   return {
     get: async (...args) => {

@@ -11,9 +11,10 @@ import {
   type ManifestValue,
   type Resource,
   type Revision,
+  type StoreBackend,
 } from "@engenho/sdk";
 import { type Bug, inMemory } from "../subjects/bug.ts";
-import type { Mutant } from "../mutant.ts";
+import type { Mutant, Reached } from "../mutant.ts";
 import { onRejection } from "../subjects/on-rejection.ts";
 
 export const writeMutants: readonly Mutant[] = [
@@ -273,7 +274,7 @@ function changingNative(change: (envelope: ReturnType<typeof decodeEnvelope>) =>
 }
 
 /** Keeps fields that only the previous manifest had. */
-function mergesFields(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function mergesFields(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   const known = new Map<string, ReadonlyMap<string, ManifestValue>>();
   return {
     apply: async (format, body, options) => {
@@ -313,7 +314,7 @@ function valueOf(adapter: FormatAdapter, body: Uint8Array): ManifestValue | unde
 }
 
 /** Leaves the tail of a longer previous body after the new one. */
-function leavesTheRest(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function leavesTheRest(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   return {
     apply: async (format, body, options) => {
       const kept = body instanceof Uint8Array ? new Uint8Array(body) : body;
@@ -339,7 +340,7 @@ function leavesTheRest(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
 }
 
 /** The same content always gets the same revision. */
-function hashesRevisions(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function hashesRevisions(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   const given = new Map<Revision, Revision>();
   const seen = new Map<string, Revision>();
   const contentOf = ({ ref, body }: Resource): string =>
@@ -369,7 +370,7 @@ function hashesRevisions(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> 
 }
 
 /** Changes the revisions of the kinds that a rejected manifest mentions. */
-function touchesOnRefusal(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function touchesOnRefusal(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   const touched = new Set<string>();
   return {
     apply: async (format, body, options) => {
@@ -393,7 +394,7 @@ function touchesOnRefusal(...[inner, reached]: Parameters<Bug>): ReturnType<Bug>
 }
 
 /** Counts rejected applies as resources. */
-function countsRefusals(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function countsRefusals(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   let refused = 0;
   return {
     apply: async (...args) => {
@@ -414,7 +415,7 @@ function countsRefusals(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   };
 }
 
-function remembersReads(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function remembersReads(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   const known = new Map<string, Resource>();
   return {
     get: async (ref, format, options) => {

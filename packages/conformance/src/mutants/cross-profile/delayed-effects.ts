@@ -4,12 +4,13 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import {
   BackendError,
   decodeEnvelope,
+  type Driver,
   type LoadedEntry,
   referenceKey,
   type Resource,
 } from "@engenho/sdk";
 import { inMemory } from "../subjects/bug.ts";
-import { type Disk, type DriverBug, durable, putAll } from "../subjects/durable-memory.ts";
+import { type Disk, durable, putAll } from "../subjects/durable-memory.ts";
 import type { Mutant } from "../mutant.ts";
 
 export const delayedEffectMutants: readonly Mutant[] = [
@@ -17,40 +18,44 @@ export const delayedEffectMutants: readonly Mutant[] = [
     id: "staging-never-cleared",
     title: "includes the leftovers of an interrupted restore in the next restore",
     breaks: ["DUR-024"],
-    make: durable(undefined, (disk, reached) => {
-      const staged = (): string[] => [...disk.keys()].filter((key) => key.startsWith("\0"));
-      return {
-        load: async () => ({
-          entries: [...disk].flatMap(([key, entry]) => (key.startsWith("\0") ? [] : [entry])),
-        }),
-        replaceAll: async (entries) => {
-          if (staged().length > 0) reached();
-          for (const entry of entries) disk.set(`\0${referenceKey(entry.ref)}`, entry);
-          for (let turn = 0; turn < 2; turn++) await nextTurn();
-          const next = staged().flatMap((key) => disk.get(key) ?? []);
-          disk.clear();
-          for (const entry of next) disk.set(referenceKey(entry.ref), entry);
-        },
-      };
+    make: durable({
+      driver: (disk, reached) => {
+        const staged = (): string[] => [...disk.keys()].filter((key) => key.startsWith("\0"));
+        return {
+          load: async () => ({
+            entries: [...disk].flatMap(([key, entry]) => (key.startsWith("\0") ? [] : [entry])),
+          }),
+          replaceAll: async (entries) => {
+            if (staged().length > 0) reached();
+            for (const entry of entries) disk.set(`\0${referenceKey(entry.ref)}`, entry);
+            for (let turn = 0; turn < 2; turn++) await nextTurn();
+            const next = staged().flatMap((key) => disk.get(key) ?? []);
+            disk.clear();
+            for (const entry of next) disk.set(referenceKey(entry.ref), entry);
+          },
+        };
+      },
     }),
   },
   {
     id: "compaction-undoes-restore",
     title: "brings back resources that a restore removed when it compacts",
     breaks: ["DUR-024"],
-    make: durable(undefined, (disk, reached) => {
-      let removed: (readonly [string, LoadedEntry])[] = [];
-      return {
-        ...compacting(disk, () =>
-          removed.forEach(([key, entry]) => (reached(), disk.set(key, entry))),
-        ),
-        replaceAll: async (entries) => {
-          const before = [...disk];
-          disk.clear();
-          putAll(disk, entries);
-          removed = before.filter(([key]) => !disk.has(key));
-        },
-      };
+    make: durable({
+      driver: (disk, reached) => {
+        let removed: (readonly [string, LoadedEntry])[] = [];
+        return {
+          ...compacting(disk, () =>
+            removed.forEach(([key, entry]) => (reached(), disk.set(key, entry))),
+          ),
+          replaceAll: async (entries) => {
+            const before = [...disk];
+            disk.clear();
+            putAll(disk, entries);
+            removed = before.filter(([key]) => !disk.has(key));
+          },
+        };
+      },
     }),
   },
   {
@@ -58,60 +63,65 @@ export const delayedEffectMutants: readonly Mutant[] = [
     title: "drops corrupt entries when it compacts",
     breaks: ["DUR-024"],
     says: /counts\.damaged/,
-    make: durable(undefined, (disk, reached) =>
-      compacting(disk, () => {
-        for (const [key, { envelope }] of disk)
-          try {
-            decodeEnvelope(envelope);
-          } catch {
-            reached();
-            disk.delete(key);
-          }
-      }),
-    ),
+    make: durable({
+      driver: (disk, reached) =>
+        compacting(disk, () => {
+          for (const [key, { envelope }] of disk)
+            try {
+              decodeEnvelope(envelope);
+            } catch {
+              reached();
+              disk.delete(key);
+            }
+        }),
+    }),
   },
   {
     id: "failed-delete-goes-on",
     title: "stays open after a delete hits a system failure",
     breaks: ["DUR-024"],
     says: /on a failed store/,
-    make: durable(undefined, (disk, reached) => ({
-      remove: async (ref) => {
-        if (!disk.isFailing) return void disk.delete(referenceKey(ref));
-        reached();
-        throw new BackendError("internal", "the memory has failed");
-      },
-    })),
+    make: durable({
+      driver: (disk, reached) => ({
+        remove: async (ref) => {
+          if (!disk.isFailing) return void disk.delete(referenceKey(ref));
+          reached();
+          throw new BackendError("internal", "the memory has failed");
+        },
+      }),
+    }),
   },
   {
     id: "aborted-write-leaves-cache",
     title: "keeps serving the old body from get after an aborted write took effect",
     breaks: ["CONC-011"],
     says: /after an aborted write|returned the older revision/,
-    make: durable((inner, reached) => {
-      const stale = new Map<string, Resource | undefined>();
-      return {
-        apply: async (...args) => {
-          const result = await inner.apply(...args);
-          stale.delete(referenceKey(result.ref));
-          return result;
-        },
-        delete: async (ref, options) => {
-          if (options?.signal === undefined) return inner.delete(ref, options);
-          const before = inner.get(ref, "native").catch(() => undefined);
-          await inner.delete(ref, options).catch(async (error: unknown) => {
-            if (BackendError.is(error) && error.outcome === "unknown")
-              stale.set(referenceKey(ref), await before);
-            throw error;
-          });
-        },
-        get: async (ref, format, options) => {
-          const old =
-            stale.size > 0 && format === "native" ? stale.get(referenceKey(ref)) : undefined;
-          if (old !== undefined) reached();
-          return old ?? inner.get(ref, format, options);
-        },
-      };
+    make: durable({
+      backend: (inner, reached) => {
+        const stale = new Map<string, Resource | undefined>();
+        return {
+          apply: async (...args) => {
+            const result = await inner.apply(...args);
+            stale.delete(referenceKey(result.ref));
+            return result;
+          },
+          delete: async (ref, options) => {
+            if (options?.signal === undefined) return inner.delete(ref, options);
+            const before = inner.get(ref, "native").catch(() => undefined);
+            await inner.delete(ref, options).catch(async (error: unknown) => {
+              if (BackendError.is(error) && error.outcome === "unknown")
+                stale.set(referenceKey(ref), await before);
+              throw error;
+            });
+          },
+          get: async (ref, format, options) => {
+            const old =
+              stale.size > 0 && format === "native" ? stale.get(referenceKey(ref)) : undefined;
+            if (old !== undefined) reached();
+            return old ?? inner.get(ref, format, options);
+          },
+        };
+      },
     }),
   },
   {
@@ -157,7 +167,7 @@ export const delayedEffectMutants: readonly Mutant[] = [
 ];
 
 /** Calls `compact` after every 128 puts. */
-function compacting(disk: Disk, compact: () => void): ReturnType<DriverBug> {
+function compacting(disk: Disk, compact: () => void): Partial<Driver> {
   let count = 0;
   return {
     put: async (entry) => {

@@ -20,10 +20,12 @@ export const longScenarioMutants: readonly Mutant[] = [
     title: "continues its revision counter from the highest stored revision",
     breaks: ["CORE-104", "DUR-006"],
     says: /which it already had before/,
-    make: durable(undefined, (disk, reached) => {
-      let last = Math.max(0, ...[...disk.values()].map(({ revision }) => Number(revision)));
-      reached();
-      return { mintRevision: () => String(++last) as Revision };
+    make: durable({
+      driver: (disk, reached) => {
+        let last = Math.max(0, ...[...disk.values()].map(({ revision }) => Number(revision)));
+        reached();
+        return { mintRevision: () => String(++last) as Revision };
+      },
     }),
   },
   {
@@ -92,54 +94,60 @@ export const longScenarioMutants: readonly Mutant[] = [
     title: "acknowledges a write when an earlier flush completes",
     breaks: ["DUR-024"],
     says: /was acknowledged/,
-    make: durable(undefined, (disk, reached) => {
-      let [flushing, last]: (Promise<void> | undefined)[] = [];
-      const commit = (change: () => unknown): Promise<void> => {
-        const earlier = flushing;
-        if (earlier !== undefined) reached();
-        last = (async () => {
-          await nextTurn();
-          await (flushing = nextTurn());
-          flushing = undefined;
-          change();
-        })();
-        return earlier ?? last;
-      };
-      return {
-        put: (entry) => commit(() => putAll(disk, [entry])),
-        remove: (ref) => commit(() => disk.delete(referenceKey(ref))),
-        close: async () => await last,
-      };
+    make: durable({
+      driver: (disk, reached) => {
+        let [flushing, last]: (Promise<void> | undefined)[] = [];
+        const commit = (change: () => unknown): Promise<void> => {
+          const earlier = flushing;
+          if (earlier !== undefined) reached();
+          last = (async () => {
+            await nextTurn();
+            await (flushing = nextTurn());
+            flushing = undefined;
+            change();
+          })();
+          return earlier ?? last;
+        };
+        return {
+          put: (entry) => commit(() => putAll(disk, [entry])),
+          remove: (ref) => commit(() => disk.delete(referenceKey(ref))),
+          close: async () => await last,
+        };
+      },
     }),
   },
   {
     id: "compaction-loses-its-cause",
     title: "loses the write that triggers compaction of its 1,024-entry log",
     breaks: ["CONC-012"],
-    make: durable(undefined, (disk, reached) => {
-      let count = 0;
-      const commit = async (change: () => unknown): Promise<void> =>
-        void (++count % 1_024 === 0 && disk.size < 100 ? reached() : change());
-      return {
-        put: (entry) => commit(() => putAll(disk, [entry])),
-        remove: (ref) => commit(() => disk.delete(referenceKey(ref))),
-      };
+    make: durable({
+      driver: (disk, reached) => {
+        let count = 0;
+        const commit = async (change: () => unknown): Promise<void> =>
+          void (++count % 1_024 === 0 && disk.size < 100 ? reached() : change());
+        return {
+          put: (entry) => commit(() => putAll(disk, [entry])),
+          remove: (ref) => commit(() => disk.delete(referenceKey(ref))),
+        };
+      },
     }),
   },
   {
     id: "position-read-after-entries",
     title: "reads its position after loading the entries",
     breaks: ["EXT-013"],
-    make: followed(undefined, (system, _, reached) => ({
-      driver: {
-        load: async () => {
-          const entries = [...system.state.values()];
-          await nextTurn();
-          reached();
-          return { entries, position: system.position };
+    make: followed({
+      driver: (system, _, reached) => ({
+        driver: {
+          load: async () => {
+            const entries = [...system.state.values()];
+            await nextTurn();
+            reached();
+            return { entries, position: system.position };
+          },
         },
-      },
-    })),
+      }),
+    }),
   },
   {
     id: "feed-loses-changes-while-away",
@@ -149,20 +157,22 @@ export const longScenarioMutants: readonly Mutant[] = [
       // Keyed by directory, because several stores are tested concurrently.
       const away = new Set<string>();
       let opening = "";
-      const subject = followed(undefined, (_, inner) => {
-        const directory = opening;
-        opening = "";
-        return {
-          driver: {
-            changes: async (...args) =>
-              (async function* () {
-                for await (const event of await inner.changes(...args)) {
-                  if (away.has(directory)) reached();
-                  yield away.has(directory) ? { ...event, changes: [] } : event;
-                }
-              })(),
-          },
-        };
+      const subject = followed({
+        driver: (_, inner) => {
+          const directory = opening;
+          opening = "";
+          return {
+            driver: {
+              changes: async (...args) =>
+                (async function* () {
+                  for await (const event of await inner.changes(...args)) {
+                    if (away.has(directory)) reached();
+                    yield away.has(directory) ? { ...event, changes: [] } : event;
+                  }
+                })(),
+            },
+          };
+        },
       })(reached);
       return {
         ...subject,

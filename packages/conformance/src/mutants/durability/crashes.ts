@@ -23,80 +23,88 @@ export const crashMutants: readonly Mutant[] = [
     title: "acknowledges a write before storing it if another write is in flight",
     breaks: ["DUR-001"],
     mayFail: ["CORE-006", "CORE-101", "CORE-103", "CORE-106"],
-    make: durable(undefined, (disk, reached) => {
-      const waiting = new Map<string, StoredEntry>();
-      let inFlight = 0;
-      return {
-        put: async (entry) => {
-          const key = referenceKey(entry.ref);
-          waiting.set(key, entry);
-          const store = async (): Promise<void> => {
+    make: durable({
+      driver: (disk, reached) => {
+        const waiting = new Map<string, StoredEntry>();
+        let inFlight = 0;
+        return {
+          put: async (entry) => {
+            const key = referenceKey(entry.ref);
+            waiting.set(key, entry);
+            const store = async (): Promise<void> => {
+              await nextTurn();
+              if (waiting.get(key) === entry) disk.set(key, entry);
+            };
+            if (inFlight > 0) {
+              reached();
+              void nextTurn().then(nextTurn).then(store);
+              return;
+            }
+            inFlight++;
+            await store();
+            inFlight--;
+          },
+          remove: async (ref) => {
             await nextTurn();
-            if (waiting.get(key) === entry) disk.set(key, entry);
-          };
-          if (inFlight > 0) {
-            reached();
-            void nextTurn().then(nextTurn).then(store);
-            return;
-          }
-          inFlight++;
-          await store();
-          inFlight--;
-        },
-        remove: async (ref) => {
-          await nextTurn();
-          waiting.delete(referenceKey(ref));
-          disk.delete(referenceKey(ref));
-        },
-      };
+            waiting.delete(referenceKey(ref));
+            disk.delete(referenceKey(ref));
+          },
+        };
+      },
     }),
   },
   {
     id: "stored-large-in-pieces",
     title: "stores bodies larger than 64 KiB in several steps",
     breaks: ["DUR-003"],
-    make: durable(undefined, (disk, reached) => ({
-      put: async (entry) => {
-        await nextTurn();
-        if (entry.envelope.length > 65_536) {
-          reached();
-          await storePart(disk, entry);
-        }
-        disk.set(referenceKey(entry.ref), entry);
-      },
-    })),
+    make: durable({
+      driver: (disk, reached) => ({
+        put: async (entry) => {
+          await nextTurn();
+          if (entry.envelope.length > 65_536) {
+            reached();
+            await storePart(disk, entry);
+          }
+          disk.set(referenceKey(entry.ref), entry);
+        },
+      }),
+    }),
   },
   {
     id: "created-in-pieces",
     title: "stores a new resource in several steps",
     breaks: ["DUR-008", "DUR-001", "DUR-003"],
-    make: durable(undefined, (disk, reached) => ({
-      put: async (entry) => {
-        await nextTurn();
-        if (!disk.has(referenceKey(entry.ref))) {
-          reached();
-          await storePart(disk, entry);
-        }
-        disk.set(referenceKey(entry.ref), entry);
-      },
-    })),
+    make: durable({
+      driver: (disk, reached) => ({
+        put: async (entry) => {
+          await nextTurn();
+          if (!disk.has(referenceKey(entry.ref))) {
+            reached();
+            await storePart(disk, entry);
+          }
+          disk.set(referenceKey(entry.ref), entry);
+        },
+      }),
+    }),
   },
   {
     id: "deleted-by-emptying",
     title: "truncates an entry before it removes it",
     breaks: ["DUR-008"],
     mayFail: ["DUR-001"],
-    make: durable(undefined, (disk, reached) => ({
-      remove: async (ref) => {
-        await nextTurn();
-        const entry = disk.get(referenceKey(ref));
-        if (entry !== undefined) {
-          reached();
-          await storePart(disk, entry);
-        }
-        disk.delete(referenceKey(ref));
-      },
-    })),
+    make: durable({
+      driver: (disk, reached) => ({
+        remove: async (ref) => {
+          await nextTurn();
+          const entry = disk.get(referenceKey(ref));
+          if (entry !== undefined) {
+            reached();
+            await storePart(disk, entry);
+          }
+          disk.delete(referenceKey(ref));
+        },
+      }),
+    }),
   },
   {
     id: "restore-deletes-first",
@@ -125,77 +133,85 @@ export const crashMutants: readonly Mutant[] = [
     id: "refused-writes-stored",
     title: "persists a write that it rejects",
     breaks: ["DUR-004"],
-    make: durable((inner, reached, disk) => ({
-      apply: async (format, body, options) => {
-        try {
-          return await inner.apply(format, body, options);
-        } catch (error) {
-          if (BackendError.is(error, "conflict")) {
-            reached();
-            await storeAnyway(disk, format, body);
+    make: durable({
+      backend: (inner, reached, disk) => ({
+        apply: async (format, body, options) => {
+          try {
+            return await inner.apply(format, body, options);
+          } catch (error) {
+            if (BackendError.is(error, "conflict")) {
+              reached();
+              await storeAnyway(disk, format, body);
+            }
+            throw error;
           }
-          throw error;
-        }
-      },
-    })),
+        },
+      }),
+    }),
   },
   {
     id: "refused-deletes-stored",
     title: "persists a delete that it rejects",
     breaks: ["DUR-004"],
-    make: durable((inner, reached, disk) => ({
-      delete: async (ref, options) => {
-        try {
-          await inner.delete(ref, options);
-        } catch (error) {
-          if (BackendError.is(error, "conflict")) {
-            reached();
-            disk.delete(referenceKey(ref));
+    make: durable({
+      backend: (inner, reached, disk) => ({
+        delete: async (ref, options) => {
+          try {
+            await inner.delete(ref, options);
+          } catch (error) {
+            if (BackendError.is(error, "conflict")) {
+              reached();
+              disk.delete(referenceKey(ref));
+            }
+            throw error;
           }
-          throw error;
-        }
-      },
-    })),
+        },
+      }),
+    }),
   },
   {
     id: "refused-restores-stored",
     title: "clears its disk before it has validated a snapshot",
     breaks: ["DUR-004"],
-    make: durable((inner, reached, disk) => ({
-      restore: async (...args) => {
-        try {
-          await inner.restore(...args);
-        } catch (error) {
-          if (BackendError.is(error, "corrupt")) {
-            reached();
-            disk.clear();
+    make: durable({
+      backend: (inner, reached, disk) => ({
+        restore: async (...args) => {
+          try {
+            await inner.restore(...args);
+          } catch (error) {
+            if (BackendError.is(error, "corrupt")) {
+              reached();
+              disk.clear();
+            }
+            throw error;
           }
-          throw error;
-        }
-      },
-    })),
+        },
+      }),
+    }),
   },
   {
     id: "revisions-counted-for-each-resource",
     title:
       "counts revisions per resource, and saves the counters of deleted resources only on close",
     breaks: ["DUR-006"],
-    make: durable(undefined, (disk, reached) => {
-      const last = new Map(disk.notes);
-      for (const [key, { revision = "0" }] of disk)
-        last.set(key, Math.max(last.get(key) ?? 0, Number(revision)));
-      return {
-        mintRevision: (envelope) => {
-          const key = referenceKey(decodeEnvelope(envelope).ref);
-          const number = (last.get(key) ?? 0) + 1;
-          if (!disk.has(key)) reached();
-          last.set(key, number);
-          return String(number) as Revision;
-        },
-        close: async () => {
-          for (const [key, number] of last) disk.notes.set(key, number);
-        },
-      };
+    make: durable({
+      driver: (disk, reached) => {
+        const last = new Map(disk.notes);
+        for (const [key, { revision = "0" }] of disk)
+          last.set(key, Math.max(last.get(key) ?? 0, Number(revision)));
+        return {
+          mintRevision: (envelope) => {
+            const key = referenceKey(decodeEnvelope(envelope).ref);
+            const number = (last.get(key) ?? 0) + 1;
+            if (!disk.has(key)) reached();
+            last.set(key, number);
+            return String(number) as Revision;
+          },
+          close: async () => {
+            for (const [key, number] of last) disk.notes.set(key, number);
+          },
+        };
+      },
     }),
   },
   {
@@ -203,32 +219,36 @@ export const crashMutants: readonly Mutant[] = [
     title: "saves its revision counter only on close",
     breaks: ["DUR-006", "DUR-024"],
     mayFail: ["CORE-104"],
-    make: durable((inner, reached, disk) => {
-      let last = disk.notes.get("revisions") ?? 0;
-      const counting = countsFrom(last, (number) => (last = Math.max(last, number)));
-      return {
-        ...counting(inner, reached),
-        close: async () => {
-          disk.notes.set("revisions", last);
-          await inner.close();
-        },
-      };
+    make: durable({
+      backend: (inner, reached, disk) => {
+        let last = disk.notes.get("revisions") ?? 0;
+        const counting = countsFrom(last, (number) => (last = Math.max(last, number)));
+        return {
+          ...counting(inner, reached),
+          close: async () => {
+            disk.notes.set("revisions", last);
+            await inner.close();
+          },
+        };
+      },
     }),
   },
   {
     id: "cursors-reused-after-sudden-end",
     title: "resumes a cursor from before a crash at the present, without a reset",
     breaks: ["DUR-007"],
-    make: durable((inner, reached, disk) => {
-      const hadEnded = disk.notes.get("open") === 1;
-      disk.notes.set("open", 1);
-      return {
-        ...(hadEnded ? forgetsResets(inner, reached) : {}),
-        close: async () => {
-          await inner.close();
-          disk.notes.set("open", 0);
-        },
-      };
+    make: durable({
+      backend: (inner, reached, disk) => {
+        const hadEnded = disk.notes.get("open") === 1;
+        disk.notes.set("open", 1);
+        return {
+          ...(hadEnded ? forgetsResets(inner, reached) : {}),
+          close: async () => {
+            await inner.close();
+            disk.notes.set("open", 0);
+          },
+        };
+      },
     }),
   },
 ];

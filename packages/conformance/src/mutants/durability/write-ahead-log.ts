@@ -1,9 +1,17 @@
 /** Mutants that acknowledge writes from a log and move them to their files later. */
 
 import { decodeSnapshot, encodeSnapshot, referenceKey, type StoredEntry } from "@engenho/sdk";
-import { pathOf, removeFile, replaceFile, sealed, unsealed } from "../subjects/disk-driver.ts";
-import { type DiskDriverBug, onDiskDriver } from "../subjects/disk-store.ts";
-import type { Mutant } from "../mutant.ts";
+import {
+  type DiskDriver,
+  pathOf,
+  removeFile,
+  replaceFile,
+  sealed,
+  unsealed,
+} from "../subjects/disk-driver.ts";
+import { onDiskDriver } from "../subjects/disk-store.ts";
+import type { Mutant, Reached } from "../mutant.ts";
+import type { SimulatedDisk } from "../../fixtures/simulated-disk.ts";
 
 export const writeAheadLogMutants: readonly Mutant[] = [
   {
@@ -18,8 +26,10 @@ export const writeAheadLogMutants: readonly Mutant[] = [
 const logFile = "_log";
 
 function emptiesLogFirst(
-  ...[disk, reached, inner]: Parameters<DiskDriverBug>
-): ReturnType<DiskDriverBug> {
+  disk: SimulatedDisk,
+  reached: Reached,
+  inner: DiskDriver,
+): Partial<DiskDriver> {
   const logged = new Map<string, StoredEntry>();
   let last: Promise<unknown> = Promise.resolve();
   const alone = <T>(action: () => Promise<T>): Promise<T> => {

@@ -10,7 +10,12 @@ import {
   type WatchEvent,
 } from "@engenho/sdk";
 import type { Bug } from "../subjects/bug.ts";
-import { followed, type FollowedBug } from "../subjects/followed-memory.ts";
+import {
+  followed,
+  type FollowedBug,
+  type FollowedChanges,
+  type FollowedDriver,
+} from "../subjects/followed-memory.ts";
 import { type FollowedSystem, isExternal } from "../subjects/followed-system.ts";
 import type { Mutant, Reached } from "../mutant.ts";
 import { distorting, opening, watchWith } from "../subjects/watch-bug.ts";
@@ -21,7 +26,7 @@ export const externalEdgeCaseMutants: readonly Mutant[] = [
     title: "treats a resource as unchanged after another client changed it and changed it back",
     breaks: ["EXT-008"],
     says: /changes and changes back/,
-    make: followed(undefined, comparesBytes),
+    make: followed({ driver: comparesBytes }),
   },
   {
     id: "theirs-replaced-not-resumed",
@@ -35,7 +40,7 @@ export const externalEdgeCaseMutants: readonly Mutant[] = [
     title:
       "delivers other clients' writes from other namespaces, after the next change in the watched one",
     breaks: ["EXT-006"],
-    make: followed(deliversElsewhereLate()),
+    make: followed({ backend: deliversElsewhereLate() }),
   },
   {
     id: "theirs-listed-over-own",
@@ -48,8 +53,10 @@ export const externalEdgeCaseMutants: readonly Mutant[] = [
 
 /** Accepts a write with a stale revision if that revision had the same bytes as the current one. */
 function comparesBytes(
-  ...[system, inner, reached]: Parameters<FollowedBug>
-): ReturnType<FollowedBug> {
+  system: FollowedSystem,
+  inner: FollowedDriver,
+  reached: Reached,
+): FollowedChanges {
   const asPresent = (ref: ResourceRef, expected: Expected): Expected => {
     const present = system.state.get(referenceKey(ref));
     const meant = envelopeOf(system, expected);
@@ -97,7 +104,7 @@ function resumesCreations(reached: Reached): Subject {
       else yield event;
     }
   });
-  return followed(leavesOut, notesRemovals)(reached);
+  return followed({ backend: leavesOut, driver: notesRemovals })(reached);
 }
 
 function deliversElsewhereLate(): Bug {
@@ -147,5 +154,5 @@ function listsTheirs(reached: Reached): Subject {
       return { items: shown, cursor };
     },
   });
-  return followed(lists, notesOverwritten)(reached);
+  return followed({ backend: lists, driver: notesOverwritten })(reached);
 }

@@ -15,8 +15,14 @@ import {
   type WatchEvent,
 } from "@engenho/sdk";
 import type { Bug } from "../subjects/bug.ts";
-import { followed, type FollowedBug, followedMemory } from "../subjects/followed-memory.ts";
-import { isExternal } from "../subjects/followed-system.ts";
+import {
+  followed,
+  type FollowedBug,
+  type FollowedChanges,
+  type FollowedDriver,
+  followedMemory,
+} from "../subjects/followed-memory.ts";
+import { type FollowedSystem, isExternal } from "../subjects/followed-system.ts";
 import type { Mutant, Reached } from "../mutant.ts";
 import { changing, distorting, opening, watchWith } from "../subjects/watch-bug.ts";
 
@@ -25,80 +31,80 @@ export const externalMutants: readonly Mutant[] = [
     id: "theirs-unlisted-at-first",
     title: "caches lists until its own next write",
     breaks: ["EXT-001"],
-    make: followed(listsAsBefore),
+    make: followed({ backend: listsAsBefore }),
   },
   {
     id: "theirs-uncounted",
     title: "counts only the resources that it created and deleted itself",
     breaks: ["EXT-001", "EXT-013"],
-    make: followed(countsItsOwn),
+    make: followed({ backend: countsItsOwn }),
   },
   {
     id: "theirs-keep-revisions",
     title: "keeps the revision when another client replaces the body",
     breaks: ["EXT-002", "EXT-008", "EXT-009"],
-    make: followed(undefined, keepsRevisions),
+    make: followed({ driver: keepsRevisions }),
   },
   {
     id: "theirs-numbered-anew",
     title: "restarts a resource's revisions when another client recreates it",
     breaks: ["EXT-002"],
-    make: followed(undefined, restartsRevisions),
+    make: followed({ driver: restartsRevisions }),
   },
   {
     id: "theirs-not-in-snapshots",
     title: "caches its snapshot until its own next write",
     breaks: ["EXT-003"],
-    make: followed(remembersSnapshots),
+    make: followed({ backend: remembersSnapshots }),
   },
   {
     id: "theirs-removed-in-silence",
     title: "does not deliver other clients' deletes to watches",
     breaks: ["EXT-004"],
     hangs: true,
-    make: followed(
-      changing((event) =>
+    make: followed({
+      backend: changing((event) =>
         event.type === "deleted" && isExternal(event.resource.revision) ? undefined : event,
       ),
-    ),
+    }),
   },
   {
     id: "theirs-always-added",
     title: "delivers other clients' replaces as added",
     breaks: ["EXT-004", "EXT-007"],
-    make: followed(
-      changing((event) =>
+    make: followed({
+      backend: changing((event) =>
         event.type === "modified" && isExternal(event.resource.revision)
           ? { ...event, type: "added" }
           : event,
       ),
-    ),
+    }),
   },
   {
     id: "theirs-lost-in-a-crowd",
     title: "loses every tenth external change",
     breaks: ["EXT-005"],
     hangs: true,
-    make: followed(everyTenth(() => [])),
+    make: followed({ backend: everyTenth(() => []) }),
   },
   {
     id: "theirs-told-twice",
     title: "delivers every tenth external change twice",
     breaks: ["EXT-005"],
-    make: followed(everyTenth((event) => [event, event])),
+    make: followed({ backend: everyTenth((event) => [event, event]) }),
   },
   {
     id: "theirs-of-every-namespace",
     title: "delivers other clients' writes from every namespace",
     breaks: ["EXT-006"],
-    make: followed(ignoresNamespaceOfOthers()),
+    make: followed({ backend: ignoresNamespaceOfOthers() }),
   },
   {
     id: "theirs-not-resumed",
     title: "omits other clients' changes from a resumed watch",
     breaks: ["EXT-007"],
     hangs: true,
-    make: followed(resumesItsOwn()),
+    make: followed({ backend: resumesItsOwn() }),
   },
   {
     id: "theirs-overwritten-by-condition",
@@ -106,7 +112,7 @@ export const externalMutants: readonly Mutant[] = [
     breaks: ["EXT-008", "EXT-009"],
     mayFail: ["CONC-001"],
     says: /conditional replace .* another client replaces/,
-    make: followed(undefined, trusts("put")),
+    make: followed({ driver: trusts("put") }),
   },
   {
     id: "theirs-deleted-by-condition",
@@ -114,7 +120,7 @@ export const externalMutants: readonly Mutant[] = [
     breaks: ["EXT-008", "EXT-009"],
     mayFail: ["CONC-001"],
     says: /conditional delete/,
-    make: followed(undefined, trusts("remove")),
+    make: followed({ driver: trusts("remove") }),
   },
   {
     id: "theirs-created-over",
@@ -122,7 +128,7 @@ export const externalMutants: readonly Mutant[] = [
     breaks: ["EXT-008", "EXT-009"],
     mayFail: ["CONC-001"],
     says: /another client creates first/,
-    make: followed(undefined, createsOver),
+    make: followed({ driver: createsOver }),
   },
   {
     id: "theirs-not-met",
@@ -137,26 +143,26 @@ export const externalMutants: readonly Mutant[] = [
     breaks: ["EXT-009"],
     mayFail: ["CORE-004"],
     says: /got "unchanged"/,
-    make: followed(remembersBodies),
+    make: followed({ backend: remembersBodies }),
   },
   {
     id: "theirs-told-late",
     title: "delivers other clients' changes after its own later ones",
     breaks: ["EXT-010"],
-    make: followed(deliversOthersLate()),
+    make: followed({ backend: deliversOthersLate() }),
   },
   {
     id: "theirs-survive-restore",
     title: "keeps other clients' resources when it restores",
     breaks: ["EXT-011"],
-    make: followed(keepsOthers),
+    make: followed({ backend: keepsOthers }),
   },
   {
     id: "theirs-shown-though-denied",
     title: "shows external writes although it does not declare them",
     breaks: ["EXT-012"],
     mayFail: ["CORE-021"],
-    make: followed(deniesOthers, showsOthers),
+    make: followed({ backend: deniesOthers, driver: showsOthers }),
   },
   {
     id: "revision-compared-in-client",
@@ -164,7 +170,7 @@ export const externalMutants: readonly Mutant[] = [
     breaks: ["CONC-013"],
     mayFail: ["CONC-001"],
     says: /through two different handles .*exactly one should succeed, but 2 did/,
-    make: followed(undefined, comparesInClient),
+    make: followed({ driver: comparesInClient }),
   },
   {
     id: "trimmed-history-skipped",
@@ -186,7 +192,7 @@ function afterOwnWrites(inner: StoreBackend, done: () => void): Partial<StoreBac
   };
 }
 
-function listsAsBefore(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function listsAsBefore(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   const lists = new Map<string, Awaited<ReturnType<StoreBackend["list"]>>>();
   return {
     ...afterOwnWrites(inner, () => lists.clear()),
@@ -202,7 +208,7 @@ function listsAsBefore(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   };
 }
 
-function countsItsOwn(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function countsItsOwn(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   let count = inner.resourceCount();
   return {
     apply: async (...args) => {
@@ -225,7 +231,11 @@ function countsItsOwn(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   };
 }
 
-function keepsRevisions(...[system, , reached]: Parameters<FollowedBug>): ReturnType<FollowedBug> {
+function keepsRevisions(
+  system: FollowedSystem,
+  _inner: FollowedDriver,
+  reached: Reached,
+): FollowedChanges {
   return {
     outside: {
       put: async (envelope) => {
@@ -239,8 +249,10 @@ function keepsRevisions(...[system, , reached]: Parameters<FollowedBug>): Return
 }
 
 function restartsRevisions(
-  ...[system, , reached]: Parameters<FollowedBug>
-): ReturnType<FollowedBug> {
+  system: FollowedSystem,
+  _inner: FollowedDriver,
+  reached: Reached,
+): FollowedChanges {
   return {
     outside: {
       put: async (envelope) => {
@@ -254,7 +266,7 @@ function restartsRevisions(
   };
 }
 
-function remembersSnapshots(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function remembersSnapshots(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   let remembered: Uint8Array | undefined;
   return {
     ...afterOwnWrites(inner, () => {
@@ -330,7 +342,11 @@ function trusts(verb: "put" | "remove"): FollowedBug {
   };
 }
 
-function createsOver(...[, inner, reached]: Parameters<FollowedBug>): ReturnType<FollowedBug> {
+function createsOver(
+  _system: FollowedSystem,
+  inner: FollowedDriver,
+  reached: Reached,
+): FollowedChanges {
   return {
     driver: {
       put: async (entry, expected, signal) => {
@@ -361,10 +377,10 @@ function overlooksOthers(reached: Reached): Subject {
       return { ...result, operation: "created" };
     },
   });
-  return followed(overlooks, notices)(reached);
+  return followed({ backend: overlooks, driver: notices })(reached);
 }
 
-function remembersBodies(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function remembersBodies(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   const applied = new Map<string, ApplyResult>();
   const forget = (ref: ResourceRef): void => {
     for (const [key, result] of applied)
@@ -426,7 +442,7 @@ async function turns(count: number): Promise<undefined> {
   return undefined;
 }
 
-function keepsOthers(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function keepsOthers(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   const theirs = new Map<string, Uint8Array>();
   return {
     get: async (ref, format, options) => {
@@ -447,8 +463,10 @@ function keepsOthers(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
 
 /** Checks the expected revision correctly, but not atomically with the write. */
 function comparesInClient(
-  ...[system, inner, reached]: Parameters<FollowedBug>
-): ReturnType<FollowedBug> {
+  system: FollowedSystem,
+  inner: FollowedDriver,
+  reached: Reached,
+): FollowedChanges {
   const compare = async (ref: ResourceRef, expected: Expected): Promise<void> => {
     await nextTurn();
     const present = system.state.get(referenceKey(ref))?.revision ?? "absent";
@@ -471,8 +489,10 @@ function comparesInClient(
 }
 
 function ignoresCompaction(
-  ...[system, inner, reached]: Parameters<FollowedBug>
-): ReturnType<FollowedBug> {
+  system: FollowedSystem,
+  inner: FollowedDriver,
+  reached: Reached,
+): FollowedChanges {
   return {
     driver: {
       changes: async (...args) =>
@@ -487,11 +507,15 @@ function ignoresCompaction(
   };
 }
 
-function deniesOthers(inner: StoreBackend): ReturnType<Bug> {
+function deniesOthers(inner: StoreBackend): Partial<StoreBackend> {
   return { capabilities: { ...inner.capabilities, sharing: "private", externalWrites: false } };
 }
 
-function showsOthers(...[system, , reached]: Parameters<FollowedBug>): ReturnType<FollowedBug> {
+function showsOthers(
+  system: FollowedSystem,
+  _inner: FollowedDriver,
+  reached: Reached,
+): FollowedChanges {
   return {
     outside: {
       put: async (envelope) => {

@@ -1,55 +1,64 @@
 /** Mutants that lose data, which shows only after a reopen. */
 
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { referenceKey, type ResourceRef, type Revision, type StoredEntry } from "@engenho/sdk";
+import {
+  type Driver,
+  referenceKey,
+  type ResourceRef,
+  type Revision,
+  type StoredEntry,
+} from "@engenho/sdk";
 import { isDamaged } from "../durability/corruption.ts";
-import { durable, type DriverBug, putAll } from "../subjects/durable-memory.ts";
+import { type Disk, durable, putAll } from "../subjects/durable-memory.ts";
 import { keyedBy } from "../subjects/keyed-by.ts";
-import type { Mutant } from "../mutant.ts";
+import type { Mutant, Reached } from "../mutant.ts";
 
 export const outsideStoreMutants: readonly Mutant[] = [
   {
     id: "outside-long-names-cut",
     title: "truncates storage keys to 200 characters",
     breaks: ["CORE-106"],
-    make: durable(
-      undefined,
-      keyedBy(({ kind, namespace = "", name }) =>
+    make: durable({
+      driver: keyedBy(({ kind, namespace = "", name }) =>
         [kind, namespace, name].map(encodeURIComponent).join(",").slice(0, 200),
       ),
-    ),
+    }),
   },
   {
     id: "outside-versions-restart",
     title: "uses per-resource version numbers, which restart after a delete",
     breaks: ["CORE-104"],
-    make: durable(undefined, (disk, reached) => ({
-      put: async (entry) => {
-        await nextTurn();
-        const key = referenceKey(entry.ref);
-        const version = Number(disk.get(key)?.revision?.slice(1) ?? 0) + 1;
-        reached();
-        disk.set(key, { ...entry, revision: `v${version}` as Revision });
-      },
-    })),
+    make: durable({
+      driver: (disk, reached) => ({
+        put: async (entry) => {
+          await nextTurn();
+          const key = referenceKey(entry.ref);
+          const version = Number(disk.get(key)?.revision?.slice(1) ?? 0) + 1;
+          reached();
+          disk.set(key, { ...entry, revision: `v${version}` as Revision });
+        },
+      }),
+    }),
   },
   {
     id: "outside-damage-skipped",
     title: "skips corrupt entries when it opens",
     breaks: ["DUR-014", "DUR-013", "DUR-016", "DUR-018", "DUR-019"],
-    make: durable(undefined, (disk, reached) => ({
-      load: async () => {
-        const entries = [...disk.values()].filter((entry) => !isDamaged(entry));
-        if (entries.length < disk.size) reached();
-        return { entries };
-      },
-    })),
+    make: durable({
+      driver: (disk, reached) => ({
+        load: async () => {
+          const entries = [...disk.values()].filter((entry) => !isDamaged(entry));
+          if (entries.length < disk.size) reached();
+          return { entries };
+        },
+      }),
+    }),
   },
   {
     id: "outside-restore-keeps-loaded",
     title: "removes in a restore only the resources written since it opened",
     breaks: ["SNAP-014", "DUR-020"],
-    make: durable(undefined, restoresWhatItWrote),
+    make: durable({ driver: restoresWhatItWrote }),
   },
   {
     id: "outside-shard-lost-update",
@@ -57,29 +66,31 @@ export const outsideStoreMutants: readonly Mutant[] = [
       "keeps each namespace in one file, and loses an update when two writes rewrite it concurrently",
     breaks: ["CORE-101", "CORE-006", "CORE-106"],
     mayFail: ["CORE-103", "DUR-001"],
-    make: durable(undefined, (disk, reached) => {
-      const writing = new Map<string, number>();
-      const rewrite = async (
-        ref: ResourceRef,
-        change: (shard: Map<string, StoredEntry>) => void,
-      ) => {
-        const shardKey = referenceKey({ ...ref, name: "" });
-        const isInShard = (key: string): boolean => key.startsWith(shardKey);
-        const shard = new Map([...disk].filter(([key]) => isInShard(key))) as Map<
-          string,
-          StoredEntry
-        >;
-        if (writing.has(shardKey)) reached();
-        writing.set(shardKey, (writing.get(shardKey) ?? 0) + 1);
-        await nextTurn();
-        change(shard);
-        for (const key of disk.keys()) if (isInShard(key)) disk.delete(key);
-        for (const [key, entry] of shard) disk.set(key, entry);
-      };
-      return {
-        put: (entry) => rewrite(entry.ref, (shard) => shard.set(referenceKey(entry.ref), entry)),
-        remove: (ref) => rewrite(ref, (shard) => shard.delete(referenceKey(ref))),
-      };
+    make: durable({
+      driver: (disk, reached) => {
+        const writing = new Map<string, number>();
+        const rewrite = async (
+          ref: ResourceRef,
+          change: (shard: Map<string, StoredEntry>) => void,
+        ) => {
+          const shardKey = referenceKey({ ...ref, name: "" });
+          const isInShard = (key: string): boolean => key.startsWith(shardKey);
+          const shard = new Map([...disk].filter(([key]) => isInShard(key))) as Map<
+            string,
+            StoredEntry
+          >;
+          if (writing.has(shardKey)) reached();
+          writing.set(shardKey, (writing.get(shardKey) ?? 0) + 1);
+          await nextTurn();
+          change(shard);
+          for (const key of disk.keys()) if (isInShard(key)) disk.delete(key);
+          for (const [key, entry] of shard) disk.set(key, entry);
+        };
+        return {
+          put: (entry) => rewrite(entry.ref, (shard) => shard.set(referenceKey(entry.ref), entry)),
+          remove: (ref) => rewrite(ref, (shard) => shard.delete(referenceKey(ref))),
+        };
+      },
     }),
   },
   {
@@ -87,11 +98,11 @@ export const outsideStoreMutants: readonly Mutant[] = [
     title: "stores acknowledged writes up to 100 ms later, or on close",
     breaks: ["CORE-102", "WATCH-030", "DUR-001", "DUR-004", "DUR-005", "DUR-008"],
     mayFail: ["DUR-003", "CORE-103"],
-    make: durable(undefined, writesBehind),
+    make: durable({ driver: writesBehind }),
   },
 ];
 
-function restoresWhatItWrote(...[disk, reached]: Parameters<DriverBug>): ReturnType<DriverBug> {
+function restoresWhatItWrote(disk: Disk, reached: Reached): Partial<Driver> {
   const written = new Set<string>();
   return {
     put: async (entry) => {
@@ -112,7 +123,7 @@ function restoresWhatItWrote(...[disk, reached]: Parameters<DriverBug>): ReturnT
   };
 }
 
-function writesBehind(...[disk, reached]: Parameters<DriverBug>): ReturnType<DriverBug> {
+function writesBehind(disk: Disk, reached: Reached): Partial<Driver> {
   const waiting = new Map<string, StoredEntry | undefined>();
   let timer: NodeJS.Timeout | undefined;
   const flush = (): void => {

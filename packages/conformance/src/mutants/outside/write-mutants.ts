@@ -8,8 +8,8 @@ import {
   type ResourceFormat,
   type StoreBackend,
 } from "@engenho/sdk";
-import { type Bug, inMemory } from "../subjects/bug.ts";
-import type { Mutant } from "../mutant.ts";
+import { inMemory } from "../subjects/bug.ts";
+import type { Mutant, Reached } from "../mutant.ts";
 import { onRejection } from "../subjects/on-rejection.ts";
 
 export const outsideWriteMutants: readonly Mutant[] = [
@@ -94,7 +94,7 @@ export const outsideWriteMutants: readonly Mutant[] = [
 ];
 
 /** Serialises writes, so that the comparison is the only bug. */
-function unchangedByPayload(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function unchangedByPayload(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   const registry = createAdapterRegistry();
   let lane: Promise<unknown> = Promise.resolve();
   const queued = <T>(action: () => Promise<T>): Promise<T> => {

@@ -11,10 +11,11 @@ import {
   type Envelope,
   referenceKey,
   type SnapshotEntry,
+  type StoreBackend,
 } from "@engenho/sdk";
 import { type Bug, inMemory } from "../subjects/bug.ts";
 import { durable, putAll } from "../subjects/durable-memory.ts";
-import type { Mutant } from "../mutant.ts";
+import type { Mutant, Reached } from "../mutant.ts";
 
 const emptySnapshot = Uint8Array.of(0x80);
 
@@ -207,20 +208,22 @@ export const restoreMutants: readonly Mutant[] = [
     id: "restore-torn-by-crash",
     title: "leaves an empty store after a crash during a restore",
     breaks: ["SNAP-013", "DUR-008"],
-    make: durable(undefined, (disk, reached) => ({
-      replaceAll: async (entries) => {
-        reached();
-        disk.clear();
-        for (let turn = 0; turn < 3; turn++) await nextTurn();
-        putAll(disk, entries);
-      },
-    })),
+    make: durable({
+      driver: (disk, reached) => ({
+        replaceAll: async (entries) => {
+          reached();
+          disk.clear();
+          for (let turn = 0; turn < 3; turn++) await nextTurn();
+          putAll(disk, entries);
+        },
+      }),
+    }),
   },
   {
     id: "restore-in-memory-only",
     title: "does not persist a restore",
     breaks: ["SNAP-014", "SNAP-013", "DUR-008", "DUR-020"],
-    make: durable(undefined, (_, reached) => ({ replaceAll: async () => reached() })),
+    make: durable({ driver: (_, reached) => ({ replaceAll: async () => reached() }) }),
   },
 ];
 
@@ -291,7 +294,7 @@ function withoutBadEntries(bytes: Uint8Array): Uint8Array {
   return encodeSnapshot([...good.values()]);
 }
 
-function mergesOnRestore(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function mergesOnRestore(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   return {
     restore: async (bytes, options) => {
       const wanted = decodedOrNot(bytes);
@@ -306,7 +309,7 @@ function mergesOnRestore(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> 
   };
 }
 
-function demandsOrder(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function demandsOrder(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   return {
     restore: async (bytes, options) => {
       const refs = (decodedOrNot(bytes) ?? []).map(({ ref }) => ref);
@@ -320,7 +323,7 @@ function demandsOrder(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
   };
 }
 
-function namesFirstOffender(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function namesFirstOffender(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   return {
     restore: async (bytes, options) => {
       try {
@@ -335,7 +338,7 @@ function namesFirstOffender(...[inner, reached]: Parameters<Bug>): ReturnType<Bu
   };
 }
 
-function restoresEntryByEntry(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function restoresEntryByEntry(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   return {
     restore: async (bytes, options) => {
       const entries = decodedOrNot(bytes);

@@ -1,9 +1,15 @@
 /** Mutants with incorrect snapshots. */
 
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { decodeSnapshot, encodeSnapshot, referenceKey, type SnapshotEntry } from "@engenho/sdk";
+import {
+  decodeSnapshot,
+  encodeSnapshot,
+  referenceKey,
+  type SnapshotEntry,
+  type StoreBackend,
+} from "@engenho/sdk";
 import { type Bug, inMemory } from "../subjects/bug.ts";
-import type { Mutant } from "../mutant.ts";
+import type { Mutant, Reached } from "../mutant.ts";
 
 export const snapshotMutants: readonly Mutant[] = [
   {
@@ -77,7 +83,7 @@ function orderedByUnits(bytes: Uint8Array): Uint8Array {
   return new Uint8Array(Buffer.concat([head, written]));
 }
 
-function writesRevisions(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function writesRevisions(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   return {
     snapshot: async (options) => {
       const entries = decodeSnapshot(await inner.snapshot(options));
@@ -101,7 +107,7 @@ function cborText(text: string): Uint8Array {
   return Uint8Array.of(...head, ...bytes);
 }
 
-function sharesSnapshots(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function sharesSnapshots(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   let shared: Uint8Array | undefined;
   return {
     snapshot: async (options) => {
@@ -113,7 +119,7 @@ function sharesSnapshots(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> 
   };
 }
 
-function readsKindAfterKind(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function readsKindAfterKind(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   return {
     snapshot: async (options) => {
       const kinds = new Set(

@@ -1,7 +1,12 @@
 /** Replaces methods of a correct backend with buggy ones. */
 
 import type { Subject } from "../../index.ts";
-import { createInMemoryBackend, type BackendOptions, type StoreBackend } from "@engenho/sdk";
+import {
+  createInMemoryBackend,
+  type BackendOptions,
+  type StoreBackend,
+  wrapBackend,
+} from "@engenho/sdk";
 import { bodyLimit } from "./body-limit.ts";
 import type { Reached } from "../mutant.ts";
 
@@ -10,14 +15,7 @@ export type Bug = (inner: StoreBackend, reached: Reached) => Partial<StoreBacken
 
 /** The backend with the bug's members in place of its own. */
 export function withBug(inner: StoreBackend, bug: Bug, reached: Reached): StoreBackend {
-  const parts = bug(inner, reached);
-  return new Proxy(inner, {
-    get(target, key) {
-      if (Object.hasOwn(parts, key)) return Reflect.get(parts, key);
-      const own: unknown = Reflect.get(target, key);
-      return typeof own === "function" ? own.bind(target) : own;
-    },
-  });
+  return wrapBackend(inner, bug(inner, reached));
 }
 
 /** The in-memory backend with a bug. */

@@ -7,6 +7,7 @@ import { inMemory } from "./bug.ts";
 import { diskStore } from "./disk-store.ts";
 import { durable, durableMemory } from "./durable-memory.ts";
 import { followedMemory } from "./followed-memory.ts";
+import { remoteSubject } from "./remote/subject.ts";
 import { sharedMemory } from "./shared-memory.ts";
 import { distorting } from "./watch-bug.ts";
 
@@ -38,13 +39,17 @@ export const soundSubjects: readonly Subject[] = [
   },
   { ...inMemory(slow)(() => {}), name: "slow" },
   durableMemory(),
-  { ...durable(addsStatus)(() => {}), name: "durable-memory, semantic" },
+  { ...durable({ backend: addsStatus })(() => {}), name: "durable-memory, semantic" },
   sharedMemory(),
   followedMemory(),
   followedMemory({ hasSync: false }),
   followedMemory({ hasOutages: true }),
   diskStore(),
   diskStore({ isAtomic: true }),
+  remoteSubject(),
+  remoteSubject({ hasEndpoint: true, defaultNamespace: "default" }),
+  remoteSubject({ isExclusive: true, defaultNamespace: "default" }),
+  remoteSubject({ isExclusive: true, hasEndpoint: true }),
 ];
 
 /** Adds a status to returned manifests, and declares semantic fidelity. */

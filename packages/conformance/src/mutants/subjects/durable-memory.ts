@@ -9,11 +9,12 @@ import {
   type Driver,
   type LoadedEntry,
   referenceKey,
+  type StoreBackend,
   StoreFailedError,
   type StoredEntry,
 } from "@engenho/sdk";
 import { bodyLimit } from "./body-limit.ts";
-import { type Bug, withBug } from "./bug.ts";
+import { withBug } from "./bug.ts";
 import type { Reached } from "../mutant.ts";
 
 /** The data that survives a crash. */
@@ -32,14 +33,24 @@ export class Disk extends Map<string, LoadedEntry> {
 }
 
 /** A bug in the backend that can also access the disk. */
-export type DurableBug = (...args: [...Parameters<Bug>, disk: Disk]) => ReturnType<Bug>;
+export type DurableBug = (
+  inner: StoreBackend,
+  reached: Reached,
+  disk: Disk,
+) => Partial<StoreBackend>;
 
 /** A bug in the driver: in what reaches the disk, and when. */
 export type DriverBug = (disk: Disk, reached: Reached) => Partial<Driver>;
 
+/** Where a mutant of the durable subject has its bug. */
+interface DurableBugs {
+  readonly backend?: DurableBug;
+  readonly driver?: DriverBug;
+}
+
 /** The durable subject with a bug in the backend, in the driver, or in both. */
-export function durable(bug?: DurableBug, driverBug?: DriverBug): (reached: Reached) => Subject {
-  return (reached) => durableMemory(bug, driverBug, reached);
+export function durable({ backend, driver }: DurableBugs): (reached: Reached) => Subject {
+  return (reached) => durableMemory(backend, driver, reached);
 }
 
 /** A durable, exclusive subject with `crash`, `fail` and `damage` hooks, and optionally a bug. */

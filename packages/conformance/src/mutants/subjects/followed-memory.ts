@@ -18,18 +18,30 @@ import { type Bug, withBug } from "./bug.ts";
 import { type Connection, FollowedSystem } from "./followed-system.ts";
 import type { Reached } from "../mutant.ts";
 
-type FollowedDriver = Driver & Required<Pick<Driver, "changes" | "sync">>;
+export type FollowedDriver = Driver & Required<Pick<Driver, "changes" | "sync">>;
 
 /** A bug in the driver, or in how other clients write to the system. */
 export type FollowedBug = (
   system: FollowedSystem,
   inner: FollowedDriver,
   reached: Reached,
-) => { readonly driver?: Partial<Driver>; readonly outside?: Partial<OutsideWriter> };
+) => FollowedChanges;
+
+/** The members that a {@link FollowedBug} replaces. */
+export interface FollowedChanges {
+  readonly driver?: Partial<Driver>;
+  readonly outside?: Partial<OutsideWriter>;
+}
+
+/** Where a mutant of the followed subject has its bug. */
+interface FollowedBugs {
+  readonly backend?: Bug;
+  readonly driver?: FollowedBug;
+}
 
 /** The followed subject with a bug in every handle, in the driver below it, or in both. */
-export function followed(bug?: Bug, driverBug?: FollowedBug): (reached: Reached) => Subject {
-  return (reached) => followedMemory({ bug, driverBug, reached });
+export function followed({ backend, driver }: FollowedBugs): (reached: Reached) => Subject {
+  return (reached) => followedMemory({ bug: backend, driverBug: driver, reached });
 }
 
 /** Options of {@link followedMemory}: the bugs to add, and whether the driver has `sync`. */

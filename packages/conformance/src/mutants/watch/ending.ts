@@ -1,8 +1,8 @@
 /** Mutants whose watches do not end correctly. */
 
-import type { Cursor, Watch, WatchEvent } from "@engenho/sdk";
-import { type Bug, inMemory } from "../subjects/bug.ts";
-import type { Mutant } from "../mutant.ts";
+import type { Cursor, StoreBackend, Watch, WatchEvent } from "@engenho/sdk";
+import { inMemory } from "../subjects/bug.ts";
+import type { Mutant, Reached } from "../mutant.ts";
 import { distorting, opening, watchWith } from "../subjects/watch-bug.ts";
 
 export const watchEndingMutants: readonly Mutant[] = [
@@ -112,7 +112,7 @@ export const watchEndingMutants: readonly Mutant[] = [
   },
 ];
 
-function countsForever(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function countsForever(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   let count = 0;
   return {
     watch: async (...args): Promise<Watch> => {

@@ -1,9 +1,9 @@
 /** Mutants whose watches deliver wrong events. */
 
 import { setImmediate as nextTurn } from "node:timers/promises";
-import type { Resource, Revision, WatchEvent } from "@engenho/sdk";
-import { type Bug, inMemory } from "../subjects/bug.ts";
-import type { Mutant } from "../mutant.ts";
+import type { Resource, Revision, StoreBackend, WatchEvent } from "@engenho/sdk";
+import { inMemory } from "../subjects/bug.ts";
+import type { Mutant, Reached } from "../mutant.ts";
 import {
   changing,
   changingInitialState,
@@ -230,7 +230,7 @@ async function* hidesResets(events: Events, reached: () => void): Events {
   }
 }
 
-function rememberingFirstBodies(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function rememberingFirstBodies(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   const first = new Map<string, Uint8Array>();
   const bug = changing((event) => {
     if (!("resource" in event)) return event;
@@ -243,7 +243,7 @@ function rememberingFirstBodies(...[inner, reached]: Parameters<Bug>): ReturnTyp
 }
 
 /** Holds back a modification until the next event for its resource, or until no event is ready. */
-function swappingModifications(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function swappingModifications(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   const bug = distorting(async function* (events) {
     const iterator = events[Symbol.asyncIterator]();
     let held: Change | undefined;
@@ -289,7 +289,7 @@ async function isThere(next: Promise<IteratorResult<WatchEvent>>): Promise<boole
 }
 
 /** In the namespace `crowded`, only the first watch to receive an event delivers it. */
-function competesForEvents(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function competesForEvents(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   const taken = new Set<Revision>();
   const bug = changing((event) => {
     if (!("resource" in event) || event.resource.ref.namespace !== "crowded") return event;
@@ -300,7 +300,7 @@ function competesForEvents(...[inner, reached]: Parameters<Bug>): ReturnType<Bug
   return bug(inner, reached);
 }
 
-function sharesBodies(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function sharesBodies(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   const bodies = new Map<string, Uint8Array>();
   const bug = changing((event) => {
     if (!("resource" in event)) return event;

@@ -3,7 +3,7 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Cursor, Resource, ResourceList, StoreBackend, Watch, WatchEvent } from "@engenho/sdk";
 import { type Bug, inMemory } from "../subjects/bug.ts";
-import type { Mutant } from "../mutant.ts";
+import type { Mutant, Reached } from "../mutant.ts";
 import {
   changingInitialState,
   distorting,
@@ -300,7 +300,7 @@ async function matchesKindsByPrefix(
   );
 }
 
-function repeatsCursorsEvent(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function repeatsCursorsEvent(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   const delivered = new Map<Cursor, WatchEvent>();
   return {
     watch: async (kind, namespace, format, options) => {
@@ -345,7 +345,7 @@ function withBufferLimit(change: (limit: number) => number): Bug {
 }
 
 /** Counts each watch's unread events, and delays an apply's result while too many are waiting. */
-function waitsForReaders(...[inner, reached]: Parameters<Bug>): ReturnType<Bug> {
+function waitsForReaders(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   const waiting = new Map<object, number>();
   let isClosed = false;
   return {

@@ -1,6 +1,6 @@
 /** The first sections of the page: what failed, and what was not tested. */
 
-import { type FailureGroup, groupFailures } from "../failure-groups.ts";
+import { type FailureGroup, groupFailures, otherViolated } from "../failure-groups.ts";
 import { type Markup, markup } from "../markup.ts";
 import { replayCommand } from "../replay-command.ts";
 import type { Report, SubjectReport } from "../report.ts";
@@ -27,8 +27,13 @@ function failureItem(report: Report, subject: SubjectReport, group: FailureGroup
   const { first, others } = group;
   const link = (id: string): Markup => markup`<a href="#${id}">${id}</a> `;
   const command = replayCommand(report, [subject], first.id);
+  const violated = otherViolated(first);
+  const { level, title } = violated ?? first;
   const parts = [
-    markup`<p><b class="failed"><bdi>${subject.name}</bdi></b> ${link(first.id)}${first.level} ${sentence(first.title)}</p>`,
+    markup`<p><b class="failed"><bdi>${subject.name}</bdi></b> ${violated === undefined ? link(first.id) : `${violated.id} `}${level} ${sentence(title)}</p>`,
+    violated === undefined
+      ? undefined
+      : markup`<p>Found by ${link(first.id)}${sentence(first.title)}</p>`,
     markup`<p><code>${first.message}</code></p>`,
     trace(first),
     others.length === 0

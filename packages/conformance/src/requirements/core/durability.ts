@@ -42,7 +42,7 @@ export const durabilityRequirements: readonly Requirement[] = [
     title:
       "After a durable store is closed and reopened, it has the same resources with the same bytes.",
     why: "Users rely on a durable store to keep their data across restarts.",
-    fix: "Check what `close` flushes, what `load` filters out, and that both use the same location.",
+    fix: "Check what `close` flushes, what `load` filters out, and that both use the same location. If only the largest body fails, set the Driver's `maxEnvelopeBytes`: an envelope is larger than its body.",
     appliesTo: isDurable,
     check: stateSurvivesReopen,
   }),

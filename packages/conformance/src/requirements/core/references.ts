@@ -4,7 +4,7 @@ import fc from "fast-check";
 import { assertEqual, assertReference, assertRejects, fail } from "../../checkers/assertions.ts";
 import { referenceCalls } from "../../checkers/verb-calls.ts";
 import { fixturesOf } from "../../fixtures/fixtures.ts";
-import { invalidFields } from "../../fixtures/weird-names.ts";
+import { invalidFields, weirdNames } from "../../fixtures/weird-names.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import {
   applyOrDelete,
@@ -26,7 +26,10 @@ export const referenceRequirements: readonly Requirement[] = [
     why: "Names come from users and other systems. If two names collide, one resource is lost.",
     fix: "Encode names reversibly before using them in paths, keys or queries. Encode the escape character too, and hash long names.",
     appliesTo: acceptsAnything("native"),
-    check: scenario(applySimilarReferences({ field: "name", count: 100 }), deletePrefixNames()),
+    check: scenario(
+      applySimilarReferences({ field: "name", count: weirdNames.length }),
+      deletePrefixNames(),
+    ),
   }),
   coreMust({
     id: "CORE-031",
@@ -36,7 +39,7 @@ export const referenceRequirements: readonly Requirement[] = [
     fix: "Store cluster-scoped resources under a key that no encoded namespace can produce.",
     appliesTo: acceptsAnything("native"),
     check: scenario(
-      applySimilarReferences({ field: "namespace", count: 100 }),
+      applySimilarReferences({ field: "namespace", count: weirdNames.length }),
       deletePrefixNames(),
     ),
   }),
@@ -47,7 +50,10 @@ export const referenceRequirements: readonly Requirement[] = [
     why: "A kind named like one of the store's internal files or tables would overwrite it.",
     fix: "Keep internal data under names that no encoded kind can produce.",
     appliesTo: acceptsAnything("native"),
-    check: scenario(applySimilarReferences({ field: "kind", count: 100 }), deletePrefixNames()),
+    check: scenario(
+      applySimilarReferences({ field: "kind", count: weirdNames.length }),
+      deletePrefixNames(),
+    ),
   }),
   coreMust({
     id: "CORE-033",

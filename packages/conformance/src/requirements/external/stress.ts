@@ -25,6 +25,7 @@ import {
   type Script,
   stressScenarios,
   switchToNewStore,
+  throughRelay,
   useLargeBodies,
   verifyAll,
   verifyAllHandles,
@@ -35,7 +36,7 @@ import {
 } from "../../scenarios/index.ts";
 import { paces } from "../../scenarios/pause.ts";
 import { externalMust } from "../chapters.ts";
-import { hasHook } from "../conditions.ts";
+import { canDisconnect } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 
 export const externalStressRequirements: readonly Requirement[] = [
@@ -129,25 +130,27 @@ export const externalStressRequirements: readonly Requirement[] = [
       "After its connection breaks and recovers, a handle shows what other clients wrote in the meantime. Its watches deliver those changes, reset, or reject with `unavailable` or `timeout`.",
     why: "Notifications sent while a client is disconnected are lost, which would leave its cache wrong permanently.",
     fix: "After reconnecting, continue from the last position seen, or reload everything.",
-    appliesTo: hasHook("disconnect"),
-    check: scenario(
-      applyAll(),
-      optional(watchAll()),
-      ...[6, 7, 8, 10, 2_200, 300, 140].flatMap((n): Script => [
-        disconnectDuringWrites({ externalWrites: n }),
+    appliesTo: canDisconnect,
+    check: throughRelay(
+      scenario(
+        applyAll(),
+        optional(watchAll()),
+        ...[6, 7, 8, 10, 2_200, 300, 140].flatMap((n): Script => [
+          disconnectDuringWrites({ externalWrites: n }),
+          verifyAll(),
+          writeRandomly({ times: 4 }),
+        ]),
+        switchToNewStore(),
+        disconnectDuringWrites({ externalWrites: 1_100 }),
         verifyAll(),
-        writeRandomly({ times: 4 }),
-      ]),
-      switchToNewStore(),
-      disconnectDuringWrites({ externalWrites: 1_100 }),
-      verifyAll(),
-      switchToNewStore(),
-      optional(restoreWhileDisconnected({ appliesBefore: 2, count: 300 })),
-      switchToNewStore(),
-      optional(restoreWhileDisconnected({ appliesBefore: 0, count: 1_100 })),
-      switchToNewStore(),
-      useLargeBodies({ kiB: 140 }),
-      disconnectDuringWrites({ externalWrites: 20 }),
+        switchToNewStore(),
+        optional(restoreWhileDisconnected({ appliesBefore: 2, count: 300 })),
+        switchToNewStore(),
+        optional(restoreWhileDisconnected({ appliesBefore: 0, count: 1_100 })),
+        switchToNewStore(),
+        useLargeBodies({ kiB: 140 }),
+        disconnectDuringWrites({ externalWrites: 20 }),
+      ),
     ),
   }),
 ];

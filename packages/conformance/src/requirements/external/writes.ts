@@ -21,6 +21,7 @@ import {
   scenarioNeeding,
   stallReaders,
   takeSnapshot,
+  throughRelay,
   verifyAll,
   waitForLateEffects,
   watchAll,
@@ -33,6 +34,7 @@ import {
 import { allOf } from "../applicability.ts";
 import { externalMust } from "../chapters.ts";
 import {
+  canDisconnect,
   declares,
   hasHook,
   supportsAnyPrecondition,
@@ -196,15 +198,17 @@ export const externalWriteRequirements: readonly Requirement[] = [
       "If the system discards its change history while a handle is disconnected, the handle still shows every change after it reconnects. Its watches deliver those changes, reset, or reject with `unavailable` or `timeout`.",
     why: "A trimmed log or stream often continues silently from its oldest remaining entry, which leaves the handle's cache wrong permanently.",
     fix: 'In `changes`, check that the history still reaches back to `from`. If it does not, yield a `{ type: "gap" }` event, so that the SDK reloads.',
-    appliesTo: allOf(hasHook("compact"), hasHook("disconnect")),
-    check: scenarioNeeding(
-      "outside",
-      applyAll(),
-      optional(watchAll()),
-      ...[2, 12, 40].flatMap((externalWrites) => [
-        compactWhileDisconnected({ externalWrites }),
-        verifyAll(),
-      ]),
+    appliesTo: allOf(hasHook("compact"), canDisconnect),
+    check: throughRelay(
+      scenarioNeeding(
+        "outside",
+        applyAll(),
+        optional(watchAll()),
+        ...[2, 12, 40].flatMap((externalWrites) => [
+          compactWhileDisconnected({ externalWrites }),
+          verifyAll(),
+        ]),
+      ),
     ),
   }),
   {

@@ -104,7 +104,8 @@ class Timeline {
     if (entry.type !== "open") return describeResult(entry);
     const handle = `handle ${this.#handles.get(entry)}`;
     if (entry.name === "open") return `${handle} on a new store`;
-    return `${handle} on ${entry.name === "reopen" ? "the same store" : "the crash image"}`;
+    const isImage = entry.name === "crash" || entry.name === "cutPower";
+    return `${handle} on ${isImage ? "the crash image" : "the same store"}`;
   }
 
   /** For a hook or a `close`, the calls that were in flight when it began. */

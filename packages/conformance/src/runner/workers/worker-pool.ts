@@ -41,6 +41,7 @@ interface Worker {
 export class WorkerPool implements Executor {
   readonly processes: number;
   readonly concurrency: number;
+  readonly splitsScenarios: boolean = true;
   readonly #names: readonly string[];
   readonly #seed: number;
   readonly #workers: readonly Worker[];

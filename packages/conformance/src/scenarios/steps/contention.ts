@@ -1,25 +1,16 @@
 /** Steps in which the handle competes with another client. */
 
-import { BackendError, referenceKey } from "@engenho/sdk";
-import { fail, isOutage, rejection } from "../../checkers/assertions.ts";
+import { referenceKey } from "@engenho/sdk";
 import { keepsBytes } from "../../fixtures/kind-capabilities.ts";
-import { restores } from "../../fixtures/snapshot-capabilities.ts";
-import { settleWithin } from "../../runner/deadline.ts";
-import { errorLine } from "../../runner/error-line.ts";
-import { nextTurn } from "../../runner/next-turn.ts";
-import { hitLimit, resultTimeoutMs } from "../../runner/result-timeout.ts";
 import { withRevision } from "../conditions.ts";
 import { needs } from "../needs.ts";
-import { paces, pause } from "../pause.ts";
 import { plural } from "../plural.ts";
-import { describeReference, unique } from "../references.ts";
-import type { Scenario } from "../scenario.ts";
+import { describeReference } from "../references.ts";
 import { runStep, sizedStep, type Step, step } from "../step.ts";
 import { catchUp, verifyGet, verifyList, verifyState } from "../verify.ts";
-import { externalWrite, externalWriteAll, isShared, verifyAllHandles } from "./other-clients.ts";
-import { learnOutcome, settleWrite } from "./outcome.ts";
-import { applyMany, buildSnapshot, manyRefs } from "./snapshots.ts";
-import { watchAll } from "./watches.ts";
+import { externalWrite, externalWriteAll, verifyAllHandles } from "./other-clients.ts";
+import { learnOutcome } from "./outcome.ts";
+import { buildSnapshot, manyRefs } from "./snapshots.ts";
 
 /** Makes conditional writes right after another client has made their revision stale, without a read in between. */
 export function writeWithStaleRevision(): Step {
@@ -160,160 +151,4 @@ export function writeExternallyUnseen(): Step {
       await (await scenario.externalWriter()).put(scenario.bodies.fresh(random, each).envelope);
     await verifyGet(scenario, ref, scenario.bodies.fullestFormat(ref.kind));
   });
-}
-
-/**
- * Disconnects the handle during writes while another client keeps writing. The handle must reconnect by itself, and
- * its watches must continue or report the outage.
- */
-export function disconnectDuringWrites({
-  externalWrites = 1,
-}: { readonly externalWrites?: number } = {}): Step {
-  return sizedStep(externalWrites, async (scenario, random, size) => {
-    const { backend, model, bodies, population, watches } = scenario;
-    const [place] = population.places;
-    const format = bodies.fullestFormat(place.kind);
-    scenario.record(
-      `break the connection during writes; another client writes ${plural(size, "resource")}, some several times; allow reconnecting`,
-    );
-    if (watches.readers.length === 0) await runStep(watchAll(), scenario, random);
-    // Leave an empty store empty, to test a handle that has no position yet.
-    const length = model.log.length === 0 ? 0 : 12;
-    const cut = Array.from({ length }, (_, i) => ({ ...place, name: `cut-${i}` }));
-    await scenario.writeAll(scenario.plan(random, cut, 0));
-    const calls = [];
-    // Stagger the calls, so that the disconnect hits an apply and a delete at each stage.
-    for (const [i, ref] of cut.entries()) {
-      const write = scenario.change(random, ref, i % 2);
-      calls.push({ write, call: scenario.issue(write) });
-      if (i % 2 === 1) await (size % 3 === 1 ? nextTurn() : pause(random, paces[size % 3]));
-    }
-    const reconnect = await scenario.instance.disconnect?.();
-    const theirs = scenario.change(random, { ...place, name: `theirs-${model.log.length}` });
-    let reading: ReturnType<typeof rejection>;
-    try {
-      // An external writer that is a handle was disconnected too, so open a new one.
-      scenario.forgetExternalWriter();
-      await scenario.externalWriter();
-      const refs = unique([...population.refs, ...manyRefs(scenario, size)]).slice(0, size);
-      await externalWrite(scenario, theirs);
-      for (const count of [4, 6])
-        await externalWriteAll(scenario, scenario.plan(random, refs.slice(0, count), 0.6));
-      await externalWriteAll(scenario, scenario.plan(random, refs, 0.6));
-      reading = rejection(backend.get(theirs.ref, format));
-      await settleWithin(reading, 50);
-    } finally {
-      await reconnect?.();
-    }
-    if (
-      BackendError.is((await reading)?.value, "not_found") &&
-      scenario.capabilities.reads === "linearizable"
-    )
-      fail(
-        "a get during or just after a disconnect returned not_found for a resource that another client had created, although reads are declared linearizable (EXT-001)",
-      );
-    await waitForReconnect(scenario);
-    await catchUp(scenario);
-    for (const { write, call } of calls) await settleWrite(scenario, random, write, call);
-    await settleAfterOutage(scenario);
-  });
-}
-
-/** While the handle is disconnected, another handle makes `appliesBefore` applies and then one large restore. */
-export function restoreWhileDisconnected({
-  appliesBefore,
-  count = 1,
-}: {
-  readonly appliesBefore: number;
-  readonly count?: number;
-}): Step {
-  return sizedStep(count, async (scenario, random, size) => {
-    if (!isShared(scenario)) return scenario.skipStep(needs.sharing);
-    if (!restores(scenario.capabilities)) return scenario.skipStep(needs.restore);
-    const reconnect = await scenario.instance.disconnect?.();
-    try {
-      scenario.others.push((scenario.backend = await scenario.instance.openAgain()));
-      scenario.record(
-        `while the first handle is disconnected, restore ${plural(size, "resource")} between the following applies`,
-      );
-      await runStep(applyMany({ count: appliesBefore }), scenario, random);
-      await scenario.restore(buildSnapshot(scenario, random, size));
-      await runStep(applyMany({ count: 2 }), scenario, random);
-    } finally {
-      await reconnect?.();
-    }
-    scenario.backend = scenario.instance.backend;
-    await waitForReconnect(scenario);
-    await runStep(verifyAllHandles(), scenario, random);
-  });
-}
-
-/**
- * Another client writes while the handle is disconnected, and the system then discards its change history. The handle
- * cannot replay those changes, so it must notice the gap and reload.
- */
-export function compactWhileDisconnected({
-  externalWrites,
-}: {
-  readonly externalWrites: number;
-}): Step {
-  return sizedStep(externalWrites, async (scenario, random, size) => {
-    const [place] = scenario.population.places;
-    const refs = Array.from({ length: size }, (_, i) => ({ ...place, name: `compacted-${i}` }));
-    scenario.record(
-      `break the connection; another client writes or removes ${plural(size, "resource")}; discard the change history with compact(); another client writes once more; allow reconnecting`,
-    );
-    await scenario.writeAll(scenario.plan(random, refs, 0));
-    await scenario.watches.settle();
-    const reconnect = await scenario.instance.disconnect?.();
-    try {
-      scenario.forgetExternalWriter();
-      await scenario.externalWriter();
-      await externalWriteAll(scenario, scenario.plan(random, refs, 0.5));
-      // Some systems cannot discard their newest change, so make that one irrelevant.
-      await externalWrite(
-        scenario,
-        scenario.change(random, { ...place, name: "before-compaction" }, 0),
-      );
-      await scenario.instance.compact?.();
-      await externalWrite(
-        scenario,
-        scenario.change(random, { ...place, name: "after-compaction" }, 0),
-      );
-    } finally {
-      await reconnect?.();
-    }
-    if (reconnect === undefined)
-      scenario.notes.add(
-        "disconnect() returns no function, so the handle may have reconnected before the history was compacted",
-      );
-    await waitForReconnect(scenario);
-    await catchUp(scenario);
-    scenario.record("read what the other client wrote before the compaction");
-    for (const ref of refs) await verifyGet(scenario, ref, scenario.bodies.fullestFormat(ref.kind));
-    await settleAfterOutage(scenario);
-  });
-}
-
-/** Each watch must catch up, or reject with `unavailable` or `timeout`. Those that reject are closed. */
-async function settleAfterOutage({ watches }: Scenario): Promise<void> {
-  for (const reader of watches.readers) {
-    const failure = await rejection(reader.settle());
-    if (failure === undefined) continue;
-    if (!isOutage(failure.value)) throw failure.value;
-    await rejection(watches.end(reader, ["close"]));
-  }
-}
-
-/** Waits until the handle can list again. */
-async function waitForReconnect({ backend, bodies, model, population }: Scenario): Promise<void> {
-  const [{ kind }] = population.places;
-  for (const end = performance.now() + resultTimeoutMs() + 10 * model.log.length; ;) {
-    const rejected = await rejection(backend.list(kind, undefined, bodies.fullestFormat(kind)));
-    if (rejected === undefined) break;
-    if (!BackendError.is(rejected.value) || !rejected.value.retryable) throw rejected.value;
-    if (performance.now() > end)
-      hitLimit(`the handle did not reconnect: ${errorLine(rejected.value)}`);
-    await new Promise((resolve) => setTimeout(resolve, 50));
-  }
 }

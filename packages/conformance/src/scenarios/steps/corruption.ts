@@ -4,6 +4,7 @@ import { type ApplyResult, referenceKey, type Revision } from "@engenho/sdk";
 import { assertEqual, assertRejects, rejection } from "../../checkers/assertions.ts";
 import { recordWatch } from "../../checkers/watch-recorder.ts";
 import { fixturesOf } from "../../fixtures/fixtures.ts";
+import { acceptsClusterScope } from "../../fixtures/kind-capabilities.ts";
 import { restores, snapshots } from "../../fixtures/snapshot-capabilities.ts";
 import type { Damage } from "../../runner/subject.ts";
 import type { Entry } from "../bodies.ts";
@@ -127,7 +128,10 @@ export function corruptAndRepair({
     // which a store can recover from the path.
     const { kind } = fixturesOf(scenario.backend);
     const place =
-      scenario.isStress && random.chance(0.5) && population.allowsAnyName
+      scenario.isStress &&
+      random.chance(0.5) &&
+      population.allowsAnyName &&
+      acceptsClusterScope(scenario.capabilities, kind)
         ? { kind }
         : { kind, namespace: "default" };
     // More entries than one error message names, including one whose name must be escaped.

@@ -1,11 +1,13 @@
-/** A step that compares the SDK's cache with what the driver below it has stored. */
+/** Steps that look past a handle's cache, at what its driver has stored. */
 
 import type { ResourceRef } from "@engenho/sdk";
 import { assertBytes, fail } from "../../checkers/assertions.ts";
 import { keepsBytes } from "../../fixtures/kind-capabilities.ts";
 import { refOf } from "../model.ts";
 import { describeReference } from "../references.ts";
-import { type Step, step } from "../step.ts";
+import { runStep, type Step, step } from "../step.ts";
+import { reopenAndVerify } from "./crashes.ts";
+import { isShared, verifyAllHandles } from "./other-clients.ts";
 
 /** The key of the SDK's hook. It is a registered symbol, so it also works if the subject uses another copy of the SDK. */
 const auditKey = Symbol.for("engenho.backend.auditDriver");
@@ -17,6 +19,22 @@ type Audit = (refs: readonly ResourceRef[]) => Promise<
     readonly stored: Uint8Array | undefined;
   }[]
 >;
+
+/**
+ * Compares what the system holds with the model, by the best means that the subject offers. A
+ * handle may answer from a cache, which hides what its driver has lost.
+ */
+export function verifyStored(): Step {
+  return step(async (scenario, random) => {
+    if (scenario.isDurable) return await runStep(reopenAndVerify(), scenario, random);
+    if (isShared(scenario)) {
+      scenario.others.push(await scenario.awaitLongCall("open", scenario.instance.openAgain()));
+    } else if (auditKey in scenario.backend) {
+      await runStep(auditDriver(), scenario, random);
+    }
+    await runStep(verifyAllHandles(), scenario, random);
+  });
+}
 
 /** Reads every resource that was ever written from the driver, bypassing the cache. */
 export function auditDriver(): Step {

@@ -1,0 +1,118 @@
+/** CORE-120: an exclusive store whose handle loses its connection, and with it its lock. */
+
+import { type ApplyResult, BackendError, type StoreBackend, type WriteOptions } from "@engenho/sdk";
+import { assertEqual, fail, rejection } from "../../checkers/assertions.ts";
+import { isLocked, reopenAfterFault } from "../../checkers/outages.ts";
+import { fixturesOf } from "../../fixtures/fixtures.ts";
+import type { CheckContext, Instance } from "../../runner/check-context.ts";
+import { withRecoveryTimeout } from "../../runner/result-timeout.ts";
+import { throughRelay } from "../../scenarios/index.ts";
+import { notApplicable } from "../../scenarios/not-applicable.ts";
+import { wait } from "../../scenarios/pause.ts";
+import { allOf } from "../applicability.ts";
+import { coreMust } from "../chapters.ts";
+import { canDisconnect, declares, outlivesHandle } from "../conditions.ts";
+import type { Requirement } from "../requirement.ts";
+
+export const lostLockRequirements: readonly Requirement[] = [
+  coreMust({
+    id: "CORE-120",
+    title:
+      "If a second handle can open an `exclusive` store after the first one's connection broke, the first one neither writes nor releases the lock while the second is open, and never overwrites a change that it has not seen.",
+    why: "A lock that belongs to a connection ends with it. A client that reconnects by itself is then one of two writers.",
+    fix: "Write on the connection that holds the lock, or check a fencing token in each write. When the lock is lost, throw `StoreFailedError` or abort `failureSignal`.",
+    appliesTo: allOf(declares("sharing", "exclusive"), canDisconnect, outlivesHandle),
+    check: throughRelay(async (context) => {
+      await oldHolderDoesNotWrite(context);
+      await oldHolderDoesNotOverwrite(context);
+    }),
+  }),
+];
+
+/** The pauses between attempts, in milliseconds. Together they outlast a usual reconnect delay. */
+const attemptPauses = [0, 20, 80, 200, 400, 800, 1_000];
+
+async function oldHolderDoesNotWrite(context: CheckContext): Promise<void> {
+  const store = await context.openAnother();
+  const first = store.backend;
+  await write(first, "first");
+  const second = await takeOver(context, store);
+  if (await writesEventually(first, () => write(first, "stale")))
+    fail(
+      "after its connection broke, a second handle opened the exclusive store, and the first handle still wrote to it",
+    );
+
+  await first.close();
+  const third = await rejection(store.openAgain());
+  if (third === undefined)
+    fail("closing the handle that had lost its lock released the lock of the second handle");
+  if (!isLocked(third.value)) throw third.value;
+  await second.close();
+  await assertSecondWriteRemains(store);
+}
+
+/** The first handle may take the lock again once it is free, but its cache is then out of date. */
+async function oldHolderDoesNotOverwrite(context: CheckContext): Promise<void> {
+  const store = await context.openAnother();
+  const first = store.backend;
+  if (!fixturesOf(first).preconditions.includes("replace")) return;
+  const { revision } = await write(first, "first");
+  await (await takeOver(context, store)).close();
+  if (await writesEventually(first, () => write(first, "stale", { ifRevision: revision })))
+    fail(
+      "while the first handle was disconnected, a second one replaced a resource; the first handle then accepted the old revision as ifRevision",
+    );
+  await assertSecondWriteRemains(store);
+}
+
+function write(
+  backend: StoreBackend,
+  value: string,
+  options: WriteOptions = {},
+): Promise<ApplyResult> {
+  const { format, body } = fixturesOf(backend).manifest({ name: "contested", value });
+  return backend.apply(format, body, options);
+}
+
+/** Disconnects the first handle, and opens and writes through a second one. */
+async function takeOver(context: CheckContext, store: Instance): Promise<StoreBackend> {
+  const reconnect = await store.disconnect?.();
+  try {
+    for (const pauseMs of attemptPauses) {
+      await wait(pauseMs);
+      const opening = store.openAgain();
+      if (isLocked((await rejection(opening))?.value)) continue;
+      await write(await opening, "second");
+      return await opening;
+    }
+  } finally {
+    await reconnect?.();
+  }
+  return notApplicable(context, "the lock outlived the broken connection");
+}
+
+/** Whether the write succeeds once the handle has had time to reconnect. */
+async function writesEventually(
+  backend: StoreBackend,
+  attempt: () => Promise<unknown>,
+): Promise<boolean> {
+  for (const pauseMs of attemptPauses) {
+    await wait(pauseMs);
+    const what = "a write after the lock was lost did not settle";
+    const failure = await withRecoveryTimeout(rejection(attempt()), what);
+    if (failure === undefined) return true;
+    if (BackendError.is(failure.value, "conflict") || backend.diagnostics().state === "failed")
+      break;
+  }
+  return false;
+}
+
+async function assertSecondWriteRemains(store: Instance): Promise<void> {
+  const backend = await reopenAfterFault(store);
+  const fixtures = fixturesOf(backend);
+  assertEqual(
+    fixtures.valueOf(await backend.get(fixtures.ref("contested"), fixtures.format)),
+    "second",
+    "the stored value, after the handle that had lost its lock tried to replace it",
+  );
+}

@@ -1,0 +1,170 @@
+/** CORE-084 to CORE-089: the optional methods of a backend. */
+
+import { BackendError, type StoreBackend } from "@engenho/sdk";
+import {
+  assert,
+  assertReference,
+  assertRejects,
+  assertResolves,
+  fail,
+  rejection,
+  show,
+} from "../../checkers/assertions.ts";
+import { applyNamed } from "../../fixtures/apply-manifests.ts";
+import { fixturesOf } from "../../fixtures/fixtures.ts";
+import { domainOf } from "../../fixtures/kind-capabilities.ts";
+import { tooLargeManifest } from "../../fixtures/large-manifests.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import {
+  applyAll,
+  askWhatRestoreKeeps,
+  scenario,
+  validateManifests,
+  verifyAll,
+  verifyStored,
+} from "../../scenarios/index.ts";
+import { notApplicable } from "../../scenarios/not-applicable.ts";
+import { coreMust, coreShould } from "../chapters.ts";
+import type { Requirement } from "../requirement.ts";
+import { malformedManifests } from "./malformed-manifests.ts";
+
+// A dry run that writes loses data. The rest are SHOULDs, because a wrapper may inherit a method
+// from the backend below it.
+export const optionalMethodRequirements: readonly Requirement[] = [
+  coreMust({
+    id: "CORE-084",
+    title: "If a backend has `validate`, it accepts a valid manifest and changes nothing.",
+    why: "`kubectl --dry-run=server` and `kubectl diff` call it on stores that are in use.",
+    fix: "A Driver's `check` runs for `validate` too, so it must not write. Use the system's own dry run.",
+    check: scenario(validateManifests(), verifyAll(), verifyStored()),
+  }),
+  coreShould({
+    id: "CORE-085",
+    title:
+      "If a backend has `validate`, it rejects every body that `apply` rejects for its content, with the same code.",
+    why: "A dry run that passes is taken as a promise that the apply will work.",
+    fix: "Reject content in the Driver's `check`, not in `put`.",
+    check: validateRejectsLikeApply,
+  }),
+  coreShould({
+    id: "CORE-086",
+    title:
+      "If a backend has `live`, it describes the requested resource. It rejects with `not_found` for a missing one, and with `closed` after `close`.",
+    why: "Callers poll it while they wait for a resource to start or to go away.",
+    fix: "Make the method `async`, and check the state and the resource before asking the system.",
+    check: liveFollowsStore,
+  }),
+  coreShould({
+    id: "CORE-087",
+    title:
+      "If a backend has `logs`, it rejects with `not_found` for a missing resource, and with `closed` after `close`.",
+    why: "An empty stream for a mistyped name looks like a program that printed nothing.",
+    fix: "Make the method `async`, and check the state and the resource before opening the stream.",
+    check: logsFollowStore,
+  }),
+  coreShould({
+    id: "CORE-088",
+    title:
+      "If a backend has `apiResources`, it returns each kind once, with a plural and a version, and only kinds that the store accepts. It rejects with `closed` after `close`.",
+    why: "API discovery is built from it, and clients write every kind that discovery lists.",
+    fix: "Merge the versions of a kind into one entry, and leave out kinds that are not in `capabilities.kinds`.",
+    check: apiResourcesAreUsable,
+  }),
+  coreMust({
+    id: "CORE-089",
+    title:
+      "If a backend has `wouldKeep`, it changes nothing, and returns only resources that the plan removes.",
+    why: "The preview of a restore calls it before the user has agreed to anything.",
+    fix: "Only read in a Driver's `mustKeep`, and choose from its candidates.",
+    check: scenario(applyAll(), askWhatRestoreKeeps(), verifyAll(), verifyStored()),
+  }),
+];
+
+type OptionalMethod = "validate" | "live" | "logs" | "apiResources";
+
+/** Returns a function that calls the method, and fails if it throws instead of rejecting. */
+function methodOf<Name extends OptionalMethod>(
+  context: CheckContext,
+  name: Name,
+): NonNullable<StoreBackend[Name]> {
+  const { backend } = context;
+  const method = backend[name];
+  if (method === undefined) notApplicable(context, `the backend has no ${name}()`);
+  const call = (...args: unknown[]): unknown => {
+    try {
+      return Reflect.apply(method, backend, args);
+    } catch (error) {
+      return fail(`${name} threw synchronously instead of rejecting: ${show(error)}`);
+    }
+  };
+  return call as NonNullable<StoreBackend[Name]>;
+}
+
+async function validateRejectsLikeApply(context: CheckContext): Promise<void> {
+  const { backend } = context;
+  const validate = methodOf(context, "validate");
+  const fixtures = fixturesOf(backend);
+  const valid = fixtures.manifest({ name: "valid" });
+  const cases = [
+    ...malformedManifests().filter((_, i) => i % 4 === 0),
+    { what: "an unknown format", format: "no-such-format", body: valid.body },
+    { what: "a name with a traversal", ...fixtures.manifest({ name: "../up" }) },
+    { what: "a name with a space", ...fixtures.manifest({ name: "A b" }) },
+    { what: "a body above maxBodyBytes", ...tooLargeManifest(backend) },
+  ];
+  for (const { what, format, body } of cases) {
+    const { value: error } = (await rejection(backend.apply(format, body))) ?? {};
+    if (!BackendError.is(error) || error.retryable) continue;
+    await assertRejects(validate(format, body), error.code, `validate of ${what}, like apply`);
+  }
+}
+
+/** A mix has the method if one of its parts does, and the suite's kind may be in another part. */
+const missingCodes = ["not_found", "unsupported"] as const;
+
+async function liveFollowsStore(context: CheckContext): Promise<void> {
+  const { backend } = context;
+  const live = methodOf(context, "live");
+  const { ref } = await applyNamed(backend, "running");
+  await assertRejects(
+    live({ ...ref, name: "missing" }),
+    missingCodes,
+    "live of a missing resource",
+  );
+  const reading = live(ref);
+  if (!BackendError.is((await rejection(reading))?.value, "unsupported")) {
+    const what = "live of a stored resource";
+    assertReference((await assertResolves(reading, what)).ref, ref, what);
+  }
+  await backend.close();
+  await assertRejects(live(ref), "closed", "live after close");
+}
+
+async function logsFollowStore(context: CheckContext): Promise<void> {
+  const { backend } = context;
+  const logs = methodOf(context, "logs");
+  const ref = fixturesOf(backend).ref("missing");
+  await assertRejects(logs(ref), missingCodes, "logs of a missing resource");
+  await backend.close();
+  await assertRejects(logs(ref), "closed", "logs after close");
+}
+
+async function apiResourcesAreUsable(context: CheckContext): Promise<void> {
+  const { backend, capabilities } = context;
+  const apiResources = methodOf(context, "apiResources");
+  const seen = new Set<string>();
+  for (const { referenceKind, plural, versions } of await assertResolves(
+    apiResources(),
+    "apiResources",
+  )) {
+    const what = `apiResources returned ${referenceKind}`;
+    assert(!seen.has(referenceKind), `${what} twice`);
+    seen.add(referenceKind);
+    assert(plural !== "" && versions.length > 0, `${what} without a plural or a version`);
+    const isAccepted =
+      capabilities.kinds === "any" || domainOf(capabilities.kinds, referenceKind) !== undefined;
+    assert(isAccepted, `${what}, which is not in capabilities.kinds`);
+  }
+  await backend.close();
+  await assertRejects(apiResources(), "closed", "apiResources after close");
+}

@@ -1,0 +1,63 @@
+/** External requirements about a handle whose connection breaks while it is idle. */
+
+import {
+  applyAll,
+  compactLastChange,
+  disconnectWhileIdle,
+  optional,
+  scenarioNeeding,
+  silenceConnections,
+  throughRelay,
+  watchAll,
+} from "../../scenarios/index.ts";
+import { allOf } from "../applicability.ts";
+import { externalMust, externalShould } from "../chapters.ts";
+import { canDisconnect, hasHook, supportsWatch } from "../conditions.ts";
+import type { Requirement } from "../requirement.ts";
+
+export const outageRequirements: readonly Requirement[] = [
+  externalMust({
+    id: "EXT-016",
+    title:
+      "After its connection breaks, a handle that nobody calls resumes following the system. Its watches deliver other clients' changes, reset, or reject with `unavailable` or `timeout`.",
+    why: "A controller only waits on its watch. If just a read revives the stream, it waits forever.",
+    fix: "End `changes` or throw when the connection closes, and the SDK calls it again. A client library that reconnects by itself often does not subscribe again.",
+    appliesTo: allOf(canDisconnect, supportsWatch),
+    check: throughRelay(
+      scenarioNeeding(
+        "outside",
+        applyAll(),
+        disconnectWhileIdle({ outageMs: 0, writes: "after" }),
+        disconnectWhileIdle({ outageMs: 0, writes: "during" }),
+        disconnectWhileIdle({ outageMs: 1_200, writes: "during" }),
+        disconnectWhileIdle({ outageMs: 0, writes: "after" }),
+      ),
+    ),
+  }),
+  externalMust({
+    id: "EXT-017",
+    title:
+      "A handle notices a gap at the end of the change history, where the only change that it missed was discarded and no other follows.",
+    why: "A quiet store has no later change to reveal the gap, so a deleted resource stays visible or every read fails.",
+    fix: "In `changes`, compare `from` with the system's current position too, not only with the next record. Check the boundary: one missing record is a gap.",
+    appliesTo: allOf(hasHook("compact"), canDisconnect),
+    check: throughRelay(
+      scenarioNeeding(
+        "outside",
+        applyAll(),
+        optional(watchAll()),
+        compactLastChange({ verb: "delete" }),
+        compactLastChange({ verb: "apply" }),
+      ),
+    ),
+  }),
+  externalShould({
+    id: "EXT-019",
+    title:
+      "If a handle's connections go silent without closing, its watches deliver other clients' changes, reset, or reject with `unavailable` or `timeout`.",
+    why: "Firewalls and load balancers drop idle connections without telling either end.",
+    fix: "Give the Driver a `sync`, which the SDK calls while a watch is idle, or expect heartbeats in `changes`.",
+    appliesTo: allOf(hasHook("endpoint"), supportsWatch),
+    check: throughRelay(scenarioNeeding("outside", applyAll(), watchAll(), silenceConnections())),
+  }),
+];

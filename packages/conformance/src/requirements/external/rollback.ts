@@ -1,0 +1,120 @@
+/** EXT-018: the system goes back to an earlier state under an open handle. */
+
+import { BackendError, type StoreBackend } from "@engenho/sdk";
+import { rejection } from "../../checkers/assertions.ts";
+import { applyNamed } from "../../fixtures/apply-manifests.ts";
+import { fixturesOf } from "../../fixtures/fixtures.ts";
+import type { CheckContext, Instance } from "../../runner/check-context.ts";
+import { formatDuration, settleWithin, timedOut } from "../../runner/deadline.ts";
+import { errorLine } from "../../runner/error-line.ts";
+import { noteProgress } from "../../runner/requirement-scope.ts";
+import { hitLimit, recoveryTimeoutMs, resultTimeoutMs } from "../../runner/result-timeout.ts";
+import { throughRelay } from "../../scenarios/index.ts";
+import { notApplicable } from "../../scenarios/not-applicable.ts";
+import { wait } from "../../scenarios/pause.ts";
+import { allOf } from "../applicability.ts";
+import { externalMust } from "../chapters.ts";
+import { canDisconnect, declares, hasHook } from "../conditions.ts";
+import type { Requirement } from "../requirement.ts";
+
+export const rollbackRequirements: readonly Requirement[] = [
+  externalMust({
+    id: "EXT-018",
+    title:
+      "If the system goes back to an earlier state while a handle is disconnected, the handle shows that state after it reconnects, or fails.",
+    why: "After a restore from a backup or a failover, a handle would go on serving resources that no longer exist, and ignore new changes.",
+    fix: 'In `changes`, yield a `{ type: "gap" }` event if the system\'s position is lower than `from`.',
+    appliesTo: allOf(
+      declares("sharing", "shared"),
+      canDisconnect,
+      hasHook("crash"),
+      hasHook("reopen"),
+    ),
+    check: throughRelay(rollbacksAreNoticed),
+  }),
+];
+
+const keptNames = "kept-1, kept-2";
+
+/** More than the check writes afterwards. Once the position has caught up, few systems can tell. */
+const lostWrites = 24;
+
+/** How long a handle may show the lost writes before the check asks whether it can know better. */
+const probeAfterMs = 2_000;
+
+async function rollbacksAreNoticed(context: CheckContext): Promise<void> {
+  const store = await context.openAnother();
+  const { backend } = store;
+  for (const name of keptNames.split(", ")) await applyNamed(backend, name);
+  const image = await store.left("crash");
+  await backend.delete(fixturesOf(backend).ref("kept-2"));
+  for (let i = 0; i < lostWrites; i++) await applyNamed(backend, `lost-${i}`);
+
+  const reconnect = await store.disconnect?.();
+  let other: StoreBackend | undefined;
+  try {
+    other = await rollBack(store, image);
+  } finally {
+    await reconnect?.();
+  }
+  if (other === undefined)
+    notApplicable(context, "crash() cannot copy a crash image back into the original store");
+
+  // Without a relay, the subject's hooks may have left the handle with no way to the system.
+  let reachesSystem = store.relay !== undefined;
+  const limitMs = recoveryTimeoutMs();
+  const start = performance.now();
+  for (let probeAt = probeAfterMs; ; await wait(100)) {
+    const shown = await namesOrError(backend);
+    if (shown === keptNames || backend.diagnostics().state === "failed") return;
+    noteProgress();
+    const elapsedMs = performance.now() - start;
+    if (!reachesSystem && elapsedMs > probeAt) {
+      reachesSystem = await writeArrives(backend, other);
+      probeAt *= 2;
+    }
+    if (!reachesSystem && elapsedMs > 2 * resultTimeoutMs())
+      notApplicable(context, "after the rollback, the first handle no longer reaches the system");
+    if (reachesSystem && elapsedMs > limitMs)
+      hitLimit(
+        `${formatDuration(limitMs)} after the system went back to a state with only ${keptNames}, a list gives ${shown.slice(0, 120)}`,
+        limitMs,
+      );
+  }
+}
+
+/**
+ * Returns a new handle that shows the image's state, or undefined if the hooks cannot produce one.
+ * A copy that replaces is tried first, because `cleanup` may also remove the way to the server.
+ */
+async function rollBack(store: Instance, image: Instance): Promise<StoreBackend | undefined> {
+  for (const clearsFirst of [false, true]) {
+    const opening = store.rollBackTo?.(image, clearsFirst);
+    if (opening === undefined) return undefined;
+    const failure = await settleWithin(rejection(opening), resultTimeoutMs());
+    if (failure === timedOut) return undefined;
+    if (failure !== undefined) continue;
+    const other = await opening;
+    if ((await namesOrError(other)) === keptNames) return other;
+    await other.close();
+  }
+  return undefined;
+}
+
+async function namesOrError(backend: StoreBackend): Promise<string> {
+  const { kind, format } = fixturesOf(backend);
+  try {
+    const { items } = await backend.list(kind, "default", format);
+    return items.map(({ ref }) => ref.name).join(", ");
+  } catch (error) {
+    if (!BackendError.is(error)) throw error;
+    return errorLine(error);
+  }
+}
+
+/** Whether a write through the first handle reaches the other one, whatever its result. */
+async function writeArrives(first: StoreBackend, other: StoreBackend): Promise<boolean> {
+  const { ref, format, body } = fixturesOf(first).manifest({ name: "probe", namespace: "another" });
+  await settleWithin(rejection(first.apply(format, body)), 1_000);
+  return (await rejection(other.get(ref, format))) === undefined;
+}

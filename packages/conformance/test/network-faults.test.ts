@@ -1,0 +1,95 @@
+/** The requirements that break connections, on the suite's own key-value server. */
+
+import { expect, test } from "vitest";
+import { requirements, runSuite, type Subject } from "../src/index.ts";
+import { judgeMutant, mutants } from "../src/mutants/index.ts";
+import { remote, remoteSubject } from "../src/mutants/subjects/remote/subject.ts";
+import type { RequirementReport } from "../src/report/report.ts";
+import { corruptAndRepair, repeat, stressScenarios } from "../src/scenarios/index.ts";
+import { requirement, runAll } from "./support/fake-backend.ts";
+
+async function resultsOf(
+  subject: Subject,
+  ids: readonly string[],
+  options = {},
+): Promise<readonly RequirementReport[]> {
+  const { subjects } = await runSuite([subject], requirements, { ids, full: false, ...options });
+  return subjects[0]?.requirements ?? [];
+}
+
+test.each([
+  [{ hasEndpoint: true }, ["CORE-027", "CORE-028", "CONC-014", "EXT-016", "EXT-017", "EXT-018"]],
+  [{}, ["CORE-027", "CONC-014", "EXT-016", "EXT-017", "EXT-018"]],
+  [{ isExclusive: true, hasEndpoint: true }, ["CORE-027", "CORE-120", "CONC-014"]],
+  [{ isExclusive: true }, ["CORE-027", "CORE-120", "CONC-014"]],
+])("a correct driver with %j passes", async (options, ids) => {
+  const results = await resultsOf(remoteSubject(options), ids);
+  expect(results.map(({ id, status, message }) => [id, message ?? status])).toEqual(
+    ids.map((id) => [id, "passed"]),
+  );
+});
+
+test.each([
+  "interrupted-query-is-empty",
+  "write-resent-after-break",
+  "writes-after-lost-lock",
+  "compaction-not-checked",
+])("%s is found", async (id) => {
+  const verdicts = mutants
+    .filter((mutant) => mutant.id === id)
+    .map((mutant) => judgeMutant(mutant, requirements, { extent: "named" }));
+  expect(await Promise.all(verdicts)).toMatchObject([{ faults: [] }]);
+});
+
+test("a subject that names an endpoint and ignores the relay is skipped, not passed", async () => {
+  const subject = { ...remoteSubject(), endpoint: { host: "127.0.0.1", port: 1 } };
+  const direct: Subject = {
+    ...subject,
+    open: (context) => subject.open({ ...context, endpoint: undefined }),
+  };
+  expect(await resultsOf(direct, ["EXT-016"])).toMatchObject([
+    { status: "skipped", message: expect.stringContaining("did not connect to the relay") },
+  ]);
+});
+
+test("a rollback does not apply if the hooks cannot make one", async () => {
+  const subject = remoteSubject();
+  const opened = new Set<string>();
+  const strict: Subject = {
+    ...subject,
+    open(context) {
+      opened.add(context.directory);
+      return subject.open(context);
+    },
+    async crash(context, survivor) {
+      if (opened.has(survivor.directory)) throw new Error("the store exists");
+      return await (subject.crash?.(context, survivor) ?? subject.open(survivor));
+    },
+  };
+  const { subjects } = await runSuite([strict], requirements, { ids: ["EXT-018"] });
+  expect(subjects[0]?.notApplicableReasons).toHaveProperty("EXT-018");
+});
+
+test("a reconnect that times out states the limit, and shows the calls even if it is inconclusive", async () => {
+  const subject = remote((inner) => {
+    const first = inner.connection();
+    return { connection: () => first };
+  })(() => {});
+  const limits: (number | undefined)[] = [];
+  const measureSlowness = (limitMs?: number): string => {
+    limits.push(limitMs);
+    return "the machine is slow";
+  };
+  const [result] = await resultsOf(subject, ["EXT-017"], { timeoutMs: 6_000, measureSlowness });
+  expect(result).toMatchObject({ notJudged: true });
+  expect(result?.message).toContain("the handle did not reconnect within 6 s");
+  expect(result?.calls?.map(({ text }) => text).join("\n")).toContain("disconnect()");
+  expect(limits).toEqual([6_000]);
+});
+
+test("corruption scenarios hold in a store with a default namespace", async () => {
+  const scripts = [repeat(6, corruptAndRepair({ repair: "apply" }))];
+  const check = requirement("T-1", stressScenarios({ scripts, stepPool: [] }));
+  const subject = remoteSubject({ isExclusive: true, defaultNamespace: "default" });
+  expect((await runAll([check], subject)).requirements).toMatchObject([{ status: "passed" }]);
+});
