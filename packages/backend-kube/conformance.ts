@@ -26,9 +26,6 @@ const kinds: Readonly<Record<string, string>> = {
   [`Place.${groupOfTests}`]: `/apis/${groupOfTests}/v1`,
 };
 
-const { hostname, port: serverPort } = new URL(server.endpoint);
-const direct = { host: hostname, port: Number(serverPort) };
-
 const registry = createAdapterRegistry();
 
 /** A subject that opens its stores with these options. */
@@ -38,10 +35,7 @@ export function kubeSubject(
 ): Subject {
   const open = (context: StoreContext): Promise<StoreBackend> => {
     const store = storeOf(context);
-    const { token: bearerToken, ca } = server;
-    // The server's certificate is valid for a relay too, because both are on 127.0.0.1.
-    const { host, port } = context.endpoint ?? direct;
-    const endpoint = `https://${host}:${port}`;
+    const { endpoint, token: bearerToken, ca } = server;
     const access = { endpoint, bearerToken, tls: { ca } };
     const held = { kinds: Object.keys(kinds), createNamespaces: true, timeoutMs: 60_000 };
     return openKubeBackend({ ...access, ...held, ...options, store }, { prefix: `${store}-` });
@@ -50,7 +44,6 @@ export function kubeSubject(
     name,
     open,
     reopen: open,
-    endpoint: direct,
     async crash(context, survivor) {
       // A TLS handshake costs more than a request, so the connection is reused.
       const agent = new Agent({ keepAlive: true });

@@ -15,12 +15,8 @@ import { readTestJob, writeTestJob } from "./src/testing/test-jobs.ts";
 // import this module inherit the variable, and so use the same server. The server stops when this process exits.
 const address = (process.env["ENGENHO_NOMAD_SERVER"] ??= (await startNomad()).address);
 
-const { protocol, hostname, port } = new URL(address);
-
-const scratchOf = ({ directory, endpoint }: StoreContext): ScratchStore => ({
-  options: {
-    address: endpoint === undefined ? address : `http://${endpoint.host}:${endpoint.port}`,
-  },
+const scratchOf = ({ directory }: StoreContext): ScratchStore => ({
+  options: { address },
   name: directory,
 });
 
@@ -34,8 +30,6 @@ export default defineSubject({
   module: import.meta.url,
   manifest: { write: writeTestJob, read: readTestJob },
   samples,
-  // A relay's address would not match the certificate of a server with TLS.
-  endpoint: protocol === "http:" ? { host: hostname, port: Number(port || 80) } : undefined,
   open: (context) => openScratch(scratchOf(context)),
   reopen: (context) => openScratch(scratchOf(context)),
   async crash(context, survivor) {

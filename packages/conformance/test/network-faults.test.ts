@@ -19,6 +19,7 @@ async function resultsOf(
 
 test.each([
   [{ hasEndpoint: true }, ["CORE-027", "CORE-028", "CONC-014", "EXT-016", "EXT-017", "EXT-018"]],
+  [{ hasEndpoint: true, hasSync: false }, ["CONC-014", "EXT-015", "EXT-016", "EXT-017", "EXT-018"]],
   [{}, ["CORE-027", "CONC-014", "EXT-016", "EXT-017", "EXT-018"]],
   [{ isExclusive: true, hasEndpoint: true }, ["CORE-027", "CORE-120", "CONC-014"]],
   [{ isExclusive: true }, ["CORE-027", "CORE-120", "CONC-014"]],

@@ -10,9 +10,9 @@ import { hitLimit, resultTimeoutMs } from "../runner/result-timeout.ts";
 export async function eventually(
   { capabilities }: StoreBackend,
   assertion: () => Promise<void>,
+  limitMs: number = resultTimeoutMs(),
 ): Promise<void> {
   const isLive = capabilities.reads === "linearizable";
-  const limitMs = resultTimeoutMs();
   const end = performance.now() + limitMs;
   for (let attempts = 0; ; attempts++) {
     const failure = await rejection(assertion());

@@ -17,7 +17,7 @@ import type { OutsideWriter } from "../runner/subject.ts";
  * the same resource as `first`, because it validates writes against its own view.
  */
 export function throughHandle(other: StoreBackend, first: StoreBackend): OutsideWriter {
-  const isCurrent = other.capabilities.reads === "linearizable";
+  const isCurrent = other === first || other.capabilities.reads === "linearizable";
   const catchUp = async (ref: ResourceRef): Promise<void> => {
     if (isCurrent) return;
     const what = `${formatReference(ref)} read through a second handle, compared with the first handle`;

@@ -21,6 +21,7 @@ import {
   fail,
   show,
 } from "../checkers/assertions.ts";
+import { throughHandle } from "../checkers/through-handle.ts";
 import { fixturesOf } from "../fixtures/fixtures.ts";
 import { preconditionsOf } from "../fixtures/kind-capabilities.ts";
 import type { Instance, RunnerContext } from "../runner/check-context.ts";
@@ -176,6 +177,19 @@ export class Scenario implements WatchHost {
   /** Another client of the store's system. */
   externalWriter(): Promise<OutsideWriter> {
     return (this.#externalWriter ??= this.instance.outside());
+  }
+
+  /**
+   * Replaces the other client during an outage, which may have disconnected the old one too. A new
+   * handle has every acknowledged write, and must not wait to agree with the one that is cut off.
+   */
+  async renewExternalWriter(): Promise<void> {
+    const isHandle =
+      this.context.subject.outside === undefined && this.capabilities.sharing === "shared";
+    this.#externalWriter = isHandle
+      ? this.instance.openAgain().then((other) => throughHandle(other, other))
+      : this.instance.outside();
+    await this.#externalWriter;
   }
 
   /** Makes the next `externalWriter` call open a new client. */

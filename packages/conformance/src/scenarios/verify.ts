@@ -25,7 +25,7 @@ export async function useHandle(scenario: Scenario, handle: StoreBackend): Promi
 }
 
 /** Waits until the current handle shows other writers' changes. With linearizable reads there is nothing to wait for. */
-export async function catchUp(scenario: Scenario): Promise<void> {
+export async function catchUp(scenario: Scenario, limitMs?: number): Promise<void> {
   const { backend, bodies, caughtUpTo, model } = scenario;
   const from = caughtUpTo.get(backend) ?? 0;
   caughtUpTo.set(backend, model.log.length);
@@ -33,7 +33,11 @@ export async function catchUp(scenario: Scenario): Promise<void> {
   for (const key of new Set(model.log.slice(from))) {
     if (model.history(key).at(-1)?.by === backend) continue;
     const ref = refOf(key);
-    await eventually(backend, () => verifyGet(scenario, ref, bodies.fullestFormat(ref.kind)));
+    await eventually(
+      backend,
+      () => verifyGet(scenario, ref, bodies.fullestFormat(ref.kind)),
+      limitMs,
+    );
   }
 }
 

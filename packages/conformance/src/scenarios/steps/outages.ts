@@ -6,7 +6,7 @@ import { feedOf, retryUntilRecovered } from "../../checkers/outages.ts";
 import { restores } from "../../fixtures/snapshot-capabilities.ts";
 import { settleWithin } from "../../runner/deadline.ts";
 import { nextTurn } from "../../runner/next-turn.ts";
-import { hitLimit, resultTimeoutMs } from "../../runner/result-timeout.ts";
+import { hitLimit, recoveryTimeoutMs, resultTimeoutMs } from "../../runner/result-timeout.ts";
 import { needs } from "../needs.ts";
 import { paces, pause, wait } from "../pause.ts";
 import { plural } from "../plural.ts";
@@ -50,9 +50,7 @@ export function disconnectDuringWrites({
     const theirs = scenario.change(random, { ...place, name: `theirs-${model.log.length}` });
     let reading: ReturnType<typeof rejection>;
     try {
-      // An external writer that is a handle was disconnected too, so open a new one.
-      scenario.forgetExternalWriter();
-      await scenario.externalWriter();
+      await scenario.renewExternalWriter();
       const refs = unique([...population.refs, ...manyRefs(scenario, size)]).slice(0, size);
       await externalWrite(scenario, theirs);
       for (const count of [4, 6])
@@ -71,7 +69,6 @@ export function disconnectDuringWrites({
         "a get during or just after a disconnect returned not_found for a resource that another client had created, although reads are declared linearizable (EXT-001)",
       );
     await waitForReconnect(scenario);
-    await catchUp(scenario);
     for (const { write, call } of calls) await settleWrite(scenario, random, write, call);
     await settleAfterOutage(scenario);
   });
@@ -125,8 +122,7 @@ export function compactWhileDisconnected({
     await scenario.watches.settle();
     const reconnect = await scenario.instance.disconnect?.();
     try {
-      scenario.forgetExternalWriter();
-      await scenario.externalWriter();
+      await scenario.renewExternalWriter();
       await externalWriteAll(scenario, scenario.plan(random, refs, 0.5));
       // Some systems cannot discard their newest change, so make that one irrelevant.
       await externalWrite(
@@ -146,7 +142,6 @@ export function compactWhileDisconnected({
         "disconnect() returns no function, so the handle may have reconnected before the history was compacted",
       );
     await waitForReconnect(scenario);
-    await catchUp(scenario);
     scenario.record("read what the other client wrote before the compaction");
     for (const ref of refs) await verifyGet(scenario, ref, scenario.bodies.fullestFormat(ref.kind));
     await settleAfterOutage(scenario);
@@ -171,7 +166,6 @@ export function compactLastChange({ verb }: { readonly verb: "apply" | "delete" 
       await scenario.instance.compact?.();
     });
     await waitForReconnect(scenario);
-    await catchUp(scenario);
     await verifyGet(scenario, ref, scenario.bodies.fullestFormat(ref.kind));
     await settleAfterOutage(scenario);
   });
@@ -208,7 +202,6 @@ export function disconnectWhileIdle({
     }
     await settleAfterOutage(scenario);
     await waitForReconnect(scenario);
-    await catchUp(scenario);
   });
 }
 
@@ -217,7 +210,7 @@ export function silenceConnections(): Step {
   return step(async (scenario, random) => {
     const { relay } = scenario.instance;
     if (relay === undefined) return scenario.skipStep("an endpoint");
-    await scenario.externalWriter();
+    await scenario.renewExternalWriter();
     await scenario.watches.settle();
     scenario.record(
       "make the open connections go silent; another client writes; make no call on the handle",
@@ -231,7 +224,6 @@ export function silenceConnections(): Step {
       relay.cut();
     }
     await waitForReconnect(scenario);
-    await catchUp(scenario);
   });
 }
 
@@ -247,9 +239,7 @@ async function createExternally(scenario: Scenario, random: Random): Promise<voi
 async function whileDisconnected(scenario: Scenario, action: () => Promise<void>): Promise<void> {
   const reconnect = await scenario.instance.disconnect?.();
   try {
-    // An external writer that is a handle may have been disconnected too, so open a new one.
-    scenario.forgetExternalWriter();
-    await scenario.externalWriter();
+    await scenario.renewExternalWriter();
     await action();
   } finally {
     await reconnect?.();
@@ -288,10 +278,13 @@ async function settleAfterOutage({ watches }: Scenario): Promise<void> {
   }
 }
 
-/** Waits until the handle can list again. */
-async function waitForReconnect({ backend, bodies, population }: Scenario): Promise<void> {
+/** Waits until the handle can list again, and shows what other clients wrote. */
+async function waitForReconnect(scenario: Scenario): Promise<void> {
+  const { backend, bodies, population } = scenario;
   const [{ kind }] = population.places;
   await retryUntilRecovered("the handle did not reconnect", () =>
     backend.list(kind, undefined, bodies.fullestFormat(kind)),
   );
+  // If reads can lag, that list may have come from the cache of a handle that is still cut off.
+  await catchUp(scenario, recoveryTimeoutMs());
 }

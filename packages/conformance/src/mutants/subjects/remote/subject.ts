@@ -24,6 +24,8 @@ export interface RemoteOptions {
   readonly isExclusive?: boolean;
   /** Whether the subject names an `endpoint`, in place of a `disconnect` hook. Default: false. */
   readonly hasEndpoint?: boolean;
+  /** Whether the driver of a shared store has `sync`, without which reads can lag. Default: true. */
+  readonly hasSync?: boolean;
   /** The SDK's option of that name, which a store that is opened by its address has. */
   readonly defaultNamespace?: string;
   /** The SDK's option of that name. A short one makes a stream that stalls quick to find. */
@@ -45,6 +47,7 @@ export function remoteSubject(
   {
     isExclusive = false,
     hasEndpoint = false,
+    hasSync = true,
     feedTimeoutMs = 10_000,
     defaultNamespace,
   }: RemoteOptions = {},
@@ -83,12 +86,16 @@ export function remoteSubject(
     if (isExclusive) await parts.lock();
     const sharing = isExclusive ? "exclusive" : "shared";
     const capabilities = { ...bodyLimit, durability: "process", sharing } as const;
-    return await createBackend(driverOf(handle), {
-      name: "remote",
-      capabilities,
-      feedTimeoutMs,
-      defaultNamespace,
-    });
+    const { sync, ...driver } = driverOf(handle);
+    return await createBackend(
+      { ...driver, ...(hasSync && sync && { sync }) },
+      {
+        name: "remote",
+        capabilities,
+        feedTimeoutMs,
+        defaultNamespace,
+      },
+    );
   };
 
   const disconnect: Subject["disconnect"] = async (context) => {
