@@ -2,6 +2,7 @@
 
 import {
   type ApiResource,
+  decodeSnapshot,
   encodeEnvelope,
   type KindDomain,
   managedBy,
@@ -104,6 +105,7 @@ test("a face passes on what each part keeps in a restore", async () => {
   const backend = await cluster({
     restore: async (_, options) => options?.onKept?.(shop, "it holds objects"),
     wouldKeep: async ({ removing }) => removing.map((ref) => ({ ref, reason: "it holds objects" })),
+    validateRestore: async (snapshot) => [`${decodeSnapshot(snapshot).length} entries`],
   });
   const routes = [{ kinds: ["Namespace"], backend }];
   const mixed = await mix({ routes, otherwise: await memory("plain") });
@@ -114,6 +116,11 @@ test("a face passes on what each part keeps in a restore", async () => {
   const kept: unknown[] = [];
   await face.restore(await face.snapshot(), { onKept: (ref) => void kept.push(ref) });
   expect(kept).toEqual([shop]);
+  await face.apply(
+    "json",
+    Buffer.from('{"apiVersion":"v1","kind":"Secret","metadata":{"name":"a"}}'),
+  );
+  expect(await face.validateRestore?.(await face.snapshot())).toEqual(["0 entries"]);
 });
 
 const stayOpen = { close: async (): Promise<void> => {} };

@@ -75,6 +75,20 @@ function checkEnvelopeSize({ ref, envelope }: SnapshotEntry, part: StoreBackend)
   throw new BackendError("too_large", reason, { ref });
 }
 
+/** Runs the checks of each part's restore, and returns their warnings. */
+export async function validateParts(
+  placement: Placement,
+  entries: readonly SnapshotEntry[],
+  options: ReadOptions,
+): Promise<readonly string[]> {
+  const entriesByPart = Map.groupBy(entries, ({ ref }) => placement.partOf(ref));
+  const answers = placement.parts.map(
+    async (part) =>
+      (await part.validateRestore?.(encodeSnapshot(entriesByPart.get(part) ?? []), options)) ?? [],
+  );
+  return (await Promise.all(answers)).flat();
+}
+
 /** Asks each part about its own resources. A delete in one part never cascades into another. */
 export async function keptByParts(
   placement: Placement,

@@ -172,12 +172,14 @@ export class CheckedFront {
     });
   }
 
-  restore(snapshot: Uint8Array, options: RestoreOptions, run: () => Promise<void>): Promise<void> {
+  restore<T>(snapshot: Uint8Array, options: RestoreOptions, run: () => Promise<T>): Promise<T> {
     return this.#perform("restore", undefined, () => {
       checkBytes("snapshot", snapshot);
       checkReadOptions(options);
-      if (options.onKept !== undefined && typeof options.onKept !== "function")
-        throw new TypeError("options.onKept must be a function");
+      for (const name of ["onKept", "onWarning"] as const) {
+        if (options[name] !== undefined && typeof options[name] !== "function")
+          throw new TypeError(`options.${name} must be a function`);
+      }
       this.#admit("restore", options);
       return run();
     });

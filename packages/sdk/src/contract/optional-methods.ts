@@ -15,6 +15,7 @@ const listed: Record<OptionalMethod, true> = {
   kinds: true,
   apiResources: true,
   wouldKeep: true,
+  validateRestore: true,
 };
 
 /** The names of all optional methods. */

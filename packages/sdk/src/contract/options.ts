@@ -30,6 +30,11 @@ export interface RestoreOptions extends ReadOptions {
    * with it: for example, a Namespace in a cluster that still holds objects. The restore still succeeds.
    */
   readonly onKept?: (ref: ResourceRef, reason: string) => void;
+  /**
+   * Called, before anything is written, with each warning about an entry, such as a claim that will not get its volume back.
+   * The line starts with the resource.
+   */
+  readonly onWarning?: (warning: string) => void;
 }
 
 /** Options for list. All except `signal` require the `selection` capability. */

@@ -159,6 +159,12 @@ export interface StoreBackend extends AsyncDisposable {
    */
   wouldKeep?(plan: RemovalPlan, options?: ReadOptions): Promise<readonly KeptResource[]>;
 
+  /**
+   * Fails as `restore` would before its first write, and otherwise returns its warnings. It changes nothing. Only backends whose
+   * system checks entries have it.
+   */
+  validateRestore?(snapshot: Uint8Array, options?: ReadOptions): Promise<readonly string[]>;
+
   /** How many resources the store holds, without I/O. */
   resourceCount(): number;
 

@@ -73,3 +73,21 @@ test("an unreadable kind fails its own lists and snapshots, and no other list", 
   expect((await backend.list("Job", undefined, "json")).items).toEqual([]);
   expect([backend.wouldKeep, backend.apiResources]).toEqual([undefined, undefined]);
 });
+
+test("validateRestore predicts a restore's refusal and warnings, and writes nothing", async () => {
+  const check: Driver["check"] = (entry, restored, warn) => {
+    if (entry.ref.name === "bad") throw new BackendError("conflict", "it is in the way");
+    warn?.(`one of ${restored?.length}`);
+  };
+  const backend = await open(Object.assign(new MapDriver(), { check }));
+  const refusal = await failure(
+    backend.validateRestore?.(snapshotOf(ref("a"), ref("bad"))) ?? Promise.resolve(),
+  );
+  expect(refusal).toMatchObject({ code: "conflict", outcome: "none" });
+  const predicted = await backend.validateRestore?.(snapshotOf(ref("a")));
+  expect(predicted).toEqual([expect.stringMatching(/a: one of 1$/)]);
+  expect(backend.resourceCount()).toBe(0);
+  const warnings: string[] = [];
+  await backend.restore(snapshotOf(ref("a")), { onWarning: (line) => void warnings.push(line) });
+  expect(warnings).toEqual(predicted);
+});

@@ -12,7 +12,7 @@ import {
   type WriteOptions,
 } from "../../contract/index.ts";
 import type { Steps } from "../../codec/steps.ts";
-import { referenceKey } from "../../reference/index.ts";
+import { formatReference, referenceKey } from "../../reference/index.ts";
 import { awaitWrite, Deadline, WriteTicket } from "./await-write.ts";
 import type { Driver, Expected, Written } from "../driver.ts";
 import { ForeignObjectError, StoreFailedError } from "../driver-errors.ts";
@@ -182,20 +182,11 @@ export class Writer {
    * Replaces the store's contents with the entries that `checking` produces. Watches get one reset
    * at the end, even if it fails partway.
    */
-  restore(checking: Steps<readonly Entry[]>, { signal, onKept }: RestoreOptions): Promise<void> {
+  restore(checking: Steps<readonly Entry[]>, options: RestoreOptions): Promise<void> {
+    const { signal, onKept } = options;
     const ticket = new WriteTicket();
     const result = this.#queue.exclusive(async () => {
-      ticket.throwIfAbandoned();
-      this.#lifecycle.checkAvailable();
-      // Validate inside the queue, so that revisions are created after those of earlier writes.
-      const entries = await this.#state.slices.run(checking);
-      if (this.#driver.checkReadable !== undefined)
-        await this.#driver.checkReadable({ verb: "restore" }, signal).catch((error: unknown) => {
-          throw withoutEffect(error);
-        });
-      // Other clients' writes affect which entries need writing or removing.
-      await this.#updater.catchUp();
-      await this.#checkWritten(entries, ticket);
+      const entries = await this.#prepareRestore(checking, ticket, options);
       ticket.throwIfAbandoned();
       ticket.wasSent = true;
       this.#state.broadcaster.hold();
@@ -219,11 +210,47 @@ export class Writer {
     return awaitWrite(result, ticket, signal, this.#closeDeadline);
   }
 
+  /** Runs the checks of a restore, and returns their warnings. */
+  validateRestore(checking: Steps<readonly Entry[]>, options: ReadOptions): Promise<string[]> {
+    const ticket = new WriteTicket();
+    const warnings: string[] = [];
+    const onWarning = (warning: string): void => void warnings.push(warning);
+    const result = this.#queue.exclusive(async () => {
+      await this.#prepareRestore(checking, ticket, { ...options, onWarning });
+      return warnings;
+    });
+    return awaitWrite(result, ticket, options.signal, this.#closeDeadline);
+  }
+
+  /** Everything that a restore does before its first write. */
+  async #prepareRestore(
+    checking: Steps<readonly Entry[]>,
+    ticket: WriteTicket,
+    { signal, onWarning }: RestoreOptions,
+  ): Promise<readonly Entry[]> {
+    ticket.throwIfAbandoned();
+    this.#lifecycle.checkAvailable();
+    // Validate inside the queue, so that revisions are created after those of earlier writes.
+    const entries = await this.#state.slices.run(checking);
+    if (this.#driver.checkReadable !== undefined)
+      await this.#driver.checkReadable({ verb: "restore" }, signal).catch((error: unknown) => {
+        throw withoutEffect(error);
+      });
+    // Other clients' writes affect which entries need writing or removing.
+    await this.#updater.catchUp();
+    await this.#checkWritten(entries, ticket, onWarning);
+    return entries;
+  }
+
   /**
    * Runs `Driver.check` on the entries that will be written. An entry-by-entry restore skips
    * unchanged ones.
    */
-  async #checkWritten(entries: readonly Entry[], ticket: WriteTicket): Promise<void> {
+  async #checkWritten(
+    entries: readonly Entry[],
+    ticket: WriteTicket,
+    onWarning: RestoreOptions["onWarning"],
+  ): Promise<void> {
     if (this.#driver.check === undefined) return;
     const { maxConcurrentWrites = defaultConcurrentWrites } = this.#driver;
     const written =
@@ -231,7 +258,10 @@ export class Writer {
         ? await this.#state.slices.run(this.#state.missing(entries))
         : entries;
     await checkEntries(written, {
-      check: (entry) => this.#check(entry, entries),
+      check: async (entry) => {
+        const { warnings = [] } = warningsOf(await this.#check(entry, entries));
+        for (const warning of warnings) onWarning?.(`${formatReference(entry.ref)}: ${warning}`);
+      },
       limit: maxConcurrentWrites,
       ticket,
       clock: this.#clock,
