@@ -1,0 +1,51 @@
+/** Makes Node accept the servers that kubectl, etcdctl and nomad accept, which all use Go's TLS. */
+
+import { Buffer } from "node:buffer";
+import { getBuiltinModule } from "node:process";
+import type { ConnectionOptions, PeerCertificate } from "node:tls";
+
+const certificateBlock = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
+
+/**
+ * Returns the options for connections to a host. They differ from Node's defaults in three ways:
+ *
+ * - Every certificate in `ca` is trusted, also an intermediate one or the server's own.
+ * - Without `ca`, the operating system's authorities are trusted as well as Node's.
+ * - An IP address is verified, but is not sent as the server name, which Node 25 refuses to do.
+ *
+ * @param host A name or an IP address, with or without brackets.
+ * @throws Error for a client certificate or key that is invalid, or if they do not match.
+ */
+export function clientTlsOptions(host: string, options: ConnectionOptions): ConnectionOptions {
+  // Not imported, because every command loads this module and few open a TLS connection.
+  const tls = getBuiltinModule("node:tls");
+  const { isIP } = getBuiltinModule("node:net");
+  const ca = options.ca
+    ? [options.ca].flat().flatMap(certificatesIn)
+    : [...new Set([...tls.getCACertificates("default"), ...tls.getCACertificates("system")])];
+  const secureContext = tls.createSecureContext({ ...options, ca, allowPartialTrustChain: true });
+  const name = (options.servername || host).replace(/^\[(.*)\]$/, "$1");
+  if (isIP(name) === 0) return { ...options, secureContext, servername: name };
+  return {
+    checkServerIdentity: (_, certificate) => checkAddress(name, certificate),
+    ...options,
+    secureContext,
+    servername: "",
+  };
+}
+
+/** Node would stop at the first block that it cannot parse, and drop the certificates after it. */
+function certificatesIn(pem: string | Uint8Array): string[] {
+  const text = Buffer.from(pem).toString();
+  return text.match(certificateBlock) ?? [text];
+}
+
+/** Some releases of Node take an IPv6 address for a host name in `tls.checkServerIdentity`. */
+function checkAddress(address: string, { raw }: PeerCertificate): Error | undefined {
+  const { X509Certificate } = getBuiltinModule("node:crypto");
+  const certificate = new X509Certificate(raw);
+  if (certificate.checkIP(address) !== undefined) return undefined;
+  const names = certificate.subjectAltName ?? "none";
+  const error = new Error(`${address} is not among the certificate's altnames: ${names}`);
+  return Object.assign(error, { code: "ERR_TLS_CERT_ALTNAME_INVALID" });
+}
