@@ -1,6 +1,6 @@
 /** Validates options at open, so that a mistake does not surface later during a failure. */
 
-import { tlsCredentials } from "./etcd/etcd-client.ts";
+import { checkTls } from "./etcd/tls-credentials.ts";
 import type { RaftStoreOptions } from "./raft-options.ts";
 import { describeValue } from "./describe-value.ts";
 
@@ -21,7 +21,7 @@ export function checkOptions(options: RaftStoreOptions): void {
     throw new TypeError("auth must be { username, password }, both strings");
   if (tls === undefined) return;
   if (!isObject(tls)) throw new TypeError("tls must be { ca, cert, key }, each in PEM");
-  tlsCredentials(tls);
+  checkTls(tls);
 }
 
 /**

@@ -6,24 +6,25 @@ import {
   invalidAddress,
   parameter,
   parseAddress,
+  type TcpEndpoint,
 } from "@engenho/sdk";
-import { readFileOfVariable, withoutUndefined } from "@engenho/sdk/internal";
+import { withoutUndefined } from "@engenho/sdk/internal";
 import { EtcdClient } from "./etcd/etcd-client.ts";
 import { etcdError } from "./etcd/etcd-error.ts";
 import { rangeCall, txnCall } from "./etcd/messages.ts";
+import { authOf, type Environment, tlsOf, warnOfIgnoredVariables } from "./etcdctl-variables.ts";
 import { layoutOf } from "./layout.ts";
 import { createRaftBackend, defaultTimeoutMs } from "./open-raft-backend.ts";
 import type { RaftBackendOptions } from "./raft-options.ts";
 import { removeKeys } from "./remove-keys.ts";
-
-type Environment = Readonly<Record<string, string | undefined>>;
 
 /** For copying and removing scratch stores, which can be large. */
 const SCRATCH_TIMEOUT_MS = 30_000;
 
 /**
  * Opens `etcd://one:2379,two:2379/prefix` and `etcds://…`, with the parameters `timeout` and `reads`. Credentials come from
- * etcdctl's variables: `ETCDCTL_USER`, `ETCDCTL_PASSWORD`, and for `etcds:` also `ETCDCTL_CACERT`, `ETCDCTL_CERT` and `ETCDCTL_KEY`.
+ * etcdctl's variables: `ETCDCTL_USER`, `ETCDCTL_PASSWORD`, and for `etcds:` also `ETCDCTL_CACERT`, `ETCDCTL_CERT`, `ETCDCTL_KEY`
+ * and `ETCDCTL_INSECURE_SKIP_TLS_VERIFY`. Its other variables cause a warning.
  */
 export const plugin: BackendPlugin = {
   version: 1,
@@ -44,9 +45,14 @@ export const plugin: BackendPlugin = {
     return {
       key: `etcd://${hosts.toSorted().join(",")}/${prefix}`,
       settings: { timeoutMs, reads },
-      async open({ create, defaultNamespace }) {
-        if (!create) await requireStore(options);
-        return await createRaftBackend({ ...options, defaultNamespace });
+      endpoint: onlyPlainEndpoint(endpoints),
+      async open({ create, defaultNamespace, endpoint: relay }) {
+        warnOfIgnoredVariables(environment, endpoints);
+        const routed = relay
+          ? { ...options, endpoints: [`http://${relay.host}:${relay.port}`] }
+          : options;
+        if (!create) await requireStore(routed);
+        return await createRaftBackend({ ...routed, defaultNamespace });
       },
     };
   },
@@ -92,23 +98,11 @@ function optionsOf(address: string, environment: Environment): RaftBackendOption
   };
 }
 
-/** As with etcdctl, `ETCDCTL_USER` is `user:password` unless `ETCDCTL_PASSWORD` is set. */
-function authOf(environment: Environment): RaftBackendOptions["auth"] {
-  const { ETCDCTL_USER: user, ETCDCTL_PASSWORD: password } = environment;
-  if (!user) return undefined;
-  if (password) return { username: user, password };
-  const colon = user.indexOf(":");
-  if (colon === -1) throw invalidAddress("ETCDCTL_USER has no password: set ETCDCTL_PASSWORD too");
-  return { username: user.slice(0, colon), password: user.slice(colon + 1) };
-}
-
-function tlsOf(environment: Environment): RaftBackendOptions["tls"] {
-  const cert = readFileOfVariable(environment, "ETCDCTL_CERT");
-  const key = readFileOfVariable(environment, "ETCDCTL_KEY");
-  if ((cert === undefined) !== (key === undefined)) {
-    throw invalidAddress("only one of ETCDCTL_CERT and ETCDCTL_KEY is set: set both or neither");
-  }
-  return withoutUndefined({ ca: readFileOfVariable(environment, "ETCDCTL_CACERT"), cert, key });
+/** A relay can stand in for one member, and only without TLS. */
+function onlyPlainEndpoint([first = "", ...others]: readonly string[]): TcpEndpoint | undefined {
+  const { protocol, hostname, port } = new URL(first);
+  if (protocol !== "http:" || others.length > 0) return undefined;
+  return { host: hostname.replace(/^\[(.*)\]$/, "$1"), port: Number(port || 80) };
 }
 
 /** Opening a store writes its pointer key, which a command that only reads must not do. */

@@ -4,14 +4,16 @@ import type { FormatAdapter } from "@engenho/sdk";
 
 /** The options shared by both modes: an existing cluster and a local member. */
 export interface RaftStoreOptions {
-  /** PEM data for `https`. Default: Node's certificate authorities and no client certificate. */
+  /** PEM data for `https`. Default: the authorities of Node and the system, and no client certificate. */
   readonly tls?: {
-    /** The certificate authority that signed the members' certificates. */
+    /** The certificates to trust: a root or intermediate authority, or the members' own. */
     readonly ca?: string | Uint8Array;
     /** The client certificate, if members require one. */
     readonly cert?: string | Uint8Array;
     /** The private key of `cert`. */
     readonly key?: string | Uint8Array;
+    /** Accepts any certificate, so that anyone on the network can pose as a member. Default: false. */
+    readonly skipVerify?: boolean;
   };
   /** The credentials of an etcd user, if the cluster has authentication enabled. */
   readonly auth?: {
@@ -76,7 +78,7 @@ export interface RaftMemberOptions extends RaftStoreOptions {
    * certificate must be valid for this host and for both server and client authentication. Required for
    * `https`. The files are written to `logDir` for etcd to read.
    */
-  readonly tls?: Required<NonNullable<RaftStoreOptions["tls"]>>;
+  readonly tls?: Required<Omit<NonNullable<RaftStoreOptions["tls"]>, "skipVerify">>;
   /**
    * Allows `http` on a non-loopback address, where anyone who reaches the port can modify the store. Default:
    * false.

@@ -36,7 +36,7 @@ async function timedFailure(
 describe.skipIf(server === undefined)("a store", () => {
   test.each(["kill", "pause"] as const)(
     "whose watched member fails (%s) emits every change once",
-    async (trouble) => {
+    async (fault) => {
       const cluster = await start(3);
       const leader = cluster.members.indexOf(await cluster.leader());
       const follower = (leader + 1) % 3;
@@ -45,8 +45,8 @@ describe.skipIf(server === undefined)("a store", () => {
       const { state } = follow(await reader.watch("ConfigMap", undefined, "json"));
       const values: string[] = [];
       for (let i = 0; i < 200; i++) {
-        if (i === 70 && trouble === "kill") await cluster.members[follower]?.kill();
-        if (i === 70 && trouble === "pause") cluster.members[follower]?.pause();
+        if (i === 70 && fault === "kill") await cluster.members[follower]?.kill();
+        if (i === 70 && fault === "pause") cluster.members[follower]?.pause();
         values.push(String(i));
         await writer.apply("json", configMap(`name${i % 7}`, String(i)));
       }

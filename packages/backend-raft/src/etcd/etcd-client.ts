@@ -1,8 +1,6 @@
 /** An etcd client that uses one member at a time and fails over to the next. */
 
-import { X509Certificate } from "node:crypto";
 import {
-  type ChannelCredentials,
   type ChannelInterface,
   Client,
   type ClientDuplexStream,
@@ -12,6 +10,7 @@ import {
 } from "@grpc/grpc-js";
 import { type Clock, systemClock } from "@engenho/sdk";
 import type { Draft } from "@engenho/sdk/internal";
+import type { RaftStoreOptions } from "../raft-options.ts";
 import { connected } from "./connected.ts";
 import { Connections } from "./connections.ts";
 import {
@@ -29,6 +28,7 @@ import {
   type WatchRequest,
   type WatchResponse,
 } from "./messages.ts";
+import { TlsCredentials } from "./tls-credentials.ts";
 import {
   asBuffer,
   type CallContext,
@@ -41,14 +41,8 @@ import {
 export interface EtcdClientOptions {
   /** `http://host:port` or `https://host:port` of each member. */
   readonly endpoints: readonly string[];
-  /** PEM data for `https` endpoints. Default: Node's certificate authorities. */
-  readonly tls?: {
-    /** The certificate authority that signed the members' certificates. */
-    readonly ca?: string | Uint8Array;
-    /** The client certificate, if members require one. */
-    readonly cert?: string | Uint8Array;
-    readonly key?: string | Uint8Array;
-  };
+  /** For `https` endpoints. */
+  readonly tls?: NonNullable<RaftStoreOptions["tls"]>;
   /** The credentials of an etcd user. */
   readonly auth?: { readonly username: string; readonly password: string };
   /** How long one operation waits for the cluster, in milliseconds. */
@@ -101,7 +95,7 @@ export class EtcdClient {
   /** The metadata of calls without authentication. */
   readonly #plain = withLeader();
   readonly #insecure = new Connections(credentials.createInsecure());
-  /** Created for the first `https` endpoint, because loading the system's authorities blocks for 30 ms. */
+  /** Created for the first `https` endpoint. */
   #secure: Connections | undefined;
   #endpoint = "";
   /** The metadata of authenticated calls, including the token. */
@@ -351,7 +345,7 @@ export class EtcdClient {
     // Always with a port: grpc-js takes 443 for none, and a URL has none where it is its protocol's own.
     const target = `${hostname}:${port === "" ? (isSecure ? 443 : 80) : port}`;
     if (!isSecure) return { connections: this.#insecure, target };
-    this.#secure ??= new Connections(tlsCredentials(this.#options.tls));
+    this.#secure ??= new Connections(new TlsCredentials(this.#options.tls));
     return { connections: this.#secure, target };
   }
 
@@ -375,26 +369,6 @@ function withLeader(): Metadata {
   const metadata = new Metadata();
   metadata.set("hasleader", "true");
   return metadata;
-}
-
-/** @throws TypeError for invalid PEM data, or a key that does not match the certificate. */
-export function tlsCredentials(tls: EtcdClientOptions["tls"] = {}): ChannelCredentials {
-  try {
-    const [ca = null, key = null, cert = null] = [tls.ca, tls.key, tls.cert].map((pem) =>
-      pem === undefined ? null : Buffer.from(pem),
-    );
-    if (ca !== null) parseAuthority(ca);
-    return credentials.createSsl(ca, key, cert);
-  } catch (error) {
-    const why = error instanceof Error ? error.message : String(error);
-    throw new TypeError(`tls must be certificates and their key in PEM: ${why}`, { cause: error });
-  }
-}
-
-/** Validates `ca`. Node accepts any bytes there, and then trusts no server. */
-function parseAuthority(ca: Buffer): X509Certificate {
-  if (!ca.includes("-----BEGIN ")) throw new Error("there is no certificate in ca");
-  return new X509Certificate(ca);
 }
 
 /** Whether a retry, or another member, may succeed. */

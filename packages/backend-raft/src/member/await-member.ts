@@ -63,7 +63,7 @@ async function describe(
 ): Promise<unknown> {
   if (!failure.retryable) return failure;
   const retryable = !member.hasFatalError;
-  const why = member.trouble ?? (await whyNotYet(failure, member, peers));
+  const why = member.exitSummary ?? (await whyNotYet(failure, member, peers));
   return new BackendError("unavailable", why, { outcome: "none", retryable, cause: failure });
 }
 

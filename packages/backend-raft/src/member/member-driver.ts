@@ -88,9 +88,9 @@ async function* explainedEvents(
 }
 
 /** Appends the local member's problem, if it has one, to an `unavailable` or `timeout` error. */
-function explain(error: unknown, { trouble }: Pick<Member, "trouble">): unknown {
-  if (trouble === undefined || !BackendError.is(error)) return error;
+function explain(error: unknown, { exitSummary }: Pick<Member, "exitSummary">): unknown {
+  if (exitSummary === undefined || !BackendError.is(error)) return error;
   if (error.code !== "unavailable" && error.code !== "timeout") return error;
   const { code, reason, outcome, retryable, cause } = error;
-  return new BackendError(code, `${reason}: ${trouble}`, { outcome, retryable, cause });
+  return new BackendError(code, `${reason}: ${exitSummary}`, { outcome, retryable, cause });
 }

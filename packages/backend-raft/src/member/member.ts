@@ -88,7 +88,7 @@ export class Member {
   }
 
   /** Describes recent exits in one line. Undefined while etcd runs normally. */
-  get trouble(): string | undefined {
+  get exitSummary(): string | undefined {
     if (this.consecutiveExits === 0) return undefined;
     const times = this.#consecutiveExits === 1 ? "" : ` ${this.#consecutiveExits} times in a row`;
     const advice = this.#advice === undefined ? "" : `: ${this.#advice}`;

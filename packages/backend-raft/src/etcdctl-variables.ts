@@ -1,0 +1,74 @@
+/** Reads etcdctl's environment variables, and warns of those that have no effect here. */
+
+import { invalidAddress } from "@engenho/sdk";
+import {
+  booleanOfVariable,
+  readFileOfVariable,
+  warnOfIgnoredProxy,
+  warnOfIgnoredVariable,
+  withoutUndefined,
+} from "@engenho/sdk/internal";
+import type { RaftBackendOptions } from "./raft-options.ts";
+
+export type Environment = Readonly<Record<string, string | undefined>>;
+
+const tlsVariables = new Set(["CACERT", "CERT", "KEY", "INSECURE_SKIP_TLS_VERIFY"]);
+
+/** Variables that are supported, or that only select etcdctl's output. */
+const harmlessVariables = new Set(["USER", "PASSWORD", "API", "DEBUG", "HEX", "WRITE_OUT"]);
+
+/** As with etcdctl, `ETCDCTL_USER` is `user:password` unless `ETCDCTL_PASSWORD` is set. */
+export function authOf(environment: Environment): RaftBackendOptions["auth"] {
+  const { ETCDCTL_USER: user, ETCDCTL_PASSWORD: password } = environment;
+  if (!user) return undefined;
+  if (password) return { username: user, password };
+  const colon = user.indexOf(":");
+  if (colon === -1) throw invalidAddress("ETCDCTL_USER has no password: set ETCDCTL_PASSWORD too");
+  return { username: user.slice(0, colon), password: user.slice(colon + 1) };
+}
+
+export function tlsOf(environment: Environment): RaftBackendOptions["tls"] {
+  const cert = readFileOfVariable(environment, "ETCDCTL_CERT");
+  const key = readFileOfVariable(environment, "ETCDCTL_KEY");
+  if ((cert === undefined) !== (key === undefined)) {
+    throw invalidAddress("only one of ETCDCTL_CERT and ETCDCTL_KEY is set: set both or neither");
+  }
+  const ca = readFileOfVariable(environment, "ETCDCTL_CACERT");
+  const skipVerify = booleanOfVariable(environment, "ETCDCTL_INSECURE_SKIP_TLS_VERIFY");
+  return withoutUndefined({ ca, cert, key, skipVerify });
+}
+
+/** etcdctl has a variable for each of its flags, so every name with its prefix counts. */
+export function warnOfIgnoredVariables(
+  environment: Environment,
+  endpoints: readonly string[],
+): void {
+  const urls = endpoints.map((endpoint) => new URL(endpoint));
+  for (const [variable, value] of Object.entries(environment)) {
+    const name = /^ETCDCTL_(.+)/.exec(variable)?.[1];
+    const advice = name === undefined || !value ? undefined : adviceFor(name, value, urls);
+    if (advice !== undefined) warnOfIgnoredVariable(variable, advice);
+  }
+  for (const url of urls) {
+    // gRPC uses HTTPS_PROXY for connections without TLS too.
+    const port = url.port || (url.protocol === "https:" ? 443 : 80);
+    warnOfIgnoredProxy(environment, new URL(`https://${url.hostname}:${port}`));
+  }
+}
+
+/** Undefined if etcdctl would do what this backend does. */
+function adviceFor(name: string, value: string, endpoints: readonly URL[]): string | undefined {
+  if (harmlessVariables.has(name)) return undefined;
+  if (tlsVariables.has(name) || name === "INSECURE_TRANSPORT") {
+    const isSecure = endpoints[0]?.protocol === "https:";
+    const allowsPlain = name === "INSECURE_TRANSPORT" && /^[1t]/i.test(value);
+    return isSecure || allowsPlain
+      ? undefined
+      : "etcd:// does not use TLS; write etcds:// for that";
+  }
+  if (name === "ENDPOINTS" && endpoints.some(({ host }) => value.includes(host))) return undefined;
+  if (name === "ENDPOINTS" || name.includes("DISCOVERY")) return "the address names the members";
+  if (name === "COMMAND_TIMEOUT" || name === "DIAL_TIMEOUT")
+    return "add ?timeout=30s to the address instead";
+  return "the etcd backend has no such setting";
+}
