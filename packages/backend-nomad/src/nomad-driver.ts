@@ -16,7 +16,8 @@ import {
   type Written,
 } from "@engenho/sdk";
 import { poolSize } from "./api/connection-pool.ts";
-import { EventSource, type JobEvent } from "./api/event-streams.ts";
+import { EventSource } from "./api/event-streams.ts";
+import type { JobEvent } from "./api/subscription.ts";
 import { JobDrafts } from "./jobs/job-drafts.ts";
 import { readJob } from "./jobs/job-history.ts";
 import { isInScope, type JobList, listJobs, namespaceQuery } from "./jobs/job-list.ts";
@@ -120,11 +121,12 @@ export class NomadDriver implements Driver {
   async put(entry: StoredEntry, expected: Expected): Promise<Written> {
     const key = this.#keyOf(entry.ref);
     const draft = await this.#drafts.of(entry);
+    await this.#checkFollowed(key);
     const change = randomUUID();
     this.#reader.beginWrite(change, draft.source);
     try {
-      const { index, replaced } = await this.#writer.put(key, draft, expected, change);
-      await this.#untilSeen(index, () => this.#known.hasPassed(key, index));
+      const { index, replaced, warnings } = await this.#writer.put(key, draft, expected, change);
+      await this.#untilWriteSeen(key, index);
       const revision = this.#known.writtenAt(key, index);
       if (revision === undefined) {
         const reason =
@@ -132,7 +134,7 @@ export class NomadDriver implements Driver {
         throw new BackendError("unavailable", reason, { outcome: "unknown" });
       }
       this.#reader.checkSourceKept(revision);
-      return { position: this.#position, replaced, revision };
+      return { position: this.#position, replaced, revision, warnings };
     } finally {
       this.#reader.endWrite(change);
     }
@@ -140,15 +142,17 @@ export class NomadDriver implements Driver {
 
   async remove(ref: ResourceRef, expected: Expected): Promise<Written> {
     const key = this.#keyOf(ref);
-    const stopped = await this.#writer.stop(key, expected);
-    if (stopped === undefined) return { position: this.#position, replaced: false };
-    await this.#untilSeen(stopped.index, () => this.#known.hasPassed(key, stopped.index));
+    await this.#checkFollowed(key);
+    const index = await this.#writer.stop(key, expected);
+    if (index === undefined) return { position: this.#position, replaced: false };
+    await this.#untilWriteSeen(key, index);
     return { position: this.#position, replaced: true };
   }
 
   async sync(signal: AbortSignal): Promise<Position> {
     const seenIndex = this.#index;
     const { jobs, index } = await this.#listSince(seenIndex, signal);
+    for (const job of jobs) this.#expectEvent(job, job.JobModifyIndex);
     if (index < seenIndex) this.#reportGap(clusterRestored);
     else await this.#untilSeen(index, () => this.#known.hasCaughtUp(jobs, index));
     this.#index = Math.max(this.#index, index);
@@ -162,9 +166,13 @@ export class NomadDriver implements Driver {
     return await readLiveState(client, job, signal);
   }
 
-  async check(entry: StoredEntry): Promise<void> {
-    this.#keyOf(entry.ref);
+  async check(entry: StoredEntry, restored?: readonly StoredEntry[]): Promise<void> {
+    const key = this.#keyOf(entry.ref);
     await this.#drafts.of(entry);
+    // A restore must find a job that it may not replace before it writes anything.
+    const known = restored === undefined ? undefined : this.#known.get(key);
+    if (known !== undefined && known.revision === undefined)
+      await this.#writer.checkNotForeign(key);
   }
 
   async close(): Promise<void> {
@@ -296,7 +304,24 @@ export class NomadDriver implements Driver {
   async #listSince(minimumIndex: number, signal: AbortSignal): Promise<JobList> {
     const options = this.#options;
     const { jobs, index } = await listJobs(options.client, options, { signal, minimumIndex });
-    return { jobs: jobs.filter((job) => isAddressable(job.ID)), index };
+    const hasEvents = (job: Job): boolean =>
+      isAddressable(job.ID) && this.#events.subscription?.isRefused(namespaceOf(job)) !== true;
+    return { jobs: jobs.filter(hasEvents), index };
+  }
+
+  /** A write is confirmed by its event. Without events, it would happen and still be reported as failed. */
+  async #checkFollowed(key: JobKey): Promise<void> {
+    await this.#events.subscription?.checkAccepted(namespaceOf(key));
+  }
+
+  #expectEvent(key: JobKey, index: number): void {
+    if (!this.#known.hasPassed(key, index))
+      this.#events.subscription?.expect(namespaceOf(key), index);
+  }
+
+  #untilWriteSeen(key: JobKey, index: number): Promise<void> {
+    this.#expectEvent(key, index);
+    return this.#untilSeen(index, () => this.#known.hasPassed(key, index));
   }
 
   /** Waits until readers have seen the change at this index. If its event does not arrive, the store is reloaded. */

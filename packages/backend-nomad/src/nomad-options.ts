@@ -2,7 +2,10 @@
 
 /** Which store to open, in which cluster, and with which credentials. */
 export interface NomadBackendOptions {
-  /** The URL of a server or client agent: `http://127.0.0.1:4646`. It may have the path prefix of a proxy, but not `/v1`. */
+  /**
+   * The URL of a server or client agent: `http://127.0.0.1:4646` or `unix:///secrets/api.sock`. It may have the path prefix,
+   * user and password of a proxy, but not `/v1`.
+   */
   readonly address: string;
   /** The secret ID of an ACL token. It never appears in an error. Default: none, for clusters without ACLs. */
   readonly token?: string;
@@ -10,18 +13,22 @@ export interface NomadBackendOptions {
   readonly region?: string;
   /** Limits the store to one namespace, which is also used for jobs that name none. Default: all namespaces, and `default`. */
   readonly namespace?: string;
-  /** Certificates for `https`, in PEM. Default: the authorities that Node trusts, and no client certificate. */
+  /** Certificates for `https`, in PEM. Default: the authorities of Node and the system, and no client certificate. */
   readonly tls?: {
-    /** The authority that signed the server's certificate. */
+    /** The certificates to trust: a root or intermediate authority, or the server's own. */
     readonly ca?: string | Uint8Array;
     /** The client certificate, if the server requires one. */
     readonly cert?: string | Uint8Array;
     /** The private key of the client certificate. */
     readonly key?: string | Uint8Array;
+    /** The name that the server's certificate must have, such as `server.global.nomad`. Default: the host in `address`. */
+    readonly serverName?: string;
+    /** Accepts any certificate, so that anyone on the network can pose as the server. Default false. */
+    readonly skipVerify?: boolean;
   };
   /** The store's name. A job belongs to the store if its `meta` has this value as `engenho_store`. Default `engenho`. */
   readonly store?: string;
-  /** Whether an apply takes over an existing job that does not belong to the store. Default false: the apply is a `conflict`. */
+  /** Whether an apply takes over a running or stopped job that does not belong to the store. Default false: the apply is a `conflict`. */
   readonly adopt?: boolean;
   /** Whether an apply creates a missing namespace, which requires a management token. Default false. */
   readonly createNamespaces?: boolean;
@@ -48,8 +55,8 @@ const boolean: Rule = [(value) => typeof value === "boolean", "true or false"];
 
 const rules: { readonly [Name in keyof NomadBackendOptions]-?: Rule } = {
   address: [
-    (value) => /^https?:\/\//.test(String(value)) && URL.canParse(String(value)),
-    "a URL that starts with http:// or https://",
+    (value) => /^(?:https?:\/\/|unix:\/\/\/)/.test(String(value)) && URL.canParse(String(value)),
+    "a URL that starts with http://, https:// or unix:///",
   ],
   token: [
     (value) => typeof value === "string" && /^[!-~]+$/.test(value),
@@ -60,7 +67,7 @@ const rules: { readonly [Name in keyof NomadBackendOptions]-?: Rule } = {
     (value) => isNonEmptyString(value) && value !== "*",
     "the name of one namespace; omit it to use all namespaces",
   ],
-  tls: [(value) => typeof value === "object" && value !== null, "{ ca, cert, key }, each in PEM"],
+  tls: [isTls, "{ ca, cert, key } in PEM, with a string as serverName and a boolean as skipVerify"],
   store: string,
   adopt: boolean,
   createNamespaces: boolean,
@@ -71,6 +78,12 @@ const rules: { readonly [Name in keyof NomadBackendOptions]-?: Rule } = {
     "a positive number below 2 ** 31",
   ],
 };
+
+function isTls(value: unknown): boolean {
+  if (typeof value !== "object" || value === null) return false;
+  const { serverName = "", skipVerify = false } = value as Readonly<Record<string, unknown>>;
+  return typeof serverName === "string" && typeof skipVerify === "boolean";
+}
 
 /** @throws TypeError That names the invalid option, but never its value, which may be a token. */
 export function checkOptions(options: NomadBackendOptions): void {

@@ -1,9 +1,21 @@
 /** Addresses of Nomad clusters: `nomad://host:4646/store`, and `nomad:store` with `NOMAD_ADDR`. */
 
-import { type BackendPlugin, invalidAddress, parameter, parseAddress } from "@engenho/sdk";
-import { readFileOfVariable, withoutUndefined } from "@engenho/sdk/internal";
+import {
+  type BackendPlugin,
+  invalidAddress,
+  parameter,
+  parseAddress,
+  type TcpEndpoint,
+} from "@engenho/sdk";
+import { withoutUndefined } from "@engenho/sdk/internal";
 import { createNomadBackend } from "./create-nomad-backend.ts";
 import type { NomadBackendOptions } from "./nomad-options.ts";
+import {
+  type Environment,
+  tlsOf,
+  warnOfIgnoredVariables,
+  withHttpAuth,
+} from "./nomad-variables.ts";
 import {
   copyScratch,
   destroyScratch,
@@ -13,13 +25,13 @@ import {
 } from "./testing/scratch-store.ts";
 import { readTestJob, writeTestJob } from "./testing/test-jobs.ts";
 
-type Environment = Readonly<Record<string, string | undefined>>;
-
 /** The contents of an address. */
 interface NomadAddress {
   readonly options: NomadBackendOptions;
   /** The name of a scratch store. Only the conformance suite sets it. */
   readonly scratch: string | undefined;
+  /** False if the server comes from `NOMAD_ADDR`. */
+  readonly namesHost: boolean;
 }
 
 /**
@@ -36,18 +48,23 @@ export const plugin: BackendPlugin = {
     ["nomad:", "the same, on the server in NOMAD_ADDR"],
   ],
   parse(address, { environment }) {
-    const { options, scratch } = parseNomadAddress(address, environment);
+    const { options, scratch, namesHost } = parseNomadAddress(address, environment);
     const { store = "engenho", region = "", namespace = "" } = options;
     const { adopt, createNamespaces, preserveCounts, lock, timeoutMs } = options;
     // The host and path only: NOMAD_ADDR may hold the password of a proxy.
-    const { host, pathname } = new URL(options.address);
+    const server = new URL(options.address);
+    const { host, pathname } = server;
     return {
       key: JSON.stringify([host, pathname, region, namespace, store, scratch]),
       settings: { adopt, createNamespaces, preserveCounts, lock, timeoutMs },
-      open: () =>
-        scratch === undefined
-          ? createNomadBackend(options)
-          : openScratch({ options, name: scratch }),
+      endpoint: plainEndpoint(server),
+      open({ endpoint: relay }) {
+        warnOfIgnoredVariables(environment, server, namesHost);
+        const routed = relay ? { ...options, address: withEndpoint(server, relay) } : options;
+        return scratch === undefined
+          ? createNomadBackend(routed)
+          : openScratch({ options: routed, name: scratch });
+      },
     };
   },
   testing: {
@@ -58,6 +75,18 @@ export const plugin: BackendPlugin = {
     manifest: { write: writeTestJob, read: readTestJob },
   },
 };
+
+/** A relay can stand in for the server only without TLS. */
+function plainEndpoint({ protocol, hostname, port }: URL): TcpEndpoint | undefined {
+  if (protocol !== "http:") return undefined;
+  return { host: hostname.replace(/^\[(.*)\]$/, "$1"), port: Number(port || 80) };
+}
+
+function withEndpoint(server: URL, { host, port }: TcpEndpoint): string {
+  const url = new URL(server);
+  url.host = `${host}:${port}`;
+  return url.href;
+}
 
 /** Refuses any other address, so that the testing hooks can never change a real store. */
 function scratchAt(address: string): ScratchStore {
@@ -87,7 +116,7 @@ function parseNomadAddress(text: string, environment: Environment): NomadAddress
   // A scratch store creates its own namespaces.
   const usesAllNamespaces = variable("NAMESPACE") === "*" || scratch !== undefined;
   const options = {
-    address,
+    address: withHttpAuth(address, environment),
     ...withoutUndefined({
       ...flags,
       store,
@@ -98,13 +127,5 @@ function parseNomadAddress(text: string, environment: Environment): NomadAddress
       tls: address.startsWith("https:") ? tlsOf(environment) : undefined,
     }),
   };
-  return { options, scratch };
-}
-
-function tlsOf(environment: Environment): NomadBackendOptions["tls"] {
-  return withoutUndefined({
-    ca: readFileOfVariable(environment, "NOMAD_CACERT"),
-    cert: readFileOfVariable(environment, "NOMAD_CLIENT_CERT"),
-    key: readFileOfVariable(environment, "NOMAD_CLIENT_KEY"),
-  });
+  return { options, scratch, namesHost: host !== undefined };
 }

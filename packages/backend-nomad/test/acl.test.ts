@@ -2,21 +2,12 @@
 
 import { randomUUID } from "node:crypto";
 import { describe, expect, test } from "vitest";
-import { failureOf, jobFile, open, type Sandbox, sandboxes, server } from "./support.ts";
+import { failureOf, jobFile, jobRights, open, sandboxes, server, tokenWith } from "./support.ts";
 
 const sandbox = sandboxes({ acl: true });
 
-const jobRights = 'capabilities = ["list-jobs", "read-job", "submit-job", "parse-job"]';
 const lockRights = (capabilities: readonly string[]): string =>
   `variables {\npath "engenho/locks/*" { capabilities = ${JSON.stringify(capabilities)} }\n}`;
-
-async function tokenWith(box: Sandbox, rights: string, namespace = box.namespace): Promise<string> {
-  const Name = randomUUID();
-  const Rules = `namespace "${namespace}" {\n${rights}\n}`;
-  await box.cluster.request("POST", `acl/policy/${Name}`, { Name, Rules });
-  const token = { Type: "client", Policies: [Name] };
-  return (await box.cluster.request<{ SecretID: string }>("POST", "acl/token", token)).SecretID;
-}
 
 describe.skipIf(server === undefined)("ACLs", () => {
   test("a wrong token is refused when the store opens, and is not in the error", async () => {
@@ -67,6 +58,23 @@ describe.skipIf(server === undefined)("ACLs", () => {
     await expect
       .poll(() => store.diagnostics()["warnings"])
       .toEqual([expect.stringContaining("cannot release locks")]);
+  });
+
+  test("a job with a volume needs rights on it to be applied, but not to be deleted", async () => {
+    const box = await sandbox();
+    const group = 'volume "data" {\ntype = "host"\nsource = "data"\n}';
+    const owner = await box.open({ token: box.cluster.managementToken ?? "" });
+    const { ref, revision } = await owner.apply("hcl", jobFile("web", { group }));
+    const token = await tokenWith(box, `${jobRights}\n${lockRights(["read", "write", "destroy"])}`);
+    const store = await box.open({ token });
+    expect(await failureOf(store.apply("hcl", jobFile("other", { group })))).toMatchObject({
+      code: "permission_denied",
+      reason: expect.stringContaining("host_volume"),
+    });
+    await store.delete(ref, { ifRevision: revision });
+    expect(store.resourceCount()).toBe(0);
+    expect(await box.job("web")).toMatchObject({ Stop: true });
+    expect(await store.apply("hcl", jobFile("web"))).toMatchObject({ operation: "created" });
   });
 
   test("a read-only token can read but not write", async () => {

@@ -1,6 +1,11 @@
 /** Jobs as resources on a real Nomad server: their sources, other clients' changes, and errors. */
 
-import { createInMemoryBackend, encodeEnvelope, type StoreBackend } from "@engenho/sdk";
+import {
+  createInMemoryBackend,
+  encodeEnvelope,
+  encodeSnapshot,
+  type StoreBackend,
+} from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
 import { apiError } from "../src/api/api-error.ts";
 import {
@@ -267,6 +272,47 @@ describe.skipIf(server === undefined)("ownership", () => {
     await box.register({ ...(await box.parse(first)), Stop: true });
     expect(await failureOf(store.apply("hcl", batch))).toMatchObject({ code: "conflict" });
     expect(await box.job("web")).toMatchObject({ Type: "service", Version: 1 });
+  });
+
+  test("another client's stopped job is replaced only with adopt", async () => {
+    const box = await sandbox();
+    const store = await box.open();
+    await box.register(await box.parse(first));
+    await box.request("DELETE", "job/web");
+    const stopped = await box.job("web");
+    for (const options of [{}, { ifRevision: "absent" }] as const) {
+      expect(await failureOf(store.apply("hcl", second, options))).toMatchObject({
+        code: "conflict",
+        outcome: "none",
+        reason: expect.stringMatching(/stopped job web .* adopt/),
+      });
+    }
+    const snapshot = encodeSnapshot(
+      ["other", "web"].map((name) => {
+        const ref = box.ref(name);
+        return { ref, envelope: encodeEnvelope({ ref, format: "hcl", payload: jobFile(name) }) };
+      }),
+    );
+    expect(await failureOf(store.restore(snapshot))).toMatchObject({
+      code: "conflict",
+      outcome: "none",
+    });
+    expect(await box.job("web")).toMatchObject({ JobModifyIndex: stopped.JobModifyIndex });
+    const adopting = await box.open({ adopt: true });
+    expect(await adopting.apply("hcl", second)).toMatchObject({ operation: "created" });
+  });
+
+  test("an apply returns Nomad's warnings, one for each line", async () => {
+    const box = await sandbox();
+    const store = await box.open();
+    const group = "network { mbits = 10 }\nupdate { max_parallel = 3 }\ncount = 2";
+    const { warnings } = await store.apply("hcl", jobFile("web", { group }));
+    expect(warnings).toEqual([
+      expect.stringMatching(
+        /^Nomad says: Group "all" has warnings: Update max .*; mbits has been .*$/,
+      ),
+    ]);
+    expect(await store.apply("hcl", first)).not.toHaveProperty("warnings");
   });
 
   test("a purge by another client is noticed although it has no event", async () => {

@@ -1,12 +1,16 @@
 /** Nomad addresses, and `conformance nomad://…` on a real server. */
 
 import { execFile } from "node:child_process";
+import { once } from "node:events";
 import { mkdtemp, rm } from "node:fs/promises";
+import { connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { pipeline } from "node:stream";
 import { promisify } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
 import { plugin } from "../src/index.ts";
+import { startProxy } from "./proxy.ts";
 import { jobFile, sandboxes, server } from "./support.ts";
 
 const sandbox = sandboxes({ acl: true });
@@ -16,6 +20,46 @@ test("an address sets preserveCounts and lock", () => {
   const { settings } = plugin.parse(address, { base: ".", environment: {} });
   expect(settings).toMatchObject({ preserveCounts: true, lock: false });
 });
+
+test.skipIf(server === undefined)(
+  "NOMAD_ADDR may be a socket, and NOMAD_HTTP_AUTH a proxy's login",
+  async () => {
+    const box = await sandbox();
+    const logins = new Set<string | undefined>();
+    const proxy = await startProxy(box.cluster.address, (_, { req }) =>
+      logins.add(req.headers.authorization),
+    );
+    const directory = await mkdtemp(join(tmpdir(), "engenho-nomad-"));
+    onTestFinished(() => rm(directory, { recursive: true }));
+    const socket = createServer((client) =>
+      pipeline(
+        client,
+        connect(Number(new URL(box.cluster.address).port), "127.0.0.1"),
+        client,
+        () => {},
+      ),
+    );
+    await once(socket.listen(join(directory, "api.sock")), "listening");
+    onTestFinished(() => void socket.close());
+    const login = "ada:p%41ss:w/ö@rd";
+    for (const [name, address] of Object.entries({
+      proxy,
+      socket: `unix://${directory}/api.sock`,
+    })) {
+      const environment = {
+        NOMAD_ADDR: address,
+        NOMAD_HTTP_AUTH: login,
+        NOMAD_NAMESPACE: box.namespace,
+        NOMAD_TOKEN: box.cluster.managementToken,
+      };
+      const location = plugin.parse("nomad:?timeout=1m", { base: ".", environment });
+      await using store = await location.open({ create: true, defaultNamespace: "default" });
+      expect(await store.apply("hcl", jobFile(name))).toMatchObject({ operation: "created" });
+      expect(JSON.stringify([location, store.diagnostics()])).not.toContain("ada");
+    }
+    expect([...logins]).toEqual([`Basic ${Buffer.from(login).toString("base64")}`]);
+  },
+);
 
 test("destroy refuses an address that is not a scratch store", async () => {
   await expect(plugin.testing?.destroy("nomad://127.0.0.1:1/shop")).rejects.toMatchObject({

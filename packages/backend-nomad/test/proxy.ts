@@ -1,19 +1,21 @@
-/** An HTTP proxy in front of a real Nomad, for failures that need exact timing. */
+/** An HTTP proxy in front of a real Nomad, for failures that need exact timing and for the rules of later versions. */
 
 import { once } from "node:events";
 import { createServer, type IncomingMessage, request, type ServerResponse } from "node:http";
 import type { AddressInfo, Server } from "node:net";
 import { pipeline } from "node:stream";
+import { text } from "node:stream/consumers";
 import { onTestFinished } from "vitest";
 
 /** Sees each request first. The request is forwarded afterwards unless this has begun a response. */
-type Intercept = (call: string, response: ServerResponse) => unknown;
+export type Intercept = (call: string, response: ServerResponse, body: string) => unknown;
 
 /** Returns the proxy's address. `call` has the form `GET /v1/jobs?…`. */
 export async function startProxy(target: string, intercept: Intercept): Promise<string> {
   const handle = async (incoming: IncomingMessage, response: ServerResponse): Promise<void> => {
     const { method, url, headers } = incoming;
-    await intercept(`${method} ${url}`, response);
+    const body = await text(incoming).catch(() => "");
+    await intercept(`${method} ${url}`, response, body);
     if (response.headersSent || response.destroyed) return;
     const forwarded = request(`${target}${url}`, { method, headers, agent: false }, (answer) => {
       response.writeHead(answer.statusCode ?? 0, { ...answer.headers, connection: "keep-alive" });
@@ -22,7 +24,8 @@ export async function startProxy(target: string, intercept: Intercept): Promise<
       else pipeline(answer, response, () => forwarded.destroy());
     });
     forwarded.on("error", () => response.destroy());
-    incoming.pipe(forwarded);
+    response.once("close", () => forwarded.method === "GET" && forwarded.destroy());
+    forwarded.end(body);
   };
   const proxy = createServer((incoming, response) => void handle(incoming, response));
   proxy.keepAliveTimeout = 0;

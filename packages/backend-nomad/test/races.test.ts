@@ -66,18 +66,21 @@ describe.skipIf(server === undefined)("locks", () => {
     expect(await store.apply("hcl", jobFile("web"))).toMatchObject({ operation: "created" });
   });
 
-  test.for([false, true])(
-    "a slow registration keeps its lock beyond the lease (a renewal's response is lost: %s)",
-    async (isLost) => {
+  test.for(["arrives", "is cut off", "never arrives"])(
+    "a slow registration keeps its lock beyond the lease if a renewal's response %s",
+    async (fate) => {
       const box = await sandbox();
       const renewed = Promise.withResolvers<void>();
       const isSending = Promise.withResolvers<void>();
       let lockWrites = 0;
       const address = await startProxy(box.cluster.address, async (call, response) => {
         if (call.startsWith(`POST /v1/${lockOfWeb}`)) {
-          // The first write takes the lock. Five renewals take longer than the lease.
-          if (++lockWrites === 7) renewed.resolve();
-          if (lockWrites === 2 && isLost) response.writeHead = () => response.destroy();
+          // The first write takes the lock. The renewals after it take longer than the lease.
+          if (++lockWrites === 8) renewed.resolve();
+          if (lockWrites === 2 && fate === "is cut off")
+            response.writeHead = () => response.destroy();
+          if (lockWrites === 2 && fate === "never arrives")
+            Object.assign(response, { write: () => true, end: () => response });
         }
         if (!isRegistration(call)) return;
         isSending.resolve();
@@ -90,6 +93,7 @@ describe.skipIf(server === undefined)("locks", () => {
       const otherApply = other.apply("json", jsonJob({ ID: "web" }), { ifRevision: "absent" });
       expect(await failureOf(otherApply)).toMatchObject({ code: "conflict" });
       expect(await slowApply).toMatchObject({ operation: "created" });
+      await expect.poll(() => box.request("GET", "vars")).toEqual([]);
     },
   );
 

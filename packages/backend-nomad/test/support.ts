@@ -1,6 +1,7 @@
 /** Helpers for tests on a real Nomad. */
 
 import { execFile } from "node:child_process";
+import { randomUUID } from "node:crypto";
 import { promisify } from "node:util";
 import { BackendError, type ResourceRef, type StoreBackend } from "@engenho/sdk";
 import {
@@ -72,6 +73,23 @@ function sandboxIn(cluster: Nomad, namespace: string): Sandbox {
       return (await running).stdout;
     },
   };
+}
+
+/** The job capabilities of the documented policy. */
+export const jobRights = 'capabilities = ["list-jobs", "read-job", "submit-job", "parse-job"]';
+
+/** Creates a token with these rights in a namespace, which may be a pattern, and with any other rules. */
+export async function tokenWith(
+  box: Sandbox,
+  rights: string,
+  namespace: string = box.namespace,
+  otherRules = "",
+): Promise<string> {
+  const Name = randomUUID();
+  const Rules = `namespace "${namespace}" {\n${rights}\n}\n${otherRules}`;
+  await box.cluster.request("POST", `acl/policy/${Name}`, { Name, Rules });
+  const token = { Type: "client", Policies: [Name] };
+  return (await box.cluster.request<{ SecretID: string }>("POST", "acl/token", token)).SecretID;
 }
 
 /** Opens a store that is closed when the test ends. */

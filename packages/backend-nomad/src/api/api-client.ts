@@ -10,7 +10,9 @@ import {
 } from "node:http";
 import { request as httpsRequest } from "node:https";
 import { setTimeout as sleep } from "node:timers/promises";
+import type { ConnectionOptions } from "node:tls";
 import { BackendError } from "@engenho/sdk";
+import { clientTlsOptions, withoutUndefined } from "@engenho/sdk/internal";
 import type { NomadBackendOptions } from "../nomad-options.ts";
 import { apiError, type ApiResponse, parseResponse } from "./api-error.ts";
 import { leasePool, type PoolLease, poolSize } from "./connection-pool.ts";
@@ -30,8 +32,6 @@ export interface ApiRequest {
   readonly signal?: AbortSignal | undefined;
 }
 
-type TlsOptions = Readonly<Partial<Record<"ca" | "cert" | "key", Buffer>>>;
-
 /** An event stream is considered dead after this long without data. Nomad sends a heartbeat every 30 seconds. */
 const streamTimeoutMs = 75_000;
 /** The pause before a request is repeated after status 429. */
@@ -41,10 +41,13 @@ const rateLimitPauseMs = 200;
 export class ApiClient {
   /** Equal for clients that send the same requests with the same credentials. */
   readonly identity: string;
+  /** The server's host and port, or the path of its socket, for messages. */
+  readonly host: string;
   readonly #server: URL;
+  readonly #socketPath: string | undefined;
   readonly #region: string | undefined;
   readonly #headers: Readonly<Record<string, string>>;
-  readonly #tls: TlsOptions;
+  readonly #tls: ConnectionOptions | undefined;
   readonly #pool: PoolLease;
   readonly #timeoutMs: number;
   readonly #closing = new AbortController();
@@ -54,21 +57,18 @@ export class ApiClient {
     timeoutMs: number,
     connections: number = poolSize,
   ) {
-    this.#server = new URL(address);
+    const url = new URL(address);
+    this.#socketPath = url.protocol === "unix:" ? decodeURIComponent(url.pathname) : undefined;
+    this.#server = this.#socketPath === undefined ? url : new URL("http://localhost");
+    this.host = this.#socketPath ?? url.host;
     this.#region = region;
     this.#headers = token === undefined ? {} : { "x-nomad-token": token };
-    const pems = Object.entries(tls ?? {}).map(([name, pem]) => [name, pem && Buffer.from(pem)]);
-    this.#tls = Object.fromEntries(pems) as TlsOptions;
-    const settings = JSON.stringify([address, token, region, this.#tls]);
-    this.identity = createHash("sha256").update(settings).digest("hex");
-    this.#pool = leasePool(this.#server, connections);
+    const settings = tlsSettingsOf(tls);
+    this.#tls = url.protocol === "https:" ? tlsOptionsOf(url.hostname, settings) : undefined;
+    this.identity = digestOf([address, token, region, settings]);
+    this.#pool = leasePool(digestOf([url.protocol, this.host, settings]), connections, this.#tls);
     this.#timeoutMs = timeoutMs;
     setMaxListeners(0, this.#closing.signal);
-  }
-
-  /** The server's host and port, for messages. */
-  get host(): string {
-    return this.#server.host;
   }
 
   /**
@@ -102,17 +102,8 @@ export class ApiClient {
 
   /** Yields the lines of a streaming response, on a connection of its own, until the server or the signal ends it. `close` does not. */
   async *lines(apiRequest: ApiRequest, signal: AbortSignal): AsyncGenerator<string, void> {
-    const request = this.#open(apiRequest, false);
-    const abort = (): void => void request.destroy();
-    signal.addEventListener("abort", abort);
-    request.setTimeout(streamTimeoutMs, () =>
-      request.destroy(new Error("the event stream has stopped sending heartbeats")),
-    );
-    request.on("error", () => {}); // Errors reach the code below through `once` or through the response.
     try {
-      if (signal.aborted) return;
-      request.end();
-      const [response] = (await once(request, "response", { signal })) as [IncomingMessage];
+      const response = await this.#openAlone(apiRequest, signal);
       if (response.statusCode !== 200) throw apiError(await readResponse(response), "none");
       response.setEncoding("utf8");
       let partialLine = "";
@@ -125,9 +116,19 @@ export class ApiClient {
     } catch (error) {
       if (signal.aborted) return;
       throw this.#connectionError(error, "none");
-    } finally {
-      signal.removeEventListener("abort", abort);
-      request.destroy();
+    }
+  }
+
+  /**
+   * Like {@link send}, but for a long poll: it has a connection of its own, which `close` does not end.
+   *
+   * @throws BackendError `unavailable`, also after an abort.
+   */
+  async sendAlone(apiRequest: ApiRequest, signal: AbortSignal): Promise<ApiResponse> {
+    try {
+      return await readResponse(await this.#openAlone(apiRequest, signal));
+    } catch (error) {
+      throw this.#connectionError(error, "none");
     }
   }
 
@@ -137,6 +138,22 @@ export class ApiClient {
     this.#pool.release();
   }
 
+  /** The connection ends with the response, when its reader stops, or when the signal is aborted. */
+  async #openAlone(apiRequest: ApiRequest, signal: AbortSignal): Promise<IncomingMessage> {
+    signal.throwIfAborted();
+    const request = this.#open(apiRequest, false);
+    const abort = (): void => void request.destroy();
+    signal.addEventListener("abort", abort);
+    request.once("close", () => signal.removeEventListener("abort", abort));
+    request.setTimeout(streamTimeoutMs, () =>
+      request.destroy(new Error("the event stream has stopped sending heartbeats")),
+    );
+    request.on("error", () => {}); // Errors reach the caller through `once` or through the response.
+    request.end();
+    const [response] = (await once(request, "response", { signal })) as [IncomingMessage];
+    return response;
+  }
+
   #open({ method = "GET", path, query, body }: ApiRequest, agent: Agent | false): ClientRequest {
     const url = new URL(this.#server);
     url.pathname = `${url.pathname.replace(/\/$/, "")}/v1/${path}`;
@@ -144,9 +161,10 @@ export class ApiClient {
     url.search = new URLSearchParams({ ...query, ...region }).toString();
     const type = body === undefined ? {} : { "content-type": "application/json" };
     const headers = { ...this.#headers, ...type };
-    return url.protocol === "https:"
-      ? httpsRequest(url, { method, headers, agent, ...this.#tls })
-      : httpRequest(url, { method, headers, agent });
+    if (this.#tls === undefined)
+      return httpRequest(url, { method, headers, agent, socketPath: this.#socketPath });
+    // The pool has the TLS options already.
+    return httpsRequest(url, { ...(agent === false && this.#tls), method, headers, agent });
   }
 
   /** Returns `stale connection` if the server had closed a pooled connection and it is safe to send the request again. */
@@ -199,12 +217,38 @@ export class ApiClient {
     if (BackendError.is(cause)) return cause;
     const { message, code } = cause as NodeJS.ErrnoException;
     const wasNeverSent = code === "ECONNREFUSED" || code === "ENOTFOUND";
-    const reason = `cannot reach Nomad at ${this.host}: ${message || code}`;
+    const remedy =
+      code === "ERR_TLS_CERT_ALTNAME_INVALID"
+        ? "; set tls.serverName or NOMAD_TLS_SERVER_NAME to one of those names"
+        : "";
+    const reason = `cannot reach Nomad at ${this.host}: ${message || code}${remedy}`;
     return new BackendError("unavailable", reason, {
       outcome: wasNeverSent ? "none" : outcome,
       cause,
     });
   }
+}
+
+function tlsSettingsOf(tls: NomadBackendOptions["tls"] = {}): ConnectionOptions {
+  const [ca, cert, key] = [tls.ca, tls.cert, tls.key].map((pem) =>
+    pem ? Buffer.from(pem) : undefined,
+  );
+  const rejectUnauthorized = tls.skipVerify === true ? false : undefined;
+  return withoutUndefined({ ca, cert, key, servername: tls.serverName, rejectUnauthorized });
+}
+
+/** @throws TypeError For an invalid client certificate or key. */
+function tlsOptionsOf(host: string, settings: ConnectionOptions): ConnectionOptions {
+  try {
+    return clientTlsOptions(host, settings);
+  } catch (cause) {
+    const problem = `tls must be certificates and their key in PEM: ${(cause as Error).message}`;
+    throw new TypeError(problem, { cause });
+  }
+}
+
+function digestOf(settings: readonly unknown[]): string {
+  return createHash("sha256").update(JSON.stringify(settings)).digest("hex");
 }
 
 async function readResponse(response: IncomingMessage): Promise<ApiResponse> {

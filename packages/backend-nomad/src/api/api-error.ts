@@ -111,6 +111,23 @@ export function apiError(response: ApiResponse, outcome: "none" | "unknown"): Ba
   return new BackendError(code, reason, { outcome: wasRefused ? "none" : outcome });
 }
 
+/** Splits the `Warnings` of a registration into lines. Nomad nests them as lists with headings such as `2 warnings:`. */
+export function warningLines(text: string): string[] {
+  const items = text
+    .replaceAll(/\d+ (?:warning(?:s|\(s\))?|errors? occurred):/g, "")
+    .split(/^\* /m);
+  return items
+    .map((item) =>
+      item
+        .replace(/:\s+\* /, ": ")
+        .replaceAll(/\s+\* /g, "; ")
+        .replaceAll(/\s+/g, " ")
+        .trim(),
+    )
+    .filter((item) => item !== "")
+    .map((item) => `Nomad says: ${redacted(item)}`);
+}
+
 /** Every server that forwards a request to the leader adds a prefix to its error. */
 function messageOf(text: string): string {
   return text.trim().replace(/^(?:rpc error: )+/, "");

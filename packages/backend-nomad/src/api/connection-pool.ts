@@ -2,6 +2,7 @@
 
 import { Agent } from "node:http";
 import { Agent as TlsAgent } from "node:https";
+import type { ConnectionOptions } from "node:tls";
 
 /**
  * Nomad accepts 100 connections from one client address by default. With this size, five busy processes on one host stay below
@@ -22,13 +23,19 @@ export interface PoolLease {
 
 const pools = new Map<string, { readonly agent: Agent; readonly leases: Set<PoolLease> }>();
 
-/** Returns the server's pool. Node keeps connections with different TLS options apart within a pool. */
-export function leasePool({ origin, protocol }: URL, size: number): PoolLease {
-  const key = `${origin} ${size}`;
-  const pool = pools.get(key) ?? {
-    agent: createAgent(protocol, size),
-    leases: new Set<PoolLease>(),
-  };
+/**
+ * Returns the pool for a server.
+ *
+ * @param route Equal for clients with the same server and TLS settings.
+ * @param tls Undefined for a server without TLS.
+ */
+export function leasePool(
+  route: string,
+  size: number,
+  tls: ConnectionOptions | undefined,
+): PoolLease {
+  const key = `${route} ${size}`;
+  const pool = pools.get(key) ?? { agent: createAgent(size, tls), leases: new Set<PoolLease>() };
   pools.set(key, pool);
   const lease: PoolLease = {
     agent: pool.agent,
@@ -42,7 +49,7 @@ export function leasePool({ origin, protocol }: URL, size: number): PoolLease {
   return lease;
 }
 
-function createAgent(protocol: string, size: number): Agent {
+function createAgent(size: number, tls: ConnectionOptions | undefined): Agent {
   const options = { keepAlive: true, maxSockets: size, timeout: idleTimeoutMs };
-  return protocol === "https:" ? new TlsAgent(options) : new Agent(options);
+  return tls === undefined ? new Agent(options) : new TlsAgent({ ...tls, ...options });
 }

@@ -3,19 +3,9 @@
  * because Nomad accepts only 100 from one client address by default.
  */
 
-import type { Job } from "../jobs/job.ts";
 import type { ApiClient } from "./api-client.ts";
-import { parseResponse } from "./api-error.ts";
 import { inSharedContext } from "./shared-context.ts";
-
-export interface JobEvent {
-  readonly Type: string;
-  readonly Index: number;
-  readonly Payload: { readonly Job: Job };
-}
-
-/** The events of one line of the stream. A heartbeat has none. */
-type Batch = readonly JobEvent[];
+import { type Batch, Subscription } from "./subscription.ts";
 
 /** Recent lines are kept up to this total length, for handles that join with an index from a moment ago. */
 const maxBacklogLength = 4_000_000;
@@ -29,11 +19,16 @@ const joinable = new Map<string, SharedStream>();
 export class EventSource {
   readonly #client: ApiClient;
   readonly #namespace: string;
-  #previous: WeakRef<SharedStream> | undefined;
+  #stream: SharedStream | undefined;
 
   constructor(client: ApiClient, namespace: string) {
     this.#client = client;
     this.#namespace = namespace;
+  }
+
+  /** The subscription that this handle reads, or has read last. */
+  get subscription(): Subscription | undefined {
+    return this.#stream?.subscription;
   }
 
   /**
@@ -44,11 +39,11 @@ export class EventSource {
     const key = `${this.#client.identity} ${this.#namespace}`;
     let stream = joinable.get(key);
     // A handle never returns to a stream that it has left, because it may have left a connection that is silently dead.
-    if (stream === undefined || stream === this.#previous?.deref() || !stream.covers(from)) {
-      stream = new SharedStream(key, from);
-      stream.connect(this.#client, this.#namespace);
+    if (stream === undefined || stream === this.#stream || !stream.covers(from)) {
+      stream = new SharedStream(key, from, this.#client, this.#namespace);
+      stream.connect();
     }
-    this.#previous = new WeakRef(stream);
+    this.#stream = stream;
     return stream.subscribe(signal);
   }
 }
@@ -59,6 +54,7 @@ interface Subscriber {
 }
 
 class SharedStream {
+  readonly subscription: Subscription;
   readonly #key: string;
   readonly #subscribers = new Set<Subscriber>();
   readonly #backlog: { readonly batch: Batch; readonly length: number }[] = [];
@@ -69,7 +65,10 @@ class SharedStream {
   readonly #disconnect = new AbortController();
   #end: { readonly error?: unknown } | undefined;
 
-  constructor(key: string, from: number) {
+  constructor(key: string, from: number, client: ApiClient, namespace: string) {
+    this.subscription = new Subscription(client, namespace, from, (batch, length) =>
+      this.#publish(batch, length),
+    );
     this.#key = key;
     this.#backlogFrom = from;
   }
@@ -78,9 +77,9 @@ class SharedStream {
     return from >= this.#backlogFrom;
   }
 
-  connect(client: ApiClient, namespace: string): void {
+  connect(): void {
     joinable.set(this.#key, this);
-    void inSharedContext(() => this.#read(client, namespace));
+    void inSharedContext(() => this.#read());
   }
 
   async *subscribe(signal: AbortSignal): AsyncGenerator<Batch, void> {
@@ -111,23 +110,18 @@ class SharedStream {
     if (this.#subscribers.size > 0) return;
     this.#stopJoins();
     this.#disconnect.abort();
+    // The handles that have left still refer to this stream.
+    this.#backlog.length = 0;
+    this.#backlogLength = 0;
   }
 
   #stopJoins(): void {
     if (joinable.get(this.#key) === this) joinable.delete(this.#key);
   }
 
-  async #read(client: ApiClient, namespace: string): Promise<void> {
-    const query = { namespace, topic: "Job", index: String(this.#backlogFrom) };
-    const lines = client.lines({ path: "event/stream", query }, this.#disconnect.signal);
+  async #read(): Promise<void> {
     try {
-      for await (const line of lines) {
-        // Nomad writes a plain-text reason when it ends a stream, as it does after a snapshot restore.
-        if (this.#hasResponded && !line.startsWith("{")) break;
-        const { Events = [] } = parseResponse(line, "none") as { readonly Events?: Batch };
-        this.#hasResponded = true;
-        this.#publish(Events, line.length);
-      }
+      await this.subscription.run(this.#disconnect.signal);
       this.#end = {};
     } catch (error) {
       this.#end = { error };
@@ -137,6 +131,7 @@ class SharedStream {
   }
 
   #publish(batch: Batch, length: number): void {
+    this.#hasResponded = true;
     for (const subscriber of this.#subscribers) {
       if (subscriber.queue.push(batch) > maxQueuedBatches) this.#leave(subscriber);
       subscriber.wake();

@@ -29,6 +29,14 @@ const closeTimeoutMs = 2_000;
 /** Statuses with which Nomad's ACLs, or a proxy in front of it, refuse access to variables. */
 const deniedStatuses: ReadonlySet<number> = new Set([403, 404, 405, 501]);
 
+/** A lock from its acquisition to the end of its write. */
+interface HeldLock {
+  readonly job: JobKey;
+  /** The last known index of its variable. */
+  index: number;
+  isHeld: boolean;
+}
+
 /** The locks of one handle. */
 export class JobLocks {
   readonly #client: ApiClient;
@@ -89,19 +97,19 @@ export class JobLocks {
     const acquired = await this.#acquire(job);
     if (acquired === "denied") return await write();
 
-    let index = Promise.resolve(acquired);
-    const renewal = setInterval(() => {
-      index = index.then((current) => this.#renew(job, current));
-    }, renewEveryMs);
+    const lock: HeldLock = { job, index: acquired, isHeld: true };
+    // A renewal does not wait for the one before, whose response may take longer than the lease or never arrive.
+    const renewal = setInterval(() => void this.#renew(lock), renewEveryMs);
     try {
       const result = await write();
-      this.#release(job, index);
+      this.#release(lock);
       return result;
     } catch (error) {
       // Nomad may still be processing a write whose outcome is unknown, so that lock is left to expire.
-      if (BackendError.is(error) && error.outcome === "none") this.#release(job, index);
+      if (BackendError.is(error) && error.outcome === "none") this.#release(lock);
       throw error;
     } finally {
+      lock.isHeld = false;
       clearInterval(renewal);
     }
   }
@@ -137,27 +145,38 @@ export class JobLocks {
     }
   }
 
-  /** Returns the lock's new index. A failure is ignored: the write has been sent and cannot be withdrawn. */
-  async #renew(job: JobKey, index: number): Promise<number> {
+  /** A failure is ignored: the write has been sent and cannot be withdrawn. */
+  async #renew(lock: HeldLock): Promise<void> {
     try {
-      const response = await this.#checkAndSet("POST", job, index);
-      // A conflict with this handle's own lock means that the response to the last renewal was lost.
-      const isOwn =
-        response.status === 200 || (response.status === 409 && holderOf(response) === this.#holder);
-      return isOwn ? indexOf(response) : index;
+      let response = await this.#checkAndSet("POST", lock.job, lock.index);
+      if (lock.isHeld && this.#isOwnConflict(response)) {
+        lock.index = Math.max(lock.index, indexOf(response));
+        response = await this.#checkAndSet("POST", lock.job, lock.index);
+      }
+      if (response.status === 200) lock.index = Math.max(lock.index, indexOf(response));
     } catch {
-      return index;
+      // The next renewal tries again.
     }
   }
 
   /** Deletes the lock in the background. If that fails, the lock expires. */
-  #release(job: JobKey, index: Promise<number>): void {
+  #release({ job, index }: HeldLock): void {
     const release = async (): Promise<void> => {
-      const response = await this.#checkAndSet("DELETE", job, await index).catch(() => undefined);
-      if (response?.status === 403) this.#undeletable.add(namespaceOf(job));
-      this.#releases.delete(keyOf(job));
+      let response = await this.#checkAndSet("DELETE", job, index);
+      while (this.#isOwnConflict(response))
+        response = await this.#checkAndSet("DELETE", job, indexOf(response));
+      if (response.status === 403) this.#undeletable.add(namespaceOf(job));
     };
-    this.#releases.set(keyOf(job), release());
+    const released = release().catch(() => {});
+    this.#releases.set(
+      keyOf(job),
+      released.then(() => void this.#releases.delete(keyOf(job))),
+    );
+  }
+
+  /** A conflict with this handle's own lock means that the response to a renewal is late or lost. */
+  #isOwnConflict(response: ApiResponse): boolean {
+    return response.status === 409 && holderOf(response) === this.#holder;
   }
 
   /** Writes or deletes the lock if it has this index. Index 0 means that it must not exist. */

@@ -2,7 +2,13 @@
 
 import { BackendError, type Expected, ForeignObjectError } from "@engenho/sdk";
 import type { ApiClient } from "../api/api-client.ts";
-import { apiError, type ApiResponse, parseResponse, refusalOf } from "../api/api-error.ts";
+import {
+  apiError,
+  type ApiResponse,
+  parseResponse,
+  refusalOf,
+  warningLines,
+} from "../api/api-error.ts";
 import type { Draft } from "./job-drafts.ts";
 import { readJob, type Source } from "./job-history.ts";
 import type { JobLocks } from "./job-locks.ts";
@@ -13,6 +19,7 @@ import {
   namespaceOf,
   revisionOf,
   type StoreScope,
+  withoutAddedPolicy,
 } from "./job.ts";
 import { hasStoreName, isOwn, markOf, metaKeys, withMark, withMeta } from "./marks.ts";
 import { withCurrentCounts } from "./preserve-counts.ts";
@@ -28,11 +35,23 @@ export interface JobWriterOptions extends StoreScope {
 }
 
 /** A registration that succeeded. */
-export interface Registered {
+interface Registration {
   /** The job's new `JobModifyIndex`. */
   readonly index: number;
+  /** What `nomad job run` would warn of, such as deprecated fields. */
+  readonly warnings: readonly string[];
+}
+
+/** An apply that succeeded. */
+export interface Registered extends Registration {
   /** Whether the job was a resource of the store before. */
   readonly replaced: boolean;
+}
+
+/** Nomad's response to a registration or deregistration. */
+interface Reply {
+  readonly JobModifyIndex: number;
+  readonly Warnings?: string | null;
 }
 
 /** How often a write is attempted while other clients keep changing the job. */
@@ -54,27 +73,38 @@ export class JobWriter {
       const current = skipsRead ? undefined : await this.#readExpected(key, expected);
       const job = await this.#nextVersion(draft, current, change);
       const result = await this.#register(key, job, current, draft.source);
-      if (typeof result === "number")
-        return { index: result, replaced: current !== undefined && isOwn(current, this.#options) };
+      if ("warnings" in result)
+        return { ...result, replaced: current !== undefined && isOwn(current, this.#options) };
       if (attempt === maxAttempts || !(await this.#prepareRetry(result, key, current)))
         throw refusalError(result, job);
     }
   }
 
   /**
-   * Stops the job, and returns undefined if the store does not have it. Nomad's own `DELETE` has no precondition, so the job is
-   * registered again with `Stop: true`. Nomad's garbage collection removes it later.
+   * Stops the job and returns its new index, or undefined if the store does not have it. Nomad's own `DELETE` has no
+   * precondition, so the job is registered again with `Stop: true`. Nomad's garbage collection removes it later.
    */
-  async stop(key: JobKey, expected: Expected): Promise<Registered | undefined> {
+  async stop(key: JobKey, expected: Expected): Promise<number | undefined> {
     for (let attempt = 1; ; attempt++) {
       const current = await this.#readExpected(key, expected);
       if (current === undefined || !isOwn(current, this.#options)) return undefined;
       const stopped = withMeta({ ...current, Stop: true }, { [metaKeys.finished]: undefined });
       const result = await this.#register(key, stopped, current);
-      if (typeof result === "number") return { index: result, replaced: true };
-      if (attempt === maxAttempts || refusalOf(result) !== "index mismatch")
-        throw apiError(result, "none");
+      if ("warnings" in result) return result.index;
+      const error = apiError(result, "none");
+      if (refusalOf(result) !== "index mismatch") {
+        if (error.retryable) throw error;
+        // A registration needs rights on the job's volumes, and must pass the validation and policies of today.
+        const index = await this.#deregister(current, "stop");
+        if (index !== undefined) return index;
+      }
+      if (attempt === maxAttempts) throw error;
     }
+  }
+
+  /** @throws BackendError `conflict` if the job belongs to another client, and may not be adopted. */
+  async checkNotForeign(key: JobKey): Promise<void> {
+    await this.#readExpected(key, undefined);
   }
 
   /**
@@ -85,7 +115,8 @@ export class JobWriter {
   async #readExpected(key: JobKey, expected: Expected): Promise<Job | undefined> {
     const job = await readJob(this.#options.client, key);
     const exists = job !== undefined && isOwn(job, this.#options);
-    const isForeign = job !== undefined && !exists && (job.Stop !== true || isOwnedElsewhere(job));
+    // Another client's stopped job counts too: its owner may mean to start it again.
+    const isForeign = job !== undefined && !hasStoreName(job, this.#options);
     if (isForeign && !this.#options.adopt) throw foreignJobError(job);
     if (expected !== undefined && expected !== (exists ? revisionOf(job) : "absent"))
       throw new BackendError("conflict", "the job was modified; read it again and retry");
@@ -136,13 +167,13 @@ export class JobWriter {
     return plan.Diff.Type === "None";
   }
 
-  /** Returns the job's new index, or the response if Nomad refused the registration. */
+  /** Returns the response if Nomad refused the registration. */
   #register(
     key: JobKey,
     job: Partial<Job>,
     current: Job | undefined,
     source?: Source,
-  ): Promise<number | ApiResponse> {
+  ): Promise<Registration | ApiResponse> {
     const JobModifyIndex = current?.JobModifyIndex ?? 0;
     return this.#locked(key, async () => {
       const response = await this.#options.client.send({
@@ -150,7 +181,12 @@ export class JobWriter {
         path: "jobs",
         // Some Nomad versions read the namespace from the query, others from the job.
         query: { namespace: namespaceOf(key) },
-        body: { Job: job, Submission: source, EnforceIndex: true, JobModifyIndex },
+        body: {
+          Job: withoutAddedPolicy(job),
+          Submission: source,
+          EnforceIndex: true,
+          JobModifyIndex,
+        },
         changesJob: true,
       });
       if (response.status !== 200) {
@@ -158,8 +194,8 @@ export class JobWriter {
         if (error.outcome === "none") return response;
         throw error;
       }
-      const index = (parseResponse(response.text, "unknown") as Job).JobModifyIndex;
-      if (index !== JobModifyIndex) return index;
+      const { JobModifyIndex: index, Warnings } = parseResponse(response.text, "unknown") as Reply;
+      if (index !== JobModifyIndex) return { index, warnings: warningLines(Warnings ?? "") };
       const reason = "Nomad accepted the write but did not store it: report this with its version";
       throw new BackendError("unsupported", reason, { outcome: "none" });
     });
@@ -175,21 +211,22 @@ export class JobWriter {
       return true;
     }
     if (refusal === "type change" && current?.Stop === true && !isOwn(current, this.#options)) {
-      await this.#purgeStopped(current);
+      // Nomad does not let even a stopped job change its type, so a deleted job would block its name until garbage collection.
+      await this.#deregister(current, "purge");
       return true;
     }
     return refusal === "index mismatch";
   }
 
-  /** Nomad does not let even a stopped job change its type, so a deleted job would block its name until garbage collection. */
-  async #purgeStopped(stopped: Job): Promise<void> {
-    const { client, adopt } = this.#options;
-    if (!hasStoreName(stopped, this.#options) && !adopt) throw foreignJobError(stopped);
-    await this.#locked(stopped, async () => {
-      // A purge has no precondition. Under the lock, no other handle can revive the job after this read.
-      if ((await readJob(client, stopped))?.JobModifyIndex !== stopped.JobModifyIndex) return;
-      const endpoint = jobEndpoint(stopped, undefined, { purge: "true" });
-      await client.find({ ...endpoint, method: "DELETE", changesJob: true });
+  /** Uses Nomad's own `DELETE`. Returns the new index, or undefined if the job has changed since it was read. */
+  #deregister(job: Job, mode: "stop" | "purge"): Promise<number | undefined> {
+    const { client } = this.#options;
+    return this.#locked(job, async () => {
+      // The request has no precondition. Under the lock, no other handle can change the job after this read.
+      if ((await readJob(client, job))?.JobModifyIndex !== job.JobModifyIndex) return undefined;
+      const endpoint = jobEndpoint(job, undefined, { purge: String(mode === "purge") });
+      const reply = await client.find<Reply>({ ...endpoint, method: "DELETE", changesJob: true });
+      return reply?.JobModifyIndex;
     });
   }
 
@@ -198,20 +235,21 @@ export class JobWriter {
   }
 }
 
-/** Whether a stopped job is still a resource of some store. */
-function isOwnedElsewhere({ Meta, Version }: Job): boolean {
-  return Meta?.[metaKeys.finished] === String(Version);
-}
-
-function foreignJobError({ ID }: Job): ForeignObjectError {
+function foreignJobError({ ID, Stop }: Job): ForeignObjectError {
   return new ForeignObjectError(
-    `the job ${ID} exists and does not belong to this store; to take it over, set adopt: true (in an address: ?adopt=true)`,
+    `the ${Stop === true ? "stopped " : ""}job ${ID} exists and does not belong to this store; to take it over, set adopt: true (in an address: ?adopt=true)`,
   );
 }
 
 function refusalError(refused: ApiResponse, job: Partial<Job>): BackendError {
-  if (refusalOf(refused) !== "unknown region" || !(job.Region || job.Multiregion))
-    return apiError(refused, "none");
-  const reason = "Nomad says: No path to region; remove the job's region, or name the store's";
-  return new BackendError("invalid_manifest", reason, { field: "job.region" });
+  if (refusalOf(refused) === "unknown region" && (job.Region || job.Multiregion)) {
+    const reason = "Nomad says: No path to region; remove the job's region, or name the store's";
+    return new BackendError("invalid_manifest", reason, { field: "job.region" });
+  }
+  const error = apiError(refused, "none");
+  const hasVolumes = job.TaskGroups?.some(({ Volumes }) => Object.keys(Volumes ?? {}).length > 0);
+  if (error.code !== "permission_denied" || hasVolumes !== true) return error;
+  const remedy =
+    "besides submit-job, the job's volumes need mount-readwrite in a host_volume rule, or csi-mount-volume";
+  return new BackendError(error.code, `${error.reason}; ${remedy}`, { outcome: "none" });
 }

@@ -35,6 +35,8 @@ export interface Constraint {
 export interface TaskGroup {
   readonly Name: string;
   readonly Count?: number | null;
+  readonly ReschedulePolicy?: { readonly Attempts?: number; readonly Unlimited?: boolean } | null;
+  readonly Volumes?: Readonly<Record<string, unknown>> | null;
   readonly Scaling?: { readonly Min?: number | null; readonly Max?: number | null } | null;
 }
 
@@ -103,4 +105,17 @@ const serverFields: ReadonlySet<string> = new Set([
 /** The job without the fields that Nomad maintains, and without `Stop`. */
 export function specOf(job: Partial<Job>): Partial<Job> {
   return Object.fromEntries(Object.entries(job).filter(([field]) => !serverFields.has(field)));
+}
+
+/**
+ * Nomad 1.6 gives a sysbatch job a reschedule policy that does nothing, and adds it again if it is missing. Nomad 1.11 refuses a
+ * system or sysbatch job that has one.
+ */
+export function withoutAddedPolicy(job: Partial<Job>): Partial<Job> {
+  if (job.Type !== "system" && job.Type !== "sysbatch") return job;
+  const TaskGroups = job.TaskGroups?.map((group) => {
+    const { Attempts, Unlimited } = group.ReschedulePolicy ?? {};
+    return Attempts || Unlimited ? group : { ...group, ReschedulePolicy: null };
+  });
+  return { ...job, TaskGroups: TaskGroups ?? null };
 }

@@ -1,0 +1,84 @@
+/** Reads the environment variables of the `nomad` command, and warns of those that have no effect here. */
+
+import { readdirSync, readFileSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { invalidAddress } from "@engenho/sdk";
+import {
+  booleanOfVariable,
+  readFileOfVariable,
+  warnOfIgnoredProxy,
+  warnOfIgnoredVariable,
+  withoutUndefined,
+} from "@engenho/sdk/internal";
+import type { NomadBackendOptions } from "./nomad-options.ts";
+
+export type Environment = Readonly<Record<string, string | undefined>>;
+
+const tlsVariable = /^NOMAD_(?:CACERT|CAPATH|CLIENT_CERT|CLIENT_KEY|TLS_SERVER_NAME|SKIP_VERIFY)$/;
+
+export function tlsOf(environment: Environment): NomadBackendOptions["tls"] {
+  const cert = readFileOfVariable(environment, "NOMAD_CLIENT_CERT");
+  const key = readFileOfVariable(environment, "NOMAD_CLIENT_KEY");
+  if ((cert === undefined) !== (key === undefined)) {
+    throw invalidAddress(
+      "only one of NOMAD_CLIENT_CERT and NOMAD_CLIENT_KEY is set: set both or neither",
+    );
+  }
+  return withoutUndefined({
+    ca: readFileOfVariable(environment, "NOMAD_CACERT") ?? readCaPath(environment["NOMAD_CAPATH"]),
+    cert,
+    key,
+    serverName: environment["NOMAD_TLS_SERVER_NAME"] || undefined,
+    skipVerify: booleanOfVariable(environment, "NOMAD_SKIP_VERIFY"),
+  });
+}
+
+/** The contents of all files below a directory. As for `nomad`, the path may also be one file. */
+function readCaPath(path: string | undefined): string | undefined {
+  if (!path) return undefined;
+  let text: string;
+  try {
+    const names = statSync(path).isDirectory()
+      ? readdirSync(path, { recursive: true, encoding: "utf8" })
+      : [""];
+    const files = names.map((name) => join(path, name)).filter((file) => statSync(file).isFile());
+    text = files.map((file) => readFileSync(file, "utf8")).join("\n");
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    throw invalidAddress(`cannot read NOMAD_CAPATH (${code}): set it to a directory of PEM files`);
+  }
+  if (text.includes("-----BEGIN CERTIFICATE-----")) return text;
+  throw invalidAddress(
+    "there is no certificate in NOMAD_CAPATH: set it to a directory of PEM files",
+  );
+}
+
+/** Adds the `user:password` of `NOMAD_HTTP_AUTH`, for a proxy. A user in the URL has precedence. */
+export function withHttpAuth(address: string, { NOMAD_HTTP_AUTH: auth }: Environment): string {
+  const url = new URL(address);
+  if (!auth || url.username !== "") return address;
+  const [username = "", ...password] = auth.split(":");
+  url.username = encodeURIComponent(username);
+  url.password = encodeURIComponent(password.join(":"));
+  return url.href;
+}
+
+/** @param namesHost Whether the store's address has the form `nomad://host`, which means `http`. */
+export function warnOfIgnoredVariables(
+  environment: Environment,
+  server: URL,
+  namesHost: boolean,
+): void {
+  for (const [variable, value] of Object.entries(environment)) {
+    if (!value) continue;
+    if (variable.startsWith("NOMAD_VAR_")) {
+      const advice =
+        "jobs get the defaults of their variables; apply `nomad job run -output` instead";
+      warnOfIgnoredVariable(variable, advice);
+    } else if (namesHost && tlsVariable.test(variable)) {
+      const advice = "nomad://host does not use TLS; for that, write nomad: and set NOMAD_ADDR";
+      warnOfIgnoredVariable(variable, advice);
+    }
+  }
+  if (server.protocol !== "unix:") warnOfIgnoredProxy(environment, server);
+}
