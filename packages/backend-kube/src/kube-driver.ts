@@ -11,6 +11,7 @@ import { liveState } from "./objects/live-state.ts";
 import type { Mapping } from "./objects/mapping.ts";
 import { packEnvelope } from "./objects/marks.ts";
 import { withLiveOwners } from "./owner-references.ts";
+import { checkRestored } from "./restore/check-restored.ts";
 import { resourcesToKeep } from "./restore/resources-to-keep.ts";
 import { restoreOrder } from "./restore/restore-order.ts";
 import type { Sources } from "./sources.ts";
@@ -29,6 +30,12 @@ export function kubeDriver(sources: Sources, parts: StoreParts): Driver {
   let isOpening = true;
   /** True from the end of a load until the watches start. The server cannot be behind a list that it has just sent. */
   let isJustLoaded = false;
+  /** When this handle last wrote a definition. */
+  let definedAt = -Infinity;
+  /** A busy server needs long to fill the cache of a new kind. Of an older kind, the same answer means a broken webhook. */
+  const isStarting = (kind: string): boolean =>
+    performance.now() < definedAt + definitionMs &&
+    sources.all.some((each) => each.kind.kind === kind && each.failure?.cause === "starting");
 
   return {
     async load(signal) {
@@ -65,7 +72,11 @@ export function kubeDriver(sources: Sources, parts: StoreParts): Driver {
       return events;
     },
 
-    put: (entry, expected) => put(entry, expected, sources, parts),
+    async put(entry, expected) {
+      const written = await put(entry, expected, isStarting, sources, parts);
+      if (entry.ref.kind === definitionKind) definedAt = performance.now();
+      return written;
+    },
 
     async remove(ref, expected, _signal, options) {
       const object = new ObjectClient(await sources.of(ref), ref, parts);
@@ -97,22 +108,23 @@ export function kubeDriver(sources: Sources, parts: StoreParts): Driver {
       return object && liveState(object);
     },
 
-    async check(entry, snapshot) {
+    async check(entry, snapshot, warn) {
       const manifest = appliedManifest(entry);
       packEnvelope(entry.envelope, manifest);
       try {
         const source = await sources.of(entry.ref);
         servedVersionOf(manifest, source.kind);
-        // A restore must find an object that it may not overwrite before it writes anything.
-        if (snapshot !== undefined && !parts.adopt && source.known(entry.ref) === undefined)
-          await new ObjectClient(source, entry.ref, parts).checkNotForeign();
+        if (snapshot === undefined) return;
+        const warnings = await checkRestored({ entry, manifest, source, snapshot }, sources, parts);
+        for (const warning of warnings) warn?.(warning);
       } catch (error) {
         const { group } = apiVersionOf(manifest);
         // A snapshot may contain the definition. A plain apply (undefined) is left to `put`, which can wait for the kind.
         const isDefined = snapshot?.some(
           ({ ref }) => ref.kind === definitionKind && ref.name.endsWith(`.${group}`),
         );
-        if (!isNotServed(error) || !mayBeCustom(group) || isDefined === false) throw error;
+        const mayAppear = isNotServed(error) && mayBeCustom(group) && isDefined !== false;
+        if (!mayAppear && !isStarting(entry.ref.kind)) throw error;
       }
     },
 
@@ -138,6 +150,7 @@ export function kubeDriver(sources: Sources, parts: StoreParts): Driver {
 async function put(
   entry: StoredEntry,
   expected: Expected,
+  isStarting: (kind: string) => boolean,
   sources: Sources,
   parts: StoreParts,
 ): Promise<Written> {
@@ -153,7 +166,11 @@ async function put(
     } catch (error) {
       const mayAppear = (): boolean =>
         performance.now() < deadline && isDefinedByStore(ref.kind, manifest, sources);
-      if (!isNotServed(error) || (attempt > 1 && !mayAppear())) throw error;
+      const wasNotSent = BackendError.is(error, "unavailable") && error.outcome === "none";
+      const mayPass = isNotServed(error)
+        ? attempt === 1 || mayAppear()
+        : wasNotSent && isStarting(ref.kind);
+      if (!mayPass) throw error;
     } finally {
       parts.writing.delete(revision);
     }

@@ -13,9 +13,9 @@ export interface KubeBackendOptions {
   readonly endpoint?: string;
   /** The token to send to `endpoint`. It never appears in an error. */
   readonly bearerToken?: string;
-  /** TLS settings for `endpoint`, in PEM. Default: Node's trusted CAs and no client certificate. */
+  /** TLS settings for `endpoint`, in PEM. Default: the CAs of Node and the system, and no client certificate. */
   readonly tls?: {
-    /** The CA certificate that signed the server's certificate. */
+    /** The certificates to trust: a root or intermediate CA, or the server's own. */
     readonly ca?: string | Uint8Array;
     /** The client certificate. */
     readonly cert?: string | Uint8Array;

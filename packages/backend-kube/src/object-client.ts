@@ -2,13 +2,13 @@
 
 import { BackendError, ForeignObjectError, formatReference } from "@engenho/sdk";
 import type { Expected, ResourceRef, StoredEntry, Written } from "@engenho/sdk";
-import { apiError, dataOf } from "./api/api-error.ts";
+import { apiError, dataOf, isInvalidField, warningsOf } from "./api/api-error.ts";
 import { collectionPath } from "./api/served-kinds.ts";
 import { clusterRestored } from "./feed.ts";
 import { servedVersionOf } from "./objects/applied-manifest.ts";
 import { applyBody } from "./objects/apply-body.ts";
 import { type KubeObject, placeOf } from "./objects/kube-object.ts";
-import type { Mapping } from "./objects/mapping.ts";
+import { type Mapping, mappingAt } from "./objects/mapping.ts";
 import { fieldManager } from "./objects/marks.ts";
 import { type KnownObject, readObject } from "./objects/read-object.ts";
 import type { Source } from "./source.ts";
@@ -19,6 +19,7 @@ const maxAttempts = 16;
 
 /** Server-side apply rejects unknown fields anyway. Validation would only parse the body again to look for duplicate keys. */
 const applyQuery = `?fieldManager=${fieldManager}&force=true&fieldValidation=Ignore`;
+const applyHeaders = { "content-type": "application/apply-patch+yaml" };
 
 export class ObjectClient {
   readonly #source: Source;
@@ -43,25 +44,50 @@ export class ObjectClient {
     return object && this.#interpret(object);
   }
 
-  /** @throws ForeignObjectError if the object exists and does not belong to the store. */
-  async checkNotForeign(): Promise<void> {
-    const found = await this.read();
-    if (found !== undefined && found.content === undefined) throw this.#foreignError();
+  /**
+   * Returns whether the object exists.
+   *
+   * @throws BackendError `conflict` if it is being deleted, or is not the store's and may not be adopted.
+   */
+  async checkReplaceable(): Promise<boolean> {
+    const known = this.#source.known(this.#ref);
+    const found = known === undefined || known.isTerminating ? await this.read() : known;
+    this.#checkTarget(found, this.#parts.adopt);
+    return found !== undefined;
+  }
+
+  /** Returns the error if the server would refuse a field of this apply. Other refusals may pass, and are ignored. */
+  async dryRun(entry: StoredEntry, manifest: Mapping): Promise<BackendError | undefined> {
+    const metadata = new Map(mappingAt(manifest, "metadata"));
+    // The owners may not have been written yet.
+    metadata.delete("ownerReferences");
+    const response = await this.#parts.client.send({
+      method: "PATCH",
+      path: `${this.#path(servedVersionOf(manifest, this.#source.kind))}${applyQuery}&dryRun=All`,
+      headers: applyHeaders,
+      body: applyBody(new Map(manifest).set("metadata", metadata), entry, this.#parts, {}),
+    });
+    return isInvalidField(response) ? apiError(response.status, response.text, "none") : undefined;
   }
 
   async apply(entry: StoredEntry, manifest: Mapping, expected: Expected): Promise<Written> {
     const { client, adopt, createNamespaces } = this.#parts;
     const { kind, version: watchedBefore } = this.#source;
     const path = this.#path(servedVersionOf(manifest, kind)) + applyQuery;
-    const headers = { "content-type": "application/apply-patch+yaml" };
     // A caller that expects a revision means the store's own object, so nothing is adopted then.
     const mayAdopt = adopt && (expected ?? "absent") === "absent";
     for (let attempt = 1; ; attempt++) {
       const found = await this.#findTarget(expected, attempt, mayAdopt);
       const body = applyBody(manifest, entry, this.#parts, preconditionsOf(found));
-      const response = await client.send({ method: "PATCH", path, headers, body });
-      if (response.status < 300)
-        return this.#awaitApplied(dataOf(response) as KubeObject, found, watchedBefore);
+      const response = await client.send({ method: "PATCH", path, headers: applyHeaders, body });
+      if (response.status < 300) {
+        const written = await this.#awaitApplied(
+          dataOf(response) as KubeObject,
+          found,
+          watchedBefore,
+        );
+        return { ...written, warnings: warningsOf(response) };
+      }
       const error = apiError(response.status, response.text, "unknown");
       if (attempt >= maxAttempts) throw error;
       if (error.field === "namespace" && createNamespaces) await this.#createNamespace();
@@ -137,16 +163,19 @@ export class ObjectClient {
   ): Promise<KnownObject | undefined> {
     const mustRead = attempt > 1 || expected === undefined;
     const found = mustRead ? await this.read() : this.#source.known(this.#ref);
-    if (found !== undefined && found.content === undefined && !mayAdopt) throw this.#foreignError();
-    if (found?.isTerminating === true) {
-      const reason = "the object is being deleted; wait until its finalizers have finished";
-      throw new BackendError("conflict", reason, { retryable: true });
-    }
+    this.#checkTarget(found, mayAdopt);
     if (expected !== undefined && (found?.revision ?? "absent") !== expected) {
       const reason = "revision mismatch: the resource was modified; read it again and retry";
       throw new BackendError("conflict", reason);
     }
     return found;
+  }
+
+  #checkTarget(found: KnownObject | undefined, mayAdopt: boolean): void {
+    if (found !== undefined && found.content === undefined && !mayAdopt) throw this.#foreignError();
+    if (found?.isTerminating !== true) return;
+    const reason = "the object is being deleted; wait until its finalizers have finished";
+    throw new BackendError("conflict", reason, { retryable: true });
   }
 
   #foreignError(): ForeignObjectError {
@@ -158,7 +187,8 @@ export class ObjectClient {
 
   #interpret(object: KubeObject): KnownObject {
     const known = this.#source.known(this.#ref);
-    if (known?.version === BigInt(object.metadata.resourceVersion)) return known;
+    if (known !== undefined && String(known.version) === object.metadata.resourceVersion)
+      return known;
     return readObject(object, this.#source.kind, this.#parts);
   }
 

@@ -3,8 +3,9 @@
 import { type BackendError, referenceKey } from "@engenho/sdk";
 import type { Position, ResourceRef, StoreChange } from "@engenho/sdk";
 import { apiError } from "./api/api-error.ts";
-import { listObjects, type ObjectList } from "./api/list-objects.ts";
+import { isBrokenKind, listObjects } from "./api/list-objects.ts";
 import { parseExactly } from "./api/parse-exactly.ts";
+import { parseVersion, unorderedKindError } from "./api/resource-version.ts";
 import { collectionPath, mayBeCustom, type ServedKind } from "./api/served-kinds.ts";
 import { type KubeObject, referenceOf } from "./objects/kube-object.ts";
 import { storeLabel } from "./objects/marks.ts";
@@ -14,8 +15,21 @@ import type { StoreParts } from "./store-parts.ts";
 /** Why a collection cannot be read while the rest of the cluster works. */
 export interface SourceFailure {
   readonly error: BackendError;
-  /** True for a 403. Polling would only fill the audit log, so it is retried on demand. */
-  readonly isForbidden: boolean;
+  /**
+   * - `forbidden`: the user may not list it.
+   * - `starting`: the server has no cache for it yet. With a broken conversion webhook it never will.
+   * - `unordered`: its server's resource versions are not numbers.
+   * - `broken`: any other error of its server.
+   */
+  readonly cause: "forbidden" | "starting" | "unordered" | "broken";
+  /** Whether a list has shown that the store has no object in it. */
+  readonly isEmpty?: boolean;
+}
+
+interface OrderedList {
+  readonly items: readonly KubeObject[];
+  /** 0 if the server does not serve the kind. */
+  readonly version: bigint;
 }
 
 interface ListRequest {
@@ -30,6 +44,8 @@ interface Run {
   /** The signal of the feed's stream that it emits into. */
   readonly stream: AbortSignal;
   readonly stop: AbortController;
+  /** Whether its list has the full time limit. */
+  readonly isNeeded: boolean;
   /** Resolves when the list has succeeded or failed. */
   readonly listed: Promise<void>;
 }
@@ -101,12 +117,21 @@ export class Source {
 
   /** Starts to emit changes into the feed's open stream, unless it already does. */
   follow(): void {
-    if (this.failure?.isForbidden !== true) void this.#start(false);
+    // These do not pass, and polling would only fill the audit log. They are retried on demand.
+    const cause = this.failure?.cause;
+    if (cause !== "forbidden" && cause !== "unordered") void this.#start(false);
   }
 
   /** Tries again to list a collection that has failed or was never listed. See `failure` for the result. */
   retry(): Promise<void> {
     return this.#start(true);
+  }
+
+  /** Like `retry`, but gives the server the full time limit even if a brief attempt is under way. */
+  async retryInFull(): Promise<void> {
+    const joinsBriefAttempt = this.#run?.isNeeded === false;
+    await this.retry();
+    if (joinsBriefAttempt && this.failure !== undefined) await this.retry();
   }
 
   /** Ends the current watch request. The next one continues from the same `resourceVersion`. */
@@ -146,7 +171,7 @@ export class Source {
   }
 
   /** A condition that holds once the watch has shown at least what this list shows. */
-  #conditionFor({ items, version }: ObjectList): () => boolean {
+  #conditionFor({ items, version }: OrderedList): () => boolean {
     if (version === 0n) return () => this.#objects.size === 0;
     const versions = items.map(({ metadata }) => BigInt(metadata.resourceVersion));
     const newest = versions.reduce((most, each) => (each > most ? each : most), 0n);
@@ -164,7 +189,7 @@ export class Source {
     const stop = new AbortController();
     const signal = AbortSignal.any([stream, stop.signal]);
     const listing = this.#listIfNeeded(signal, isNeeded);
-    const run = { stream, stop, listed: listing.catch(() => {}) };
+    const run = { stream, stop, isNeeded, listed: listing.catch(() => {}) };
     this.#run = run;
     void listing
       .then(() => this.#keepWatching(signal))
@@ -211,9 +236,11 @@ export class Source {
       this.#stalledAt = performance.now() + this.#stallMs;
       const { type, object } = parseExactly(line) as { type: string; object: KubeObject };
       if (type === "ERROR") return this.#onRefusal(Number(object["code"]), JSON.stringify(object));
+      const version = parseVersion(object.metadata.resourceVersion);
+      if (version === undefined) return this.#failAsUnordered(false);
       if (type === "BOOKMARK") this.#hasSeenBookmark = true;
       else feed.emit(this.#changesOf(type, object));
-      this.#reach(BigInt(object.metadata.resourceVersion));
+      this.#reach(version);
     };
     const query = `watch=1&allowWatchBookmarks=true&resourceVersion=${this.version}`;
     const path = `${this.#path(this.namespace)}?labelSelector=${this.#selector()}&${query}`;
@@ -236,16 +263,24 @@ export class Source {
   }
 
   /** The objects with the store's label. Undefined if the collection is unreadable; `failure` then says why. */
-  async #list(request: ListRequest): Promise<ObjectList | undefined> {
+  async #list(request: ListRequest): Promise<OrderedList | undefined> {
     let result = await this.#listIn(this.namespace, request);
     const mayNarrow = this.kind.isNamespaced && this.namespace === undefined && this.version === 0n;
     if ("error" in result && result.status === 403 && mayNarrow) {
       result = await this.#listIn(this.#parts.defaultNamespace, request);
       this.isNarrowed = !("error" in result);
     }
-    if (!("error" in result)) return result;
-    request.signal?.throwIfAborted();
-    this.#fail(result.status, result.error);
+    if ("error" in result) {
+      request.signal?.throwIfAborted();
+      this.#fail(result.status, result.error);
+      return undefined;
+    }
+    const { items } = result;
+    const version = parseVersion(result.version);
+    const isOrdered = ({ metadata }: KubeObject): boolean =>
+      parseVersion(metadata.resourceVersion) !== undefined;
+    if (version !== undefined && items.every(isOrdered)) return { items, version };
+    this.#failAsUnordered(items.length === 0 && this.#objects.size === 0);
     return undefined;
   }
 
@@ -265,17 +300,24 @@ export class Source {
 
   /** Records an error that concerns only this collection. Any other error is thrown. */
   #fail(status: number, error: BackendError): void {
-    const isForbidden = status === 403;
-    const isBroken = mayBeCustom(this.kind.group) && (status >= 500 || status === 429);
-    if (!isForbidden && !isBroken) throw error;
-    this.failure = { error, isForbidden };
+    if (status === 403) return this.#stop({ error, cause: "forbidden" });
+    if (!isBrokenKind(this.kind.group, status)) throw error;
+    this.#stop({ error, cause: status === 429 ? "starting" : "broken" });
+  }
+
+  #failAsUnordered(isEmpty: boolean): void {
+    this.#stop({ error: unorderedKindError(this.kind.kind, "none"), cause: "unordered", isEmpty });
+  }
+
+  #stop(failure: SourceFailure): void {
+    this.failure = failure;
     this.#run?.stop.abort();
     this.#run = undefined;
     this.#parts.feed.wake();
   }
 
   /** Takes over a full list, and returns how it differs from the objects known before. */
-  #replaceObjects({ items }: ObjectList): StoreChange[] {
+  #replaceObjects({ items }: OrderedList): StoreChange[] {
     const missing = new Map(this.#objects);
     const changes = items.flatMap((object) => {
       missing.delete(referenceKey(referenceOf(object, this.kind, this.#parts.prefix)));

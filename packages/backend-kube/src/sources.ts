@@ -59,7 +59,7 @@ export class Sources {
     // The SDK checks the scope only of kinds that existed when the store was opened.
     if (source.kind.isNamespaced !== (namespace !== undefined))
       refuse("namespace", `${kind} ${namespace ? "cannot have" : "requires"} a namespace`);
-    if (source.failure !== undefined || source.version === 0n) await source.retry();
+    if (source.failure !== undefined || source.version === 0n) await source.retryInFull();
     if (source.failure !== undefined) throw source.failure.error;
     checkNamespace(source, namespace);
     return source;

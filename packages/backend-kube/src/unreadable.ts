@@ -43,7 +43,7 @@ export class UnreadableParts {
 
   /** One line for each part that is unreadable now. */
   describe(): string[] {
-    return this.#problems({ verb: "snapshot" }).map(({ reason }) => reason);
+    return this.#problems({ verb: "snapshot" }, this.#sources.all).map(({ reason }) => reason);
   }
 
   /** The kinds that a snapshot leaves out without failing, because a user who is confined to namespaces may not list them. */
@@ -57,11 +57,12 @@ export class UnreadableParts {
   /** @throws BackendError `permission_denied` if the user may not list a kind that `kinds` names, or may list nothing. */
   checkRights(): void {
     const { all } = this.#sources;
-    const error = all.find(({ failure }) => failure?.isForbidden)?.failure?.error;
+    const error = all.find(({ failure }) => failure?.cause === "forbidden")?.failure?.error;
     if (error === undefined) return;
     if (this.#parts.kinds !== undefined) throw error;
     // By default every user may list a few cluster-scoped kinds, so those say nothing about the user's rights.
-    if (all.some(({ kind, failure }) => kind.isNamespaced && !failure?.isForbidden)) return;
+    if (all.some(({ kind, failure }) => kind.isNamespaced && failure?.cause !== "forbidden"))
+      return;
     const remedy = "set the context's namespace, or namespaces (?namespaces= in an address)";
     throw new BackendError("permission_denied", `${error.reason}; ${remedy}`);
   }
@@ -73,8 +74,12 @@ export class UnreadableParts {
     const failed = sources.filter((source) => this.#isMissing(source));
     await Promise.all(failed.map((source) => source.retry()));
     for (const source of sources) checkNamespace(source, scope.namespace);
+    // A snapshot is complete without a kind that has no objects of the store.
+    const needed = this.#sourcesIn(scope).filter(
+      ({ failure }) => scope.verb !== "snapshot" || !failure?.isEmpty,
+    );
     // A restore can only remove too little, and another team's broken kind must not block it.
-    const problems = scope.verb === "restore" ? [] : this.#problems(scope);
+    const problems = scope.verb === "restore" ? [] : this.#problems(scope, needed);
     if (problems.length > 0) throw errorOf(problems, scope);
     return failed.some(({ failure }) => failure === undefined);
   }
@@ -93,18 +98,18 @@ export class UnreadableParts {
    */
   #isMissing({ kind, failure }: Source): boolean {
     if (failure === undefined) return false;
-    if (!failure.isForbidden || this.#parts.kinds !== undefined) return true;
+    if (failure.cause !== "forbidden" || this.#parts.kinds !== undefined) return true;
     const isConfined =
       this.#parts.namespaces !== undefined || this.#sources.all.some((each) => each.isNarrowed);
     return !isConfined || namespaceAdminKinds.has(kind.kind);
   }
 
-  #problems(scope: ReadScope): Problem[] {
-    const missing = this.#sourcesIn(scope).filter((source) => this.#isMissing(source));
+  #problems(scope: ReadScope, sources: readonly Source[]): Problem[] {
+    const missing = sources.filter((source) => this.#isMissing(source));
     const problems: Problem[] = [];
     const forbidden = new Set<string>();
     for (const { kind, failure } of missing) {
-      if (failure?.isForbidden === true) forbidden.add(kind.kind);
+      if (failure?.cause === "forbidden") forbidden.add(kind.kind);
       else problems.push({ reason: `${kind.kind}: ${failure?.error.reason}`, isForbidden: false });
     }
     if (forbidden.size > 0) {

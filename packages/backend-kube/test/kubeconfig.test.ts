@@ -1,7 +1,8 @@
 /** Reading the server and credentials from a kubeconfig. */
 
 import { chmod, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { syncBuiltinESMExports } from "node:module";
+import os, { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { findAccess } from "../src/access/find-access.ts";
@@ -201,6 +202,23 @@ test("a Pod without a kubeconfig uses its service account", async () => {
   expect(await access.authorization(false)).toBe("Bearer of-pod");
   expect(await access.tls()).toEqual({ ca: Buffer.from("the authority") });
   await expect(findAccess({ context: "a" }, environment, at)).rejects.toThrow(/no kubeconfig/);
+});
+
+test("a user without a home directory has no kubeconfig, and a Pod's namespace may be a variable", async () => {
+  // Only a user id that the system does not know has none.
+  const homedir = vi.spyOn(os, "homedir").mockImplementation(() => {
+    throw new Error("uv_os_homedir returned ENOENT");
+  });
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    homedir.mockRestore();
+    syncBuiltinESMExports();
+  });
+  const at = await directory();
+  await expect(findAccess({}, {}, at)).rejects.toThrow(/no home directory; set KUBECONFIG/);
+  await writeFile(join(at, "token"), "of-pod");
+  const environment = { KUBERNETES_SERVICE_HOST: "::1", POD_NAMESPACE: "shop" };
+  expect(await findAccess({}, environment, at)).toMatchObject({ namespace: "shop" });
 });
 
 test("a token that was read from a file loses its line break", async () => {

@@ -5,9 +5,19 @@ import { homedir } from "node:os";
 import { delimiter, join } from "node:path";
 import type { ConnectionOptions } from "node:tls";
 import { BackendError } from "@engenho/sdk";
+import { warnOfIgnoredProxy, warnOfIgnoredVariable } from "@engenho/sdk/internal";
 import type { KubeBackendOptions } from "../kube-options.ts";
 import { type Access, readCredentialFile, tokenFile } from "./access.ts";
 import { kubeconfigAccess } from "./kubeconfig.ts";
+
+/** Variables that change what kubectl does, with the advice for each. */
+const ignoredVariables: Readonly<Record<string, string>> = {
+  DISABLE_HTTP2: "the Kubernetes backend always uses HTTP/2",
+  HTTP2_PING_TIMEOUT_SECONDS: "the Kubernetes backend has no such setting",
+  HTTP2_READ_IDLE_TIMEOUT_SECONDS: "the Kubernetes backend has no such setting",
+  KUBERC: "its defaults and its policy for login plugins apply only to kubectl",
+  KUBERNETES_MASTER: "name the server in a kubeconfig",
+};
 
 /** @throws BackendError `unavailable` if nothing says which server to use. */
 export async function findAccess(
@@ -23,20 +33,40 @@ export async function findAccess(
       authorization: async () => authorization,
     };
   }
+  for (const [variable, advice] of Object.entries(ignoredVariables)) {
+    const value = environment[variable];
+    if (value && value !== "off") warnOfIgnoredVariable(variable, advice);
+  }
   const paths = kubeconfig === undefined ? defaultPaths(environment) : [kubeconfig];
   const mayUsePod = kubeconfig === undefined && context === undefined;
   const access =
     (await kubeconfigAccess(paths, context)) ??
     (mayUsePod ? podAccess(environment, accountDirectory) : undefined);
-  if (access !== undefined) return access;
+  if (access !== undefined) {
+    warnOfIgnoredProxy(environment, access.server);
+    return access;
+  }
+  const place =
+    paths.length > 0 ? ` at ${paths.join(", ")}` : ", and the user has no home directory";
   const remedy = kubeconfig === undefined ? "set KUBECONFIG to its path" : "check the path";
-  const reason = `there is no kubeconfig at ${paths.join(", ")}; ${remedy}`;
+  const reason = `there is no kubeconfig${place}; ${remedy}`;
   throw new BackendError("unavailable", reason, { outcome: "none", retryable: false });
 }
 
 function defaultPaths(environment: NodeJS.ProcessEnv): string[] {
   const listed = (environment["KUBECONFIG"] ?? "").split(delimiter).filter((path) => path !== "");
-  return listed.length > 0 ? listed : [join(homedir(), ".kube", "config")];
+  if (listed.length > 0) return listed;
+  const home = homeDirectory();
+  return home === "" ? [] : [join(home, ".kube", "config")];
+}
+
+/** Empty if `HOME` is not set and the user is not in the system's database, as in many containers. */
+function homeDirectory(): string {
+  try {
+    return homedir();
+  } catch {
+    return "";
+  }
 }
 
 /** Uses the variables and files that the kubelet gives a Pod. Undefined outside a Pod. */
@@ -47,8 +77,14 @@ function podAccess(environment: NodeJS.ProcessEnv, accountDirectory: string): Ac
   const token = tokenFile(path);
   return {
     server: new URL(`https://${host.includes(":") ? `[${host}]` : host}:${port}`),
-    namespace: readFileSync(join(accountDirectory, "namespace"), "utf8").trim(),
+    namespace: environment["POD_NAMESPACE"] || accountNamespace(accountDirectory),
     tls: async () => ({ ca: await readCredentialFile(join(accountDirectory, "ca.crt"), "CA") }),
     authorization: async (wasRefused) => `Bearer ${(await token(wasRefused)).token}`,
   };
+}
+
+/** Undefined if a projected volume has only the token and the certificate. */
+function accountNamespace(accountDirectory: string): string | undefined {
+  const path = join(accountDirectory, "namespace");
+  return existsSync(path) ? readFileSync(path, "utf8").trim() : undefined;
 }

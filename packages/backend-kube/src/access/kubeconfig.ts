@@ -87,7 +87,7 @@ async function accessOf(
   const cluster: Cluster = clusterEntry.cluster ?? {};
   const user: User = userEntry.user ?? {};
   const { directory } = userEntry;
-  const { server = "" } = cluster;
+  const server = serverOf(cluster, user);
   if (!server.startsWith("https://") || !URL.canParse(server))
     return refuse(`has the server "${server}", which must be a URL that begins with https://`);
   const unsupported = unsupportedFields.find((field) => cluster[field] ?? user[field]);
@@ -122,11 +122,24 @@ async function accessOf(
   };
 }
 
+/** kubectl takes a bare `host:port` for `https` if there is any TLS setting. */
+function serverOf(cluster: Cluster, user: User): string {
+  const { server = "" } = cluster;
+  const usesTls =
+    has(cluster, "certificate-authority") ||
+    has(cluster, "insecure-skip-tls-verify") ||
+    has(user, "client-certificate");
+  return usesTls && server !== "" && !server.includes("://") ? `https://${server}` : server;
+}
+
 /** kubectl does not run the login plugin of a user who also has a token, a password or a client certificate. */
 function hasStaticCredential(user: User): boolean {
-  const has = (name: string): boolean => Boolean(user[name] || user[`${name}-data`]);
-  const hasCertificate = has("client-certificate") && has("client-key");
-  return has("token") || has("tokenFile") || has("username") || hasCertificate;
+  const hasCertificate = has(user, "client-certificate") && has(user, "client-key");
+  return hasCertificate || ["token", "tokenFile", "username"].some((name) => has(user, name));
+}
+
+function has(fields: Fields, name: string): boolean {
+  return Boolean(fields[name] || fields[`${name}-data`]);
 }
 
 /** The `spec.cluster` of the ExecCredential that a login plugin receives. JSON leaves out the undefined fields. */

@@ -13,13 +13,15 @@ interface Status {
   };
 }
 
+const admissionDenial = /admission webhook .* denied|ValidatingAdmissionPolicy|violates PodSec/;
+
 /** Checked before the status. The server reports many different refusals as 403 or 500, and only the message differs. */
 const byText: readonly (readonly [RegExp, ErrorCode])[] = [
   [/request is too large|Too long: may not be more than|larger than max/, "too_large"],
   [/failed calling webhook/, "unavailable"],
   [/custom resource definition is terminating/, "not_found"],
   [/exceeded quota|database space exceeded/, "no_space"],
-  [/admission webhook .* denied|ValidatingAdmissionPolicy|violates PodSec/, "invalid_manifest"],
+  [admissionDenial, "invalid_manifest"],
   // Errors of the server-side apply parser.
   [/typed patch object|declared in schema|failed to convert new object/, "invalid_manifest"],
   [/error decoding YAML|duplicate entries for key/, "invalid_manifest"],
@@ -75,6 +77,24 @@ export function apiError(status: number, text: string, outcome: "none" | "unknow
   const code = found ?? byStatus[status] ?? (isFromEtcd ? "unavailable" : "internal");
   const isRefusal = status < 500 || (found !== undefined && found !== "no_space");
   return new BackendError(code, description, { field, outcome: isRefusal ? "none" : outcome });
+}
+
+/**
+ * Whether the server's own validation refused a field. Unlike the verdict of an admission webhook or
+ * policy, that does not depend on other objects.
+ */
+export function isInvalidField({ status, text }: ApiResponse): boolean {
+  if (status !== 422) return false;
+  const { message = "", details } = statusIn(text);
+  return details?.causes?.[0]?.field !== undefined && !admissionDenial.test(message);
+}
+
+/** The texts of a response's `Warning` headers, which kubectl prints. */
+export function warningsOf({ headers }: ApiResponse): string[] {
+  // Node reads headers as Latin-1, and joins them with commas.
+  const joined = Buffer.from(headers.warning ?? "", "latin1").toString();
+  const matches = joined.matchAll(/299 \S+ "((?:[^"\\]|\\.)*)"/g);
+  return Array.from(matches, ([, quoted = ""]) => quoted.replaceAll(/\\(.)/g, "$1"));
 }
 
 /** Removes quoted values from a message, because they may come from a Secret. */

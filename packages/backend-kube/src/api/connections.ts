@@ -2,7 +2,9 @@
 
 import { once } from "node:events";
 import * as http2 from "node:http2";
+import type { ConnectionOptions } from "node:tls";
 import { BackendError } from "@engenho/sdk";
+import { clientTlsOptions } from "@engenho/sdk/internal";
 import type { Access } from "../access/access.ts";
 
 /** A connection that does not answer a ping within this time is dead. */
@@ -77,7 +79,7 @@ export class Connections {
   async #connect(): Promise<void> {
     const { server } = this.#access;
     const settings = { initialWindowSize: streamWindowBytes };
-    const session = http2.connect(server.origin, { ...(await this.#access.tls()), settings });
+    const session = http2.connect(server.origin, { ...(await this.#tlsOptions()), settings });
     // Later errors end the streams, which report them.
     session.on("error", () => {});
     session.once("close", () => session.emit("error", new Error("the connection was closed")));
@@ -99,6 +101,16 @@ export class Connections {
       this.#open.delete(session);
     });
     if (this.#isClosed) session.destroy();
+  }
+
+  async #tlsOptions(): Promise<ConnectionOptions> {
+    const options = await this.#access.tls();
+    try {
+      return clientTlsOptions(this.#access.server.hostname, options);
+    } catch (cause) {
+      const reason = `the client certificate or its key cannot be used (${(cause as Error).message}); give both in PEM`;
+      throw new BackendError("unavailable", reason, { outcome: "none", retryable: false, cause });
+    }
   }
 
   #connectError(cause: NodeJS.ErrnoException, isOtherProtocol: boolean): BackendError {

@@ -3,6 +3,7 @@
 import { createHash } from "node:crypto";
 import { decodeEnvelope, encodeEnvelope, referenceKey } from "@engenho/sdk";
 import type { ResourceRef, Revision, StoreChange, StoredEntry } from "@engenho/sdk";
+import { parseVersion, unorderedKindError } from "../api/resource-version.ts";
 import { definitionKind, type ServedKind } from "../api/served-kinds.ts";
 import type { StoreParts } from "../store-parts.ts";
 import { appliedManifest, tokenSecretType } from "./applied-manifest.ts";
@@ -35,15 +36,19 @@ export interface KnownObject {
 
 type Settings = Pick<StoreParts, "store" | "prefix" | "writing">;
 
+/** @throws BackendError `unsupported` if its `resourceVersion` is not a number. */
 export function readObject(object: KubeObject, kind: ServedKind, settings: Settings): KnownObject {
   const { uid, resourceVersion, deletionTimestamp } = object.metadata;
+  const version = parseVersion(resourceVersion);
+  // The object may be the response to a write.
+  if (version === undefined) throw unorderedKindError(kind.kind, "unknown");
   const ref = referenceOf(object, kind, settings.prefix);
   const content = contentOf(object, ref, kind, settings);
   const isDefinition = kind.kind === definitionKind && canBeServed(object);
   return {
     ref,
     uid,
-    version: BigInt(resourceVersion),
+    version,
     content,
     revision: content?.type === "put" ? content.entry.revision : undefined,
     isTerminating: deletionTimestamp !== undefined,

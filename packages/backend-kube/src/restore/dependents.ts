@@ -7,7 +7,7 @@ import {
   type ResourceRef,
   type SnapshotEntry,
 } from "@engenho/sdk";
-import { type ObjectList, listObjects } from "../api/list-objects.ts";
+import { isBrokenKind, listObjects, type ObjectList } from "../api/list-objects.ts";
 import { collectionPath, mayBeCustom, type ServedKind } from "../api/served-kinds.ts";
 import { appliedManifest } from "../objects/applied-manifest.ts";
 import { type KubeObject, referenceOf } from "../objects/kube-object.ts";
@@ -158,6 +158,6 @@ async function listIn(
   });
   if (!("error" in result)) return result.items;
   if (result.status === 403) return "forbidden";
-  if (isCustom && (result.status >= 500 || result.status === 429)) return [];
+  if (isBrokenKind(kind.group, result.status)) return [];
   throw result.error;
 }

@@ -49,12 +49,29 @@ const ranksBySnapshot = new WeakMap<readonly StoredEntry[], Ranks>();
 
 /** Implements `Driver.restoreOrder`. A dependent comes after its owner, whose new uid it needs. */
 export function restoreOrder(ref: ResourceRef, restored: readonly StoredEntry[] = []): number {
+  return ranksOf(restored).of(ref);
+}
+
+/** Makes the restore of these entries write one after another. Call it before `restoreOrder`. */
+export function writeAfter(
+  restored: readonly StoredEntry[],
+  later: ResourceRef,
+  earlier: ResourceRef,
+): void {
+  const { predecessors } = ranksOf(restored);
+  const key = referenceKey(later);
+  predecessors.set(key, [...(predecessors.get(key) ?? []), earlier]);
+}
+
+function ranksOf(restored: readonly StoredEntry[]): Ranks {
   const ranks = ranksBySnapshot.get(restored) ?? new Ranks(restored);
   ranksBySnapshot.set(restored, ranks);
-  return ranks.of(ref);
+  return ranks;
 }
 
 class Ranks {
+  /** What an entry must follow besides its owners, by key. */
+  readonly predecessors = new Map<string, readonly ResourceRef[]>();
   readonly #entries: ReadonlyMap<string, StoredEntry>;
   readonly #ranks = new Map<string, number>();
 
@@ -70,7 +87,8 @@ class Ranks {
     // Set before the owners are visited, so that a cycle of owners ends here.
     this.#ranks.set(key, rank);
     if (rank < firstMovableStage) return rank;
-    for (const owner of this.#ownersOf(key)) rank = Math.max(rank, this.of(owner) + step);
+    for (const earlier of [...this.#ownersOf(key), ...(this.predecessors.get(key) ?? [])])
+      rank = Math.max(rank, this.of(earlier) + step);
     this.#ranks.set(key, rank);
     return rank;
   }

@@ -1,0 +1,36 @@
+/** The entries of a restore, as its checks read them. */
+
+import { BackendError, type ResourceRef, type StoredEntry, writeJson } from "@engenho/sdk";
+import { appliedManifest } from "../objects/applied-manifest.ts";
+import { type Mapping, mappingAt } from "../objects/mapping.ts";
+import type { Source } from "../source.ts";
+
+/** One entry that a restore is about to write. */
+export interface RestoredEntry {
+  readonly entry: StoredEntry;
+  readonly manifest: Mapping;
+  readonly source: Source;
+  /** All entries of the restore. The array is the same for each of them. */
+  readonly snapshot: readonly StoredEntry[];
+}
+
+/** Nothing has validated it yet, so any field may have any type. */
+export function specOf(manifest: Mapping): object {
+  return JSON.parse(Buffer.from(writeJson(mappingAt(manifest, "spec"))).toString()) as object;
+}
+
+export function restoredSpecs(
+  snapshot: readonly StoredEntry[],
+  kind: string,
+): { readonly ref: ResourceRef; readonly spec: object }[] {
+  return snapshot.flatMap((entry) => {
+    if (entry.ref.kind !== kind) return [];
+    try {
+      return [{ ref: entry.ref, spec: specOf(appliedManifest(entry)) }];
+    } catch (error) {
+      // The restore itself refuses an entry that is not a manifest, and names it.
+      if (BackendError.is(error)) return [];
+      throw error;
+    }
+  });
+}

@@ -1,0 +1,72 @@
+/** Predicts that a PersistentVolumeClaim which a restore creates will not be bound to its volume. */
+
+import type { StoredEntry } from "@engenho/sdk";
+import { listObjects } from "../api/list-objects.ts";
+import { placeOf } from "../objects/kube-object.ts";
+import type { StoreParts } from "../store-parts.ts";
+import { type RestoredEntry, restoredSpecs, specOf } from "./restored-entries.ts";
+
+interface VolumeSpec {
+  /** The claim that the volume is reserved for. With a uid, no later claim of that name matches. */
+  readonly claimRef?: {
+    readonly namespace?: string;
+    readonly name?: string;
+    readonly uid?: string;
+  } | null;
+}
+
+/** By name. Undefined if the user may not list them. */
+type Volumes = ReadonlyMap<string, VolumeSpec> | undefined;
+
+const bySnapshot = new WeakMap<readonly StoredEntry[], Promise<Volumes>>();
+
+/** Undefined if the claim gets its volume, or if there is no sign that it ever had one. */
+export async function lostVolumeWarning(
+  { entry, manifest, snapshot }: RestoredEntry,
+  parts: StoreParts,
+): Promise<string | undefined> {
+  if (!bySnapshot.has(snapshot)) bySnapshot.set(snapshot, readVolumes(snapshot, parts));
+  const volumes = await bySnapshot.get(snapshot);
+  if (volumes === undefined)
+    return "it may get a new, empty volume; the user may not list PersistentVolumes to find its earlier one";
+
+  const claim = placeOf(entry.ref, parts.prefix);
+  const isForClaim = ({ claimRef }: VolumeSpec): boolean =>
+    claimRef?.name === claim.name && claimRef.namespace === claim.namespace;
+  const { volumeName }: { readonly volumeName?: string } = specOf(manifest);
+  const candidates = [...volumes].filter(([name, spec]) =>
+    volumeName ? name === volumeName : isForClaim(spec),
+  );
+  const isFree = (spec: VolumeSpec): boolean =>
+    !spec.claimRef || (isForClaim(spec) && !spec.claimRef.uid);
+  if (candidates.some(([, spec]) => isFree(spec))) return undefined;
+
+  const [name, spec] = candidates[0] ?? [];
+  if (spec === undefined)
+    return volumeName ? `its volume ${volumeName} does not exist, so it stays unbound` : undefined;
+  if (!isForClaim(spec)) {
+    const other = `${spec.claimRef?.namespace}/${spec.claimRef?.name}`;
+    return `its volume ${name} is reserved for the claim ${other}, so it stays unbound`;
+  }
+  const effect = volumeName ? "stays unbound" : "stays unbound or gets a new, empty volume";
+  const patch = `kubectl patch pv ${name} -p '{"spec":{"claimRef":{"uid":null}}}'`;
+  return `its volume ${name} is still reserved for the deleted claim, so it ${effect}; clear the uid in the volume's claimRef: ${patch}`;
+}
+
+/** The cluster's volumes, and those that the restore adds. */
+async function readVolumes(
+  snapshot: readonly StoredEntry[],
+  { client, prefix }: StoreParts,
+): Promise<Volumes> {
+  const list = await listObjects(client, {
+    path: "/api/v1/persistentvolumes",
+    metadataOnly: false,
+  });
+  if ("error" in list && list.status === 403) return undefined;
+  if ("error" in list) throw list.error;
+  const restored = restoredSpecs(snapshot, "PersistentVolume");
+  return new Map([
+    ...restored.map(({ ref, spec }) => [placeOf(ref, prefix).name, spec] as const),
+    ...list.items.map(({ metadata, spec }) => [metadata.name, spec as VolumeSpec] as const),
+  ]);
+}

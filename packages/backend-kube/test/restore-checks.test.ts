@@ -1,0 +1,209 @@
+/** What a restore finds out before it writes: what would block it, and claims that lose their volumes. */
+
+import type { StoreBackend } from "@engenho/sdk";
+import { describe, expect, test, vi } from "vitest";
+import { definitionOf } from "./kinds.ts";
+import { jobSpec, type Manifest, manifest, otherUser, workload } from "./objects.ts";
+import { controlPlane, failureOf, json, open, snapshotOf } from "./support.ts";
+
+const plane = await controlPlane();
+
+function service(name: string, nodePort: number | undefined, spec: object = {}): Manifest {
+  const ports = [{ port: 80, nodePort }];
+  return manifest("Service", `default/${name}`, { spec: { type: "NodePort", ports, ...spec } });
+}
+
+describe.skipIf(plane === undefined)("before it writes, a restore", () => {
+  if (plane === undefined) return;
+  const other = otherUser(plane);
+  const cluster = plane;
+  let count = 0;
+
+  async function storeWith(...manifests: readonly object[]): Promise<StoreBackend> {
+    const store = await open(cluster, {
+      store: `checks${count++}`,
+      kinds: "all",
+    });
+    await store.restore(await snapshotOf(...manifests));
+    return store;
+  }
+
+  /** Returns the reason, which `validateRestore` must predict. Not even a harmless entry is written. */
+  async function refusalOf(store: StoreBackend, ...manifests: readonly object[]): Promise<string> {
+    const before = await store.snapshot();
+    const snapshot = await snapshotOf(manifest("Namespace", "never-written"), ...manifests);
+    const predicted = await failureOf(store.validateRestore?.(snapshot) ?? Promise.resolve());
+    const error = await failureOf(store.restore(snapshot));
+    expect(error).toMatchObject({ outcome: "none", reason: predicted.reason });
+    expect(await store.snapshot()).toEqual(before);
+    return error.reason;
+  }
+
+  test.for([
+    ["node port", service("new-port", 30_001), service("old-port", 30_001)],
+    [
+      "cluster IP",
+      service("new-ip", undefined, { clusterIP: "10.0.0.7" }),
+      service("old-ip", undefined, { clusterIP: "10.0.0.7" }),
+    ],
+  ] as const)(
+    "names a renamed Service that has the same %s, and finishes without it",
+    async ([what, stored, restored]) => {
+      const store = await storeWith(stored);
+      const { name } = stored.metadata;
+      expect(await refusalOf(store, restored)).toMatch(
+        new RegExp(`${what} .* Service default/${name} .* delete it first`),
+      );
+      await store.delete({ kind: "Service", name });
+      await store.restore(await snapshotOf(restored));
+      expect(await other.exists(restored)).toBe(true);
+    },
+  );
+
+  test("names another user's Service, a swap of ports, and a port that the snapshot uses twice", async () => {
+    await other.create(service("theirs", 30_010));
+    const store = await storeWith(service("a", 30_011), service("b", 30_012));
+    expect(await refusalOf(store, service("c", 30_010))).toContain(
+      "Service default/theirs outside this store",
+    );
+    expect(await refusalOf(store, service("a", 30_012), service("b", 30_011))).toContain(
+      "delete that first",
+    );
+    expect(await refusalOf(store, service("a", undefined), service("c", 30_011))).toContain(
+      "delete that first",
+    );
+    expect(await refusalOf(store, service("c", 30_013), service("d", 30_013))).toContain(
+      "in the snapshot too",
+    );
+  });
+
+  test("names a node port that is taken outside the namespaces that the user may list", async () => {
+    await other.create(manifest("Namespace", "hidden"));
+    await other.create({
+      ...service("secret", 30_015),
+      metadata: { name: "secret", namespace: "hidden" },
+    });
+    const rules = [{ apiGroups: [""], resources: ["services"], verbs: ["*"] }];
+    const rbac = "rbac.authorization.k8s.io";
+    await other.create({
+      ...manifest("Role", "default/services", { rules }),
+      apiVersion: `${rbac}/v1`,
+    });
+    const roleRef = { apiGroup: rbac, kind: "Role", name: "services" };
+    const subjects = [{ kind: "User", name: "guest" }];
+    await other.create(manifest("RoleBinding", "default/services", { roleRef, subjects }));
+    const options = {
+      bearerToken: cluster.guestToken,
+      kinds: ["Service"],
+      namespaces: ["default"],
+    };
+    const store = await vi.waitFor(() => open(cluster, options), 60_000);
+    const error = await failureOf(store.restore(await snapshotOf(service("mine", 30_015))));
+    expect(error).toMatchObject({
+      outcome: "none",
+      reason: expect.stringMatching(/cannot be restored.*already allocated/),
+    });
+  });
+
+  test("orders Services that pass their ports on", async () => {
+    const names = ["p", "q", "r", "s"];
+    const store = await storeWith(...names.map((name, index) => service(name, 30_020 + index)));
+    const moved = await snapshotOf(...names.map((name, index) => service(name, 30_021 + index)));
+    await store.restore(moved);
+    expect(await store.snapshot()).toEqual(moved);
+  });
+
+  const binding = (name: string) => ({
+    roleRef: { apiGroup: "rbac.authorization.k8s.io", kind: "Role", name },
+  });
+  test.for([
+    ["ConfigMap", { immutable: true, data: { a: "1" } }, { immutable: true, data: { a: "2" } }],
+    ["Secret", { type: "example.com/one" }, { type: "example.com/two" }],
+    ["Deployment", { spec: workload("one") }, { spec: workload("two") }],
+    ["Job", { spec: jobSpec }, { spec: { ...jobSpec, completionMode: "Indexed", completions: 2 } }],
+    ["RoleBinding", binding("one"), binding("two")],
+  ] as const)("names a %s that cannot be changed in place", async ([kind, stored, restored]) => {
+    const store = await storeWith(manifest(kind, "default/fixed", stored));
+    const reason = await refusalOf(store, manifest(kind, "default/fixed", restored));
+    expect(reason).toMatch(new RegExp(`${kind} default/fixed: .* delete the object first`));
+  });
+
+  test("names an object that is being deleted", async () => {
+    const held = (data: object) =>
+      manifest("ConfigMap", "default/held", { data }, { finalizers: ["example.com/hold"] });
+    const store = await storeWith(held({ a: "1" }));
+    await other.delete(held({}));
+    expect(await refusalOf(store, held({ a: "2" }))).toContain("being deleted");
+  });
+
+  test("does not judge an object by a definition that the snapshot replaces", async () => {
+    const limited = (maximum: number) => {
+      const definition = definitionOf("Sized");
+      const openAPIV3Schema = {
+        type: "object",
+        properties: { size: { type: "integer", maximum } },
+      };
+      const versions = [{ name: "v1", served: true, storage: true, schema: { openAPIV3Schema } }];
+      return { ...definition, spec: { ...definition.spec, versions } };
+    };
+    const sized = (size: number) => manifest("Sized", "default/one", { size });
+    const store = await storeWith(limited(1), sized(1));
+    expect(await refusalOf(store, limited(1), sized(2))).toContain("size");
+    expect(await store.validateRestore?.(await snapshotOf(limited(2), sized(2)))).toEqual([]);
+  });
+
+  const size = { storage: "1Gi" };
+  const accessModes = ["ReadWriteOnce"];
+  const volume = (name: string, claimRef?: object) =>
+    manifest("PersistentVolume", name, {
+      spec: { accessModes, capacity: size, hostPath: { path: "/data" }, claimRef },
+    });
+  const claim = (name: string, volumeName?: string) =>
+    manifest("PersistentVolumeClaim", `default/${name}`, {
+      spec: { accessModes, resources: { requests: size }, volumeName },
+    });
+  const reservedFor = (name: string, uid?: string) => ({ namespace: "default", name, uid });
+
+  test("warns of each claim that will not get its volume back", async () => {
+    await other.create(volume("released", reservedFor("deleted", "earlier-uid")));
+    await other.create(volume("taken", reservedFor("theirs", "their-uid")));
+    await other.create(volume("waiting", reservedFor("expected")));
+    const store = await storeWith();
+    const snapshot = await snapshotOf(
+      claim("deleted"),
+      claim("exported", "exported"),
+      volume("exported", reservedFor("exported", "uid-in-another-cluster")),
+      claim("late", "taken"),
+      claim("orphan", "gone"),
+      // These are fine.
+      claim("expected"),
+      claim("new"),
+      claim("paired", "paired"),
+      volume("paired"),
+    );
+    const predicted = await store.validateRestore?.(snapshot);
+    expect(predicted?.toSorted()).toEqual([
+      expect.stringMatching(
+        /^PersistentVolumeClaim default\/deleted: .* released .* new, empty volume; .*claimRef/,
+      ),
+      expect.stringMatching(/default\/exported: its volume exported is still reserved/),
+      expect.stringMatching(/default\/late: .* reserved for the claim default\/theirs/),
+      expect.stringMatching(/default\/orphan: its volume gone does not exist/),
+    ]);
+    const warnings: string[] = [];
+    await store.restore(snapshot, { onWarning: (warning) => void warnings.push(warning) });
+    expect(warnings.toSorted()).toEqual(predicted?.toSorted());
+  });
+
+  test("an apply returns the server's warnings", async () => {
+    const store = await storeWith();
+    const spec = {
+      containers: [{ name: "a", image: "a" }],
+      nodeSelector: { "beta.kubernetes.io/os": "linux" },
+    };
+    const { warnings } = await store.apply("json", json(manifest("Pod", "default/old", { spec })));
+    expect(warnings).toEqual([
+      expect.stringMatching(/deprecated .* use "kubernetes.io\/os" instead$/),
+    ]);
+  });
+});
