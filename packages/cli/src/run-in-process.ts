@@ -2,6 +2,7 @@
 
 import { onFirstSignal } from "./first-signal.ts";
 import { main } from "./main.ts";
+import { visible } from "./visible.ts";
 
 // A closed pipe (`| head`) ends a watch, but must not interrupt an apply or delete.
 const ended = Promise.withResolvers<void>();
@@ -10,6 +11,16 @@ process.stdout.on("error", (error: NodeJS.ErrnoException) => {
   else process.exit(1);
 });
 process.stderr.on("error", () => undefined);
+
+// The backends' warnings are for the user, so they look like the command's own. Node prints all
+// others, and has no listener with --no-warnings.
+for (const listener of process.listeners("warning")) {
+  process.off("warning", listener);
+  process.on("warning", (warning: NodeJS.ErrnoException) => {
+    if (warning.code?.startsWith("ENGENHO_") !== true) listener(warning);
+    else process.stderr.write(`warning: ${visible(warning.message)}\n`);
+  });
+}
 
 function untilInterrupted(): Promise<void> {
   onFirstSignal(process, () => ended.resolve());

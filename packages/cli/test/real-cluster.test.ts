@@ -334,6 +334,9 @@ describe.skipIf(plane === undefined)("on a real cluster", { timeout: 600_000 }, 
     const { status, told } = await attempt("snapshot", asGuest, `${backup}.snapshot`);
     expect([status, told]).toEqual([0, expect.stringMatching(warning)]);
     const kept = "Sprocket.example.com confined/one";
+    expect(await engenho("restore", backup, `${backup}.snapshot`, "--replace")).toContain(
+      `kept ${kept}`,
+    );
     expect(await engenho("copy", asGuest, backup, "--dry-run")).toContain(`keep   ${kept}`);
     expect(await engenho("copy", asGuest, backup, "--replace")).toContain(`kept ${kept}`);
     expect(await attempt("diff", store, backup)).toMatchObject({ status: 0 });
@@ -400,6 +403,55 @@ describe.skipIf(plane === undefined)("on a real cluster", { timeout: 600_000 }, 
     await engenho("restore", store, file);
     expect((await objectOf("job edited")).spec.suspend).toBe(false);
     expect((await objectOf("service edited")).metadata.labels.v).toBe("2");
+  });
+
+  test("--dry-run shows what blocks a restore, and a claim that loses its volume gets a warning", async () => {
+    const store = address("blocked");
+    const service = (name: string): string =>
+      manifest(
+        "v1",
+        "Service",
+        `name: ${name}`,
+        "spec: { type: NodePort, ports: [{ port: 80, nodePort: 30080 }] }",
+      );
+    const storage = "accessModes: [ReadWriteOnce], storageClassName: blocked";
+    const claim = manifest(
+      "v1",
+      "PersistentVolumeClaim",
+      "name: data",
+      `spec: { ${storage}, resources: { requests: { storage: 1Gi } } }`,
+    );
+    const volume = manifest(
+      "v1",
+      "PersistentVolume",
+      "name: disk",
+      `spec: { ${storage}, capacity: { storage: 1Gi }, hostPath: { path: /disk } }`,
+    );
+    await others("create -f -", volume);
+    await apply(store, service("before") + claim);
+    await others("wait --for jsonpath={.status.phase}=Bound pvc data --timeout 2m");
+    const backup = join(await temporaryDirectory(), "backup");
+    await engenho("snapshot", store, backup);
+    await engenho("delete", "service/before", "pvc/data", "--store", store);
+    await apply(store, service("renamed"));
+
+    const blocked = {
+      status: 1,
+      told: expect.stringMatching(/Service default\/renamed .* delete it first/),
+    };
+    const preview = await attempt("restore", store, backup, "--dry-run");
+    expect(preview).toMatchObject({
+      ...blocked,
+      printed: expect.stringContaining("delete Service"),
+    });
+    expect(await attempt("restore", store, backup, "--replace")).toMatchObject(blocked);
+    await engenho("delete", "service/renamed", "--store", store);
+    const warning =
+      /warning: PersistentVolumeClaim default\/data: .*: kubectl (patch pv disk -p '.*')/;
+    expect(await engenho("restore", store, backup, "--dry-run")).toMatch(warning);
+    const [, advice = ""] = warning.exec(await engenho("restore", store, backup)) ?? [];
+    await others(advice.replaceAll("'", ""));
+    await others("wait --for jsonpath={.spec.volumeName}=disk pvc data --timeout 2m");
   });
 
   test("delete reaches the cluster, and waits for a finalizer", async () => {

@@ -4,6 +4,7 @@ import { spawnSync } from "node:child_process";
 import { readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { BackendError, createInMemoryBackend, decodeSnapshot } from "@engenho/sdk";
+import { withSkippedKinds } from "@engenho/sdk/internal";
 import { expect, test } from "vitest";
 import { openStore } from "../src/index.ts";
 import { runRestore } from "../src/restore/run-restore.ts";
@@ -96,6 +97,23 @@ test("--dry-run creates no directory, also for the parts of a mix", async () => 
     expect(result).toMatchObject({ status: 0, printed: "create ConfigMap default/one" });
   }
   expect(await readdir(dirname(file))).toEqual(["cluster.yaml"]);
+});
+
+test("restore --replace keeps the kinds that a snapshot has recorded as skipped", async () => {
+  await using source = await openStore(await storeWith(configMap("new") + configMap("newer")));
+  const plain = await source.snapshot();
+  const recorded = withSkippedKinds(plain, ["CustomResourceDefinition", "Role"]);
+  expect(decodeSnapshot(recorded)).toEqual(decodeSnapshot(plain));
+  const to = await storeWith(configMap("old") + definition("Widget"));
+  const kept = "CustomResourceDefinition widgets.example.com: its kind could not be read";
+  const file = await fileWith("backup", recorded);
+  expect((await engenho("restore", to, file, "--dry-run")).printed).toContain(`keep   ${kept}`);
+  expect((await engenho("restore", to, file, "--replace")).told).toContain(`kept ${kept}`);
+  expect((await engenho("diff", file, to)).printed).toBe(
+    "+ CustomResourceDefinition widgets.example.com",
+  );
+  await engenho("restore", to, await fileWith("older", plain), "--replace");
+  expect((await engenho("diff", file, to)).status).toBe(0);
 });
 
 test("a store with a damaged entry can be previewed and replaced", async () => {

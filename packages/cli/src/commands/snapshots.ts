@@ -1,6 +1,7 @@
 /** `engenho snapshot`, `restore` and `copy`: commands that read or replace a whole store. */
 
-import { BackendError, decodeSnapshot } from "@engenho/sdk";
+import { BackendError, decodeSnapshot, encodeSnapshot } from "@engenho/sdk";
+import { skippedKindsOf, withSkippedKinds } from "@engenho/sdk/internal";
 import { type Command, exactly, type Options, type Terminal, UsageError } from "../command.ts";
 import { openReader, withLockAdvice } from "../open-reader.ts";
 import { openFor, warnOfDrift } from "../open-store.ts";
@@ -37,7 +38,8 @@ export const snapshot: Command = {
     if (file !== "-") checkNewFile(file);
     else if (process.stdout.isTTY)
       throw new UsageError("a snapshot is binary: redirect standard output, or name a file");
-    const { bytes, entries } = await readSnapshot(address, terminal);
+    const { entries, skippedKinds = [], ...source } = await readSnapshot(address, terminal);
+    const bytes = withSkippedKinds(source.bytes, skippedKinds);
     if (file === "-") {
       await writeToStdout(bytes);
     } else {
@@ -62,7 +64,10 @@ export const restore: Command = {
     const bytes = await readInput(file);
     // Decode before opening the store, so that a wrong file creates no directory.
     const entries = await at(file, () => decodeSnapshot(bytes));
-    await fill(address, { bytes, entries }, options, terminal);
+    const skippedKinds = await at(file, () => skippedKindsOf(bytes));
+    // A backend of another author gets a snapshot without the record of skipped kinds.
+    const plain = skippedKinds.length === 0 ? bytes : encodeSnapshot(entries);
+    await fill(address, { bytes: plain, entries, skippedKinds }, options, terminal);
   },
 };
 

@@ -1,6 +1,6 @@
 /** Prints what a restore would do, for `--dry-run`. */
 
-import { formatReference, referenceKey, type StoreBackend } from "@engenho/sdk";
+import { encodeSnapshot, formatReference, referenceKey, type StoreBackend } from "@engenho/sdk";
 import type { Terminal } from "../command.ts";
 import { type Difference, differences, summaryOf } from "../differences.ts";
 import { visible } from "../visible.ts";
@@ -12,12 +12,13 @@ const actions: Readonly<Record<Difference["type"], string>> = {
   removed: "delete",
 };
 
+/** @throws BackendError, after the list, if the store would refuse the restore. */
 export async function previewRestore(
   store: StoreBackend,
   source: RestoreSource,
   terminal: Terminal,
 ): Promise<void> {
-  const { current, wanted, kept } = await planRestore(store, source);
+  const { current, wanted, kept, carriedOver } = await planRestore(store, source);
   const keptKeys = new Set(kept.map(({ ref }) => referenceKey(ref)));
   const changes = differences(current.entries, wanted, { exact: current.isExact }).filter(
     ({ ref }) => !keptKeys.has(referenceKey(ref)),
@@ -28,6 +29,9 @@ export async function previewRestore(
     terminal.print(visible(`keep   ${formatReference(ref)}: ${reason}`));
   for (const problem of current.unreadable)
     terminal.log(visible(`warning: this list is incomplete: ${problem}`));
+  const snapshot = encodeSnapshot([...source.entries, ...carriedOver]);
+  for (const warning of (await store.validateRestore?.(snapshot)) ?? [])
+    terminal.log(visible(`warning: ${warning}`));
   const count = (type: Difference["type"]): number =>
     changes.filter((change) => change.type === type).length;
   terminal.log(

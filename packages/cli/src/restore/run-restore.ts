@@ -32,10 +32,13 @@ export async function runRestore(
   const snapshot = carriedOver.length === 0 ? bytes : encodeSnapshot([...entries, ...carriedOver]);
   const onKept = (ref: ResourceRef, reason: string): void =>
     terminal.log(visible(`kept ${formatReference(ref)}: ${reason}`));
+  const onWarning = (warning: string): void => terminal.log(visible(`warning: ${warning}`));
 
   const activity = `writing ${counted(entries.length, "resource")} to ${address}`;
   await withProgress(terminal, activity, () =>
-    finishDespiteSignal(store, address, terminal, () => store.restore(snapshot, { onKept })),
+    finishDespiteSignal(store, address, terminal, () =>
+      store.restore(snapshot, { onKept, onWarning }),
+    ),
   );
   // The store has reported the resources that it kept by itself.
   const carriedRefs = new Set(carriedOver.map(({ ref }) => ref));

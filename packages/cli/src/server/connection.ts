@@ -4,6 +4,7 @@ import type { IncomingMessage } from "node:http";
 import { Readable } from "node:stream";
 import type { KubeApi } from "@engenho/kube-face";
 import { BackendError } from "@engenho/sdk";
+import { clientTlsOptions, warnOfIgnoredProxy, withoutUndefined } from "@engenho/sdk/internal";
 import { credentialsFor } from "./credentials.ts";
 
 /** A server that sends nothing for this long is treated as gone. Idle watches send bookmarks more often. */
@@ -32,8 +33,9 @@ export async function connectToServer(
   const { request: send } =
     url.protocol === "https:" ? await import("node:https") : await import("node:http");
   const authorization = token === undefined ? {} : { authorization: `Bearer ${token}` };
-  // The kubeconfig of `engenho serve` holds the server's own certificate, which need not be a root.
-  const trust = ca === undefined ? {} : { ca, allowPartialTrustChain: true };
+  const trust =
+    url.protocol === "https:" ? clientTlsOptions(url.hostname, withoutUndefined({ ca })) : {};
+  warnOfIgnoredProxy(environment, url);
 
   return async (path, { method = "GET", headers, body } = {}) => {
     const options = { ...trust, method, headers: { ...headers, ...authorization } };

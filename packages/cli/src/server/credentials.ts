@@ -7,7 +7,7 @@ import { BackendError, readYaml, writeJson } from "@engenho/sdk";
 import { readText } from "../read-input.ts";
 
 export interface Credentials {
-  /** The certificate to trust, in PEM. Default: the authorities that Node trusts. */
+  /** The certificate to trust, in PEM. Default: the authorities of Node and the system. */
   readonly ca?: string | undefined;
   readonly token?: string | undefined;
 }
