@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
 import { runCommand } from "../run-command.ts";
+import { newestNode, newestVersion } from "./newest-node.ts";
 import { oldestNode } from "./oldest-node.ts";
 import { readmeBackend } from "./readme-backend.ts";
 import { commandPart, quickMode } from "./suite-part.ts";
@@ -14,6 +15,7 @@ const modules = join(import.meta.dirname, "../../node_modules");
 const versions = [
   { version: "v22.19.0", node: oldestNode, part: quickMode },
   { version: process.version, node: process.execPath, part: commandPart },
+  { version: `v${newestVersion}`, node: newestNode, part: quickMode },
 ];
 let project: string;
 

@@ -18,11 +18,13 @@ const longest: Readonly<Record<string, readonly string[]>> = {
     "test/system-faults.test.ts",
   ],
   "packages/backend-kube": [
+    "test/aggregated.test.ts",
     "test/conformance.test.ts",
     "test/definitions.test.ts",
     "test/faults.test.ts",
     "test/manifests.test.ts",
     "test/others.test.ts",
+    "test/restore-checks.test.ts",
     "test/restores.test.ts",
     "test/shared-cluster.test.ts",
   ],
@@ -101,6 +103,7 @@ const longest: Readonly<Record<string, readonly string[]>> = {
     "readme.test.ts",
     "release.test.ts",
     "released-programs.test.ts",
+    "tls.test.ts",
   ],
 };
 
