@@ -6,6 +6,7 @@ export {
   type ControlPlane,
   type ControlPlaneOptions,
   startControlPlane,
+  startControlPlaneOn,
 } from "./kubernetes/control-plane.ts";
 export { startControllers } from "./kubernetes/controllers.ts";
 export { emulateNewerNomad, type NewerNomad, type PurgeEvent } from "./nomad/newer-nomad.ts";
@@ -14,6 +15,8 @@ export { nomadRequest, type NomadRequest } from "./nomad/nomad-request.ts";
 export { type Nomad, type NomadOptions, startNomad } from "./nomad/start-nomad.ts";
 export { freePorts } from "./run/free-ports.ts";
 export { type Network, networkProblem } from "./run/network.ts";
+export type { ServerProcess } from "./run/server-process.ts";
+export { openWorkspace, type Workspace } from "./run/workspace.ts";
 export { ManualClock, settled } from "./manual-clock.ts";
 export { etcd, newestEtcd, oldestEtcd, oldestEtcd36 } from "./servers/etcd.ts";
 export { helm, kubeApiserver, kubeControllerManager, kubectl } from "./servers/kubernetes.ts";
@@ -21,6 +24,7 @@ export { nomad } from "./servers/nomad.ts";
 export { type FoundServer, findServer, ServerMissingError } from "./servers/find-server.ts";
 export type { ServerKind } from "./servers/server-kind.ts";
 export { serverForTests } from "./servers/server-for-tests.ts";
+export { storageTestsForTests } from "./servers/storage-tests.ts";
 export { kubernetesYaml } from "./servers/yaml-reader.ts";
 export { startSystemd, type SystemdMachine, systemdProblem } from "./systemd/start-systemd.ts";
 export { valkey } from "./servers/valkey.ts";

@@ -53,6 +53,31 @@ const guestToken = "guest-token";
  */
 export async function startControlPlane(options: ControlPlaneOptions): Promise<ControlPlane> {
   const etcd = await startEtcd({ server: options.etcd });
+  try {
+    const plane = await startControlPlaneOn(
+      [`--etcd-servers=${etcd.endpoints.join(",")}`],
+      options,
+    );
+    const close = async (): Promise<void> => {
+      await plane.close();
+      await etcd.close();
+    };
+    return { ...plane, etcd, close, [Symbol.asyncDispose]: close };
+  } catch (error) {
+    await etcd.close();
+    throw error;
+  }
+}
+
+/**
+ * Like {@link startControlPlane}, on storage that the caller runs.
+ *
+ * @param storageFlags `--etcd-servers`, and any further flags of kube-apiserver.
+ */
+export async function startControlPlaneOn(
+  storageFlags: readonly string[],
+  options: Omit<ControlPlaneOptions, "etcd">,
+): Promise<Omit<ControlPlane, "etcd">> {
   const workspace = await openWorkspace();
   let controllers: AsyncDisposable | undefined;
   const close = async (): Promise<void> => {
@@ -60,10 +85,9 @@ export async function startControlPlane(options: ControlPlaneOptions): Promise<C
     controllers = undefined;
     await running?.[Symbol.asyncDispose]();
     await workspace.close();
-    await etcd.close();
   };
   try {
-    const plane = await startIn(workspace, { ...options, cluster: etcd, close });
+    const plane = await startIn(workspace, options.server, storageFlags, close);
     if (options.controllers !== undefined) {
       // The token controller runs only if it has this key.
       const key = `--service-account-private-key-file=${join(workspace.directory, "accounts.key")}`;
@@ -79,12 +103,10 @@ export async function startControlPlane(options: ControlPlaneOptions): Promise<C
 
 async function startIn(
   workspace: Workspace,
-  {
-    server,
-    cluster,
-    close,
-  }: ControlPlaneOptions & { readonly cluster: EtcdCluster; readonly close: () => Promise<void> },
-): Promise<ControlPlane> {
+  server: FoundServer,
+  storageFlags: readonly string[],
+  close: () => Promise<void>,
+): Promise<Omit<ControlPlane, "etcd">> {
   const { directory } = workspace;
   const [port = 0] = await freePorts(1);
   const endpoint = `https://127.0.0.1:${port}`;
@@ -94,7 +116,7 @@ async function startIn(
   const users = [`${token},admin,admin,"system:masters"`, `${guestToken},guest,guest`];
   await writeFile(file("tokens.csv"), `${users.join("\n")}\n`);
   const flags = [
-    `--etcd-servers=${cluster.endpoints.join(",")}`,
+    ...storageFlags,
     "--bind-address=127.0.0.1",
     `--secure-port=${port}`,
     `--cert-dir=${directory}`,
@@ -134,7 +156,6 @@ async function startIn(
     token,
     guestToken,
     kubeconfig,
-    etcd: cluster,
     start,
     async kill(signal = "SIGKILL") {
       process?.signal(signal);

@@ -69,7 +69,7 @@ export async function pythonClientForTests(version: string): Promise<string | un
 }
 
 /** The directory gets its final name only when it is complete, so an interrupted build leaves no broken entry. */
-async function cached(
+export async function cached(
   name: string,
   fill: (directory: string) => Promise<unknown>,
 ): Promise<string | undefined> {
