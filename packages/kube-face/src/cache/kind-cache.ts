@@ -7,6 +7,7 @@ import {
   type StoreBackend,
   type WatchEvent,
 } from "@engenho/sdk";
+import { fromV1beta1 } from "../kinds/v1beta1-definition.ts";
 import { isObject, isSame, type JsonObject, parseJson, pick } from "../values/json.ts";
 import { objectAt, textAt } from "../values/read.ts";
 import {
@@ -20,6 +21,7 @@ import {
 import { ChangeLog } from "./change-log.ts";
 import { KindFeed } from "./kind-feed.ts";
 import { LivePoller } from "./live-poller.ts";
+import { UnreadableEntries } from "./unreadable-entries.ts";
 
 /** How long a write waits for its watch event. After that the response is still correct, but reads may lag. */
 const eventMs = 5_000;
@@ -43,6 +45,7 @@ interface SortedState {
 }
 
 export class KindCache {
+  readonly unreadable: UnreadableEntries = new UnreadableEntries();
   readonly #objects = new Map<string, CachedObject>();
   /** Undefined until the kind is loaded. */
   #log: ChangeLog | undefined;
@@ -209,6 +212,7 @@ export class KindCache {
   }
 
   async #read(event: WatchEvent): Promise<void> {
+    this.unreadable.note(event);
     if (event.type === "reset") {
       this.#replay = new Map(this.#bootstrap);
       return;
@@ -247,8 +251,9 @@ export class KindCache {
   #parse(resource: Resource): CachedObject | undefined {
     const { ref, revision, body, format } = resource;
     if (format !== "json") return undefined;
-    const stored = parseJson(decoder.decode(body));
-    if (!isObject(stored)) return undefined;
+    const parsed = parseJson(decoder.decode(body));
+    if (!isObject(parsed)) return undefined;
+    const stored = fromV1beta1(parsed);
     this.#sizes.set(stored, body.length);
     const namespace = this.#kind.isNamespaced ? (ref.namespace ?? "default") : undefined;
     return {

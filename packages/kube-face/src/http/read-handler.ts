@@ -7,7 +7,7 @@ import { definitionKind } from "../resources/object-store.ts";
 import { readObject } from "../resources/read-object.ts";
 import { scaleOf } from "../resources/scale.ts";
 import { shownObject } from "../resources/shown-object.ts";
-import { notFound } from "./api-error.ts";
+import { ApiError, notFound } from "./api-error.ts";
 import {
   type ApiContext,
   type ApiRequest,
@@ -37,7 +37,9 @@ export async function handleRead(
   await awaitVersion(cache, requestedVersion(query));
   const rendering = renderingOf(kind, request);
   const warnings = isBuiltIn(kind, "Endpoints") ? [endpointsWarning] : [];
+  const unreadable = cache.unreadable.describe(kind.plural, namespace, name);
   if (name === undefined) {
+    if (unreadable !== undefined) warnings.push(`[unsupported_format] ${unreadable}`);
     const { objects, metadata } = await listObjects(cache, target, query);
     const items = objects.map((object) => shownObject(kind, object));
     warnings.push(...(await damageWarnings(store, kind, namespace)));
@@ -48,6 +50,8 @@ export async function handleRead(
   const isApply = request.header("kubectl-command") === "kubectl apply";
   if (isApply && (await damageOf(store, kind, key)) !== undefined) throw notFound(kind, name);
   const found = await readObject(store, kind, key);
+  if (found === undefined && unreadable !== undefined)
+    throw new ApiError(406, "NotAcceptable", unreadable);
   if (found === undefined) throw notFound(kind, name);
   const object = shownObject(kind, found);
   const body = subresource === "scale" ? scaleOf(kind, object) : object;

@@ -1,6 +1,7 @@
 /** The kinds that are not built in: those of a stored CustomResourceDefinition, and those that a backend reports. */
 
 import type { ApiResource } from "@engenho/sdk";
+import { isEtcdRecordKind } from "@engenho/sdk/internal";
 import { isObject, type JsonObject } from "../values/json.ts";
 import { at, listAt, objectAt, textAt } from "../values/read.ts";
 import { isEstablished, nameConflictOf } from "./established.ts";
@@ -22,6 +23,8 @@ export function declaredKinds(definition: JsonObject): readonly Kind[] {
   const plural = textAt(definition, "spec", "names", "plural");
   const kind = textAt(definition, "spec", "names", "kind");
   if (group === undefined || plural === undefined || kind === undefined) return [];
+  // A definition must not expose the etcd face's records, or take them along when it is deleted.
+  if (isEtcdRecordKind(`${kind}.${group}`)) return [];
   const spec = objectAt(definition, "spec");
   const hasConflict = nameConflictOf(definition) !== undefined;
   const accepted = hasConflict ? at(definition, "status", "acceptedNames") : spec["names"];
