@@ -302,6 +302,15 @@ importers:
         specifier: workspace:^
         version: link:../../packages/testbed
 
+  examples/real-kubernetes:
+    dependencies:
+      '@engenho/cli':
+        specifier: workspace:^
+        version: link:../../packages/cli
+      '@engenho/etcd-face':
+        specifier: workspace:^
+        version: link:../../packages/etcd-face
+
   examples/redis:
     dependencies:
       ioredis:
@@ -428,6 +437,9 @@ importers:
       '@engenho/conformance':
         specifier: workspace:^
         version: link:../conformance
+      '@engenho/etcd-face':
+        specifier: workspace:^
+        version: link:../etcd-face
       '@engenho/faces':
         specifier: workspace:^
         version: link:../faces
@@ -493,6 +505,31 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.9.1)(@types/node@24.19.2)(vite@8.3.8(@types/node@24.19.2)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
+
+  packages/etcd-face:
+    dependencies:
+      '@engenho/sdk':
+        specifier: workspace:^
+        version: link:../sdk
+    devDependencies:
+      '@engenho/backend-fs':
+        specifier: workspace:^
+        version: link:../backend-fs
+      '@engenho/backend-raft':
+        specifier: workspace:^
+        version: link:../backend-raft
+      '@engenho/faces':
+        specifier: workspace:^
+        version: link:../faces
+      '@engenho/kube-face':
+        specifier: workspace:^
+        version: link:../kube-face
+      '@engenho/testbed':
+        specifier: workspace:^
+        version: link:../testbed
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
 
   packages/faces:
     dependencies:
@@ -604,6 +641,9 @@ importers:
       '@engenho/conformance':
         specifier: workspace:^
         version: link:../packages/conformance
+      '@engenho/etcd-face':
+        specifier: workspace:^
+        version: link:../packages/etcd-face
       '@engenho/kube-face':
         specifier: workspace:^
         version: link:../packages/kube-face

@@ -68,6 +68,13 @@ const projects: readonly TestProjectInlineConfiguration[] = [
   }),
   // Real servers and many runs of kubectl.
   project("packages/kube-face", { env: unsynced, hookTimeout: 240_000, isolate: false }),
+  // Compared with a real etcd.
+  project("packages/etcd-face", {
+    env: unsynced,
+    setupFiles,
+    hookTimeout: 240_000,
+    isolate: false,
+  }),
   // The mixes include a real etcd.
   project("packages/faces", { env: unsynced, hookTimeout: 240_000 }),
   // A real systemd, shared by the stores of each file.

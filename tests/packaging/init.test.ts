@@ -30,7 +30,15 @@ beforeAll(async () => {
   made = join(project, "my-backend");
   environment = await newcomersEnvironment();
   await writeFile(join(project, "package.json"), '{ "private": true, "type": "module" }');
-  const wanted = new Set(["sdk", "conformance", "cli", "backend-fs", "faces", "kube-face"]);
+  const wanted = new Set([
+    "sdk",
+    "conformance",
+    "cli",
+    "backend-fs",
+    "faces",
+    "kube-face",
+    "etcd-face",
+  ]);
   const tarballs = inject("packedPackages")
     .filter(({ name }) => wanted.has(name.slice("@engenho/".length)))
     .map(({ tarball }) => tarball);

@@ -15,6 +15,8 @@ import {
   systemdProblem,
   type ControlPlane,
   kubeApiserver,
+  kubeControllerManager,
+  kubectl,
   startControlPlane,
 } from "@engenho/testbed";
 import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
@@ -42,6 +44,12 @@ const exampleRoot = 'root: "/"';
 const noSystemd = await systemdProblem();
 if (noSystemd !== undefined && process.env["CI"] === "true") throw new Error(noSystemd);
 const apiserver = await serverForTests(kubeApiserver);
+/** The example of real Kubernetes looks for these on PATH. */
+const kubernetesPrograms = [
+  apiserver,
+  await serverForTests(kubeControllerManager),
+  await serverForTests(kubectl),
+];
 
 let machine: SystemdMachine | undefined;
 let cluster: EtcdCluster | undefined;
@@ -60,6 +68,8 @@ beforeAll(async () => {
   cluster = await startEtcd({ server });
   [peerPort] = await freePorts(1);
   environment["PATH"] += `${delimiter}${dirname(server.path)}`;
+  for (const program of kubernetesPrograms)
+    if (program !== undefined) environment["PATH"] += `${delimiter}${dirname(program.path)}`;
   if (apiserver === undefined) return;
   plane = await startControlPlane({ server: apiserver, etcd: server });
   environment["KUBECONFIG"] = plane.kubeconfig;

@@ -61,7 +61,9 @@ const longest: Readonly<Record<string, readonly string[]>> = {
     "test/steps.test.ts",
   ],
   "packages/cli": [
+    "test/kubernetes-storage.test.ts",
     "test/real-cluster.test.ts",
+    "test/real-kubernetes.test.ts",
     "test/removed-settings.test.ts",
     "test/running-pods.test.ts",
     "test/units.test.ts",

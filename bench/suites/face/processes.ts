@@ -16,20 +16,11 @@ import {
   startControlPlane,
 } from "@engenho/testbed";
 import type { BenchCase, Contestant } from "../../src/bench-case.ts";
+import { buildCommand, command } from "./built-command.ts";
 
 const server = await serverForTests(kubeApiserver);
 const storage = await serverForTests(etcd);
 const run = promisify(execFile);
-const root = join(import.meta.dirname, "../../..");
-const command = join(root, "packages/cli/dist/bin.js");
-
-let built: Promise<unknown> | undefined;
-
-/** Users run compiled JavaScript. Running the sources would also measure the stripping of their types. */
-function build(): Promise<unknown> {
-  built ??= run(join(root, "node_modules/.bin/tsc"), ["-b", "packages/cli"], { cwd: root });
-  return built;
-}
 
 interface Usage {
   readonly cpuSeconds: number;
@@ -55,7 +46,7 @@ function usageOf(processDirectories: readonly string[]): Usage {
 }
 
 async function startFace(): Promise<Usage> {
-  await build();
+  await buildCommand();
   const directory = await mkdtemp(join(tmpdir(), "engenho-bench-"));
   const [port] = await freePorts(1);
   const args = [command, "serve", "memory:", "--port", String(port)];
@@ -136,7 +127,7 @@ function applier(name: string, argsFor: (file: string) => readonly string[]): Co
   return {
     name,
     async open(operations) {
-      await build();
+      await buildCommand();
       const directory = await mkdtemp(join(tmpdir(), "engenho-bench-"));
       const file = join(directory, "all.yaml");
       const manifests = Array.from(

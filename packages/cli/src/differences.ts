@@ -12,6 +12,7 @@ import {
   type ResourceRef,
   type SnapshotEntry,
 } from "@engenho/sdk";
+import { isEtcdRecordKind } from "@engenho/sdk/internal";
 
 export interface Difference {
   /** `removed` is only in the first snapshot, and `added` only in the second. */
@@ -32,7 +33,7 @@ const generatedFields = new Set([
 
 const maxFieldsShown = 8;
 
-/** Returns the differences in snapshot order. Generated fields and formatting count only with `exact`. */
+/** Returns the differences in snapshot order. Generated fields, formatting and the etcd face's records count only with `exact`. */
 export function differences(
   from: readonly SnapshotEntry[],
   to: readonly SnapshotEntry[],
@@ -54,7 +55,9 @@ export function differences(
     }
   }
   for (const { ref } of unmatched.values()) found.push({ type: "removed", ref, fields: [] });
-  return found.sort((a, b) => compareReferences(a.ref, b.ref));
+  return found
+    .filter(({ ref }) => exact || !isEtcdRecordKind(ref.kind))
+    .sort((a, b) => compareReferences(a.ref, b.ref));
 }
 
 /** `Deployment shop/web: spec.replicas` */

@@ -33,7 +33,7 @@ type Tls = NonNullable<KubeFaceOptions["tls"]>;
 /** The default port of `kubectl proxy`. */
 export const defaultPort: number = 8001;
 
-const loopbackHosts = ["127.0.0.1", "::1", "localhost"];
+export const loopbackHosts: readonly string[] = ["127.0.0.1", "::1", "localhost"];
 
 export function isPort(text: string): boolean {
   return /^\d+$/.test(text) && Number(text) <= 65_535;
@@ -95,7 +95,7 @@ function certificateHosts(host: string | undefined): readonly string[] {
 }
 
 /** OpenSSL's own errors name neither the setting nor the file. */
-async function readTls(certFile: string, keyFile: string): Promise<Tls> {
+export async function readTls(certFile: string, keyFile: string): Promise<Tls> {
   const cert = await readCertificate("tls-cert", certFile);
   const key = await readText(keyFile);
   if (new X509Certificate(cert).checkPrivateKey(parseKey(keyFile, key))) return { cert, key };

@@ -121,7 +121,7 @@ test.each([
   ["3: protocol must be one of", plain.replace("kubernetes", "k8s")],
   ["4: prot is unknown", plain.replace("port", "prot")],
   ["4: port must be a number", plain.replace("0", "80000")],
-  ["4: port applies only to kubernetes faces", plain.replace("kubernetes", "nomad")],
+  ["4: port applies only to kubernetes and etcd faces", plain.replace("kubernetes", "nomad")],
   ["4: tls-cert and tls-key must be given together", `${plain}    tls-cert: cert.pem\n`],
   ["5: .*quote a value that ends in a colon", plain.replace("./data", "memory:")],
   ["5: store is ambiguous", plain.replace("./data", "memory")],

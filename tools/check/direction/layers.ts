@@ -171,6 +171,28 @@ export const layers: readonly Layer[] = [
     node: true,
   },
   {
+    name: "etcd-face",
+    files: /^packages\/etcd-face\/src\//,
+    uses: [],
+    packages: [SDK],
+    node: true,
+  },
+  {
+    // These tests run the face on real backends, and move stores to and from the simulated API.
+    name: "etcd-face tests",
+    files: /^packages\/etcd-face\//,
+    uses: ["etcd-face"],
+    packages: [
+      SDK,
+      TESTBED,
+      "@engenho/backend-fs",
+      "@engenho/backend-raft",
+      "@engenho/faces",
+      "@engenho/kube-face",
+    ],
+    node: true,
+  },
+  {
     name: "faces",
     files: /^packages\/faces\/src\//,
     uses: [],
@@ -205,6 +227,7 @@ export const layers: readonly Layer[] = [
       "@engenho/backend-raft",
       "@engenho/backend-systemd",
       CONFORMANCE,
+      "@engenho/etcd-face",
       "@engenho/faces",
       "@engenho/kube-face",
     ],
@@ -214,7 +237,7 @@ export const layers: readonly Layer[] = [
     name: "cli tests",
     files: /^packages\/cli\//,
     uses: ["cli"],
-    packages: [SDK, TESTBED, "@engenho/backend-raft"],
+    packages: [SDK, TESTBED, "@engenho/backend-raft", "@engenho/etcd-face", "@engenho/kube-face"],
     node: true,
   },
 ];

@@ -5,6 +5,12 @@ import { dirname, isAbsolute, join } from "node:path";
 import { type FaceDeclaration, faces } from "@engenho/faces";
 import { BackendError, type StoreLocation } from "@engenho/sdk";
 import { hasScheme, type PluginRegistry } from "@engenho/sdk/plugins";
+import {
+  defaultEtcdPort,
+  etcdOnlyKeys,
+  type EtcdSettings,
+  isEtcdSetting,
+} from "../etcd/etcd-settings.ts";
 import { defaultPort, isPort, type Listener, listenerKeys, listenerSwitches } from "../listener.ts";
 import { otherKindsOf } from "../other-kinds.ts";
 import { pluginsOf, type PluginSources } from "../plugins.ts";
@@ -25,8 +31,10 @@ export interface FacePlan {
   readonly declaration: FaceDeclaration;
   readonly store: Placed<StorePlan>;
   readonly manifests: readonly Placed<string>[];
-  /** Only a Kubernetes face listens. */
+  /** Set for the protocol `kubernetes`. */
   readonly listener: Placed<Listener> | undefined;
+  /** Set for the protocol `etcd`. No other face listens. */
+  readonly etcd: Placed<EtcdSettings> | undefined;
 }
 
 interface RoutePlan {
@@ -46,6 +54,8 @@ interface StorePlan {
 
 const declarers = {
   kubernetes: faces.kubernetes,
+  // The store behind etcd's protocol holds Kubernetes objects too.
+  etcd: faces.kubernetes,
   nomad: faces.nomad,
   systemd: faces.systemd,
   "pure-raft": faces.pureRaft,
@@ -99,7 +109,7 @@ class FaceReader {
   readonly #stores = new StoreTable();
   /** The face of each name. */
   readonly #owners = new Map<string, Setting>();
-  #nextPort = defaultPort;
+  readonly #nextPorts = { kubernetes: defaultPort, etcd: defaultEtcdPort };
 
   constructor(base: string, plugins: PluginRegistry) {
     this.#base = base;
@@ -109,24 +119,47 @@ class FaceReader {
   async read(face: Setting): Promise<FacePlan> {
     const { name, protocol, store, manifests, ...listening } = face.fields(
       ["name", "protocol", "store"],
-      ["manifests", ...listenerKeys, ...listenerSwitches],
+      ["manifests", ...listenerKeys, ...listenerSwitches, ...etcdOnlyKeys],
     );
     if (!/^[\p{L}\p{N}_-]+$/u.test(name.text()))
       throw name.error("may contain only letters, digits, _ and -");
     this.#reserve(name.text(), name, face);
-    const declaration = declarers[protocol.oneOf(protocols)](name.text());
-    const listens = declaration.kind.protocol === "kubernetes";
-    const [given] = Object.values(listening);
-    if (!listens && given !== undefined) throw given.error("applies only to kubernetes faces");
+    const served = protocol.oneOf(protocols);
+    for (const [key, setting] of Object.entries(listening)) {
+      const owners = protocolsWith(key);
+      if (!owners.includes(served))
+        throw setting.error(`applies only to ${owners.join(" and ")} faces`);
+    }
+    const { place } = Object.values(listening)[0] ?? face;
     return {
-      declaration,
+      declaration: declarers[served](name.text()),
       store: { place: store.place, value: await this.#store(store, face) },
       manifests:
         manifests?.items().map((one) => ({ place: one.place, value: this.#path(one) })) ?? [],
-      listener: listens
-        ? { place: (given ?? face).place, value: this.#listener(listening) }
-        : undefined,
+      listener: served === "kubernetes" ? { place, value: this.#listener(listening) } : undefined,
+      etcd: served === "etcd" ? { place, value: this.#etcdSettings(listening) } : undefined,
     };
+  }
+
+  #etcdSettings(settings: Partial<Record<keyof EtcdSettings, Setting>>): EtcdSettings {
+    const { port, host, "etcd-prefix": prefix, "log-requests": logRequests, ...files } = settings;
+    const paths = Object.entries(files).map(([key, file]) => [key, this.#path(file)] as const);
+    return {
+      ...Object.fromEntries(paths),
+      port: this.#port("etcd", port),
+      host: host?.text(),
+      "etcd-prefix": prefix?.text(),
+      "log-requests": logRequests?.boolean(),
+    };
+  }
+
+  /** A face without a port gets the one after the last face of its protocol. */
+  #port(protocol: "kubernetes" | "etcd", port: Setting | undefined): string {
+    if (port !== undefined && !isPort(port.text()))
+      throw port.error("must be a number from 0 to 65535");
+    const number = Number(port?.text() ?? this.#nextPorts[protocol]);
+    if (number > 0) this.#nextPorts[protocol] = number + 1;
+    return `${number}`;
   }
 
   #listener(settings: Partial<Record<keyof Listener, Setting>>): Listener {
@@ -139,14 +172,10 @@ class FaceReader {
       "event-ttl": eventTtl,
       ...files
     } = settings;
-    if (port !== undefined && !isPort(port.text()))
-      throw port.error("must be a number from 0 to 65535");
-    const number = Number(port?.text() ?? this.#nextPort);
-    if (number > 0) this.#nextPort = number + 1;
     const paths = Object.entries(files).map(([key, file]) => [key, this.#path(file)] as const);
     return {
       ...Object.fromEntries(paths),
-      port: `${number}`,
+      port: this.#port("kubernetes", port),
       host: host?.text(),
       secure: secure?.boolean(),
       "require-namespaces": requireNamespaces?.boolean(),
@@ -210,6 +239,12 @@ class FaceReader {
     if (owner !== face) throw setting.error(`is already used by the face at ${owner.place}`);
     this.#owners.set(key, face);
   }
+}
+
+/** The protocols whose faces have a setting for their listener. */
+function protocolsWith(key: string): readonly string[] {
+  if ((etcdOnlyKeys as readonly string[]).includes(key)) return ["etcd"];
+  return isEtcdSetting(key) ? ["kubernetes", "etcd"] : ["kubernetes"];
 }
 
 /** Rejects items such as `jobs` or `team-*`. They would match nothing, and resources would silently go to another store. */

@@ -1,6 +1,6 @@
 /** `engenho get`: shows the resources in a store, as kubectl does. */
 
-import { readJson, writeJson, writeYaml } from "@engenho/sdk";
+import { BackendError, readJson, writeJson, writeYaml } from "@engenho/sdk";
 import { connect } from "../client.ts";
 import { addressOf, type Command, storeOption, textOption } from "../command.ts";
 import { nameOf } from "../kinds/kind.ts";
@@ -22,12 +22,19 @@ export const get: Command = {
   async run(values, options, terminal) {
     const format = textOption(options, "output");
     await using client = await connect(terminal, addressOf(options, terminal), "read");
-    const selected = selectObjects(values, options, await client.kinds());
+    const unreadable: string[] = [];
+    const onUnreadable = (reason: string): void => void unreadable.push(reason);
+    const selected = selectObjects(values, options, await client.kinds()).map(
+      ({ kind, query }) => ({ kind, query: { ...query, onUnreadable } }),
+    );
     const lines =
       format === "yaml" || format === "json" || format === "hcl"
         ? [await documentOf(selected, format)]
         : await tablesOf(selected, format);
     for (const line of lines) terminal.print(line);
+    const lastReason = unreadable.pop();
+    for (const reason of unreadable) terminal.log(visible(reason));
+    if (lastReason !== undefined) throw new BackendError("unsupported_format", lastReason);
     if (lines.length > 0) return;
     const namespace = textOption(options, "namespace") ?? client.defaultNamespace;
     terminal.log(

@@ -1,6 +1,7 @@
 /** `engenho serve`: serves a store to kubectl, or starts the faces of a cluster file. */
 
 import { dirname, resolve } from "node:path";
+import type { EtcdFace } from "@engenho/etcd-face";
 import {
   createKubeFace,
   type KubeApiOptions,
@@ -25,6 +26,8 @@ import {
   UsageError,
 } from "../command.ts";
 import { controllerHint, storedWorkloadKind } from "../controller-hint.ts";
+import { etcdOptions, etcdSettingsOf } from "../etcd/etcd-settings.ts";
+import { announceEtcdFace, prepareEtcdFace } from "../etcd/serve-etcd.ts";
 import { fileOptions, readFileOptions } from "../file-options.ts";
 import { manifestsFor } from "../found-units.ts";
 import { checkKubeconfigPath, kubeconfigCommands, KubeconfigFiles } from "../kubeconfig-file.ts";
@@ -37,22 +40,24 @@ import { shellWord } from "../shell-word.ts";
 import { counted } from "../table-text.ts";
 import { visible } from "../visible.ts";
 
+type Server = KubeFace | EtcdFace;
+
 /** A store to serve. Its files have already been read, so a mistake in one of them opens no store. */
 interface Service {
   readonly name: string;
   readonly manifests: readonly ReadManifest[];
   /** How to turn on TLS and a token, for the start-up message. */
   readonly secureSetting: string;
-  /** Undefined for a face that does not listen. */
+  /** Undefined for a face that does not serve the simulated API. */
   readonly faceOptions: KubeFaceOptions | undefined;
   readonly listener: Listener;
   readonly open: () => Promise<StoreBackend>;
-  readonly listen: (store: StoreBackend, options: KubeApiOptions) => Promise<KubeFace | undefined>;
+  readonly listen: (store: StoreBackend, options: KubeApiOptions) => Promise<Server | undefined>;
 }
 
 interface Started extends Service {
   readonly store: StoreBackend;
-  readonly server: KubeFace | undefined;
+  readonly server: Server | undefined;
   /** The number of manifests that the store rejected. */
   readonly rejected: number;
   readonly notRunning: number;
@@ -93,6 +98,7 @@ export const serve: Command = {
       help: "delete Events this long after their last update, as in 1h; default: keep them",
     },
     "log-requests": { type: "boolean", help: "write a line for each request to standard error" },
+    ...etcdOptions,
   },
   async run(values, options, terminal) {
     const [address = ""] = exactly(values, "one ADDRESS");
@@ -116,7 +122,9 @@ async function addressService(
     ...Object.fromEntries(listenerKeys.map((key) => [key, textOption(options, key)])),
     ...Object.fromEntries(listenerSwitches.map((key) => [key, options[key] === true])),
   };
-  const faceOptions = await checkedFaceOptions(listener);
+  const etcd = etcdSettingsOf(options);
+  const listenAsEtcd = etcd && (await prepareEtcdFace(etcd));
+  const faceOptions = etcd ? undefined : await checkedFaceOptions(listener);
   const manifests = await readFileOptions(options, terminal);
   if (manifests.length === 0) await checkForPlainManifests(address, terminal);
   return {
@@ -126,7 +134,7 @@ async function addressService(
     faceOptions,
     listener,
     open: () => openFor(terminal, address, "create"),
-    listen: (store, more) => createKubeFace(store, { ...faceOptions, ...more }),
+    listen: listenAsEtcd ?? ((store, more) => createKubeFace(store, { ...faceOptions, ...more })),
   };
 }
 
@@ -153,8 +161,9 @@ async function checkForPlainManifests(address: string, terminal: Terminal): Prom
 }
 
 async function faceService(plan: FacePlan, terminal: Terminal): Promise<Service> {
-  const { declaration, listener } = plan;
-  const name = `${declaration.name} (${declaration.kind.protocol})`;
+  const { declaration, listener, etcd } = plan;
+  const name = `${declaration.name} (${etcd ? "etcd" : declaration.kind.protocol})`;
+  const listenAsEtcd = etcd && (await at(etcd.place, () => prepareEtcdFace(etcd.value)));
   const faceOptions =
     listener && (await at(listener.place, () => checkedFaceOptions(listener.value)));
   const manifests = await readFaceManifests(plan);
@@ -166,7 +175,9 @@ async function faceService(plan: FacePlan, terminal: Terminal): Promise<Service>
     listener: listener?.value ?? {},
     open: () => openFaceFor(terminal, plan, "create", manifests),
     listen: async (store, more) =>
-      listener && at(listener.place, () => createKubeFace(store, { ...faceOptions, ...more })),
+      etcd && listenAsEtcd
+        ? at<Server>(etcd.place, () => listenAsEtcd(store, more))
+        : listener && at(listener.place, () => createKubeFace(store, { ...faceOptions, ...more })),
   };
 }
 
@@ -228,6 +239,7 @@ async function announce(
   terminal: Terminal,
 ): Promise<void> {
   if (server === undefined) return;
+  if ("apiServerFlags" in server) return announceEtcdFace(name, server, terminal);
   const kubeconfig = await files
     .write(server.kubeconfig, listener.kubeconfig)
     .catch((error: unknown) => {

@@ -10,6 +10,8 @@ export interface Query {
   readonly allNamespaces?: boolean;
   readonly name?: string | undefined;
   readonly labels?: string | undefined;
+  /** Called with the reason if a list leaves out objects that are not stored as manifests. */
+  readonly onUnreadable?: (reason: string) => void;
 }
 
 export interface KindEvent {

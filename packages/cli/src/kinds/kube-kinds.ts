@@ -5,6 +5,7 @@ import type { ReadableStream } from "node:stream/web";
 import type { KubeReply } from "@engenho/kube-face";
 import { BackendError, type ManifestValue, readJson, writeJson } from "@engenho/sdk";
 import { UsageError } from "../command.ts";
+import type { Table } from "../table-text.ts";
 import type { Kind, KindEvent, Query } from "./kind.ts";
 import { type Api, checked, requestJson, requestStream } from "./requests.ts";
 
@@ -32,6 +33,9 @@ const asDiscovery = {
   headers: { accept: "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList" },
 };
 const asTable = { headers: { accept: "application/json;as=Table;v=v1;g=meta.k8s.io" } };
+
+/** Starts the warning about objects that the API cannot show. */
+const unreadableCode = "[unsupported_format] ";
 
 interface KindOptions {
   /** The namespace for queries and manifests that name none. */
@@ -74,6 +78,14 @@ function kubeKind(
     const search = new URLSearchParams({ ...parameters, ...(labels && { labelSelector: labels }) });
     return `/${group === "" ? "api" : "apis"}/${apiVersion}/${place}${found.resource}${end}?${search.toString()}`;
   };
+  const read = async (query: Query, request?: typeof asTable): Promise<string> => {
+    const path = pathOf(query);
+    const reply = checked(await api.send(path, request), path);
+    for (const warning of warningsOf(reply))
+      if (warning.startsWith(unreadableCode))
+        query.onUnreadable?.(warning.slice(unreadableCode.length));
+    return reply.text;
+  };
   return {
     group,
     apiVersion,
@@ -99,11 +111,10 @@ function kubeKind(
       if (before === undefined) return { result: "created", warnings };
       return { result: before === versionOf(reply) ? "unchanged" : "configured", warnings };
     },
-    table: (query) => requestJson(api, pathOf(query), asTable),
+    table: async (query) => JSON.parse(await read(query, asTable)) as Table,
     async text(query, format) {
       if (format === "hcl") throw new UsageError("--output hcl works only for jobs.nomad");
-      const path = pathOf(query);
-      return checked(await api.send(path), path).text;
+      return read(query);
     },
     async *watch({ name, ...query }, form, signal) {
       const path = pathOf(query, {

@@ -4,6 +4,7 @@ import type { Family } from "../family.ts";
 import { envelopeFamily } from "./envelope.ts";
 import { hclFamily } from "./hcl.ts";
 import { jsonFamily } from "./json.ts";
+import { protobufFamily } from "./protobuf.ts";
 import { referenceFamily } from "./reference.ts";
 import { sealedFamily } from "./sealed.ts";
 import { snapshotFamily } from "./snapshot.ts";
@@ -20,4 +21,5 @@ export const families: readonly Family[] = [
   hclFamily,
   referenceFamily,
   storeFamily,
+  protobufFamily,
 ] as readonly Family[];

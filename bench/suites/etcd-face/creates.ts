@@ -1,0 +1,56 @@
+/** ConfigMap creates through a real kube-apiserver, which stores JSON on both servers. */
+
+import { once } from "node:events";
+import { connect } from "node:http2";
+import { kubeApiserver, serverForTests, startControlPlaneOn } from "@engenho/testbed";
+import type { BenchCase, Contestant } from "../../src/bench-case.ts";
+import { configMap, face, inParallel, reference, type ServerKind } from "./servers.ts";
+
+const server = await serverForTests(kubeApiserver);
+
+function creating(kind: ServerKind, clients: number): Contestant {
+  return {
+    name: kind.name,
+    async open(operations) {
+      if (server === undefined) throw new Error("kube-apiserver is missing");
+      const storage = await kind.start();
+      const flags = [`--etcd-servers=${storage.url}`, "--storage-media-type=application/json"];
+      const plane = await startControlPlaneOn(flags, { server });
+      const session = connect(plane.endpoint, { ca: plane.ca });
+      const headers = {
+        ":method": "POST",
+        ":path": "/api/v1/namespaces/default/configmaps",
+        authorization: `Bearer ${plane.token}`,
+        "content-type": "application/json",
+      };
+      let created = 0;
+      const create = async (): Promise<void> => {
+        const stream = session.request(headers).end(configMap(`map-${created++}`));
+        const [response] = (await once(stream, "response")) as [{ ":status": number }];
+        stream.resume();
+        if (response[":status"] !== 201) throw new Error(`HTTP ${response[":status"]}`);
+      };
+      return {
+        run: () => inParallel(clients, operations, create),
+        after: () => storage.idle(),
+        async close() {
+          session.destroy();
+          await plane.close();
+          await storage[Symbol.asyncDispose]();
+        },
+      };
+    },
+  };
+}
+
+export const createCases: readonly BenchCase[] = (server === undefined ? [] : [1, 32]).map(
+  (clients) => ({
+    name: `ConfigMap creates through kube-apiserver, ${clients} at once`,
+    measures: "rate",
+    unit: "creates/s",
+    operations: { full: 1_500, small: 500, tiny: 4 },
+    subject: creating(face, clients),
+    floor: creating(reference, clients),
+    bar: { atLeast: 0.9 },
+  }),
+);

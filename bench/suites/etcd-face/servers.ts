@@ -1,0 +1,97 @@
+/** Starts the two servers, each as a process of its own, and reads what they use from /proc. */
+
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { etcd, freePorts, openWorkspace, serverForTests } from "@engenho/testbed";
+import { buildCommand, command } from "../face/built-command.ts";
+import { makeDirectory } from "../fs/directories.ts";
+
+export const realEtcd = await serverForTests(etcd);
+
+export interface Server extends AsyncDisposable {
+  readonly url: string;
+  cpuSeconds(): number;
+  residentBytes(): number;
+  /** Waits for deferred work, such as writing a journal's files. */
+  idle(): Promise<void>;
+}
+
+export interface ServerKind {
+  readonly name: string;
+  start(): Promise<Server>;
+}
+
+export const face: ServerKind = {
+  name: "etcd face, journaled directory",
+  async start() {
+    await buildCommand();
+    const [port = 0] = await freePorts(1);
+    const address = `dir:${join(makeDirectory(), "store")}?journal=true`;
+    const args = [command, "serve", address, "--protocol", "etcd", "--port", `${port}`];
+    return startServer(process.execPath, args, `http://127.0.0.1:${port}`);
+  },
+};
+
+export const reference: ServerKind = {
+  name: `etcd ${realEtcd?.version}`,
+  async start() {
+    const [url = "", peerUrl] = (await freePorts(2)).map((port) => `http://127.0.0.1:${port}`);
+    const args = [
+      `--data-dir=${join(makeDirectory(), "etcd")}`,
+      `--listen-client-urls=${url}`,
+      `--advertise-client-urls=${url}`,
+      `--listen-peer-urls=${peerUrl}`,
+      `--initial-advertise-peer-urls=${peerUrl}`,
+      `--initial-cluster=default=${peerUrl}`,
+      "--log-level=error",
+    ];
+    return startServer(realEtcd?.path ?? "", args, url);
+  },
+};
+
+async function startServer(file: string, args: readonly string[], url: string): Promise<Server> {
+  const workspace = await openWorkspace();
+  // An empty environment, so that both run with their default settings.
+  const child = await workspace.start("server", file, args, { environment: {} });
+  while ((await fetch(`${url}/health`).catch(() => undefined))?.ok !== true) {
+    if (!child.running) throw new Error(`the server has exited: ${workspace.endOfLog("server")}`);
+    await sleep(50);
+  }
+  const directory = `/proc/${child.pid}`;
+  const cpuSeconds = (): number => {
+    const nanoseconds = readdirSync(`${directory}/task`).map((thread) =>
+      Number.parseInt(readFileSync(`${directory}/task/${thread}/schedstat`, "utf8"), 10),
+    );
+    return nanoseconds.reduce((sum, one) => sum + one, 0) / 1e9;
+  };
+  return {
+    url,
+    cpuSeconds,
+    residentBytes: () =>
+      Number(/VmRSS:\s*(\d+)/.exec(readFileSync(`${directory}/status`, "utf8"))?.[1]) * 1024,
+    async idle() {
+      for (let before = -1; cpuSeconds() - before > 0.005; await sleep(300)) before = cpuSeconds();
+    },
+    [Symbol.asyncDispose]: () => workspace.close(),
+  };
+}
+
+/** A ConfigMap of about 1 kB, as JSON. */
+export function configMap(name: string): string {
+  const metadata = { name, namespace: "default" };
+  const data = { text: "x".repeat(900) };
+  return JSON.stringify({ apiVersion: "v1", kind: "ConfigMap", metadata, data });
+}
+
+/** Runs `operations` steps, divided among clients that each wait for their previous step. */
+export async function inParallel(
+  clients: number,
+  operations: number,
+  step: (client: number, index: number) => Promise<void>,
+): Promise<void> {
+  const work = async (client: number): Promise<void> => {
+    for (let index = 0; index * clients + client < operations; index++) await step(client, index);
+  };
+  await Promise.all(Array.from({ length: clients }, (_, client) => work(client)));
+}

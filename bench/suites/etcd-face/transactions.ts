@@ -1,0 +1,137 @@
+/** The CPU time and memory that the transactions of kube-apiserver cost each server, with one watcher. */
+
+import {
+  compareTargets,
+  txnMethod,
+  watchMethod,
+} from "../../../packages/etcd-face/src/protocol/messages.ts";
+import { Client, framed } from "../../../packages/etcd-face/test/client.ts";
+import type { BenchCase, Contestant } from "../../src/bench-case.ts";
+import { configMap, face, inParallel, reference, type Server, type ServerKind } from "./servers.ts";
+
+const folder = "/registry/configmaps/";
+
+/** Writes as kube-apiserver does: each put is conditional on the revision that it last saw. */
+class Load implements Disposable {
+  readonly #client: Client;
+  readonly #revisions = new Map<string, number>();
+  #runs = 0;
+
+  constructor({ url }: Server) {
+    this.#client = new Client(url);
+    const create = { key: folder, rangeEnd: "/registry/configmaps0", prevKv: true };
+    this.#client.open(watchMethod.path).resume().write(framed(watchMethod, { create }));
+  }
+
+  /** Creates new keys, and updates each once. */
+  createAndUpdate(clients: number, operations: number): Promise<void> {
+    const run = this.#runs++;
+    return inParallel(clients, operations, (client, index) =>
+      this.#put(`map-${run}-${client}-${index >> 1}`),
+    );
+  }
+
+  /** Updates the same 1,000 keys. */
+  update(operations: number): Promise<void> {
+    return inParallel(50, operations, (client, index) => this.#put(`map-${client}-${index % 20}`));
+  }
+
+  [Symbol.dispose](): void {
+    this.#client[Symbol.dispose]();
+  }
+
+  async #put(name: string): Promise<void> {
+    const key = `${folder}default/${name}`;
+    const { succeeded, header } = await this.#client.call(txnMethod, {
+      compare: [{ key, target: compareTargets.mod, modRevision: this.#revisions.get(key) ?? 0 }],
+      success: [{ put: { key, value: Buffer.from(configMap(name)) } }],
+      failure: [{ range: { key } }],
+    });
+    if (!succeeded) throw new Error(`the transaction on ${key} has failed`);
+    this.#revisions.set(key, header?.revision ?? 0);
+  }
+}
+
+function cpuOf(kind: ServerKind, clients: number): Contestant {
+  return {
+    name: kind.name,
+    async open(operations) {
+      const server = await kind.start();
+      const load = new Load(server);
+      await load.createAndUpdate(64, 3 * operations);
+      await server.idle();
+      let seconds = 0;
+      return {
+        async run() {
+          const before = server.cpuSeconds();
+          await load.createAndUpdate(clients, operations);
+          await server.idle();
+          seconds = server.cpuSeconds() - before;
+        },
+        figure: () => (seconds / operations) * 1_000,
+        async close() {
+          load[Symbol.dispose]();
+          await server[Symbol.asyncDispose]();
+        },
+      };
+    },
+  };
+}
+
+function memoryOf(
+  name: string,
+  kind: ServerKind,
+  work: (load: Load, operations: number) => Promise<void>,
+): Contestant {
+  return {
+    name,
+    async open(operations) {
+      await using server = await kind.start();
+      using load = new Load(server);
+      await work(load, operations);
+      await server.idle();
+      return { run: () => {}, bytes: server.residentBytes() };
+    },
+  };
+}
+
+function cpuCase(clients: number, atMost: number): BenchCase {
+  return {
+    name: `the server's CPU time for 1,000 transactions, ${clients} at once`,
+    measures: "seconds",
+    operations: { full: 4_000, small: 2_000, tiny: 4 },
+    subject: cpuOf(face, clients),
+    floor: cpuOf(reference, clients),
+    bar: { atMost },
+  };
+}
+
+async function bothLoads(load: Load, operations: number): Promise<void> {
+  await load.createAndUpdate(1, operations / 4);
+  await load.createAndUpdate(64, (operations * 3) / 4);
+}
+
+export const transactionCases: readonly BenchCase[] = [
+  cpuCase(1, 1.5),
+  cpuCase(64, 2),
+  {
+    name: "resident memory after such transactions",
+    measures: "memory",
+    operations: { full: 32_000, small: 16_000, tiny: 8 },
+    rounds: { full: 3, small: 1, tiny: 1 },
+    subject: memoryOf(face.name, face, bothLoads),
+    floor: memoryOf(reference.name, reference, bothLoads),
+    bar: { atMost: 3 },
+  },
+  {
+    name: "resident memory after updates of 1,000 keys",
+    measures: "memory",
+    operations: { full: 500_000, small: 150_000, tiny: 10 },
+    rounds: { full: 1, small: 1, tiny: 1 },
+    subject: memoryOf(face.name, face, (load, operations) => load.update(operations)),
+    floor: memoryOf("the same after a fifth of the updates", face, (load, operations) =>
+      load.update(operations / 5),
+    ),
+    bar: { atMost: 1.1 },
+  },
+];

@@ -1,0 +1,95 @@
+/** The settings of an etcd face. Flags and cluster files use the same names. */
+
+import type { EtcdFaceOptions } from "@engenho/etcd-face";
+import { type Command, type Options, textOption, UsageError } from "../command.ts";
+import { isPort, listenerKeys, listenerSwitches, loopbackHosts, readTls } from "../listener.ts";
+import { readCertificate } from "../server/credentials.ts";
+
+/** The settings that only an etcd face has. */
+export const etcdOnlyKeys = ["client-ca", "etcd-prefix"] as const;
+
+const etcdKeys = ["port", "host", "tls-cert", "tls-key", "client-ca", "etcd-prefix"] as const;
+
+export type EtcdSettings = Partial<
+  Record<(typeof etcdKeys)[number], string | undefined> & { "log-requests": boolean | undefined }
+>;
+
+/** etcd's port for clients. */
+export const defaultEtcdPort: number = 2379;
+
+/** The options that `serve` has for the etcd face. */
+export const etcdOptions: Command["options"] = {
+  protocol: {
+    type: "string",
+    value: "NAME",
+    choices: ["kubernetes", "etcd"],
+    help: "etcd serves a real kube-apiserver, by default on port 2379; default: kubernetes",
+  },
+  "client-ca": {
+    type: "string",
+    value: "FILE",
+    help: "with etcd: the authority that signs clients' certificates, in PEM",
+  },
+  "etcd-prefix": {
+    type: "string",
+    value: "PATH",
+    help: "with etcd: kube-apiserver's flag of the same name; default: /registry",
+  },
+};
+
+/** Whether an etcd face has a setting. The others belong to the simulated API. */
+export function isEtcdSetting(name: string): boolean {
+  return name === "log-requests" || (etcdKeys as readonly string[]).includes(name);
+}
+
+/**
+ * Returns undefined unless the protocol is etcd.
+ *
+ * @throws UsageError for a flag of the other protocol.
+ */
+export function etcdSettingsOf(options: Options): EtcdSettings | undefined {
+  if (textOption(options, "protocol") !== "etcd") {
+    const flag = etcdOnlyKeys.find((name) => name in options);
+    if (flag !== undefined) throw new UsageError(`--${flag} requires --protocol etcd`);
+    return undefined;
+  }
+  const flag = [...listenerKeys, ...listenerSwitches].find(
+    (name) => name in options && !isEtcdSetting(name),
+  );
+  if (flag !== undefined) {
+    const fix = flag === "secure" ? ": use --tls-cert, --tls-key and --client-ca" : "";
+    throw new UsageError(`--${flag} cannot be used with --protocol etcd${fix}`);
+  }
+  return {
+    ...Object.fromEntries(etcdKeys.map((key) => [key, textOption(options, key)])),
+    "log-requests": options["log-requests"] === true,
+  };
+}
+
+/** Reads and checks the files that the settings name. */
+export async function etcdFaceOptionsOf(settings: EtcdSettings): Promise<EtcdFaceOptions> {
+  const { port = `${defaultEtcdPort}`, host, "etcd-prefix": prefix } = settings;
+  if (!isPort(port)) throw new UsageError("--port must be a number from 0 to 65535");
+  const tls = await tlsOf(settings);
+  if (tls === undefined && host !== undefined && !loopbackHosts.includes(host)) {
+    throw new UsageError(
+      `host ${host} is not a loopback address, so it requires TLS: add tls-cert, tls-key and client-ca`,
+    );
+  }
+  return {
+    port: Number(port),
+    logRequests: settings["log-requests"] === true,
+    ...(host !== undefined && { host }),
+    ...(tls !== undefined && { tls }),
+    ...(prefix !== undefined && { prefix }),
+  };
+}
+
+async function tlsOf(settings: EtcdSettings): Promise<EtcdFaceOptions["tls"]> {
+  const { "tls-cert": certFile, "tls-key": keyFile, "client-ca": caFile } = settings;
+  if ((certFile ?? keyFile ?? caFile) === undefined) return undefined;
+  if (!certFile || !keyFile || !caFile)
+    throw new UsageError("tls-cert, tls-key and client-ca must be given together");
+  const { cert, key } = await readTls(certFile, keyFile);
+  return { cert, key, clientCa: await readCertificate("client-ca", caFile) };
+}

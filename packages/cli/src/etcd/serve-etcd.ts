@@ -1,0 +1,37 @@
+/** Starts and announces an etcd face for `engenho serve`. */
+
+import type { EtcdFace, EtcdFaceOptions } from "@engenho/etcd-face";
+import type { StoreBackend } from "@engenho/sdk";
+import type { Terminal } from "../command.ts";
+import { shellWord } from "../shell-word.ts";
+import { type EtcdSettings, etcdFaceOptionsOf } from "./etcd-settings.ts";
+
+type Listen = (
+  store: StoreBackend,
+  hooks: Pick<EtcdFaceOptions, "log" | "onStoreFailure">,
+) => Promise<EtcdFace>;
+
+/** Checks the settings, so that a mistake opens no store. Returns the function that starts the face. */
+export async function prepareEtcdFace(settings: EtcdSettings): Promise<Listen> {
+  const options = await etcdFaceOptionsOf(settings);
+  // Other commands should not pay for loading HTTP/2.
+  const { createEtcdFace } = await import("@engenho/etcd-face");
+  return (store, hooks) => createEtcdFace(store, { ...options, ...hooks });
+}
+
+/** Only the flags go to standard output, so that a script can use them. */
+export function announceEtcdFace(name: string, face: EtcdFace, terminal: Terminal): void {
+  const hasTls = face.url.startsWith("https:");
+  if (!hasTls) {
+    terminal.log(
+      "Every user of this machine has full access. Set tls-cert, tls-key and client-ca to require a certificate.",
+    );
+  }
+  terminal.log(`${name} is at ${face.url}, until Ctrl-C. Start kube-apiserver with these flags:\n`);
+  // Without quotes, the usual flags also work when a script expands them from a variable.
+  const words = face.apiServerFlags.map((flag) =>
+    /^[\w./:=-]+$/.test(flag) ? flag : shellWord(flag),
+  );
+  terminal.print(words.join(" "));
+  if (hasTls) terminal.log("Add --etcd-cafile, --etcd-certfile and --etcd-keyfile for TLS.");
+}

@@ -1,0 +1,67 @@
+/** Kubernetes' own storage tests, through the etcd face. Each gets a new store. */
+
+import { execFile } from "node:child_process";
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { createEtcdFace } from "@engenho/etcd-face";
+import { serverForTests, startValkey, storageTestsForTests, valkey } from "@engenho/testbed";
+import { afterAll, describe, expect, test } from "vitest";
+import { openStore } from "../src/open-store.ts";
+
+const program = await storageTestsForTests();
+const examples = join(import.meta.dirname, "../../../examples");
+const directory = await mkdtemp(join(tmpdir(), "engenho-storage-tests-"));
+afterAll(() => rm(directory, { recursive: true, force: true }));
+
+/** Each function returns the address of a new store. */
+const stores: Record<string, (name: string) => string> = {
+  memory: () => "memory:",
+  "a directory": (name) => join(directory, name),
+};
+const backends: string[] = [];
+
+if (process.env["SOAK"] === "true") {
+  stores["a journaled directory"] = (name) =>
+    `dir:${join(directory, "journaled", name)}?journal=true`;
+  const server = await serverForTests(valkey);
+  if (server !== undefined) {
+    const redis = await startValkey(server);
+    afterAll(() => redis.close());
+    backends.push(`redis=${join(examples, "redis/src/plugin.ts")}`);
+    stores["Redis"] = (name) => `redis://127.0.0.1:${redis.port}/${name}`;
+  }
+}
+
+function runProgram(pattern: string, endpoint = ""): Promise<string> {
+  const env = { ...process.env, ETCD_ENDPOINT: endpoint };
+  const args = ["-test.v", "-test.timeout=5m", `-test.run=${pattern}`];
+  return new Promise((resolve) => {
+    execFile(program ?? "", args, { env, maxBuffer: 2 ** 26 }, (_error, stdout, stderr) =>
+      resolve(stdout + stderr),
+    );
+  });
+}
+
+const listing = program === undefined ? "" : await runProgram("^TestNames$");
+const names = [...listing.matchAll(/^name: (\w+)$/gm)].map(([, name = ""]) => name);
+
+describe.skipIf(program === undefined)("Kubernetes' storage tests", () => {
+  test("are all there", () => {
+    expect(names).toHaveLength(54);
+  });
+
+  // They mostly wait: for leases to expire, and for events that must not arrive.
+  const cases = Object.keys(stores).flatMap((store) => names.map((name) => ({ name, store })));
+  test.concurrent.for(cases)(
+    "$name passes on $store",
+    { timeout: 330_000 },
+    async ({ name, store }) => {
+      await using backend = await openStore(stores[store]?.(name) ?? "", { backends });
+      await using face = await createEtcdFace(backend);
+      const output = await runProgram(`^TestStorage$/^${name}$`, face.url);
+      expect(output).toContain(`--- PASS: TestStorage/${name} `);
+      expect(output).toMatch(/^PASS$/m);
+    },
+  );
+});

@@ -1,0 +1,182 @@
+/** What clients can see: the published keys, with their recent history. */
+
+import type { KeyValue, RangeRequest } from "../protocol/messages.ts";
+import { etcdError } from "../protocol/rpc-error.ts";
+
+/** A published version of a key. */
+export interface Version extends KeyValue {
+  /** The version before this one, until it is compacted. */
+  before: Version | undefined;
+}
+
+/** A key that exists, or whose deletion has not been compacted. */
+interface Slot {
+  readonly key: string;
+  newest: Version;
+}
+
+/** The memory that a version takes besides its key and value, roughly. */
+const versionOverhead = 512;
+
+/** The first index whose item is not `isBefore`, in a list that has all those items first. */
+function search<T>(items: readonly T[], isBefore: (item: T) => boolean): number {
+  let low = 0;
+  let high = items.length;
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (isBefore(items[middle] as T)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** Returns undefined in place of a deletion. */
+export function unlessDeleted<T extends KeyValue>(version: T | undefined): T | undefined {
+  return version === undefined || version.version === 0 ? undefined : version;
+}
+
+export class Keyspace {
+  #revision: number;
+  #compacted: number;
+  #startedEmpty: boolean;
+  readonly #slots = new Map<string, Slot>();
+  #sorted: Slot[];
+  /** The changes after the compacted revision, in order. */
+  readonly #log: Version[] = [];
+  #keyCount = 0;
+  #bytes = 0;
+  #historyBytes = 0;
+
+  /** @param revision Greater than that of every version. There is no history before it. */
+  constructor(versions: Iterable<KeyValue>, revision: number) {
+    for (const version of versions) {
+      this.#slots.set(version.key, { key: version.key, newest: linked(version, undefined) });
+      this.#count(version, 1);
+    }
+    this.#sorted = [...this.#slots.values()].sort((a, b) => (a.key < b.key ? -1 : 1));
+    this.#startedEmpty = this.#slots.size === 0;
+    this.#revision = revision;
+    this.#compacted = revision - 1;
+  }
+
+  /** The revision of the last published change. */
+  get revision(): number {
+    return this.#revision;
+  }
+
+  /** A range may be at this revision. A watch must start after it. */
+  get compacted(): number {
+    return this.#compacted;
+  }
+
+  /** Whether the log leads from an empty store to the current state. */
+  get hasWholeHistory(): boolean {
+    return this.#startedEmpty;
+  }
+
+  get keyCount(): number {
+    return this.#keyCount;
+  }
+
+  /** The size of the current keys and values. */
+  get bytes(): number {
+    return this.#bytes;
+  }
+
+  get(key: string): KeyValue | undefined {
+    return unlessDeleted(this.#slots.get(key)?.newest);
+  }
+
+  /** @throws RpcError If the revision is compacted or in the future. */
+  range({ key, rangeEnd, limit, revision, countOnly }: RangeRequest): {
+    readonly found: readonly KeyValue[];
+    readonly count: number;
+  } {
+    if (revision > this.#revision) throw etcdError("futureRevision");
+    if (revision > 0 && revision < this.#compacted) throw etcdError("compacted");
+    const at = revision > 0 ? revision : this.#revision;
+    const sorted = this.#sorted;
+    const end = rangeEnd === "" ? `${key}\0` : rangeEnd;
+    const stop = end === "\0" ? sorted.length : search(sorted, (slot) => slot.key < end);
+    const room = countOnly ? 0 : limit > 0 ? limit : Infinity;
+    const found: KeyValue[] = [];
+    let count = 0;
+    for (let index = search(sorted, (slot) => slot.key < key); index < stop; index++) {
+      let version = sorted[index]?.newest;
+      while (version !== undefined && version.modRevision > at) version = version.before;
+      if (version === undefined || version.version === 0) continue;
+      if (count++ < room) found.push(version);
+    }
+    return { found, count };
+  }
+
+  /** The log, and the index of its first change at or after a revision. */
+  changesFrom(revision: number): { readonly log: readonly Version[]; readonly start: number } {
+    const log = this.#log;
+    // Without gaps in between, a reader that is n revisions behind needs the last n changes.
+    const guess = log.length - (this.#revision - revision + 1);
+    if (guess >= 0 && log[guess]?.modRevision === revision) return { log, start: guess };
+    return { log, start: search(log, ({ modRevision }) => modRevision < revision) };
+  }
+
+  /** Makes a change visible. Its revision must be greater than the current one. */
+  publish(change: KeyValue): void {
+    const slot = this.#slots.get(change.key);
+    const version = linked(change, slot?.newest);
+    if (slot === undefined) this.#insert({ key: change.key, newest: version });
+    else slot.newest = version;
+    this.#log.push(version);
+    this.#revision = change.modRevision;
+    this.#count(version.before, -1);
+    this.#count(version, 1);
+    this.#historyBytes += weightOf(version);
+  }
+
+  /** Forgets the history before a revision. */
+  compact(revision: number): void {
+    if (revision <= this.#compacted) return;
+    const count = search(this.#log, ({ modRevision }) => modRevision <= revision);
+    for (const version of this.#log.splice(0, count)) {
+      this.#historyBytes -= weightOf(version);
+      version.before = undefined;
+      if (version.version === 0 && this.#slots.get(version.key)?.newest === version)
+        this.#slots.delete(version.key);
+    }
+    if (this.#sorted.length > this.#slots.size)
+      this.#sorted = this.#sorted.filter(({ key }) => this.#slots.has(key));
+    this.#compacted = revision;
+    this.#startedEmpty = false;
+  }
+
+  /** Compacts the oldest changes if the history is too large. It frees a quarter, so it rarely runs. */
+  limitHistory(maxBytes: number): void {
+    if (this.#historyBytes <= maxBytes) return;
+    let excess = this.#historyBytes - maxBytes * 0.75;
+    const last = this.#log.find((version) => (excess -= weightOf(version)) <= 0);
+    this.compact(last?.modRevision ?? this.#revision);
+  }
+
+  #insert(slot: Slot): void {
+    this.#slots.set(slot.key, slot);
+    const index = search(this.#sorted, ({ key }) => key < slot.key);
+    this.#sorted.splice(index, 0, slot);
+  }
+
+  #count(version: KeyValue | undefined, sign: 1 | -1): void {
+    if (version === undefined || version.version === 0) return;
+    this.#keyCount += sign;
+    this.#bytes += sign * (version.key.length + version.value.length);
+  }
+}
+
+function linked(change: KeyValue, before: Version | undefined): Version {
+  const { createRevision, modRevision, version, value, lease } = change;
+  // All versions of a key share one string.
+  const key = before?.key ?? change.key;
+  return { key, createRevision, modRevision, version, value, lease, before };
+}
+
+/** What a change keeps in memory that the current state does not need. */
+function weightOf({ key, before }: Version): number {
+  return versionOverhead + key.length + (before?.value.length ?? 0);
+}

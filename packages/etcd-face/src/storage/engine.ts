@@ -1,0 +1,318 @@
+/** Writes keys to a store, and publishes them once they are stored. */
+
+import {
+  BackendError,
+  formatReference,
+  referenceKey,
+  type ResourceRef,
+  type StoreBackend,
+} from "@engenho/sdk";
+import { KeyLocks } from "../keyspace/key-locks.ts";
+import { Keyspace } from "../keyspace/keyspace.ts";
+import { Leases } from "../keyspace/leases.ts";
+import { Publisher } from "../keyspace/publisher.ts";
+import { type KeyValue, noBytes } from "../protocol/messages.ts";
+import { etcdError, RpcError, toRpcError } from "../protocol/rpc-error.ts";
+import type { EngineOptions } from "./engine-options.ts";
+import { type Home, Homes } from "./homes.ts";
+import { Layout, recordRef } from "./layout.ts";
+import { loadKeys, unusableWarning } from "./load-keys.ts";
+import { findResource, readResource } from "./read-resource.ts";
+import { Sender } from "./send-write.ts";
+import { StalledKinds } from "./stalled-kinds.ts";
+import { StateRecord } from "./state-record.ts";
+import { encodeKey } from "./stored-key.ts";
+
+/** How long finished writes wait for an unfinished one, and for one whose kind is known to be stalled. */
+const patienceMs = 1_000;
+const stalledPatienceMs = 5;
+
+/** The memory that a key takes in the face and the store's cache, besides its key and value. */
+const keyOverhead = 2_048;
+
+/** The new content of a key. Undefined deletes it. */
+export type Content = { readonly value: Uint8Array; readonly lease: number } | undefined;
+
+/** Another program had changed the key. Its change is published now, so the caller should decide again. */
+export class OutdatedError extends RpcError {
+  constructor() {
+    super("Unavailable", "another program keeps changing this key in the store: stop it");
+  }
+}
+
+interface Loaded {
+  readonly state: StateRecord;
+  readonly layout: Layout;
+  readonly homes: Homes;
+  readonly keys: readonly KeyValue[];
+  readonly revision: number;
+}
+
+export class Engine {
+  readonly keyspace: Keyspace;
+  readonly leases: Leases;
+  readonly homes: Homes;
+  /** Called for each published change. */
+  onPublish: () => void = () => {};
+  readonly #store: StoreBackend;
+  readonly #options: EngineOptions;
+  readonly #state: StateRecord;
+  readonly #layout: Layout;
+  readonly #sender: Sender;
+  readonly #publisher: Publisher;
+  readonly #stalledKinds = new StalledKinds();
+  readonly #locks = new KeyLocks();
+  /** The keys whose last write may or may not have happened. */
+  readonly #doubtful = new Set<string>();
+  #issued: number;
+  #isStopped = false;
+
+  private constructor(store: StoreBackend, options: EngineOptions, loaded: Loaded) {
+    this.#store = store;
+    this.#options = options;
+    this.#state = loaded.state;
+    this.#layout = loaded.layout;
+    this.#issued = loaded.revision;
+    this.#sender = new Sender(store);
+    this.#publisher = new Publisher(options.clock, (change) => this.#publish(change));
+    this.homes = loaded.homes;
+    this.keyspace = new Keyspace(loaded.keys, loaded.revision);
+    this.leases = new Leases(options.now);
+    for (const key of loaded.keys) this.leases.track(undefined, key);
+  }
+
+  /** Takes the store over before it loads it, so that the load has all that an earlier face acknowledged. */
+  static async open(store: StoreBackend, options: EngineOptions): Promise<Engine> {
+    const state = new StateRecord(store, options.revisionBlock, options.onLost);
+    // The clock, in microseconds, covers a state record that was lost or restored from a snapshot.
+    let revision = await state.takeOver(Math.floor(options.now()) * 1_000);
+    const layout = new Layout(options.prefix);
+    const homes = new Homes();
+    const found = await loadKeys(store, layout, homes, options.warn);
+    for (const { modRevision } of found) revision = Math.max(revision, modRevision + 2);
+    if (revision >= state.ceiling) await state.raise(revision);
+    const adoptedAt = { createRevision: revision - 1, modRevision: revision - 1 };
+    const keys = found.map((key) => (key.isAdopted ? { ...key, ...adoptedAt } : key));
+    return new Engine(store, options, { state, layout, homes, keys, revision });
+  }
+
+  /** Whether each answer needs {@link confirmOwner}. */
+  get isShared(): boolean {
+    return this.#state.isShared;
+  }
+
+  /** Refuses further writes. The store stays open. */
+  stop(): void {
+    this.#isStopped = true;
+  }
+
+  /** @throws BackendError If another face has taken over, or the store does not answer. */
+  async confirmOwner(): Promise<void> {
+    if (this.isShared) await this.#state.confirm();
+  }
+
+  /** Writes the state record again if a restore has replaced it. */
+  repairState(): Promise<void> {
+    return this.#state.repair(this.#issued);
+  }
+
+  isBusy(key: string): boolean {
+    return this.#locks.isLocked(key) || this.#doubtful.has(key);
+  }
+
+  /** Runs a task while no other one runs for the key. */
+  withKey<T>(key: string, task: () => Promise<T>): Promise<T> {
+    return this.#locks.run(key, () => {
+      if (this.#isStopped) throw etcdError("stopped");
+      if (this.#doubtful.has(key)) throw etcdError("timedOut");
+      return task();
+    });
+  }
+
+  /**
+   * Writes a key, inside {@link withKey}. Resolves to the revision once readers can see the change.
+   *
+   * @throws RpcError
+   */
+  async write(key: string, content: Content): Promise<number> {
+    if (content !== undefined) this.#checkSpace(key, content.value);
+    const home = this.homes.of(key) ?? this.homes.add(key, this.#freeRef(key));
+    try {
+      if (this.#stalledKinds.isFull(home.ref.kind))
+        throw new RpcError("Unavailable", `the store does not answer writes of ${home.ref.kind}`);
+      for (let attempt = 0; ; attempt++) {
+        const revision = await this.#attempt(home, content, attempt);
+        if (revision !== undefined) return revision;
+      }
+    } finally {
+      if (!this.#doubtful.has(key)) this.#vacate(key);
+    }
+  }
+
+  /** Publishes what another program has done to a resource, if anything. */
+  async absorb(ref: ResourceRef): Promise<void> {
+    let key = this.homes.at(ref)?.key;
+    if (key === undefined) {
+      const resource = await findResource(this.#store, ref);
+      key = resource && readResource(resource, this.#layout)?.key;
+      if (key === undefined) {
+        this.#setUnusable(ref, resource !== undefined);
+        return;
+      }
+    }
+    const locked = key;
+    await this.withKey(locked, () => this.#absorb(locked, ref));
+  }
+
+  /** Resolves to undefined if the write was stored but overtaken, and so needs a later revision. */
+  async #attempt(home: Home, content: Content, attempt: number): Promise<number | undefined> {
+    let hasEffect = attempt > 0;
+    try {
+      while (this.#mustReserve()) await this.#state.raise(this.#issued);
+    } catch (error) {
+      throw hasEffect ? this.#doubt(home, error) : toRpcError(error);
+    }
+    const { kind } = home.ref;
+    const change = this.#nextChange(home.key, content);
+    const encoded = content && encodeKey(home.ref, change, home.format);
+    const isStalled = attempt === 0 && this.#stalledKinds.has(kind);
+    const patience = isStalled ? stalledPatienceMs : patienceMs * 2 ** attempt;
+    let wasOvertaken = false;
+    const turn = this.#publisher.begin(encoded?.stored ?? change, patience, () => {
+      wasOvertaken = true;
+      this.#stalledKinds.overtaken(kind);
+    });
+    try {
+      await (encoded ? this.#sender.put(home, encoded.envelope) : this.#sender.delete(home));
+      hasEffect = true;
+      if (this.isShared) await this.#state.confirm();
+    } catch (error) {
+      this.#publisher.drop(turn);
+      this.#stalledKinds.answered(kind, { wasOvertaken, isStored: false });
+      if (hasEffect || !BackendError.is(error) || error.outcome !== "none")
+        throw this.#doubt(home, error);
+      const isMismatch = error.code === "conflict" || error.code === "not_found";
+      if (isMismatch && (await this.#absorb(home.key, home.ref))) throw new OutdatedError();
+      throw toRpcError(error);
+    }
+    this.#stalledKinds.answered(kind, { wasOvertaken, isStored: true });
+    return (await this.#publisher.finish(turn)) ? change.modRevision : undefined;
+  }
+
+  /** Whether no reserved revision is left. Long before that, it reserves more in the background. */
+  #mustReserve(): boolean {
+    const left = this.#state.ceiling - this.#issued;
+    // A failure shows when the block is used up.
+    if (left < this.#options.revisionBlock / 2) this.#state.raise(this.#issued).catch(() => {});
+    return left <= 0;
+  }
+
+  #nextChange(key: string, content: Content): KeyValue {
+    const modRevision = ++this.#issued;
+    if (content === undefined)
+      return { key, createRevision: 0, modRevision, version: 0, value: noBytes, lease: 0 };
+    const before = this.keyspace.get(key);
+    const createRevision = before?.createRevision ?? modRevision;
+    const version = (before?.version ?? 0) + 1;
+    return {
+      key,
+      createRevision,
+      modRevision,
+      version,
+      value: content.value,
+      lease: content.lease,
+    };
+  }
+
+  #publish(change: KeyValue): void {
+    this.leases.track(this.keyspace.get(change.key), change);
+    this.#layout.track(change.key, change.value);
+    this.keyspace.publish(change);
+    this.onPublish();
+  }
+
+  /** Nobody has seen the write, so it is undone. Meanwhile the key can be read, but not written. */
+  #doubt(home: Home, cause: unknown): RpcError {
+    this.#doubtful.add(home.key);
+    void this.#undo(home);
+    return etcdError("timedOut", cause);
+  }
+
+  async #undo(home: Home): Promise<void> {
+    for (let pauseMs = 20; !this.#isStopped; pauseMs = Math.min(2 * pauseMs, 1_000)) {
+      try {
+        await this.#sender.undo(home, this.keyspace.get(home.key), () => this.confirmOwner());
+        this.#doubtful.delete(home.key);
+        this.#vacate(home.key);
+        return;
+      } catch {
+        await new Promise<void>((resolve) => void this.#options.clock.setTimeout(resolve, pauseMs));
+      }
+    }
+  }
+
+  /** Resolves to whether the resource was not as the face knew it. The key must be locked. */
+  async #absorb(key: string, ref: ResourceRef): Promise<boolean> {
+    const resource = await findResource(this.#store, ref);
+    await this.confirmOwner();
+    while (this.#mustReserve()) await this.#state.raise(this.#issued);
+    let home = this.homes.of(key);
+    if (home !== undefined && referenceKey(home.ref) !== referenceKey(ref)) {
+      this.#setUnusable(ref, resource !== undefined);
+      return false;
+    }
+    if (resource?.revision === home?.revision) return false;
+    const read = resource && readResource(resource, this.#layout);
+    const found = read?.key === key ? read : undefined;
+    if (found === undefined) {
+      if (home !== undefined) this.homes.remove(home);
+      this.#setUnusable(ref, resource !== undefined);
+    } else {
+      home ??= this.homes.add(key, ref);
+      home.revision = resource?.revision;
+      home.format = found.format;
+    }
+    if (isSameContent(found, this.keyspace.get(key))) return true;
+    this.#options.warn(
+      `another program or a restore has changed ${formatReference(ref)} in the store: kube-apiserver sees the change, but has not checked it`,
+    );
+    const change = this.#nextChange(key, found);
+    await this.#publisher.finish(this.#publisher.begin(change, patienceMs, () => {}));
+    return true;
+  }
+
+  #setUnusable(ref: ResourceRef, exists: boolean): void {
+    if (exists && this.homes.isFree(ref)) this.#options.warn(unusableWarning([ref]));
+    this.homes.setUnusable(ref, exists);
+  }
+
+  #checkSpace(key: string, value: Uint8Array): void {
+    const { bytes, keyCount } = this.keyspace;
+    const before = this.keyspace.get(key);
+    const growth =
+      before === undefined
+        ? key.length + value.length + keyOverhead
+        : value.length - before.value.length;
+    if (growth > 0 && bytes + keyCount * keyOverhead + growth > this.#options.maxBytes)
+      throw etcdError("noSpace");
+  }
+
+  #freeRef(key: string): ResourceRef {
+    const ref = this.#layout.objectRef(key);
+    if (ref !== undefined && this.homes.isFree(ref)) return ref;
+    const problem = this.#layout.problemOf(key);
+    if (problem !== undefined)
+      this.#options.warn(`${problem}; such keys are stored, but routes and engenho get miss them`);
+    return recordRef(key);
+  }
+
+  #vacate(key: string): void {
+    const home = this.homes.of(key);
+    if (home !== undefined && this.keyspace.get(key) === undefined) this.homes.remove(home);
+  }
+}
+
+function isSameContent(a: Content, b: Content): boolean {
+  if (a === undefined || b === undefined) return a === b;
+  return a.lease === b.lease && Buffer.compare(a.value, b.value) === 0;
+}

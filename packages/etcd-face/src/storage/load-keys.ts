@@ -1,0 +1,77 @@
+/** Reads every key of a store at the start. */
+
+import { formatReference, type ResourceRef, type StoreBackend } from "@engenho/sdk";
+import { etcdRecordKinds } from "@engenho/sdk/internal";
+import type { Homes } from "./homes.ts";
+import { definitionKind, type Layout } from "./layout.ts";
+import { type FoundKey, readResource } from "./read-resource.ts";
+
+/** The Namespaces that kube-apiserver creates by itself. */
+const systemNamespaces = new Set(["default", "kube-node-lease", "kube-public", "kube-system"]);
+
+/** The kinds that can hold keys. Definitions come first, because they say where their objects' keys are. */
+export async function kindsToRead(store: StoreBackend): Promise<readonly string[]> {
+  const kinds = (await store.kinds?.()) ?? [];
+  const others = kinds.filter((kind) => kind !== definitionKind && kind !== etcdRecordKinds.state);
+  return [definitionKind, ...others];
+}
+
+/**
+ * Fills `layout` and `homes`, and returns the keys. Resources that other programs wrote are adopted
+ * as they are: they are rewritten only when a client changes them.
+ */
+export async function loadKeys(
+  store: StoreBackend,
+  layout: Layout,
+  homes: Homes,
+  warn: (line: string) => void,
+): Promise<readonly FoundKey[]> {
+  const keys = new Map<string, FoundKey>();
+  const unusable: ResourceRef[] = [];
+  for (const kind of await kindsToRead(store)) {
+    for (const resource of (await store.list(kind, undefined, "native")).items) {
+      const found = readResource(resource, layout);
+      const rival = found && keys.get(found.key);
+      if (found === undefined || (rival !== undefined && rival.modRevision >= found.modRevision)) {
+        unusable.push(resource.ref);
+        continue;
+      }
+      const rivalHome = homes.of(found.key);
+      if (rivalHome !== undefined) {
+        homes.remove(rivalHome);
+        unusable.push(rivalHome.ref);
+      }
+      const home = homes.add(found.key, resource.ref);
+      home.revision = resource.revision;
+      home.format = found.format;
+      keys.set(found.key, found);
+      layout.track(found.key, found.value);
+    }
+  }
+  for (const ref of unusable) homes.setUnusable(ref, true);
+  for (const refs of Map.groupBy(unusable, ({ kind }) => kind).values())
+    warn(unusableWarning(refs));
+  const missing = missingNamespaces(homes);
+  if (missing.length > 0) {
+    const names = `${missing.slice(0, 5).join(", ")}${missing.length > 5 ? " and others" : ""}`;
+    warn(
+      `there are objects, but no Namespace, in ${names}: kube-apiserver refuses changes there until you run kubectl create namespace`,
+    );
+  }
+  return [...keys.values()];
+}
+
+/** Says that resources of one kind hold no key. */
+export function unusableWarning([first, ...others]: readonly ResourceRef[]): string {
+  const more = others.length === 0 ? "" : ` and ${others.length} more of its kind`;
+  const subject = `${first === undefined ? "" : formatReference(first)}${more}`;
+  return `kube-apiserver will not see ${subject}: a resource needs a JSON or YAML manifest, a built-in kind or a definition, and a name of its own`;
+}
+
+/** The simulated API accepts objects in a namespace that was never created. */
+function missingNamespaces(homes: Homes): readonly string[] {
+  const used = new Set([...homes.all()].flatMap(({ ref }) => ref.namespace ?? []));
+  return [...used].filter(
+    (name) => !systemNamespaces.has(name) && homes.at({ kind: "Namespace", name }) === undefined,
+  );
+}

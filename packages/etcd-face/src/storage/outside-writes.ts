@@ -1,0 +1,154 @@
+/** Notices restores and the writes of other programs, so that clients never keep a stale view. */
+
+import {
+  referenceKey,
+  type ResourceRef,
+  type Revision,
+  type StoreBackend,
+  type WatchEvent,
+} from "@engenho/sdk";
+import { etcdRecordKinds } from "@engenho/sdk/internal";
+import type { Engine } from "./engine.ts";
+import { definitionKind } from "./layout.ts";
+import { kindsToRead } from "./load-keys.ts";
+
+/** What the store last reported about a resource. */
+interface Sighting {
+  readonly ref: ResourceRef;
+  /** Undefined if the resource is gone. */
+  readonly revision: Revision | undefined;
+}
+
+/**
+ * On every store it watches the state record, whose watch a restore resets. If other processes can
+ * write to the store, it also watches every kind. Watches only take notes; {@link catchUp} acts.
+ */
+export class OutsideWrites {
+  readonly #store: StoreBackend;
+  readonly #engine: Engine;
+  readonly #stop = new AbortController();
+  readonly #watches = new Map<string, Promise<void>>();
+  readonly #sightings = new Map<string, Sighting>();
+  /** The kinds whose changes may have been missed. */
+  readonly #kindsToList = new Set<string>();
+  #hasStateChanged = false;
+  #wasReset = false;
+
+  constructor(store: StoreBackend, engine: Engine) {
+    this.#store = store;
+    this.#engine = engine;
+  }
+
+  /** Opens the watches that are missing, because they have failed or their kind is new. */
+  async watch(): Promise<void> {
+    this.#follow(etcdRecordKinds.state);
+    if (!this.#store.capabilities.externalWrites) return;
+    for (const kind of await kindsToRead(this.#store)) this.#follow(kind);
+  }
+
+  /** Publishes the changes that the face did not make. After a failure, the next call continues. */
+  async catchUp(): Promise<void> {
+    if (this.#hasStateChanged) await this.#checkState();
+    if (this.#wasReset) await this.#listEverything();
+    for (const kind of [...this.#kindsToList]) await this.#list(kind);
+    const sightings = [...this.#sightings.values()];
+    for (const sighting of sightings)
+      if (sighting.ref.kind === definitionKind) await this.#absorb(sighting);
+    for (const sighting of sightings)
+      if (sighting.ref.kind !== definitionKind) await this.#absorb(sighting);
+  }
+
+  async close(): Promise<void> {
+    this.#stop.abort();
+    await Promise.all(this.#watches.values());
+  }
+
+  #follow(kind: string): void {
+    if (this.#watches.has(kind) || this.#stop.signal.aborted) return;
+    const ended = (): void => void this.#watches.delete(kind);
+    this.#watches.set(kind, this.#consume(kind).then(ended, ended));
+  }
+
+  async #consume(kind: string): Promise<void> {
+    // A signal for each watch, because Node warns of many listeners on one.
+    const signal = AbortSignal.any([this.#stop.signal]);
+    let isReplaying = true;
+    for await (const event of await this.#store.watch(kind, undefined, "native", { signal })) {
+      if (kind === etcdRecordKinds.state) this.#noteState(event);
+      else if (event.type === "reset") isReplaying = true;
+      else if (event.type === "bookmark") {
+        // A replay does not show what was deleted.
+        if (isReplaying) this.#kindsToList.add(kind);
+        isReplaying = false;
+      } else if (!isReplaying) {
+        const { ref, revision } = event.resource;
+        this.#note(ref, event.type === "deleted" ? undefined : revision);
+      }
+    }
+  }
+
+  #noteState({ type }: WatchEvent): void {
+    if (type !== "bookmark") this.#hasStateChanged = true;
+    if (type === "reset") this.#wasReset = true;
+  }
+
+  #note(ref: ResourceRef, revision: Revision | undefined): void {
+    this.#sightings.set(referenceKey(ref), { ref, revision });
+  }
+
+  async #checkState(): Promise<void> {
+    this.#hasStateChanged = false;
+    try {
+      await this.#engine.repairState();
+    } catch (error) {
+      this.#hasStateChanged = true;
+      throw error;
+    }
+  }
+
+  async #listEverything(): Promise<void> {
+    this.#wasReset = false;
+    try {
+      for (const kind of await kindsToRead(this.#store)) this.#kindsToList.add(kind);
+      for (const { ref } of this.#engine.homes.all()) this.#kindsToList.add(ref.kind);
+    } catch (error) {
+      this.#wasReset = true;
+      throw error;
+    }
+  }
+
+  async #list(kind: string): Promise<void> {
+    this.#kindsToList.delete(kind);
+    try {
+      const { items } = await this.#store.list(kind, undefined, "native");
+      // A watch event that arrived during the list may be newer, so it is kept.
+      const seen = new Map<string, Sighting>();
+      for (const { ref } of this.#engine.homes.all())
+        if (ref.kind === kind) seen.set(referenceKey(ref), { ref, revision: undefined });
+      for (const { ref, revision } of items) seen.set(referenceKey(ref), { ref, revision });
+      for (const [id, sighting] of seen) {
+        const noted = this.#sightings.get(id);
+        if (noted === undefined || this.#isKnown(noted)) this.#sightings.set(id, sighting);
+      }
+    } catch (error) {
+      this.#kindsToList.add(kind);
+      throw error;
+    }
+  }
+
+  #isKnown({ ref, revision }: Sighting): boolean {
+    const { homes } = this.#engine;
+    return revision === undefined ? homes.isFree(ref) : homes.at(ref)?.revision === revision;
+  }
+
+  async #absorb(sighting: Sighting): Promise<void> {
+    if (this.#stop.signal.aborted) return;
+    const { ref } = sighting;
+    const home = this.#engine.homes.at(ref);
+    // Most events are the face's own writes, which are known once they have finished.
+    if (home !== undefined && this.#engine.isBusy(home.key)) return;
+    if (!this.#isKnown(sighting)) await this.#engine.absorb(ref);
+    const id = referenceKey(ref);
+    if (this.#sightings.get(id) === sighting) this.#sightings.delete(id);
+  }
+}
