@@ -5,6 +5,7 @@ import { lstat, mkdir, rename, rm, rmdir, unlink } from "node:fs/promises";
 import { promisify } from "node:util";
 import { errnoOf } from "./errno.ts";
 import { fileMode } from "./modes.ts";
+import { isWindows, timeStep, whenNotInUse } from "./windows.ts";
 
 /** An open file or directory. */
 export interface OpenFile {
@@ -24,7 +25,7 @@ export interface FileOperations {
   /** Creates a file and opens it for writing. Fails with EEXIST if it exists. */
   create(path: string): Promise<OpenFile>;
   openDirectory(path: string): Promise<OpenFile>;
-  /** Opens an existing file read-only. */
+  /** Opens an existing file to fsync it or to set its mtime. */
   openFile(path: string): Promise<OpenFile>;
   /** Opens an existing file for writing. */
   openToWrite(path: string): Promise<OpenFile>;
@@ -53,14 +54,17 @@ export interface FileOperations {
   removeTree(path: string): Promise<void>;
 }
 
-const { O_CREAT, O_DIRECTORY, O_EXCL, O_NOFOLLOW, O_NONBLOCK, O_RDONLY, O_WRONLY } = fs.constants;
+const { O_CREAT, O_DIRECTORY, O_EXCL, O_NOFOLLOW, O_NONBLOCK, O_RDONLY, O_RDWR, O_WRONLY } =
+  fs.constants;
 
 /** The flags of {@link FileOperations.create}. */
 export const createFlags: number = O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW;
 /** The flags of {@link FileOperations.openToWrite}. */
 export const writeFlags: number = O_WRONLY | O_NOFOLLOW | O_NONBLOCK;
-/** The flags of {@link FileOperations.openFile}. `O_NONBLOCK` prevents hanging on a FIFO. */
-export const fileFlags: number = O_RDONLY | O_NOFOLLOW | O_NONBLOCK;
+/** The flags for reading a file. `O_NONBLOCK` prevents hanging on a FIFO. */
+export const readFlags: number = O_RDONLY | O_NOFOLLOW | O_NONBLOCK;
+/** The flags of {@link FileOperations.openFile}. Windows requires write access for its purposes. */
+export const fileFlags: number = isWindows ? O_RDWR : readFlags;
 /** The flags of {@link FileOperations.openDirectory}. */
 export const directoryFlags: number = O_RDONLY | O_DIRECTORY | O_NOFOLLOW;
 
@@ -127,8 +131,8 @@ export const fileOperations: FileOperations = {
   sync: (file) => sync(file.descriptor),
   syncData: (file) => syncData(file.descriptor),
   close: (file) => close(file.descriptor),
-  rename,
-  unlink,
+  rename: (from, to) => whenNotInUse(() => rename(from, to)),
+  unlink: (path) => whenNotInUse(() => unlink(path)),
   async makeDirectory(path, mode) {
     await mkdir(path, { mode });
   },
@@ -162,9 +166,17 @@ function nothingIfMissing(error: unknown): undefined {
  */
 export const latestTime = 4_000_000_000_000_000;
 
-/** Converts microseconds to seconds for utimes(2). Adding half a microsecond protects against truncation. */
+/** The first mtime from `microseconds` on that can be stored exactly. */
+export function storableTime(microseconds: number): number {
+  return Math.ceil(microseconds / timeStep) * timeStep;
+}
+
+/**
+ * Converts microseconds to seconds for utimes(2). Adding half a microsecond protects against truncation,
+ * except on Windows, which rounds.
+ */
 export function secondsOf(microseconds: number): number {
-  return (microseconds + 0.5) / 1e6;
+  return (isWindows ? microseconds : microseconds + 0.5) / 1e6;
 }
 
 /** The mtime in whole microseconds since 1970. */

@@ -4,45 +4,48 @@
  */
 
 import { join } from "node:path";
-import { type DamagedEntry, type LoadedStore, referenceKey, type ResourceRef } from "@engenho/sdk";
-import { isPlaceOf, knownBelow, knownReference, mayHold, possiblePaths } from "./layout.ts";
+import { type DamagedEntry, type LoadedStore, referenceKey } from "@engenho/sdk";
+import type { Layout } from "./layout.ts";
 import type { FoundFile, FoundProblem, FoundTree } from "./load-tree.ts";
 
 /** @param root Used to build absolute paths for messages. */
-export function foundEntries(root: string, found: FoundTree): LoadedStore {
+export function foundEntries(root: string, layout: Layout, found: FoundTree): LoadedStore {
   const { single, duplicates } = separateDuplicates(found.files);
   return {
     entries: single,
     damaged: [
-      ...found.damaged.map((problem) => damagedFile(root, problem)),
-      ...found.unreadable.map((problem) => unreadableDirectory(root, problem)),
+      ...found.damaged.map((problem) => damagedFile(root, layout, problem)),
+      ...found.unreadable.map((problem) => unreadableDirectory(root, layout, problem)),
       ...duplicates.map((files) => duplicateEntry(root, files)),
     ],
   };
 }
 
-/** Whether a resource could be stored below a directory. */
-export function mayBeBelow(ref: ResourceRef, directory: string): boolean {
-  return possiblePaths(ref).some((path) => path.startsWith(`${directory}/`));
-}
-
 /** Describes a file that cannot be read as a resource. */
-export function damagedFile(root: string, { path, reason }: FoundProblem): DamagedEntry {
+export function damagedFile(
+  root: string,
+  layout: Layout,
+  { path, reason }: FoundProblem,
+): DamagedEntry {
   return {
     where: join(root, path),
     reason,
-    known: knownReference(path),
-    mayBe: (ref) => mayHold(path, ref),
-    isPlaceOf: (ref) => isPlaceOf(path, ref),
+    known: layout.knownReference(path),
+    mayBe: (ref) => layout.mayHold(path, ref),
+    isPlaceOf: (ref) => layout.isPlaceOf(path, ref),
   };
 }
 
-function unreadableDirectory(root: string, { path, reason }: FoundProblem): DamagedEntry {
+function unreadableDirectory(
+  root: string,
+  layout: Layout,
+  { path, reason }: FoundProblem,
+): DamagedEntry {
   return {
     where: join(root, path),
     reason,
-    known: knownBelow(path),
-    mayBe: (ref) => mayBeBelow(ref, path),
+    known: layout.knownBelow(path),
+    mayBe: (ref) => layout.mayBeBelow(ref, path),
   };
 }
 

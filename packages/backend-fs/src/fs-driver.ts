@@ -18,12 +18,12 @@ import { FsyncQueue } from "./commit/fsync-queue.ts";
 import type { FsDiagnostics } from "./diagnostics.ts";
 import type { DurableTree } from "./durable-tree.ts";
 import type { PlatformFindings } from "./evidence/examine-platform.ts";
-import { foundEntries, mayBeBelow } from "./found-entries.ts";
+import { foundEntries } from "./found-entries.ts";
 import { forEachLimited } from "./for-each-limited.ts";
 import { errnoOf } from "./errno.ts";
 import { fsError, unlessMissing } from "./fs-error.ts";
 import { Journal } from "./journal/journal.ts";
-import { storePath } from "./layout.ts";
+import type { Layout } from "./layout.ts";
 import {
   type FoundProblem,
   type FoundTree,
@@ -47,6 +47,7 @@ export interface FsDriverParts {
   readonly lock: RootLock;
   readonly meta: StoreMeta;
   readonly platform: PlatformFindings;
+  readonly layout: Layout;
   /** Whether writes are acknowledged by the journal. Default: false. */
   readonly hasJournal?: boolean;
   /** Receives progress reports during `load`. */
@@ -65,7 +66,8 @@ export class FsDriver implements Driver {
   readonly #clock: RevisionClock;
   readonly #journal: Journal | undefined;
   /** Maps files to resources. With external writes, the scanner updates it too. */
-  readonly index: StoreIndex = new StoreIndex();
+  readonly index: StoreIndex;
+  readonly #layout: Layout;
   readonly #fsyncQueue: FsyncQueue;
   readonly #inFlight = new Set<Promise<void>>();
   /** A high limit, because concurrent writes are committed together in batches. */
@@ -76,11 +78,13 @@ export class FsDriver implements Driver {
   #skipped: SkippedFiles = { count: 0, items: [] };
 
   constructor(parts: FsDriverParts) {
-    const { tree, lock, meta, platform, onProgress, hasJournal = false } = parts;
+    const { tree, lock, meta, platform, layout, onProgress, hasJournal = false } = parts;
     this.#tree = tree;
     this.#lock = lock;
     this.#meta = meta;
     this.#platform = platform;
+    this.#layout = layout;
+    this.index = new StoreIndex(layout);
     this.#onProgress = onProgress;
     this.#journal = hasJournal ? new Journal(tree) : undefined;
     this.#fsyncQueue = new FsyncQueue(tree);
@@ -101,8 +105,8 @@ export class FsDriver implements Driver {
   async loadFound(): Promise<{ readonly store: LoadedStore; readonly found: FoundTree }> {
     await this.#journal?.drain();
     const { root, reader } = this.#tree;
-    const index = new StoreIndex();
-    const found = await loadTree(root, reader, maxFileBytes, {
+    const index = new StoreIndex(this.#layout);
+    const found = await loadTree(root, reader, this.#layout, {
       onListed: (directories) => this.#syncListed(directories),
       onProgress: this.#onProgress,
       onFile: ({ path, ref, modified }) => {
@@ -114,13 +118,13 @@ export class FsDriver implements Driver {
     this.#unreadable = found.unreadable;
     this.#skipped = found.skipped;
     this.index.takeOver(index);
-    return { store: foundEntries(this.#tree.root, found), found };
+    return { store: foundEntries(this.#tree.root, this.#layout, found), found };
   }
 
   async read(ref: ResourceRef): Promise<LoadedEntry | undefined> {
     await this.#journal?.drain();
     const found: LoadedEntry[] = [];
-    for (const path of new Set([storePath(ref), ...this.index.pathsOf(ref)])) {
+    for (const path of new Set([this.#layout.pathOf(ref), ...this.index.pathsOf(ref)])) {
       if (this.index.holdsAnother(path, ref)) continue;
       const file = await this.#readFile(path);
       if (file === undefined) continue;
@@ -194,7 +198,7 @@ export class FsDriver implements Driver {
 
   /** @param modified The mtime encoded in the entry's revision. */
   async #write({ ref, envelope }: StoredEntry, modified: number): Promise<void> {
-    const target = storePath(ref);
+    const target = this.#layout.pathOf(ref);
     const others = this.index.isCanonical ? [] : await this.#freeCanonicalPath(ref, target);
     try {
       await this.#commit({ put: { path: target, bytes: envelope, modified }, removes: others });
@@ -249,7 +253,7 @@ export class FsDriver implements Driver {
     // A delete leaves no file to carry its position, so the clock's reservation must cover it.
     const timestamp = this.#clock.next();
     if (!this.#clock.isReserved(timestamp)) await this.#clock.ensureReserved(timestamp);
-    const target = storePath(ref);
+    const target = this.#layout.pathOf(ref);
     const paths = new Set(this.index.pathsOf(ref));
     if (!this.index.holdsAnother(target, ref)) paths.add(target);
     await this.#commit({ removes: [...paths] });
@@ -298,7 +302,7 @@ export class FsDriver implements Driver {
     if (unreadable !== undefined) throw this.#unreadableError(unreadable);
     const files = entries.map(({ ref, envelope, revision }) => ({
       ref,
-      path: storePath(ref),
+      path: this.#layout.pathOf(ref),
       bytes: envelope,
       modified: timeOf(revision),
     }));
@@ -319,7 +323,9 @@ export class FsDriver implements Driver {
   }
 
   #refuseUnreadable(refs: readonly ResourceRef[]): void {
-    const blocking = this.#unreadable.find(({ path }) => refs.some((ref) => mayBeBelow(ref, path)));
+    const blocking = this.#unreadable.find(({ path }) =>
+      refs.some((ref) => this.#layout.mayBeBelow(ref, path)),
+    );
     if (blocking !== undefined) throw this.#unreadableError(blocking);
   }
 

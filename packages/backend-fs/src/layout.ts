@@ -1,4 +1,4 @@
-/** Pure functions that map a reference to `{kind}/{namespace|_cluster}/{name}.envelope` and back. */
+/** Maps a reference to `{kind}/{namespace|_cluster}/{name}.envelope` and back. */
 
 import { createHash } from "node:crypto";
 import { posix } from "node:path";
@@ -8,10 +8,77 @@ import type { DamagedEntry, ResourceRef } from "@engenho/sdk";
 export const envelopeExtension = ".envelope";
 
 /** The directory name used in place of a namespace for cluster-scoped resources. */
-const clusterDirectory = "_cluster";
+export const clusterDirectory = "_cluster";
 
 /** The maximum length of a path segment in bytes on common Linux filesystems. */
-const segmentLimit = 255;
+export const segmentLimit = 255;
+
+/** The maximum length of an encoded name. */
+export const nameLimit: number = segmentLimit - envelopeExtension.length;
+
+/** A file and the resource that it holds. */
+export interface PlacedFile {
+  readonly path: string;
+  readonly ref: ResourceRef;
+  /** Whether the file is not at the resource's canonical path. */
+  readonly isStray: boolean;
+}
+
+/** Where one root keeps its resources. This class is for disks that take every name as it is. */
+export class Layout {
+  /** The canonical path of a resource. */
+  pathOf(ref: ResourceRef): string {
+    return storePath(ref);
+  }
+
+  /** Every path at which a resource may be stored. */
+  possiblePaths(ref: ResourceRef): readonly string[] {
+    return possiblePaths(ref);
+  }
+
+  /** The fields of a reference that a path determines. */
+  knownReference(path: string): DamagedEntry["known"] {
+    return knownReference(path);
+  }
+
+  /** The one spelling that the store uses for a file that the disk has listed. */
+  spell(path: string): string {
+    return path;
+  }
+
+  /** Takes note of a file that was loaded, and returns it with the store's spelling of its path. */
+  adoptFile<File extends PlacedFile>(file: File): File {
+    return file;
+  }
+
+  /** Takes note of a corrupt file, and returns the store's spelling of its path. */
+  adoptDamaged(path: string): string {
+    return path;
+  }
+
+  /** Whether an unreadable file may hold this reference, judging by its path. */
+  mayHold(path: string, ref: ResourceRef): boolean {
+    return this.possiblePaths(ref).includes(path) && !contradicts(this.knownReference(path), ref);
+  }
+
+  /** Whether a path can belong only to this reference: it is canonical, or determines every field. */
+  isPlaceOf(path: string, ref: ResourceRef): boolean {
+    if (path === this.pathOf(ref)) return true;
+    const known = this.knownReference(path);
+    return Object.keys(known).length === 3 && !contradicts(known, ref);
+  }
+
+  /** Whether a resource could be stored below a directory. */
+  mayBeBelow(ref: ResourceRef, directory: string): boolean {
+    return this.possiblePaths(ref).some((path) => path.startsWith(`${directory}/`));
+  }
+
+  /** The reference fields shared by every resource below a directory. */
+  knownBelow(directory: string): DamagedEntry["known"] {
+    const { name: _, ...known } = this.knownReference(`${directory}/any${envelopeExtension}`);
+    return known;
+  }
+}
 
 /**
  * The canonical path of a resource, relative to the root. No two references share a path. Every segment is
@@ -22,7 +89,7 @@ const segmentLimit = 255;
  * storePath({ kind: "Pod", name: "a/b" }); // "Pod/_cluster/a%2Fb.envelope"
  */
 export function storePath(ref: ResourceRef): string {
-  const name = encodeSegment(ref.name, segmentLimit - envelopeExtension.length);
+  const name = encodeSegment(ref.name, nameLimit);
   return `${storeDirectory(ref)}/${name}${envelopeExtension}`;
 }
 
@@ -52,20 +119,6 @@ export function possiblePaths(ref: ResourceRef): readonly string[] {
   return [storePath(ref), posix.normalize(verbatim)];
 }
 
-/** Whether an unreadable file may hold this reference, judging by its path. */
-export function mayHold(path: string, ref: ResourceRef): boolean {
-  return possiblePaths(ref).includes(path) && !contradicts(knownReference(path), ref);
-}
-
-/**
- * Whether a path can belong only to this reference: it is the canonical path, or it determines every field.
- */
-export function isPlaceOf(path: string, ref: ResourceRef): boolean {
-  if (path === storePath(ref)) return true;
-  const known = knownReference(path);
-  return Object.keys(known).length === 3 && !contradicts(known, ref);
-}
-
 function contradicts(known: DamagedEntry["known"], ref: ResourceRef): boolean {
   const { kind = ref.kind, name = ref.name, namespace = ref.namespace ?? null } = known;
   return kind !== ref.kind || name !== ref.name || namespace !== (ref.namespace ?? null);
@@ -91,12 +144,6 @@ export function knownReference(path: string): DamagedEntry["known"] {
   return known;
 }
 
-/** The reference fields shared by every resource below a directory. */
-export function knownBelow(directory: string): DamagedEntry["known"] {
-  const { name: _, ...known } = knownReference(`${directory}/any${envelopeExtension}`);
-  return known;
-}
-
 const plainText = /^[A-Za-z0-9][A-Za-z0-9._:@-]*$/;
 
 /**
@@ -108,7 +155,11 @@ const plainText = /^[A-Za-z0-9][A-Za-z0-9._:@-]*$/;
  */
 export function encodeSegment(text: string, limit: number = segmentLimit): string {
   const encoded = plainText.test(text) && !text.endsWith(".") ? text : percentEncode(text);
-  if (encoded.length <= limit) return encoded;
+  return encoded.length <= limit ? encoded : hashedSegment(text);
+}
+
+/** A segment for any text. It has no capital letter, and is never the encoding of another text. */
+export function hashedSegment(text: string): string {
   return `%-${createHash("sha256").update(text, "utf8").digest("hex")}`;
 }
 

@@ -10,7 +10,7 @@ import {
 import { errnoOf } from "./errno.ts";
 import { fsError, isResourceExhaustion } from "./fs-error.ts";
 import { forEachLimited } from "./for-each-limited.ts";
-import { envelopeExtension, storePath } from "./layout.ts";
+import { envelopeExtension, type Layout, type PlacedFile, storePath } from "./layout.ts";
 import { lockFile } from "./root-lock.ts";
 import { metaFile } from "./meta-file.ts";
 import type { OpenProgress } from "./open-progress.ts";
@@ -22,10 +22,7 @@ import type { TreeReader } from "./reading/tree-reader.ts";
 import { revisionOf } from "./revision-clock.ts";
 
 /** A file that holds a resource. The reference comes from its envelope, not from its path. */
-export interface FoundFile extends StoredEntry {
-  readonly path: string;
-  /** Whether the file is not at the resource's canonical path. */
-  readonly isStray: boolean;
+export interface FoundFile extends StoredEntry, PlacedFile {
   /** Its mtime in microseconds. */
   readonly modified: number;
 }
@@ -89,17 +86,18 @@ const filesPerThread = 50_000;
 /**
  * Reads a tree without modifying it or following symbolic links. Top-level names that start with `.` are
  * skipped. Those that start with `_` are read, because the Rust implementation does not encode such kinds.
- *
- * @param maxBytes Larger files are reported as corrupt without being read.
+ * Files above {@link maxFileBytes} are reported as corrupt without being read.
  */
 export async function loadTree(
   root: string,
   reader: TreeReader,
-  maxBytes: number,
+  layout: Layout,
   { onListed, onProgress = () => {}, onFile = () => {} }: LoadObservers = {},
 ): Promise<FoundTree> {
   const walk = await walkTree(root, reader);
   await onListed?.(listedOf(walk));
+  // The layout learns of all directories first, because a file may name a kind of another one.
+  for (const directory of walk.directories) layout.spell(`${directory}/`);
   const files: FoundFile[] = [];
   const damaged: FoundProblem[] = [];
   const skipped = walk.skipped;
@@ -107,7 +105,7 @@ export async function loadTree(
   let read = 0;
   const take = (path: string, file: UnpackedFile): void => {
     try {
-      const found = foundFile(path, file);
+      const found = layout.adoptFile(foundFile(path, file));
       files.push(found);
       onFile(found);
     } catch (error) {
@@ -127,7 +125,7 @@ export async function loadTree(
     Math.min(requestsAtOnce, Math.ceil(count / filesPerThread)),
     async ({ directory, names }) => {
       for (let at = 0; at < names.length;) {
-        const pack = await reader.read(directory, names.slice(at), maxBytes);
+        const pack = await reader.read(directory, names.slice(at), maxFileBytes);
         for (const file of unpackFiles(pack)) take(pathIn(directory, names[at++] ?? ""), file);
       }
     },
@@ -135,7 +133,15 @@ export async function loadTree(
   if (count > 0) onProgress({ found: count, read });
   for (const list of [damaged, walk.unreadable, skipped]) list.sort(byPath);
   const items = skipped.slice(0, listedSkips);
-  return { files, damaged, unreadable: walk.unreadable, skipped: { count: skipped.length, items } };
+  return {
+    files,
+    damaged: damaged.map(({ path, reason }) => ({ path: layout.adoptDamaged(path), reason })),
+    unreadable: walk.unreadable.map(({ path, reason }) => ({
+      path: layout.spell(`${path}/`).slice(0, -1),
+      reason,
+    })),
+    skipped: { count: skipped.length, items },
+  };
 }
 
 function* requestsFor(groups: readonly FileGroup[]): Iterable<FileGroup> {

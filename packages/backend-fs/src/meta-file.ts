@@ -3,7 +3,7 @@
 import { join } from "node:path";
 import { BackendError } from "@engenho/sdk";
 import type { DurableTree } from "./durable-tree.ts";
-import { latestTime } from "./file-operations.ts";
+import { latestTime, storableTime } from "./file-operations.ts";
 import { errnoOf } from "./errno.ts";
 import { fsError } from "./fs-error.ts";
 import { readRegularFile } from "./read-regular-file.ts";
@@ -52,7 +52,7 @@ export async function checkMetaOwnership(
   tree: DurableTree,
   { modified = 0 }: StoreMeta,
 ): Promise<void> {
-  const time = modified <= latestTime ? modified : Date.now() * 1000;
+  const time = storableTime(modified <= latestTime ? modified : Date.now() * 1000);
   try {
     await tree.setModified(metaFile, time, { syncs: false });
   } catch (error) {

@@ -12,7 +12,7 @@ import { fsError } from "./fs-error.ts";
 import type { FsBackendOptions } from "./options.ts";
 import { openRoot } from "./open-root.ts";
 import type { Disk } from "./disk.ts";
-import type { PromisedDurability } from "./evidence/admission.ts";
+import { defaultDurability, type PromisedDurability } from "./evidence/admission.ts";
 import { ExternalDriver } from "./external/external-driver.ts";
 import { notify } from "./notify.ts";
 
@@ -54,8 +54,9 @@ function isDisabledByPermissionModel(error: unknown): boolean {
 /** See `createFsBackend`. */
 export async function openFsBackend(options: FsBackendOptions, disk: Disk): Promise<StoreBackend> {
   checkOptions(options);
-  const { root, faceName, adapters, durability = "power-loss" } = options;
+  const { root, faceName, adapters } = options;
   const { journal, platformProfile, onOpen, onProgress, externalWrites } = options;
+  const durability = options.durability ?? (journal === true ? "power-loss" : defaultDurability);
   const startedAt = performance.now();
   try {
     const rescanMs = rescanMsOf(externalWrites);

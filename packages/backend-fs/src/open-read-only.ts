@@ -10,10 +10,12 @@ import {
   type LoadedStore,
   type StoreBackend,
 } from "@engenho/sdk";
+import { layoutToRead } from "./choose-layout.ts";
 import { threadRunner } from "./commit/job-runners.ts";
 import { foundEntries } from "./found-entries.ts";
 import { fsError, unlessMissing } from "./fs-error.ts";
-import { type FoundTree, loadTree, maxFileBytes, type SkippedFiles } from "./load-tree.ts";
+import type { Layout } from "./layout.ts";
+import { type FoundTree, loadTree, type SkippedFiles } from "./load-tree.ts";
 import { readMeta, type StoreMeta } from "./meta-file.ts";
 import { journalDirectory } from "./internal-directories.ts";
 import { notify } from "./notify.ts";
@@ -93,23 +95,24 @@ class ReadOnlyDriver implements Driver {
   }
 
   async load(): Promise<LoadedStore> {
-    const found = await this.#read();
+    const layout = await layoutToRead(this.#root);
+    const found = await this.#read(layout);
     this.#skipped = found.skipped;
     const intent = access(join(this.#root, intentFile)).then(() => true);
     this.#restoreUnderWay = (await unlessMissing(intent)) ?? false;
     const records = await unlessMissing(readdir(join(this.#root, journalDirectory)));
     this.#journalUnderWay = records !== undefined && records.length > 0;
-    return foundEntries(this.#root, found);
+    return foundEntries(this.#root, layout, found);
   }
 
-  async #read(): Promise<FoundTree> {
+  async #read(layout: Layout): Promise<FoundTree> {
     const reader = threadRunner({ root: this.#root, syncs: false });
     try {
       const onProgress = (progress: OpenProgress): void => {
         if (this.#onProgress !== undefined)
           notify(`onProgress of the store ${this.#root}`, this.#onProgress, progress);
       };
-      return await loadTree(this.#root, reader, maxFileBytes, { onProgress });
+      return await loadTree(this.#root, reader, layout, { onProgress });
     } finally {
       await reader.close();
     }

@@ -3,6 +3,7 @@
 import { lstat, realpath } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { BackendError } from "@engenho/sdk";
+import { layoutToWrite } from "./choose-layout.ts";
 import { DurableTree } from "./durable-tree.ts";
 import type { PromisedDurability } from "./evidence/admission.ts";
 import { examinePlatform, type PlatformFindings } from "./evidence/examine-platform.ts";
@@ -20,6 +21,7 @@ import { temporaryDirectory } from "./internal-directories.ts";
 import { recoverRestore } from "./restore-intent.ts";
 import { replayJournal } from "./journal/replay-journal.ts";
 import { lockRoot } from "./root-lock.ts";
+import { isWindows } from "./windows.ts";
 
 const defaultFaceName = "engenho";
 
@@ -58,6 +60,11 @@ export async function openRoot(
   const pinned =
     profile === undefined ? undefined : { path: profile, content: await readProfile(profile) };
   const syncs = durability === "power-loss";
+  if (syncs && isWindows) {
+    const advice = 'remove the options durability "power-loss" and journal';
+    const reason = `Windows cannot fsync a directory, so writes may not survive a power loss; ${advice}`;
+    throw new BackendError("unsupported", reason, { outcome: "none" });
+  }
   const location = await makeRoot(resolve(root), disk, syncs);
   const lock = await lockRoot(location);
   let tree = new DurableTree(location, disk, syncs);
@@ -66,6 +73,7 @@ export async function openRoot(
     if (present !== undefined) await lock.lockAlso(metaFile);
     await refuseForeignContents(tree, present !== undefined);
     const platform = await examinePlatform(location, durability, pinned, disk.gatherEvidence);
+    const layout = await layoutToWrite(location, platform.evidence.storePath);
     const meta = present ?? { faceName: faceName ?? defaultFaceName };
     if (present === undefined) {
       // Fsync `_meta.json` even with durability "process": a torn one would keep the whole root from opening.
@@ -97,7 +105,7 @@ export async function openRoot(
       if (recovering !== tree) await recovering.abandon();
     }
     const hasJournal = rootOptions.journal === true;
-    const parts = { tree, lock, meta, platform, onProgress, hasJournal };
+    const parts = { tree, lock, meta, platform, layout, onProgress, hasJournal };
     return { driver: new FsDriver(parts), tree };
   } catch (error) {
     await tree.abandon();

@@ -26,7 +26,7 @@ export interface FsBackendOptions {
   /**
    * What an acknowledged write survives: a power loss, or only a crash of the process. With `"process"`
    * nothing is fsynced, so after a power loss files may be missing, stale, empty or torn. Default:
-   * `"power-loss"`.
+   * `"power-loss"`, except on Windows, which supports only `"process"`.
    */
   readonly durability?: PromisedDurability;
   /**

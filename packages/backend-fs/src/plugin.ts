@@ -91,10 +91,10 @@ function parseDirectory(address: string, base: string): Directory {
   return { root: resolve(base, path), settings: parameters };
 }
 
-/** Resolves symbolic links, so that two paths to one directory have one key, also before the directory exists. */
+/** Resolves symbolic links and letter case, so that two paths to one directory have one key, also before the directory exists. */
 function canonicalPath(path: string): string {
   const existing = nearestExisting(path);
-  return join(realpathSync(existing), relative(existing, path));
+  return join(realpathSync.native(existing), relative(existing, path));
 }
 
 function nearestExisting(path: string): string {

@@ -1,9 +1,9 @@
 /** Reads a regular file of bounded size without following a symbolic link. */
 
-import { constants } from "node:fs";
-import { open } from "node:fs/promises";
+import { lstat, open } from "node:fs/promises";
 import { BackendError } from "@engenho/sdk";
-import { modifiedOf } from "./file-operations.ts";
+import { modifiedOf, readFlags } from "./file-operations.ts";
+import { isWindows } from "./windows.ts";
 
 /** The content and mtime of a file. */
 export interface FileContent {
@@ -20,8 +20,10 @@ export interface FileContent {
  * system error, such as ELOOP for a symbolic link.
  */
 export async function readRegularFile(path: string, limit: number): Promise<FileContent> {
-  const { O_NOFOLLOW, O_NONBLOCK, O_RDONLY } = constants;
-  const handle = await open(path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK); // O_NONBLOCK: do not hang on a FIFO
+  // Windows has no O_NOFOLLOW.
+  if (isWindows && (await lstat(path)).isSymbolicLink())
+    throw Object.assign(new Error(`${path} is a symbolic link`), { code: "ELOOP" });
+  const handle = await open(path, readFlags);
   try {
     const stats = await handle.stat({ bigint: true });
     if (!stats.isFile()) throw new BackendError("conflict", `${path} is not a regular file`);

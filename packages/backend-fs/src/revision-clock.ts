@@ -3,7 +3,7 @@
 import { crc32 } from "node:zlib";
 import type { Position, PositionSource, Revision } from "@engenho/sdk";
 import type { DurableTree } from "./durable-tree.ts";
-import { latestTime } from "./file-operations.ts";
+import { latestTime, storableTime } from "./file-operations.ts";
 import { metaFile } from "./meta-file.ts";
 
 /**
@@ -89,7 +89,7 @@ export class RevisionClock {
 
   /** Returns an unused timestamp in microseconds since 1970. */
   next(): number {
-    this.#last = Math.max(this.#last + 1, Date.now() * 1000);
+    this.#last = storableTime(Math.max(this.#last + 1, Date.now() * 1000));
     return this.#last;
   }
 
@@ -110,12 +110,13 @@ export class RevisionClock {
   async close(): Promise<void> {
     await this.#reserving?.catch(() => undefined);
     if (this.#reserved === 0) return;
-    await this.#tree.setModified(metaFile, this.#last + 1, { syncs: false }).catch(() => undefined);
+    const unused = storableTime(this.#last + 1);
+    await this.#tree.setModified(metaFile, unused, { syncs: false }).catch(() => undefined);
   }
 
   /** Extends the reservation, or joins an extension in flight, which may not reach `timestamp`. */
   #reserve(timestamp: number): Promise<void> {
-    const until = Math.max(timestamp, this.#last) + reserve;
+    const until = storableTime(Math.max(timestamp, this.#last) + reserve);
     this.#reserving ??= this.#reserveUntil(until).finally(() => (this.#reserving = undefined));
     return this.#reserving;
   }

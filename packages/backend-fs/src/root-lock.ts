@@ -4,7 +4,7 @@ import { close, constants, fchown, fstat, ftruncate, lstat, open, read, write } 
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { BackendError } from "@engenho/sdk";
-import { tryLock } from "fs-native-extensions";
+import { tryLock } from "@engenho/sdk/internal";
 import { identityOf } from "./file-operations.ts";
 import { errnoOf } from "./errno.ts";
 import { fsError } from "./fs-error.ts";
@@ -148,7 +148,7 @@ async function takeLock(descriptor: number, path: string, root: string): Promise
 
 function tryLockFile(descriptor: number, path: string): boolean {
   try {
-    return tryLock(descriptor);
+    return tryLock(descriptor, import.meta.url);
   } catch (error) {
     throw fsError(error, `lock ${path}`);
   }

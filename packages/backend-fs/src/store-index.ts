@@ -1,13 +1,14 @@
 /** An in-memory index of which file holds which resource. */
 
 import { referenceKey, type ResourceRef } from "@engenho/sdk";
-import { isPlaceOf, possiblePaths, storePath } from "./layout.ts";
+import type { Layout } from "./layout.ts";
 
 /** Marks a file that holds no readable resource. */
 const damaged = Symbol("damaged");
 
-/** Files can be at paths other than {@link storePath} if another implementation wrote the tree. */
+/** Files can be at paths other than the canonical one if another implementation wrote the tree. */
 export class StoreIndex {
+  readonly layout: Layout;
   /** Files at their canonical path that this store wrote or fsynced. The path implies the reference. */
   #canonical = new Set<string>();
   /** Files at their canonical path that were only found on disk, and may not be durable. */
@@ -16,6 +17,10 @@ export class StoreIndex {
   #elsewhere = new Map<string, string | typeof damaged>();
   /** The non-canonical paths that hold a resource, by reference key. */
   #strays = new Map<string, Set<string>>();
+
+  constructor(layout: Layout) {
+    this.layout = layout;
+  }
 
   /** Whether every file is readable and at its canonical path. */
   get isCanonical(): boolean {
@@ -31,7 +36,7 @@ export class StoreIndex {
 
   /** Forgets everything. */
   clear(): void {
-    this.takeOver(new StoreIndex());
+    this.takeOver(new StoreIndex(this.layout));
   }
 
   /** Takes over the content of another index, which must not be used afterwards. */
@@ -53,7 +58,7 @@ export class StoreIndex {
   setFound(path: string, ref: ResourceRef): void {
     if (!this.isCanonical) this.delete(path);
     this.#canonical.delete(path);
-    if (path === storePath(ref)) {
+    if (path === this.layout.pathOf(ref)) {
       this.#canonicalUnsynced.add(path);
       return;
     }
@@ -97,13 +102,13 @@ export class StoreIndex {
 
   /** Whether a file holds this reference. */
   holds(path: string, ref: ResourceRef): boolean {
-    if (this.#isAtCanonicalPath(path)) return path === storePath(ref);
+    if (this.#isAtCanonicalPath(path)) return path === this.layout.pathOf(ref);
     return this.#elsewhere.get(path) === referenceKey(ref);
   }
 
   /** Whether a file holds a different resource. */
   holdsAnother(path: string, ref: ResourceRef): boolean {
-    if (this.#isAtCanonicalPath(path)) return path !== storePath(ref);
+    if (this.#isAtCanonicalPath(path)) return path !== this.layout.pathOf(ref);
     const holder = this.#elsewhere.get(path);
     return typeof holder === "string" && holder !== referenceKey(ref);
   }
@@ -111,13 +116,13 @@ export class StoreIndex {
   /** The files that hold this resource, and corrupt files whose path can belong only to it. */
   pathsOf(ref: ResourceRef): readonly string[] {
     if (this.isCanonical) {
-      const path = storePath(ref);
+      const path = this.layout.pathOf(ref);
       return this.#isAtCanonicalPath(path) ? [path] : [];
     }
     const paths = new Set(this.#strays.get(referenceKey(ref)));
-    for (const path of possiblePaths(ref)) {
+    for (const path of this.layout.possiblePaths(ref)) {
       const isDamaged = this.#elsewhere.get(path) === damaged;
-      if (this.holds(path, ref) || (isDamaged && isPlaceOf(path, ref))) paths.add(path);
+      if (this.holds(path, ref) || (isDamaged && this.layout.isPlaceOf(path, ref))) paths.add(path);
     }
     return [...paths];
   }

@@ -371,13 +371,13 @@ test("an unexpected error is reported in one line with exit status 2", async () 
   expect({ status, complaints }).toEqual({ status: 2, complaints: ["engenho-fs: out of paper"] });
 });
 
-test("a filesystem that normalises Unicode is only a warning", async () => {
+test("a filesystem that normalises Unicode or ignores case is only a warning", async () => {
   const { evidence } = (await open(makeDirectory())).diagnostics()["platform"] as PlatformFindings;
   const storePath = { ...evidence.storePath, unicode: "folded", letterCase: "folded" } as const;
   const facts = platformSections({ ...evidence, storePath }).flatMap((section) => section.facts);
   const markOf = (label: string): unknown => facts.find((fact) => fact.label === label)?.mark;
   expect(markOf("Unicode forms")).toBe("note");
-  expect(markOf("letter case")).toBe("bad");
+  expect(markOf("letter case")).toBe("note");
 });
 
 test("doctor exits with 1 for a directory without a store, since the disk may not be mounted", async () => {

@@ -10,6 +10,7 @@ import { type ScanReport, TreeScanner } from "../src/external/tree-scanner.ts";
 import { fileOperations, type FileOperations } from "../src/file-operations.ts";
 import { walkTree } from "../src/load-tree.ts";
 import type { Listing } from "../src/reading/listing.ts";
+import { Layout } from "../src/layout.ts";
 import { StoreIndex } from "../src/store-index.ts";
 import { makeDirectory } from "./support.ts";
 
@@ -52,7 +53,7 @@ test("are found in a directory", slow, async () => {
 test("are scanned with external writes", slow, async () => {
   const tree = treeWith({ files: names.map((name) => `${name}.envelope`) });
   const report = vi.fn<(report: ScanReport) => void>();
-  const known = new KnownFiles(tree.root, new StoreIndex());
+  const known = new KnownFiles(tree.root, new StoreIndex(new Layout()));
   const looks = new TreeScanner(tree, known, 3_600_000, report);
   await looks.begin();
   await looks.close();

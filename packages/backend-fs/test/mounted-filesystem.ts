@@ -15,6 +15,9 @@ const recipes = {
   /** Case-insensitive, without hard or symbolic links. */
   exfat: `truncate -s 8M $work/image; mkfs.exfat $work/image >/dev/null
     device=$(losetup --find --show $work/image); mount.exfat-fuse $device $mount >/dev/null 2>&1`,
+  /** Ignores case, lists every name in lower case, and refuses the names that Windows refuses. */
+  ntfs: `truncate -s 1G $work/image; mkntfs --quiet --fast --force $work/image >/dev/null 2>&1
+    lowntfs-3g -o ignore_case,windows_names,big_writes $work/image $mount`,
   /** This one and the next can simulate a power loss, which discards everything that was not synced. */
   ext4: `xfs_io -V >/dev/null; truncate -s 64M $work/image; mkfs.ext4 -q $work/image
     device=$(losetup --find --show $work/image); mount -o commit=300 $device $mount`,

@@ -69,7 +69,7 @@ test("tmpfs accepts fsync but is refused for durability power-loss", async ({ sk
   await open(root, { durability: "process" });
 });
 
-test("exFAT is case-insensitive and is refused", async ({ skip }) => {
+test("exFAT is refused for its coarse times", async ({ skip }) => {
   const root = await mountFilesystem("exfat", skip);
   expect(await evidenceOf(root)).toMatchObject({
     filesystem: "fuse",
@@ -81,7 +81,7 @@ test("exFAT is case-insensitive and is refused", async ({ skip }) => {
   const failure = await failureOf(open(root));
   expect(failure).toMatchObject({ code: "unsupported", outcome: "none", retryable: false });
   expect(failure.reason).toContain(
-    `the filesystem of ${root} (fuse) is case-insensitive, so two resources could share a file`,
+    `the filesystem of ${root} (fuse) does not store modification times`,
   );
   expect(readdirSync(root)).toEqual(["_lock"]);
 });
@@ -107,9 +107,7 @@ test("ext4 with small inodes has only whole-second times and is refused", async 
   );
 });
 
-test("a store moved to a case-insensitive filesystem is refused and not modified", async ({
-  skip,
-}) => {
+test("a store moved to exFAT is refused and not modified", async ({ skip }) => {
   const root = await mountFilesystem("exfat", skip);
   mkdirSync(join(root, "Pod"));
   writeFileSync(join(root, "_meta.json"), '{"format_version":1,"face_name":"engenho"}');
@@ -179,7 +177,6 @@ test("a symbolic link in place of the probe directory is not followed", async ()
 });
 
 test.each<[keyof StorePathEvidence, string]>([
-  ["letterCase", "folded"],
   ["renameOver", "refused"],
   ["noFollow", "follows-links"],
   ["nameBytes", "143"],

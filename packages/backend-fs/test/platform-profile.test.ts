@@ -168,8 +168,8 @@ const edits: readonly [string, (content: Content) => object, string][] = [
     "is inconsistent",
   ],
   [
-    "admits a filesystem that folds case",
-    (content) => edited(content, "store_path", { letter_case: "folded" }),
+    "admits a filesystem with coarse times",
+    (content) => edited(content, "store_path", { file_times: "coarse" }),
     "is inconsistent",
   ],
   [

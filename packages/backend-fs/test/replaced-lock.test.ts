@@ -2,18 +2,19 @@
 
 import { renameSync } from "node:fs";
 import { join } from "node:path";
-import type * as extensions from "fs-native-extensions";
+import type * as internal from "@engenho/sdk/internal";
 import { expect, test, vi } from "vitest";
 import { failureOf, makeDirectory, open } from "./support.ts";
 
 const swap = vi.hoisted(() => ({ before: (): void => {} }));
 
-vi.mock("fs-native-extensions", async (importOriginal) => {
-  const { tryLock } = await importOriginal<typeof extensions>();
+vi.mock("@engenho/sdk/internal", async (importOriginal) => {
+  const original = await importOriginal<typeof internal>();
   return {
-    tryLock(descriptor: number): boolean {
+    ...original,
+    tryLock(descriptor: number, from: string): boolean {
       swap.before();
-      return tryLock(descriptor);
+      return original.tryLock(descriptor, from);
     },
   };
 });

@@ -13,7 +13,7 @@ import {
   StoreFailedError,
 } from "@engenho/sdk";
 import { fileError, removeFile, replaceFile } from "@engenho/sdk/files";
-import { tryLock } from "fs-native-extensions";
+import { tryLock } from "@engenho/sdk/internal";
 
 /** The format version, which is the first word of every file. */
 const version = "engenho-systemd/1";
@@ -50,7 +50,7 @@ export class Records {
     const flags = constants.O_RDWR | constants.O_CREAT | constants.O_NOFOLLOW;
     const lock = openSync(join(directory, "_lock"), flags, 0o600);
     try {
-      if (!tryLock(lock)) throw lockedError(directory);
+      if (!tryLock(lock, import.meta.url)) throw lockedError(directory);
       // These directories, and renames that a killed process made in them, may not be durable yet.
       await Promise.all([...new Set(kindDirectories.flatMap(withParents))].map(syncDirectory));
       return new Records(
@@ -71,7 +71,7 @@ export class Records {
     const path = join(directory, "_lock");
     if (!existsSync(path)) return new Records(directory, undefined, id ?? randomUUID(), true);
     const lock = openSync(path, constants.O_RDONLY | constants.O_NOFOLLOW);
-    if (tryLock(lock, { shared: true }))
+    if (tryLock(lock, import.meta.url, { shared: true }))
       return new Records(directory, lock, id ?? randomUUID(), true);
     closeSync(lock);
     throw lockedError(directory);

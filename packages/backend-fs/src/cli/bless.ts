@@ -5,10 +5,10 @@
 import { lstat, realpath } from "node:fs/promises";
 import { basename, dirname, join, relative } from "node:path";
 import { BackendError } from "@engenho/sdk";
-import { admit } from "../evidence/admission.ts";
+import { admit, defaultDurability } from "../evidence/admission.ts";
 import { encodeProfile, profileOf, readProfile } from "../evidence/platform-profile.ts";
 import { fsError, unlessMissing } from "../fs-error.ts";
-import { type Command, type Request, defaultDurability } from "./command.ts";
+import type { Command, Request } from "./command.ts";
 import { platformSections } from "./platform-sections.ts";
 import { existingDirectory, probeRoot } from "./probe-root.ts";
 import { writeAtomically } from "./write-atomically.ts";

@@ -20,9 +20,6 @@ export interface Request {
   readonly force: boolean;
 }
 
-/** The default of `--durability`, the same as in `createFsBackend`. */
-export const defaultDurability: PromisedDurability = "power-loss";
-
 /** The result of a command, as text and as JSON. */
 export interface CommandResult {
   readonly status: ExitStatus;

@@ -1,12 +1,12 @@
 /** The filesystem checks of `doctor`: probe results, supported durability, and comparison with a profile. */
 
 import { BackendError } from "@engenho/sdk";
-import { obstacles } from "../evidence/admission.ts";
+import { obstacles, defaultDurability } from "../evidence/admission.ts";
 import type { PinnedProfile } from "../evidence/examine-platform.ts";
 import type { PlatformEvidence } from "../evidence/platform-evidence.ts";
 import { readProfile } from "../evidence/platform-profile.ts";
 import type { PlatformProfile } from "../evidence/profile-content.ts";
-import { type Request, defaultDurability } from "./command.ts";
+import type { Request } from "./command.ts";
 import { compareWithProfile } from "./compare-with-profile.ts";
 import type { Findings } from "./findings.ts";
 import { platformSections } from "./platform-sections.ts";

@@ -16,9 +16,8 @@ const marks: Readonly<Record<string, Mark>> = {
   wrong: "note",
   "follows-links": "bad",
   coarse: "bad",
-  folded: "bad",
-  // Only a warning: the layout percent-encodes non-ASCII names, so normalisation cannot merge two of them.
-  "unicode folded": "note",
+  // Only a warning: the layout escapes the names that the disk would merge.
+  folded: "note",
 };
 
 const labels: readonly (readonly [fact: keyof StorePathEvidence, label: string])[] = [

@@ -1,7 +1,7 @@
 /** `engenho-fs probe`: reports what a directory's filesystem supports. */
 
-import { admissionOf, obstacles } from "../evidence/admission.ts";
-import { type Command, defaultDurability } from "./command.ts";
+import { admissionOf, obstacles, defaultDurability } from "../evidence/admission.ts";
+import type { Command } from "./command.ts";
 import { platformSections } from "./platform-sections.ts";
 import { probeRoot } from "./probe-root.ts";
 

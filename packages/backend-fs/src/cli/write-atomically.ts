@@ -5,6 +5,7 @@ import { dirname } from "node:path";
 import { BackendError } from "@engenho/sdk";
 import { errnoOf } from "../errno.ts";
 import { fsError } from "../fs-error.ts";
+import { isWindows } from "../windows.ts";
 
 /**
  * Writes a temporary file, fsyncs it, then gives it the final name. A crash may leave `{path}.{pid}.tmp`
@@ -31,6 +32,7 @@ export async function writeAtomically(
       await file.close();
       await rm(temporary, { force: true });
     }
+    if (isWindows) return; // It cannot fsync a directory.
     const directory = await open(dirname(path), "r");
     try {
       await directory.sync();

@@ -13,6 +13,7 @@ import {
   writeFlags,
 } from "../file-operations.ts";
 import { fileMode } from "../modes.ts";
+import { whenNotInUse } from "../windows.ts";
 
 /** Constructing an ENOENT error costs more than the system call. */
 const absentIsNoError = { throwIfNoEntry: false } as const;
@@ -70,12 +71,8 @@ export const syncFileOperations: FileOperations = {
   async close(file) {
     fs.closeSync(file.descriptor);
   },
-  async rename(from, to) {
-    fs.renameSync(from, to);
-  },
-  async unlink(path) {
-    fs.unlinkSync(path);
-  },
+  rename: (from, to) => whenNotInUse(() => fs.renameSync(from, to)),
+  unlink: (path) => whenNotInUse(() => fs.unlinkSync(path)),
   async makeDirectory(path, mode) {
     fs.mkdirSync(path, { mode });
   },

@@ -1,11 +1,15 @@
 /** Decides from the probe results whether a filesystem can hold a store, and with which guarantees. */
 
 import { BackendError } from "@engenho/sdk";
+import { isWindows } from "../windows.ts";
 import type { PlatformEvidence, StorePathEvidence } from "./platform-evidence.ts";
 import { longestName } from "./probes.ts";
 
 /** What an acknowledged write must survive: a crash of the process, or a power loss. */
 export type PromisedDurability = "process" | "power-loss";
+
+/** The strongest durability of this platform. Windows cannot fsync a directory. */
+export const defaultDurability: PromisedDurability = isWindows ? "process" : "power-loss";
 
 /** The guarantees with which a store was opened. `unproven` means that the disk was too full to probe. */
 export interface PlatformAdmission {
@@ -19,7 +23,7 @@ export interface PlatformAdmission {
   /** How files are replaced atomically. */
   readonly replacement: "rename" | "unproven";
   /**
-   * Why no symbolic link can lead outside the root: `O_NOFOLLOW` refuses them, or the filesystem has none.
+   * Why no symbolic link can lead outside the root: the store refuses them, or the filesystem has none.
    */
   readonly links: "refused" | "absent" | "unproven";
 }
@@ -31,10 +35,6 @@ interface Obstacle {
 }
 
 const always: readonly Obstacle[] = [
-  {
-    text: "is case-insensitive, so two resources could share a file",
-    applies: ({ letterCase }) => letterCase === "folded",
-  },
   {
     text: "cannot rename a file over an existing one",
     applies: ({ renameOver }) => renameOver === "refused",

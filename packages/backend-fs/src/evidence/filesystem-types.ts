@@ -36,7 +36,16 @@ const types: ReadonlyMap<number, FilesystemType> = new Map<number, FilesystemTyp
   [0xf15f, { name: "ecryptfs", storage: "unknown" }],
 ]);
 
-const storages = new Map([...types.values()].map(({ name, storage }) => [name, storage]));
+/** The names that mount(8) prints on macOS. */
+const macTypes: readonly FilesystemType[] = [
+  { name: "apfs", storage: "disk" },
+  { name: "hfs", storage: "disk" },
+  { name: "smbfs", storage: "network" },
+];
+
+const storages = new Map(
+  [...types.values(), ...macTypes].map(({ name, storage }) => [name, storage]),
+);
 
 /** The name of a type, or its number as `0x…`. */
 export function filesystemName(type: number): string {

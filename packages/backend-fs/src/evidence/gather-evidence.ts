@@ -1,11 +1,12 @@
 /** Runs the filesystem probes on a root and removes the files that they create. */
 
 import { constants } from "node:fs";
-import { open, statfs } from "node:fs/promises";
+import { open } from "node:fs/promises";
 import { errnoOf } from "../errno.ts";
 import { fsError } from "../fs-error.ts";
 import { lockFile } from "../root-lock.ts";
-import { filesystemName, storageOf } from "./filesystem-types.ts";
+import { filesystemOf } from "./filesystem-of.ts";
+import { storageOf } from "./filesystem-types.ts";
 import type { PlatformEvidence, StorePathEvidence } from "./platform-evidence.ts";
 import { inProbeDirectory } from "./probe-directory.ts";
 import { letterCaseOf, probes, syncAccepted } from "./probes.ts";
@@ -18,7 +19,7 @@ import { letterCaseOf, probes, syncAccepted } from "./probes.ts";
  */
 export async function gatherEvidence(root: string): Promise<PlatformEvidence> {
   try {
-    const filesystem = filesystemName((await statfs(root)).type);
+    const filesystem = await filesystemOf(root);
     // Test case folding on the lock file, which exists even on a full disk, and again on a probe file.
     const cases = [await letterCaseOf(root, lockFile)];
     const { letterCase, ...probed } = await runProbes(root);

@@ -18,6 +18,7 @@ export const probeNames = {
   symbolicLink: "symbolic-link",
   hardLink: "hard-link",
   letters: "letters",
+  colon: "with:colon",
   composed: "\u00e9",
   decomposed: "e\u0301",
   /** @param bytes From 1 to 255. */

@@ -19,6 +19,7 @@ import { promisify } from "node:util";
 import { secondsOf } from "../file-operations.ts";
 import { errnoOf } from "../errno.ts";
 import { unlessMissing } from "../fs-error.ts";
+import { isWindows, timeStep } from "../windows.ts";
 import type { StorePathEvidence } from "./platform-evidence.ts";
 import { probeNames } from "./probe-directory.ts";
 
@@ -71,6 +72,9 @@ export const probes: {
     await writeFile(join(directory, probeNames.file), "");
     // Node's permission model accepts only absolute link targets.
     if (!(await accepted(symlink(join(directory, probeNames.file), path)))) return "no-links";
+    // Windows has no O_NOFOLLOW. There, the store relies on lstat to recognise a link.
+    if (isWindows)
+      return (await unlessMissing(lstat(path)))?.isSymbolicLink() ? "refuses-links" : "no-links";
     try {
       const file = await open(path, constants.O_RDONLY | constants.O_NOFOLLOW);
       await file.close();
@@ -102,7 +106,7 @@ export const probes: {
     }
   },
   async fileTimes(directory) {
-    const microseconds = 1_000_000_000_123_457;
+    const microseconds = 1_000_000_000_000_000 + 123_457 * timeStep;
     const path = join(directory, probeNames.file);
     await writeFile(path, "");
     const seconds = secondsOf(microseconds);
@@ -126,7 +130,9 @@ export const probes: {
   },
   async unicode(directory) {
     const { composed, decomposed } = probeNames;
-    if (!(await accepted(writeFile(join(directory, composed), "")))) return "refused";
+    // A driver that cannot convert the name to its disk's character set may report ENOENT.
+    const isMade = await unlessMissing(accepted(writeFile(join(directory, composed), "")));
+    if (isMade !== true) return "refused";
     const other = await unlessMissing(lstat(join(directory, decomposed)));
     const isKept = (await readdir(directory)).includes(composed);
     return other === undefined && isKept ? "distinct" : "folded";

@@ -13,7 +13,6 @@ import type {
 } from "@engenho/sdk";
 import type { DurableTree } from "../durable-tree.ts";
 import type { FsDriver } from "../fs-driver.ts";
-import { storePath } from "../layout.ts";
 import { timeOf } from "../revision-clock.ts";
 import { EventQueue } from "./event-queue.ts";
 import { KnownFiles } from "./known-files.ts";
@@ -71,7 +70,10 @@ export class ExternalDriver implements Driver {
     return this.#writing(ref, async (paths) => {
       await this.#inner.put(entry);
       for (const path of paths) this.#known.delete(path);
-      this.#known.set(storePath(ref), ref, { modified: timeOf(revision), size: envelope.length });
+      this.#known.set(this.#pathOf(ref), ref, {
+        modified: timeOf(revision),
+        size: envelope.length,
+      });
       return [{ type: "put", entry }];
     });
   }
@@ -101,7 +103,7 @@ export class ExternalDriver implements Driver {
       ];
       for (const entry of entries) {
         const stamp = { modified: timeOf(entry.revision), size: entry.envelope.length };
-        this.#known.set(storePath(entry.ref), entry.ref, stamp);
+        this.#known.set(this.#pathOf(entry.ref), entry.ref, stamp);
         changes.push({ type: "put", entry });
       }
       return { position: this.#queue.emit(changes) };
@@ -123,13 +125,17 @@ export class ExternalDriver implements Driver {
     ref: ResourceRef,
     write: (paths: ReadonlySet<string>) => Promise<readonly StoreChange[]>,
   ): Promise<Written> {
-    const paths = new Set([storePath(ref), ...this.#inner.index.pathsOf(ref)]);
+    const paths = new Set([this.#pathOf(ref), ...this.#inner.index.pathsOf(ref)]);
     const written = this.#scanner.writing(paths);
     try {
       return { position: this.#queue.emit(await write(paths)) };
     } finally {
       written();
     }
+  }
+
+  #pathOf(ref: ResourceRef): string {
+    return this.#inner.index.layout.pathOf(ref);
   }
 
   #onScanReport(report: ScanReport): void {

@@ -3,7 +3,6 @@
 import { join } from "node:path";
 import { referenceKey, type ResourceRef, type StoreChange } from "@engenho/sdk";
 import { damagedFile } from "../found-entries.ts";
-import { isPlaceOf, mayHold } from "../layout.ts";
 import type { FoundTree } from "../load-tree.ts";
 import { revisionOf } from "../revision-clock.ts";
 import type { StoreIndex } from "../store-index.ts";
@@ -39,6 +38,11 @@ export class KnownFiles {
   constructor(root: string, index: StoreIndex) {
     this.#root = root;
     this.#index = index;
+  }
+
+  /** The spelling of a path from the disk under which its file is known. */
+  spell(path: string): string {
+    return this.#index.layout.spell(path);
   }
 
   paths(): Iterable<string> {
@@ -119,8 +123,11 @@ export class KnownFiles {
   ): Changes {
     this.#files.set(path, { ref: undefined, modified, size });
     this.#index.setDamaged(path);
-    if (before?.ref !== undefined && !mayHold(path, before.ref)) return undefined;
-    return [{ type: "damage", damaged: damagedFile(this.#root, { path, reason }) }];
+    if (before?.ref !== undefined && !this.#index.layout.mayHold(path, before.ref))
+      return undefined;
+    return [
+      { type: "damage", damaged: damagedFile(this.#root, this.#index.layout, { path, reason }) },
+    ];
   }
 
   #holds(
@@ -135,7 +142,8 @@ export class KnownFiles {
     const revision = revisionOf(modified, envelope);
     const put: StoreChange = { type: "put", entry: { ref, envelope, revision } };
     if (before === undefined) return [put];
-    if (before.ref === undefined) return isPlaceOf(path, ref) ? [put] : undefined;
+    if (before.ref === undefined)
+      return this.#index.layout.isPlaceOf(path, ref) ? [put] : undefined;
     if (referenceKey(before.ref) === referenceKey(ref)) return [put];
     if (this.#index.pathsOf(before.ref).length > 0) return undefined;
     return [{ type: "remove", ref: before.ref }, put];

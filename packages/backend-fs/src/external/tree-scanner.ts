@@ -134,7 +134,7 @@ export class TreeScanner {
       this.#watcher.forget(path); // a different directory may have this name now
       this.#schedule(true);
     } else if (mayBeResource(path)) {
-      this.#dirty.add(path);
+      this.#dirty.add(this.#known.spell(path));
       this.#schedule();
     } else if (await this.#isDirectory(path)) this.#schedule(true);
   }
@@ -230,7 +230,7 @@ export class TreeScanner {
       walk = await walkTree(this.#tree.root, this.#tree.reader);
     }
     for (const { directory, names } of walk.envelopes) {
-      for (const name of names) this.#dirty.add(pathIn(directory, name));
+      for (const name of names) this.#dirty.add(this.#known.spell(pathIn(directory, name)));
     }
     for (const path of this.#known.paths()) this.#dirty.add(path);
     this.#rescans++;

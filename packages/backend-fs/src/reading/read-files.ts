@@ -4,7 +4,7 @@
  */
 
 import * as fs from "node:fs";
-import { fileFlags, modifiedOf } from "../file-operations.ts";
+import { readFlags, modifiedOf } from "../file-operations.ts";
 import { FilePack, type PackedFiles, readProblem } from "./file-pack.ts";
 
 /** A reusable buffer, large enough for most files. */
@@ -23,7 +23,7 @@ export function readFiles(directory: string, names: readonly string[], limit: nu
     const path = `${directory}/${name}`;
     let descriptor: number | undefined;
     try {
-      descriptor = fs.openSync(path, fileFlags);
+      descriptor = fs.openSync(path, readFlags);
       readInto(pack, descriptor, path, limit);
     } catch (error) {
       pack.addProblem(readProblem(error));

@@ -4,7 +4,7 @@ import { close, constants, open } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { BackendError } from "@engenho/sdk";
-import { tryLock } from "fs-native-extensions";
+import { tryLock } from "@engenho/sdk/internal";
 
 const flags = constants.O_RDWR | constants.O_CREAT | constants.O_NOFOLLOW;
 
@@ -20,7 +20,7 @@ export async function lockDirectory(directory: string): Promise<() => Promise<vo
   const unlock = (): Promise<void> => promisify(close)(descriptor);
   let isLocked = false;
   try {
-    isLocked = tryLock(descriptor);
+    isLocked = tryLock(descriptor, import.meta.url);
   } finally {
     if (!isLocked) await unlock();
   }

@@ -4,9 +4,11 @@ import { randomUUID } from "node:crypto";
 import { constants, type Stats } from "node:fs";
 import { type FileHandle, lstat, mkdir, open, rename, unlink } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
+import process from "node:process";
 import type { Outcome } from "../contract/index.ts";
 import { errnoOf } from "./errno.ts";
 import { fileError } from "./file-error.ts";
+import { whenNotInUse } from "./when-not-in-use.ts";
 
 /** An open file or directory. */
 export type OpenFile = Pick<FileHandle, "writeFile" | "chmod" | "chown" | "sync" | "close">;
@@ -20,7 +22,13 @@ export interface FileCalls {
   readonly unlink: (path: string) => Promise<void>;
 }
 
-const nodeCalls: FileCalls = { lstat, mkdir, open, rename, unlink };
+const nodeCalls: FileCalls = {
+  lstat,
+  mkdir,
+  open,
+  rename: (from, to) => whenNotInUse(() => rename(from, to)),
+  unlink: (path) => whenNotInUse(() => unlink(path)),
+};
 const { O_CREAT, O_DIRECTORY, O_EXCL, O_NOFOLLOW, O_RDONLY, O_WRONLY } = constants;
 
 /** New files are private to their owner, because a store may hold secrets. */
@@ -180,13 +188,17 @@ async function makeDirectory(directory: string, calls: FileCalls): Promise<void>
 
 /**
  * Changes a directory and fsyncs it. The directory is opened first, so that only the fsync can fail
- * after the change.
+ * after the change. Windows cannot fsync a directory.
  */
 async function changeAndSync(
   directory: string,
   change: () => Promise<unknown>,
   calls: FileCalls,
 ): Promise<void> {
+  if (process.platform === "win32") {
+    await change();
+    return;
+  }
   const opened = await calls.open(directory, O_RDONLY | O_DIRECTORY);
   try {
     await change();

@@ -20,6 +20,9 @@ export interface ReplaceFileOptions {
  * link is replaced, not followed. Concurrent calls for one path may finish in any order;
  * `createBackend` never makes them for one resource.
  *
+ * Windows cannot fsync a directory, so a power loss there may undo the latest calls: declare the
+ * durability `"process"`.
+ *
  * A killed process may leave a `.engenho-….tmp` file in the directory. Ignore such files when you
  * read the directory, and delete them when you open the store.
  *
