@@ -1,14 +1,16 @@
 /** `conformance init`: what it writes and refuses. tests/packaging installs and runs the result. */
 
+import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, relative } from "node:path";
+import { dirname, join, relative } from "node:path";
 import type { Driver } from "@engenho/sdk";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { kitSource } from "../src/cli/init/kit-source.ts";
 import { toolVersions } from "../src/cli/init/project-settings.ts";
 import { checkPackageName, pascalCase, schemeFor } from "../src/cli/init/package-name.ts";
 import { runSuite } from "../src/runner/run-suite.ts";
+import { kitVersion } from "../src/report/kit-version.ts";
 import { isConformant } from "../src/report/report.ts";
 import { requirements } from "../src/requirements/index.ts";
 import scaffolded from "../templates/backend/conformance.ts";
@@ -50,7 +52,8 @@ describe("conformance init", () => {
     const { status, stdout, stderr } = await runCommand(["init", directory]);
     expect(stderr).toBe("");
     expect(status).toBe(0);
-    expect(filesIn(directory)).toEqual(files);
+    // The tarballs are there only if this checkout has been packed.
+    expect(filesIn(directory).filter((path) => !path.startsWith("vendor/"))).toEqual(files);
     expect(stdout).toContain(`cd ${directory}`);
     for (const path of files) {
       const text = readFileSync(join(directory, path), "utf8");
@@ -111,26 +114,29 @@ describe("conformance init", () => {
   });
 });
 
-describe("the new package installs the kit from where this one came", () => {
-  const installedWith = (dependencies: object, kit: string) => {
-    writeFileSync(join(place, "package.json"), JSON.stringify({ dependencies }));
-    return kitSource(join(place, "new"), join(place, "node_modules", kit)).dependencies;
+test("an installed kit is packed for the new package, with ranges that npm understands", () => {
+  const bundle = join(place, "node_modules/engenho-backends");
+  const packages = join(bundle, "dist/node_modules/@engenho");
+  const longPath = `${"directory/".repeat(10)}file.js`;
+  const installed = {
+    "../../../package.json": { dependencies: { tsx: "^4.1.0" } },
+    "sdk/package.json": {},
+    "conformance/package.json": {
+      dependencies: { "@engenho/sdk": "workspace:^", tsx: "catalog:" },
+    },
+    "conformance/node_modules/other/package.json": {},
+    [`conformance/${longPath}`]: "content",
   };
-
-  test("a git URL", () => {
-    const bundle = { "engenho-backends": "git+file:///src/engenho" };
-    expect(
-      installedWith(bundle, "engenho-backends/dist/node_modules/@engenho/conformance"),
-    ).toEqual(bundle);
-  });
-
-  test("tarballs under pnpm", () => {
-    const tarballs = { "@engenho/sdk": "file:a.tgz", "@engenho/conformance": "file:b.tgz" };
-    expect(installedWith(tarballs, ".pnpm/x/node_modules/@engenho/conformance")).toEqual({
-      "@engenho/sdk": "file:../a.tgz",
-      "@engenho/conformance": "file:../b.tgz",
-    });
-  });
+  for (const [path, content] of Object.entries(installed)) {
+    mkdirSync(dirname(join(packages, path)), { recursive: true });
+    writeFileSync(join(packages, path), JSON.stringify(content));
+  }
+  const { dependencies, files: tarballs } = kitSource(place, join(packages, "conformance"));
+  expect(Object.values(dependencies)).toEqual([...tarballs.keys()].map((path) => `file:${path}`));
+  execFileSync("tar", ["-xzf", "-"], { cwd: place, input: [...tarballs.values()][1] });
+  expect(filesIn(join(place, "package"))).toEqual([longPath, "package.json"]);
+  const manifest = JSON.parse(readFileSync(join(place, "package/package.json"), "utf8"));
+  expect(manifest.dependencies).toEqual({ "@engenho/sdk": `^${kitVersion()}`, tsx: "^4.1.0" });
 });
 
 describe("names", () => {

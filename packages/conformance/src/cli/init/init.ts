@@ -6,7 +6,7 @@ import { align } from "../align.ts";
 import { readOptions } from "../read-options.ts";
 import type { Subcommand } from "../subcommand.ts";
 import { UsageError } from "../usage-error.ts";
-import { bundleName, kitSource } from "./kit-source.ts";
+import { kitSource } from "./kit-source.ts";
 import { checkPackageName, pluginPrefix, schemeFor } from "./package-name.ts";
 import { type Project, scaffold } from "./scaffold.ts";
 import { scaffoldProgram } from "./scaffold-program.ts";
@@ -69,12 +69,12 @@ function nextSteps({ name, scheme, kit }: Project, directory: string): string[] 
     ["conformance.ts", "tells the suite how to open a store"],
   ];
   const commands = [
-    ...(kit.preparation === undefined ? [] : [kit.preparation]),
+    ...kit.preparation,
     ...(resolve(directory) === process.cwd() ? [] : [`cd ${shellQuote(directory)}`]),
     "npm install",
     "npm run conformance",
   ];
-  const hasCommand = "@engenho/cli" in kit.dependencies || bundleName in kit.dependencies;
+  const backend = shellQuote(`${scheme}=${resolve(directory, "src/index.ts")}`);
   return [
     `Created ${name}.`,
     "",
@@ -83,9 +83,9 @@ function nextSteps({ name, scheme, kit }: Project, directory: string): string[] 
     "Next:",
     ...commands.map((line) => `  ${line}`),
     "",
-    hasCommand
-      ? "To use it with kubectl:"
-      : "To use it with kubectl, install @engenho/cli and run:",
-    `  npx engenho serve ${scheme}:demo --backend ${scheme}=./src/index.ts`,
+    "Commit everything, with package-lock.json: the CI workflow installs from it.",
+    "",
+    "To use it with kubectl, run this in a project that has the engenho command:",
+    `  npx engenho serve ${scheme}:demo --backend ${backend}`,
   ];
 }

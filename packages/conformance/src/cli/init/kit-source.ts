@@ -1,22 +1,37 @@
-/** Finds out how this kit was installed, so that a new package can install it the same way. */
+/**
+ * Decides how a new package gets the SDK and the suite. Unless they came from a registry, it gets
+ * their tarballs, so that it installs in any checkout.
+ */
 
 import { existsSync, readFileSync } from "node:fs";
-import { dirname, join, relative, resolve, sep } from "node:path";
+import { createRequire } from "node:module";
+import { dirname, join, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { kitVersion } from "../../report/kit-version.ts";
 import { shellQuote } from "../../report/shell-quote.ts";
-
-/** The one package that installing the repository by its git URL produces. */
-export const bundleName: string = "engenho-backends";
+import { tarballOf } from "./tarball.ts";
 
 const required = ["@engenho/sdk", "@engenho/conformance"];
 
+/** The directory of the new package that holds the tarballs. */
+const vendor = "vendor";
+
 /** How a new package gets the kit. */
 export interface KitSource {
-  /** Entries for `devDependencies`, with paths relative to the new package. */
+  /** Entries for `devDependencies`. */
   readonly dependencies: Readonly<Record<string, string>>;
-  /** A command to run before `npm install`, if one is needed. */
-  readonly preparation?: string;
+  /** The tarballs that those name, by their path in the new package. */
+  readonly files: ReadonlyMap<string, Uint8Array>;
+  /** Commands to run before `npm install`. */
+  readonly preparation: readonly string[];
+}
+
+type Dependencies = Readonly<Record<string, string>>;
+
+interface Manifest {
+  readonly dependencies?: Dependencies;
+  readonly devDependencies?: Dependencies | undefined;
+  readonly peerDependencies?: Dependencies;
 }
 
 /** The root of this package. The relative path is the same from `src` and from `dist`. */
@@ -24,63 +39,82 @@ const thisKit = resolve(dirname(fileURLToPath(import.meta.url)), "../../..");
 
 /** @param directory Where the new package goes. */
 export function kitSource(directory: string, kit: string = thisKit): KitSource {
-  const modulesAt = kit.indexOf(`${sep}node_modules${sep}`);
-  if (modulesAt === -1) return fromCheckout(directory, resolve(kit, "../.."));
-
-  const project = kit.slice(0, modulesAt);
-  const installed = installedFrom(project);
-  const rebase = (specifier: string): string =>
-    specifier.startsWith("file:")
-      ? `file:${relative(directory, resolve(project, specifier.slice("file:".length)))}`
-      : specifier;
-
-  const bundleAt = kit.lastIndexOf(join(sep, "dist", "node_modules", "@engenho"));
-  if (bundleAt !== -1) {
-    // A global installation records no origin, so link to it.
-    const specifier = installed.get(bundleName) ?? `file:${kit.slice(0, bundleAt)}`;
-    return { dependencies: { [bundleName]: rebase(specifier) } };
+  if (!kit.includes(`${sep}node_modules${sep}`))
+    return fromCheckout(directory, resolve(kit, "../.."));
+  if (isFromRegistry(kit)) {
+    const dependencies = Object.fromEntries(required.map((name) => [name, `^${kitVersion()}`]));
+    return { dependencies, files: new Map(), preparation: [] };
   }
-  // Take every tarball, because they depend on each other and no registry may have them.
-  const tarballs = [...installed]
-    .filter(([name, specifier]) => name.startsWith("@engenho/") && specifier.startsWith("file:"))
-    .map(([name, specifier]) => [name, rebase(specifier)]);
-  const released = required.map((name) => [name, `^${kitVersion()}`]);
-  return { dependencies: Object.fromEntries([...released, ...tarballs]) };
+  const require = createRequire(join(kit, "package.json"));
+  const files = required.map((name) => {
+    const installed = dirname(require.resolve(`${name}/package.json`));
+    return [vendored(name), tarballOf(installed, publishedManifest(installed))] as const;
+  });
+  return { dependencies: vendoredDependencies(), files: new Map(files), preparation: [] };
 }
 
 function fromCheckout(directory: string, root: string): KitSource {
-  const tarballOf = (name: string): string =>
-    join(root, "packs", `${name.slice(1).replace("/", "-")}-${kitVersion()}.tgz`);
-  const dependencies = Object.fromEntries(
-    required.map((name) => [name, `file:${relative(directory, tarballOf(name))}`]),
-  );
-  if (required.every((name) => existsSync(tarballOf(name)))) return { dependencies };
-  return { dependencies, preparation: `npm run pack --prefix ${shellQuote(root)}` };
+  const packed = (name: string): string => join(root, "packs", tarballName(name));
+  const dependencies = vendoredDependencies();
+  if (required.every((name) => existsSync(packed(name)))) {
+    const files = required.map((name) => [vendored(name), readFileSync(packed(name))] as const);
+    return { dependencies, files: new Map(files), preparation: [] };
+  }
+  const target = shellQuote(join(directory, vendor));
+  const preparation = [
+    `npm run pack --prefix ${shellQuote(root)}`,
+    `mkdir ${target}`,
+    ...required.map((name) => `cp ${shellQuote(packed(name))} ${target}`),
+  ];
+  return { dependencies, files: new Map(), preparation };
 }
 
-/** Maps package names to where they came from, by the project's manifest and npm's own record. */
-function installedFrom(project: string): ReadonlyMap<string, string> {
-  type Dependencies = Record<string, string>;
-  const manifest = readJson<{ dependencies: Dependencies; devDependencies: Dependencies }>(
-    join(project, "package.json"),
-  );
-  const origins = new Map(
-    Object.entries({ ...manifest.dependencies, ...manifest.devDependencies }),
-  );
-  const { packages = {} } = readJson<{ packages: Record<string, { resolved?: string }> }>(
-    join(project, "node_modules", ".package-lock.json"),
-  );
-  for (const [path, { resolved = "" }] of Object.entries(packages)) {
-    const name = path.slice("node_modules/".length);
-    if (!origins.has(name) && /^(?:file:|git\+)/.test(resolved)) origins.set(name, resolved);
-  }
-  return origins;
+function isFromRegistry(kit: string): boolean {
+  // No registry has this version.
+  if (kitVersion() === "0.0.0") return false;
+  const project = kit.slice(0, kit.indexOf(`${sep}node_modules${sep}`));
+  const { dependencies, devDependencies } = readManifest(project);
+  const specifier = { ...dependencies, ...devDependencies }["@engenho/conformance"] ?? "";
+  return /^[\^~]?\d/.test(specifier);
 }
 
-function readJson<T>(file: string): Partial<T> {
-  try {
-    return JSON.parse(readFileSync(file, "utf8")) as Partial<T>;
-  } catch {
-    return {};
-  }
+/**
+ * An install by git URL keeps the workspace's specifiers in its packages. The ranges are in the
+ * package.json of the repository, four levels up.
+ */
+function publishedManifest(installed: string): Manifest {
+  const manifest = readManifest(installed);
+  const rangeOf = (name: string, specifier: string): string => {
+    if (specifier.startsWith("workspace:")) return `^${kitVersion()}`;
+    if (!specifier.startsWith("catalog:")) return specifier;
+    return readManifest(resolve(installed, "../../../..")).dependencies?.[name] ?? "*";
+  };
+  const withRanges = (dependencies: Dependencies = {}): Dependencies =>
+    Object.fromEntries(
+      Object.entries(dependencies).map(([name, specifier]) => [name, rangeOf(name, specifier)]),
+    );
+  return {
+    ...manifest,
+    dependencies: withRanges(manifest.dependencies),
+    peerDependencies: withRanges(manifest.peerDependencies),
+    devDependencies: undefined,
+  };
+}
+
+function vendoredDependencies(): Dependencies {
+  return Object.fromEntries(required.map((name) => [name, `file:${vendored(name)}`]));
+}
+
+/** With a slash on every platform, because it goes into package.json. */
+function vendored(name: string): string {
+  return `${vendor}/${tarballName(name)}`;
+}
+
+function tarballName(name: string): string {
+  return `${name.slice(1).replace("/", "-")}-${kitVersion()}.tgz`;
+}
+
+function readManifest(directory: string): Manifest {
+  const file = join(directory, "package.json");
+  return existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as Manifest) : {};
 }

@@ -1,6 +1,6 @@
 /** The configuration files of a new package. */
 
-import { bundleName, type KitSource } from "./kit-source.ts";
+import type { KitSource } from "./kit-source.ts";
 
 /** The tool versions that this repository is tested with. A test keeps them in step. */
 export const toolVersions: Readonly<Record<string, string>> = {
@@ -35,35 +35,23 @@ export function packageJson(name: string, kit: KitSource): object {
 }
 
 /** For type checking. `erasableSyntaxOnly` keeps the sources runnable by Node without a build. */
-export function tsconfig(kit: KitSource): object {
-  // Not the bundle's own re-exports: they import `@engenho/*`, and would be mapped to themselves.
-  // There is no index.ts. tsc falls back to index.d.ts, while tsx, which also reads these paths,
-  // finds nothing and does not try to run a declaration file.
-  const bundled = `./node_modules/${bundleName}/dist/node_modules/@engenho`;
-  const paths = {
-    "@engenho/*": [`${bundled}/*/dist/index.ts`],
-    "@engenho/sdk/*": [`${bundled}/sdk/dist/*/index.ts`],
-    "@engenho/conformance/*": [`${bundled}/conformance/dist/*/index.ts`],
-  };
-  return {
-    compilerOptions: {
-      target: "es2024",
-      lib: ["es2024", "esnext.disposable"],
-      types: ["node"],
-      module: "nodenext",
-      noEmit: true,
-      rewriteRelativeImportExtensions: true,
-      erasableSyntaxOnly: true,
-      verbatimModuleSyntax: true,
-      strict: true,
-      noUncheckedIndexedAccess: true,
-      exactOptionalPropertyTypes: true,
-      skipLibCheck: true,
-      ...(bundleName in kit.dependencies && { paths }),
-    },
-    exclude: ["node_modules", "dist"],
-  };
-}
+export const tsconfig: object = {
+  compilerOptions: {
+    target: "es2024",
+    lib: ["es2024", "esnext.disposable"],
+    types: ["node"],
+    module: "nodenext",
+    noEmit: true,
+    rewriteRelativeImportExtensions: true,
+    erasableSyntaxOnly: true,
+    verbatimModuleSyntax: true,
+    strict: true,
+    noUncheckedIndexedAccess: true,
+    exactOptionalPropertyTypes: true,
+    skipLibCheck: true,
+  },
+  exclude: ["node_modules", "dist"],
+};
 
 /** For the published build. */
 export const tsconfigBuild: object = {
@@ -77,9 +65,3 @@ export const tsconfigBuild: object = {
   },
   include: ["src"],
 };
-
-/** The `vitest.config.js` for a kit installed by git URL, where `@engenho/*` are subpaths of one package. */
-export const bundleVitestConfig: string = `export default {
-  resolve: { alias: [{ find: /^@engenho\\/(.*)$/, replacement: "${bundleName}/$1" }] },
-};
-`;

@@ -44,6 +44,12 @@ export async function scaffoldProgram(directory: string, name: string): Promise<
   } catch (cause) {
     throw new CannotRunError(`${directory} cannot be written: ${errorLine(cause)}`, { cause });
   }
+  if (process.platform === "win32") {
+    return [
+      `Created a driver program in ${directory}.`,
+      "The suite cannot test driver programs on Windows: continue in WSL or a container.",
+    ];
+  }
   const path = join(directory, language.program);
   const program = shellQuote(path.includes("/") ? path : `./${path}`);
   return [

@@ -5,9 +5,9 @@ import { dirname, join } from "node:path";
 import { CannotRunError } from "../../runner/cannot-run-error.ts";
 import { errorLine } from "../../runner/error-line.ts";
 import { makeReportDirectory as makeDirectory } from "../../report/write-reports.ts";
-import { bundleName, type KitSource } from "./kit-source.ts";
+import type { KitSource } from "./kit-source.ts";
 import { pascalCase } from "./package-name.ts";
-import { bundleVitestConfig, packageJson, tsconfig, tsconfigBuild } from "./project-settings.ts";
+import { packageJson, tsconfig, tsconfigBuild } from "./project-settings.ts";
 
 /** What varies between new packages. */
 export interface Project {
@@ -38,18 +38,18 @@ const templates: Readonly<Record<string, string>> = {
 export async function scaffold(directory: string, project: Project): Promise<void> {
   const { name, kit } = project;
   refuseNonEmpty(directory);
-  const files: (readonly [string, string])[] = [
+  const files: readonly (readonly [string, string | Uint8Array])[] = [
     ["package.json", json(packageJson(name, kit))],
-    ["tsconfig.json", json(tsconfig(kit))],
+    ["tsconfig.json", json(tsconfig)],
     ["tsconfig.build.json", json(tsconfigBuild)],
     ...Object.entries(templates).map(([from, to]) => [to, filledIn(from, project)] as const),
+    ...kit.files,
   ];
-  if (bundleName in kit.dependencies) files.push(["vitest.config.js", bundleVitestConfig]);
   try {
-    for (const [path, text] of files) {
+    for (const [path, content] of files) {
       const file = join(directory, path);
       await makeDirectory(dirname(file));
-      writeFileSync(file, text, { flag: "wx" });
+      writeFileSync(file, content, { flag: "wx" });
     }
   } catch (error) {
     throw new CannotRunError(`${directory} cannot be written: ${errorLine(error)}`, {
