@@ -103,6 +103,7 @@ const projects: readonly TestProjectInlineConfiguration[] = [
   project("bench", { testTimeout: hangsMs }),
   project("tests/house", { isolate: false }),
   project("tests/docs", { testTimeout: hangsMs }),
+  project("tests/platforms", { testTimeout: hangsMs }),
   project("tests/programs", { testTimeout: 1_800_000 }),
   project("tests/released", { include: ["*.test.ts"] }),
   project("tests/packaging", {

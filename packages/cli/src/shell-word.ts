@@ -1,4 +1,3 @@
-/** Quotes text for a POSIX shell if it needs quoting. */
-export function shellWord(text: string): string {
-  return /^[\w./-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
-}
+/** Quotes text as one word for the shell of this platform. */
+
+export { shellQuote as shellWord } from "@engenho/sdk/internal";

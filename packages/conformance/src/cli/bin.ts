@@ -3,7 +3,13 @@
 
 const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
 
-if (major > 22 || (major === 22 && minor >= 19)) {
+// Both claim a version of Node, but lack the module hooks that load subjects.
+const otherRuntime = ["Bun", "Deno"].find((name) => name.toLowerCase() in process.versions);
+
+if (otherRuntime !== undefined) {
+  process.stderr.write(`conformance: cannot run: this is ${otherRuntime}; start it with Node\n`);
+  process.exitCode = 2;
+} else if (major > 22 || (major === 22 && minor >= 19)) {
   await import("./start.ts");
 } else {
   const reason = `this is Node ${process.versions.node}; 22.19 or newer is needed`;

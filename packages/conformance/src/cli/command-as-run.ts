@@ -8,5 +8,7 @@ export function commandAsRun(script: string | undefined): string {
   if (script?.endsWith(".ts") !== true) return "npx conformance";
   // Prefer the workspace's Node, because the system's may be too old to run TypeScript.
   const node = existsSync("node_modules/.bin/node") ? "node_modules/.bin/node" : "node";
-  return `${node} --conditions=@engenho/source ${relative(process.cwd(), script)}`;
+  // Node 22 cannot parse all of the sources.
+  const compiler = process.execArgv.includes("tsx") ? " --import tsx" : "";
+  return `${node}${compiler} --conditions=@engenho/source ${relative(process.cwd(), script)}`;
 }

@@ -123,7 +123,7 @@ export interface SubjectReport {
   readonly notApplicable: number;
   /** The reason, by requirement id, where a check found at run time that it does not apply. */
   readonly notApplicableReasons?: Readonly<Record<string, string>>;
-  /** What was not tested because the subject lacks an optional hook, one line per hook. */
+  /** What was not tested for lack of an optional hook, or on this platform, one line each. */
   readonly notJudged?: readonly string[];
   /** The optional hooks that `notJudged` is about, such as `fail()`. */
   readonly missingHooks?: readonly string[];

@@ -1,6 +1,3 @@
-/** Quotes text as one shell word. */
+/** Quotes text as one word for the shell of this platform. */
 
-/** Adds single quotes only if they are needed. */
-export function shellQuote(text: string): string {
-  return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
-}
+export { shellQuote } from "@engenho/sdk/internal";

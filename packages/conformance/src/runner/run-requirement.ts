@@ -13,6 +13,7 @@ import { Findings } from "./findings.ts";
 import { forgetHandles, leakedHandles } from "./handle-tracker.ts";
 import { excerpt } from "./history/excerpt.ts";
 import { historyLines } from "./history/history-lines.ts";
+import { lowFileLimit } from "./open-files.ts";
 import { OpenStores } from "./open-stores.ts";
 import {
   applyKnownFailures,
@@ -109,6 +110,7 @@ export async function checkRequirement(
   findStrayErrors(scope, findings);
   scope.ended = true;
   forgetHandles(scope);
+  findings.inconclusive ??= lowFileLimit(findings.problems.join("\n"));
   const message = stores.withoutPaths(findings.inconclusive ?? findings.summary());
   const traced = traceCalls(findings, stores);
   const removal = await stores.remove();

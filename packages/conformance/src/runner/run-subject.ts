@@ -10,6 +10,7 @@ import { waitUntil } from "./deadline.ts";
 import type { Executor } from "./executor.ts";
 import { mapConcurrently } from "./map-concurrently.ts";
 import { missingHooks } from "./missing-hooks.ts";
+import { openFileGaps } from "./open-files.ts";
 import { applyKnownFailures, combine, notRun, type RequirementOutcome } from "./outcome.ts";
 import type { PreparedSubject } from "./prepare-subject.ts";
 import { schedule, sleepingIds, type Task } from "./schedule.ts";
@@ -126,8 +127,11 @@ export async function runSubject(
     requirements,
     notApplicable: selected.length - requirements.length,
     ...(reasons.length > 0 && { notApplicableReasons: Object.fromEntries(reasons) }),
-    notJudged: hooks.map(({ hook, untested }) => `${untested} (the subject has no ${hook})`),
     ...(hooks.length > 0 && { missingHooks: hooks.map(({ hook }) => hook) }),
+    notJudged: [
+      ...hooks.map(({ hook, untested }) => `${untested} (the subject has no ${hook})`),
+      ...openFileGaps(),
+    ],
     errors: [...errors],
     durationMs: Math.round(performance.now() - started),
   };

@@ -12,6 +12,7 @@ import {
 import { rm, rmdir, unlink } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { CannotRunError } from "./cannot-run-error.ts";
 
 const present = new Set<string>();
 
@@ -36,7 +37,7 @@ export function directoriesWithPrefix(prefix: string): string[] {
 
 /** Creates an empty directory synchronously and returns its real path. */
 export function makeTemporaryDirectory(): string {
-  return remember(mkdtempSync(join(realpathSync(tmpdir()), workerPrefix ?? "conformance-")));
+  return remember(makeInTemporary(workerPrefix ?? "conformance-"));
 }
 
 /** Creates an empty directory whose path is that of another temporary directory plus an ending. */
@@ -49,6 +50,17 @@ function remember(directory: string): string {
   if (present.size === 0 && workerPrefix === undefined) process.once("exit", removeAll);
   present.add(directory);
   return directory;
+}
+
+function makeInTemporary(prefix: string): string {
+  try {
+    return mkdtempSync(join(realpathSync(tmpdir()), prefix));
+  } catch (cause) {
+    const { code } = cause as NodeJS.ErrnoException;
+    const variable = process.platform === "win32" ? "TEMP" : "TMPDIR";
+    const reason = `the suite cannot create its stores in ${tmpdir()} (${code})`;
+    throw new CannotRunError(`${reason}: set ${variable} to a writable directory`, { cause });
+  }
 }
 
 /** Removes a temporary directory and its contents. */

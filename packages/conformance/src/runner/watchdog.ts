@@ -14,17 +14,24 @@ const beatMs = 500;
  */
 const source = `
   const { workerData } = require("node:worker_threads");
-  const { writeSync } = require("node:fs");
+  const { closeSync, writeSync } = require("node:fs");
   let seen = -1;
   let silent = 0;
-  setInterval(() => {
+  const timer = setInterval(() => {
     const beat = Atomics.load(workerData.beats, 0);
     silent = beat === seen ? silent + 1 : 0;
     seen = beat;
     if (silent < workerData.maxSilentTicks) return;
+    clearInterval(timer);
     const call = Buffer.from(workerData.lastCall).toString().replaceAll("\\0", "");
     writeSync(2, workerData.message + (call && "; the last call was " + call) + "\\n");
     process.kill(process.pid, "SIGKILL");
+    // The first process of a container survives that. The inspector can interrupt its main thread.
+    closeSync(2); // Node would print that it waits for a debugger.
+    const session = new (require("node:inspector").Session)();
+    session.connectToMainThread();
+    session.post("Runtime.evaluate", { expression: "process.reallyExit(137)" });
+    setInterval(() => {}, ${beatMs});
   }, ${beatMs});
 `;
 

@@ -46,7 +46,11 @@ function isProgram({ source, module }: PluginOrigin): boolean {
 
 function loadProgram(path: string): BackendPlugin {
   if (isExecutable(path)) return programPlugin(resolve(path));
-  const reason = `the plugin ${path} is neither a JavaScript or TypeScript module nor executable: for a driver program, run chmod +x on it`;
+  const advice =
+    process.platform === "win32"
+      ? "on Windows, a driver program must be an .exe file"
+      : "for a driver program, run chmod +x on it";
+  const reason = `the plugin ${path} is neither a JavaScript or TypeScript module nor executable: ${advice}`;
   throw new BackendError("unsupported", reason);
 }
 

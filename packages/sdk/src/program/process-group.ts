@@ -2,6 +2,7 @@
 
 import { type ChildProcess, type ChildProcessByStdio, spawn } from "node:child_process";
 import type { Readable, Writable } from "node:stream";
+import { BackendError } from "../contract/index.ts";
 
 /** How long to wait for stdout to close after the group was killed. Only a process that left the group can still hold it. */
 const DRAIN_MS = 1_000;
@@ -26,7 +27,14 @@ export class ProcessGroup {
     { cwd, environment = process.env }: ProcessOptions,
   ) {
     // In its own group, the program does not get the terminal's Ctrl-C, so the host can still close it in order.
-    this.child = spawn(file, args, { cwd, env: environment, detached: hasGroups, stdio: "pipe" });
+    try {
+      this.child = spawn(file, args, { cwd, env: environment, detached: hasGroups, stdio: "pipe" });
+    } catch (cause) {
+      // Windows refuses scripts and batch files at once, instead of with an error event.
+      if (hasGroups) throw cause;
+      const reason = `cannot start ${file}: on Windows, the command must begin with an .exe file`;
+      throw new BackendError("unsupported", reason, { outcome: "none", cause });
+    }
     const { stdin, stderr, pid } = this.child;
     // EPIPE only means that the program has exited, which `ended` reports.
     stdin.on("error", () => {});

@@ -30,6 +30,7 @@ try {
     (client) => void writeSync(3, `${client}\n`),
     () => {
       subject.kill?.(context);
+      writeSync(3, "crashing\n");
       end();
     },
   );

@@ -63,7 +63,8 @@ export async function killProcess(
       once(running, "close") as Promise<[code: number | null, signal: string | null]>,
     ]);
     signal.throwIfAborted();
-    if (by !== "SIGKILL") {
+    // On Windows, a process that kills itself ends with status 1 and no signal.
+    if (by !== "SIGKILL" && !/^crashing$/m.test(answered)) {
       const why = reasonOf(answered, errorOutput);
       throw new CannotRunError(
         `the child process for the kill test exited before its crash point: ${why}`,

@@ -74,6 +74,11 @@ class Programs {
 /** Throws a CannotRunError if the program cannot open a store. */
 export async function programSubject(source: ProgramSource): Promise<Subject> {
   const { exec, template } = source;
+  if (process.platform === "win32") {
+    throw new CannotRunError(
+      "--exec pauses and kills process groups, which Windows lacks: run it in WSL or a container",
+    );
+  }
   const command = splitCommand(exec);
   if (!command?.[0]) throw new CannotRunError("--exec needs a command, with every quote closed");
   if (template?.includes("{store}") === false) {
