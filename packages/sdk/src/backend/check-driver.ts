@@ -29,35 +29,52 @@ export function checkDriverSupports(
   if (unknown !== undefined) refuse("formats", unknown, "an adapter for that format");
 }
 
-const optionalMethods = [
-  "check",
-  "replaceAll",
-  "restoreOrder",
-  "mustKeep",
-  "checkReadable",
-  "apiResources",
-  "confirm",
-  "read",
-  "changes",
-  "sync",
-  "syncResource",
-  "mintRevision",
-  "live",
-  "logs",
-  "diagnostics",
-] as const satisfies readonly (keyof Driver)[];
+/** A record, so that a new member does not compile until it is listed. */
+const members: Record<keyof Driver, "required" | "optional" | "value"> = {
+  load: "required",
+  put: "required",
+  remove: "required",
+  close: "required",
+  check: "optional",
+  replaceAll: "optional",
+  restoreOrder: "optional",
+  mustKeep: "optional",
+  checkReadable: "optional",
+  apiResources: "optional",
+  confirm: "optional",
+  read: "optional",
+  changes: "optional",
+  sync: "optional",
+  syncResource: "optional",
+  mintRevision: "optional",
+  live: "optional",
+  logs: "optional",
+  diagnostics: "optional",
+  failureSignal: "value",
+  maxConcurrentWrites: "value",
+  maxEnvelopeBytes: "value",
+};
+
+const memberNames = Object.keys(members) as readonly (keyof Driver)[];
+
+/** Returns a plain object with the driver's members, which may come from a class. */
+export function copyDriver(driver: Driver): Driver {
+  const copy = {} as Driver;
+  for (const name of memberNames) {
+    const member: unknown = Reflect.get(driver, name);
+    if (member !== undefined)
+      Reflect.set(copy, name, typeof member === "function" ? member.bind(driver) : member);
+  }
+  return copy;
+}
 
 /** @throws TypeError if a required member is missing or a member has the wrong type. */
 export function checkDriver(driver: Driver): void {
-  for (const method of ["load", "put", "remove", "close"] as const) {
-    if (typeof driver[method] !== "function") {
-      throw new TypeError(`driver.${method} must be a function`);
-    }
-  }
-  for (const method of optionalMethods) {
-    if (driver[method] !== undefined && typeof driver[method] !== "function") {
-      throw new TypeError(`driver.${method} must be a function or undefined`);
-    }
+  for (const name of memberNames) {
+    if (members[name] === "value" || typeof driver[name] === "function") continue;
+    if (members[name] === "required") throw new TypeError(`driver.${name} must be a function`);
+    if (driver[name] !== undefined)
+      throw new TypeError(`driver.${name} must be a function or undefined`);
   }
   if (driver.sync !== undefined && driver.changes === undefined) {
     throw new TypeError("driver.sync requires driver.changes");

@@ -18,5 +18,11 @@ export * from "./driver.ts";
 export * from "./driver-errors.ts";
 export * from "./feed-event.ts";
 export { type LabelSelector, parseLabelSelector } from "./label-selector.ts";
+export {
+  type LogRecord,
+  type PolledLog,
+  type PollingDriver,
+  withPolling,
+} from "./polling/with-polling.ts";
 export { type PositionSource } from "./positions.ts";
 export * from "./stored-entry.ts";

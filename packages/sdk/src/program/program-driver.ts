@@ -2,7 +2,7 @@
 
 import type { Driver, Position, Written } from "../backend/index.ts";
 import type { LiveState } from "../contract/index.ts";
-import { ChangePoller } from "./change-poller.ts";
+import { changePoller } from "./change-poller.ts";
 import type { Connection } from "./connection.ts";
 import { missing, optionalField } from "./fields.ts";
 import type { JsonObject } from "./message-reader.ts";
@@ -22,7 +22,7 @@ export function programDriver(
   { methods, pollMs, firstPageSize, pid }: DriverSettings,
 ): Driver {
   const isShared = methods.has("changes");
-  const poller = new ChangePoller(connection, pollMs);
+  const poller = changePoller(connection, pollMs);
   connection.onChanged = () => poller.wake();
 
   /** The SDK waits for the stream to reach every position that it is given, so each one triggers a poll. */
