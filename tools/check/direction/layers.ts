@@ -31,6 +31,7 @@ const nodeOnly = [
   "sdk/tracing",
   "sdk/plugins",
   "sdk/program",
+  "sdk/object-store",
   "sdk/internal",
 ];
 
@@ -51,6 +52,7 @@ export const layers: readonly Layer[] = [
   sdkLayer("backend", adapters),
   sdkLayer("plugin", contract),
   sdkLayer("program", [...backend, "sdk/plugin"]),
+  sdkLayer("object-store", [...backend, "sdk/plugin"]),
   sdkLayer("plugins", [...contract, "sdk/plugin", "sdk/program"]),
   sdkLayer("internal", [...backend, "sdk/plugin"]),
   sdkLayer("memory", [...backend, "sdk/plugin"]),

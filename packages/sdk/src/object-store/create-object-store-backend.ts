@@ -1,0 +1,65 @@
+/** Opens a store on an ObjectStore. */
+
+import { checkTimeout } from "../backend/check-driver.ts";
+import { type BackendOptions, createBackend, systemClock } from "../backend/index.ts";
+import type { StoreBackend } from "../contract/index.ts";
+import { LogDriver } from "./log-driver.ts";
+import { positionOf } from "./log-state.ts";
+import type { ObjectStore } from "./object-store.ts";
+
+/** Options for {@link createObjectStoreBackend}. A plugin can pass on the options of its `open`. */
+export interface ObjectStoreOptions extends Omit<BackendOptions, "positions"> {
+  /** If false, a store that does not exist is `not_found`. Default: true. */
+  readonly create?: boolean | undefined;
+  /** If true, only `list` and `get` are called, and writes are `permission_denied`. Default: false. */
+  readonly readOnly?: boolean | undefined;
+  /** The longest time between two checks for other clients' writes, in milliseconds. Default: 1,000. */
+  readonly pollMs?: number | undefined;
+}
+
+const leastObjectBytes = 65_536;
+
+/**
+ * Opens a shared, linearizable store with atomic restores. It keeps a log of numbered objects, and
+ * needs no lock. Its durability is `process` unless `capabilities` says otherwise. If opening fails,
+ * `objects` is closed.
+ *
+ * @throws BackendError `unsupported` if `create` does not refuse an existing key, or if a later
+ *   release wrote the store; `corrupt` if an object is damaged or missing. TypeError or RangeError for
+ *   invalid arguments.
+ *
+ * @example
+ * const store = await createObjectStoreBackend({ list, get, create, remove }, { name: "s3" });
+ */
+export async function createObjectStoreBackend(
+  objects: ObjectStore,
+  options: ObjectStoreOptions,
+): Promise<StoreBackend> {
+  const { create = true, readOnly = false, pollMs = 1_000, clock = systemClock } = options;
+  try {
+    checkObjectStore(objects);
+    checkTimeout("pollMs", pollMs);
+  } catch (error) {
+    await objects?.close?.();
+    throw error;
+  }
+  return createBackend(new LogDriver(objects, { create, readOnly, pollMs, clock }), {
+    // Each poll already shows whether the system answers.
+    idleSyncMs: Infinity,
+    ...options,
+    capabilities: { durability: "process", ...options.capabilities },
+    positions: { of: positionOf },
+  });
+}
+
+function checkObjectStore(objects: ObjectStore): void {
+  for (const method of ["list", "get", "create", "remove"] as const) {
+    if (typeof objects?.[method] !== "function")
+      throw new TypeError(`objects.${method} must be a function`);
+  }
+  const { maxObjectBytes = leastObjectBytes } = objects;
+  if (!Number.isSafeInteger(maxObjectBytes) || maxObjectBytes < leastObjectBytes)
+    throw new TypeError(
+      `objects.maxObjectBytes must be an integer of at least ${leastObjectBytes}`,
+    );
+}

@@ -1,0 +1,50 @@
+/** The object that marks a store and gives the version of its layout. */
+
+import { BackendError } from "../contract/index.ts";
+import { formatKey, Listing } from "./keys.ts";
+import { corruptObject } from "./object-codec.ts";
+import type { Requests } from "./requests.ts";
+
+const formatLine = "engenho-object-store v1\n";
+
+/**
+ * Checks the store's version, or creates the store. Unless it is read-only, also checks that the
+ * server refuses to create an existing key, on which everything else depends.
+ *
+ * @throws BackendError `not_found`, `unsupported` or `corrupt`.
+ */
+export async function openFormat(
+  requests: Requests,
+  { create, readOnly }: { readonly create: boolean; readonly readOnly: boolean },
+): Promise<void> {
+  const bytes = new TextEncoder().encode(formatLine);
+  let isNew = false;
+  if (!(await hasFormat(requests))) {
+    const listing = new Listing(await requests.list(""));
+    if (!listing.hasFormat && listing.last > 0) throw corruptObject(formatKey, "is missing");
+    if (!listing.hasFormat && (!create || readOnly))
+      throw new BackendError("not_found", "the store does not exist");
+    isNew = !listing.hasFormat && (await requests.create(formatKey, bytes));
+    // Another client was faster, and may be a later release.
+    if (!isNew) await hasFormat(requests);
+  }
+  // A server that ignores the condition replaces the object with the same bytes.
+  if (readOnly || !(await requests.create(formatKey, bytes))) return;
+  if (isNew) await requests.remove([formatKey]);
+  const problem = "the server replaced an existing object instead of refusing to create it";
+  throw new BackendError(
+    "unsupported",
+    `${problem}: use a server that supports conditional writes`,
+  );
+}
+
+async function hasFormat(requests: Requests): Promise<boolean> {
+  const bytes = await requests.get(formatKey);
+  if (bytes === undefined) return false;
+  const line = new TextDecoder().decode(bytes);
+  if (line === formatLine) return true;
+  const [, version] = /^engenho-object-store v([2-9]|[1-9]\d{1,8})\n/.exec(line) ?? [];
+  if (version === undefined) throw corruptObject(formatKey, "names no known layout");
+  const reason = `the store has layout version ${version}, and this release reads only 1: upgrade it`;
+  throw new BackendError("unsupported", reason);
+}

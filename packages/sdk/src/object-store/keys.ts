@@ -1,0 +1,98 @@
+/** The names of a store's objects, and what a list of them says. docs/formats.md has the layout. */
+
+export const formatKey = "engenho-format";
+
+/** The whole store at one position. */
+export interface CheckpointKey {
+  readonly key: string;
+  readonly position: number;
+  /** The commits up to this position may be removed. */
+  readonly floor: number;
+}
+
+/** A writer's request that the others let it commit. */
+export interface WaitingKey {
+  readonly key: string;
+  /** The id that its commit will have. */
+  readonly id: string;
+  /** How long the others should wait for it, in milliseconds. */
+  readonly waitMs: number;
+}
+
+/** An object that belongs to a position. */
+interface NumberedKey {
+  readonly key: string;
+  readonly position: number;
+  readonly isCommit: boolean;
+}
+
+const numberedPattern = /^(\d{16})\.(?:(commit)|checkpoint-(\d{16})|part-[\da-f]{16}-\d+)$/;
+const waitingPattern = /^waiting-\d{16}-([\da-f]{16})-(\d{1,5})$/;
+
+/** Every key of this position or a later one sorts after the result. */
+export function prefixOf(position: number): string {
+  return `${position}`.padStart(16, "0");
+}
+
+export function commitKey(position: number): string {
+  return `${prefixOf(position)}.commit`;
+}
+
+export function checkpointKey(position: number, floor: number): string {
+  return `${prefixOf(position)}.checkpoint-${prefixOf(floor)}`;
+}
+
+export function partKey(position: number, id: string, index: number): string {
+  return `${prefixOf(position)}.part-${id}-${index}`;
+}
+
+/** @param since The position at which the writer first lost. Earlier requests sort first. */
+export function waitingKey(since: number, id: string, waitMs: number): string {
+  return `waiting-${prefixOf(since)}-${id}-${waitMs}`;
+}
+
+/** The objects from some position on. Keys of any other form are not this store's, and are left alone. */
+export class Listing {
+  readonly hasFormat: boolean;
+  readonly numbered: NumberedKey[] = [];
+  readonly waiting: WaitingKey[] = [];
+  /** The newest checkpoint. */
+  readonly checkpoint: CheckpointKey | undefined;
+  /**
+   * Commits up to this position may have been removed. A paused writer may have created one of
+   * them again, so their content means nothing.
+   */
+  readonly floor: number = 0;
+  /** The position of the last commit or checkpoint. */
+  readonly last: number = 0;
+
+  /** @param keys In ascending order. */
+  constructor(keys: readonly string[]) {
+    this.hasFormat = keys.includes(formatKey);
+    for (const key of keys) {
+      const [, id, waitMs] = waitingPattern.exec(key) ?? [];
+      if (id !== undefined) this.waiting.push({ key, id, waitMs: Number(waitMs) });
+      const [, digits, commit, floor] = numberedPattern.exec(key) ?? [];
+      if (digits === undefined) continue;
+      const position = Number(digits);
+      this.numbered.push({ key, position, isCommit: commit !== undefined });
+      if (commit !== undefined || floor !== undefined) this.last = position;
+      if (floor === undefined) continue;
+      this.checkpoint = { key, position, floor: Number(floor) };
+      this.floor = Math.max(this.floor, Number(floor));
+    }
+  }
+
+  /** Whether the log has, or once had, a commit at this position. */
+  reaches(position: number): boolean {
+    if (position === 0 || position <= (this.checkpoint?.position ?? 0)) return true;
+    return this.numbered.some((one) => one.isCommit && one.position === position);
+  }
+
+  /** The keys that a checkpoint with this floor makes unnecessary. A checkpoint at the floor stays. */
+  coveredBy(floor: number): string[] {
+    return this.numbered
+      .filter(({ position, isCommit }) => position < floor || (isCommit && position === floor))
+      .map(({ key }) => key);
+  }
+}

@@ -1,0 +1,168 @@
+/** The Driver on a log of objects. */
+
+import { settledWithin } from "../backend/async/timeout.ts";
+import type {
+  Clock,
+  Driver,
+  Expected,
+  FeedEvent,
+  LoadedStore,
+  Position,
+  StoredEntry,
+  Written,
+} from "../backend/index.ts";
+import { type Page, type Poll, Poller } from "../backend/polling/poller.ts";
+import { BackendError, type ResourceRef } from "../contract/index.ts";
+import { referenceKey } from "../reference/index.ts";
+import { Checkpoints } from "./checkpoints.ts";
+import { Committer, planChange, type Planner } from "./committer.ts";
+import { openFormat } from "./format.ts";
+import type { ObjectStore } from "./object-store.ts";
+import { headerBytes } from "./records.ts";
+import { Replica } from "./replica.ts";
+import { Requests } from "./requests.ts";
+
+/** The options of a LogDriver, with their defaults filled in. */
+export interface LogSettings {
+  readonly create: boolean;
+  readonly readOnly: boolean;
+  readonly pollMs: number;
+  readonly clock: Clock;
+}
+
+/** How long `close` waits for a checkpoint, in milliseconds. Short commands must finish theirs. */
+const lastCheckpointMs = 10_000;
+
+const rollback = "the objects of the store were replaced by an earlier state";
+
+export class LogDriver implements Driver {
+  /** Writes cost no request of their own, so many may share a commit. */
+  readonly maxConcurrentWrites = 1_024;
+  readonly maxEnvelopeBytes: number | undefined;
+  readonly #settings: LogSettings;
+  readonly #requests: Requests;
+  readonly #replica: Replica;
+  readonly #committer: Committer;
+  readonly #checkpoints: Checkpoints;
+  readonly #poller: Poller;
+  /** The commits that the replica has applied and the stream has not passed, without holes. */
+  #events: (FeedEvent & { type: "changes" })[] = [];
+  #isOpened = false;
+  /** Whether the log has been rolled back since the last `load`. */
+  #isRolledBack = false;
+
+  constructor(objects: ObjectStore, settings: LogSettings) {
+    const { clock, pollMs } = settings;
+    const requests = new Requests(objects, clock);
+    const { maxObjectBytes } = objects;
+    this.maxEnvelopeBytes = maxObjectBytes === undefined ? undefined : maxObjectBytes - headerBytes;
+    this.#settings = settings;
+    this.#requests = requests;
+    this.#poller = new Poller((poll) => this.#poll(poll), pollMs, clock);
+    this.#checkpoints = new Checkpoints(requests);
+    this.#replica = new Replica(requests, {
+      applied: (commit, changes) => {
+        this.#checkpoints.count(commit);
+        if (!this.#isOpened) return;
+        this.#events.push({ type: "changes", position: BigInt(commit.position), changes });
+        this.#poller.wake();
+      },
+      skipped: () => this.#jumped(),
+      rolledBack: () => {
+        this.#isRolledBack = true;
+        this.#jumped();
+      },
+    });
+    this.#committer = new Committer({
+      requests,
+      replica: this.#replica,
+      clock,
+      onCommitted: (position) => this.#checkpoints.consider(position, this.#replica.state),
+    });
+  }
+
+  async load(): Promise<LoadedStore> {
+    if (!this.#isOpened) await openFormat(this.#requests, this.#settings);
+    await this.#replica.catchUp();
+    this.#isOpened = true;
+    this.#isRolledBack = false;
+    return { entries: this.#replica.state.entries(), position: this.#position, consistent: true };
+  }
+
+  put({ ref, envelope }: StoredEntry, expected: Expected, signal?: AbortSignal): Promise<Written> {
+    return this.#write(planChange({ ref, envelope }, expected), signal);
+  }
+
+  remove(ref: ResourceRef, expected: Expected, signal?: AbortSignal): Promise<Written> {
+    return this.#write(planChange({ ref }, expected), signal);
+  }
+
+  replaceAll(entries: readonly StoredEntry[]): Promise<Written> {
+    const kept = new Set(entries.map(({ ref }) => referenceKey(ref)));
+    const puts = entries.map(({ ref, envelope }) => ({ ref, envelope }));
+    return this.#write((state) => {
+      const others = state.entries().filter(({ ref }) => !kept.has(referenceKey(ref)));
+      return { changes: [...others.map(({ ref }) => ({ ref })), ...puts] };
+    });
+  }
+
+  changes(from: Position, signal: AbortSignal): Promise<AsyncIterable<FeedEvent>> {
+    return this.#poller.connect(from, signal);
+  }
+
+  async sync(): Promise<Position> {
+    await this.#replica.catchUp();
+    this.#refuseAfterRollback();
+    return this.#position;
+  }
+
+  diagnostics(): Readonly<Record<string, unknown>> {
+    return { checkpointError: this.#checkpoints.lastError };
+  }
+
+  async close(): Promise<void> {
+    const idle = this.#committer.idle().then(() => this.#checkpoints.idle());
+    await settledWithin(this.#settings.clock, idle, lastCheckpointMs);
+    await this.#requests.close();
+  }
+
+  get #position(): Position {
+    return BigInt(this.#replica.state.position);
+  }
+
+  #write(plan: Planner, signal?: AbortSignal): Promise<Written> {
+    return this.#committer.write((state) => {
+      if (this.#settings.readOnly)
+        throw new BackendError("permission_denied", "the store was opened read-only");
+      if (signal?.aborted === true) throw new BackendError("aborted", "nothing was written");
+      this.#refuseAfterRollback();
+      return plan(state);
+    });
+  }
+
+  /** Until the SDK has reloaded, it would compare positions of two histories. */
+  #refuseAfterRollback(): void {
+    if (!this.#isRolledBack) return;
+    throw new BackendError("unavailable", `${rollback}; the store is reloading`, {
+      outcome: "none",
+    });
+  }
+
+  #jumped(): void {
+    this.#events = [];
+    this.#checkpoints.startAt(this.#replica.state.position);
+    this.#poller.wake();
+  }
+
+  async #poll({ after, isWoken }: Poll): Promise<Page> {
+    // The replica wakes the poller when it has news, and those need no request.
+    if (!isWoken && after === this.#position) await this.#replica.catchUp();
+    if (this.#isRolledBack)
+      return { events: [{ type: "gap", reason: rollback, isOtherHistory: true }], more: false };
+    this.#events = this.#events.filter(({ position }) => position > after);
+    if (after + BigInt(this.#events.length) === this.#position)
+      return { events: [...this.#events], more: false };
+    const reason = `a checkpoint has replaced the commits after position ${after}`;
+    return { events: [{ type: "gap", reason }], more: false };
+  }
+}

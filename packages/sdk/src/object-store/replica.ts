@@ -1,0 +1,207 @@
+/** Follows the log in the object store. */
+
+import type { StoreChange } from "../backend/index.ts";
+import { BackendError } from "../contract/index.ts";
+import {
+  type CheckpointKey,
+  commitKey,
+  formatKey,
+  Listing,
+  prefixOf,
+  type WaitingKey,
+} from "./keys.ts";
+import { LogState } from "./log-state.ts";
+import { corruptObject } from "./object-codec.ts";
+import { inParallel, readRecord, type StoredRecord } from "./records.ts";
+import type { Requests } from "./requests.ts";
+
+/** Learns of every change to a replica's state. */
+export interface ReplicaObserver {
+  applied(commit: StoredRecord, changes: readonly StoreChange[]): void;
+  /** The state has jumped forward to a checkpoint. */
+  skipped(): void;
+  /** The log no longer contains the state, as after a restore of the bucket from a backup. */
+  rolledBack(): void;
+}
+
+/** Consecutive commits that have been read, and that no list has confirmed yet. */
+interface Fetched {
+  readonly commits: readonly StoredRecord[];
+  /** Why the commit after them could not be read. */
+  readonly damage?: BackendError | undefined;
+}
+
+const nothing: Fetched = { commits: [] };
+
+const commitsPerRound = 256;
+const parallelReads = 16;
+
+/** How often one catch-up starts again from a checkpoint before it gives up. */
+const maxRestarts = 16;
+
+/**
+ * A clean-up frees the numbers of old commits, and a writer that was paused can then create one of
+ * them again. So a commit counts only if a list, made after the commit was read or written, shows
+ * no checkpoint that allows its removal. A clean-up creates its checkpoint before it removes
+ * anything, and only a newer checkpoint replaces it, so that list cannot miss it.
+ */
+export class Replica {
+  state: LogState = new LogState();
+  /** The writers that were waiting for their turn at the last list. */
+  waiting: readonly WaitingKey[] = [];
+  /** Whether the last catch-up failed. The state may then be far behind, or stand before a hole. */
+  hasFailed = false;
+  readonly #requests: Requests;
+  readonly #observer: ReplicaObserver | undefined;
+  /** Whether nobody has seen the state yet, so that it may skip to the newest checkpoint. */
+  #isFresh = true;
+  #running: Promise<void> = Promise.resolve();
+
+  constructor(requests: Requests, observer?: ReplicaObserver) {
+    this.#requests = requests;
+    this.#observer = observer;
+  }
+
+  /** Resolves when the state includes every commit that existed before this call. */
+  catchUp(): Promise<void> {
+    return this.#alone(() => this.#follow(undefined));
+  }
+
+  /** Like `catchUp`, for a commit that this handle has just created and need not read. */
+  confirm(created: StoredRecord): Promise<void> {
+    return this.#alone(async () => {
+      if (this.hasFailed || this.state.position < created.position) await this.#follow(created);
+    });
+  }
+
+  #alone(task: () => Promise<void>): Promise<void> {
+    const result = this.#running.then(task);
+    this.#running = result.then(
+      () => void (this.hasFailed = false),
+      () => void (this.hasFailed = true),
+    );
+    return result;
+  }
+
+  async #follow(created: StoredRecord | undefined): Promise<void> {
+    let fetched = created?.position === this.state.position + 1 ? { commits: [created] } : nothing;
+    let target: number | undefined;
+    let unreadable: string | undefined;
+    for (let restarts = 0; restarts < maxRestarts;) {
+      const listing = await this.#list(created);
+      const checkpoint = this.#neededCheckpoint(listing, fetched);
+      if (!listing.reaches(this.state.position) || (!checkpoint && !this.#apply(fetched))) {
+        this.#startAgain();
+        [fetched, target] = [nothing, undefined];
+        restarts++;
+        continue;
+      }
+      target ??= listing.last;
+      if (checkpoint !== undefined) {
+        restarts++;
+        fetched = nothing;
+        // A newer checkpoint may have replaced it since the list. Only a second failure is damage.
+        if (!(await this.#skipTo(checkpoint, checkpoint.key === unreadable))) {
+          unreadable = checkpoint.key;
+          continue;
+        }
+      }
+      if (this.state.position >= target) {
+        this.#isFresh = false;
+        return;
+      }
+      fetched = await this.#fetch(target);
+    }
+    throw new BackendError("unavailable", "the log is cleaned up faster than it can be read");
+  }
+
+  /** Lists from the state's own position on, which shows whether the log still contains it. */
+  async #list(created: StoredRecord | undefined): Promise<Listing> {
+    const { position } = this.state;
+    const list = async (): Promise<Listing> =>
+      new Listing(await this.#requests.list(prefixOf(position)));
+    let listing = await list();
+    // Some servers assemble a page in steps, and can miss an object that is replaced meanwhile.
+    if (!listing.reaches(position)) listing = await list();
+    // After a rollback, this handle's commit lies beyond the end of the log, and would leave a hole.
+    if (!listing.reaches(position) && listing.last === created?.position && listing.last > position)
+      await this.#requests.remove([commitKey(created.position)]);
+    if (!listing.hasFormat) {
+      const reason = `the object ${formatKey} is not listed: the store was removed, or list returns wrong keys`;
+      throw new BackendError("unavailable", reason);
+    }
+    this.waiting = listing.waiting;
+    return listing;
+  }
+
+  /** Returns the newest checkpoint if the state cannot, or need not, get there commit by commit. */
+  #neededCheckpoint({ checkpoint, floor }: Listing, fetched: Fetched): CheckpointKey | undefined {
+    const { position } = this.state;
+    if (checkpoint === undefined || checkpoint.position <= position) return undefined;
+    const coversDamage =
+      fetched.damage !== undefined && checkpoint.position > position + fetched.commits.length;
+    const isStarting = this.#isFresh && position === 0;
+    return floor > position || coversDamage || isStarting ? checkpoint : undefined;
+  }
+
+  /** Returns false if a commit belongs to another history than the state. */
+  #apply({ commits, damage }: Fetched): boolean {
+    for (const commit of commits) {
+      if (commit.history.at(-1) !== this.state.id) {
+        if (!this.#isFresh) return false;
+        this.state = new LogState();
+        throw corruptObject(
+          commitKey(commit.position),
+          "does not follow from the commit before it",
+        );
+      }
+      const changes = this.state.apply(commit);
+      this.#observer?.applied(commit, changes);
+    }
+    if (damage !== undefined) throw damage;
+    return true;
+  }
+
+  /** Returns false if the checkpoint cannot be read, unless this is the last try. */
+  async #skipTo({ key, position }: CheckpointKey, isLastTry: boolean): Promise<boolean> {
+    const checkpoint = await this.#read(key, position);
+    if (BackendError.is(checkpoint)) {
+      if (isLastTry) throw checkpoint;
+      return false;
+    }
+    this.state = LogState.of(checkpoint);
+    this.#observer?.skipped();
+    return true;
+  }
+
+  #startAgain(): void {
+    this.state = new LogState();
+    this.#isFresh = true;
+    this.#observer?.rolledBack();
+  }
+
+  /** Reads by number, so that a commit that is missing from the list is noticed. */
+  async #fetch(target: number): Promise<Fetched> {
+    const first = this.state.position + 1;
+    const count = Math.min(target - first + 1, commitsPerRound);
+    const results = await inParallel(count, parallelReads, (index) =>
+      this.#read(commitKey(first + index), first + index),
+    );
+    const commits: StoredRecord[] = [];
+    for (const result of results) {
+      if (BackendError.is(result)) return { commits, damage: result };
+      commits.push(result);
+    }
+    return { commits };
+  }
+
+  /** Returns a `corrupt` error instead of throwing it, because the next list may explain it. */
+  async #read(key: string, position: number): Promise<StoredRecord | BackendError> {
+    try {
+      return await readRecord(this.#requests, key, position);
+    } catch (error) {
+      if (BackendError.is(error, "corrupt")) return error;
+      throw error;
+    }
+  }
+}

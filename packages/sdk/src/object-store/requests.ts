@@ -1,0 +1,129 @@
+/** Calls the author's ObjectStore with time limits and retries. */
+
+import { setMaxListeners } from "node:events";
+import { boundedCall } from "../backend/async/bounded-call.ts";
+import type { Clock } from "../backend/async/clock.ts";
+import { pause } from "../backend/async/sleep.ts";
+import { settledWithin } from "../backend/async/timeout.ts";
+import { BackendError } from "../contract/index.ts";
+import { isBytes } from "../contract/is-bytes.ts";
+import type { ObjectStore } from "./object-store.ts";
+
+/** The time limit of each attempt, in milliseconds. The first is short, to replace a dead connection. */
+const timeoutsMs = [4_000, 10_000, 30_000];
+
+/** An upload gets more time, at 100 kB per second. */
+const slowestBytesPerMs = 100;
+
+const keysPerRemove = 1_000;
+
+/** How long `close` lets aborted calls finish before it closes the client, in milliseconds. */
+const lastCallsMs = 1_000;
+
+export class Requests {
+  readonly maxObjectBytes: number;
+  readonly #objects: ObjectStore;
+  readonly #clock: Clock;
+  readonly #closing = new AbortController();
+  readonly #inFlight = new Set<Promise<unknown>>();
+
+  constructor(objects: ObjectStore, clock: Clock) {
+    this.maxObjectBytes = objects.maxObjectBytes ?? Infinity;
+    this.#objects = objects;
+    this.#clock = clock;
+    setMaxListeners(0, this.#closing.signal);
+  }
+
+  /** Returns all keys after this one, in ascending order. */
+  async list(after: string): Promise<readonly string[]> {
+    let found: readonly string[] = [];
+    for (;;) {
+      const cursor = found.at(-1) ?? after;
+      const page = await this.#send("list", (signal) => this.#objects.list(cursor, signal));
+      if (!Array.isArray(page?.keys)) throw misbehaved("list must return { keys, more }");
+      const keys: readonly string[] = page.keys;
+      const fresh = keys.filter((key) => key > cursor).sort();
+      found = found.concat(fresh);
+      if (page.more !== true) return found;
+      if (fresh.length === 0)
+        throw misbehaved("list returned more: true without a new key: continue from `after`");
+    }
+  }
+
+  async get(key: string): Promise<Uint8Array | undefined> {
+    const bytes = await this.#send("get", (signal) => this.#objects.get(key, signal));
+    if (bytes === undefined || isBytes(bytes)) return bytes;
+    throw misbehaved("get must return a Uint8Array, or undefined for a missing object");
+  }
+
+  /** False may also mean that an earlier attempt succeeded. Only the object's content can tell. */
+  async create(key: string, bytes: Uint8Array): Promise<boolean> {
+    const send = (signal: AbortSignal): Promise<boolean> =>
+      this.#objects.create(key, bytes, signal);
+    const isCreated = await this.#send("create", send, bytes.length / slowestBytesPerMs);
+    if (typeof isCreated === "boolean") return isCreated;
+    throw misbehaved("create must return true, or false if the key exists");
+  }
+
+  async remove(keys: readonly string[]): Promise<void> {
+    for (let start = 0; start < keys.length; start += keysPerRemove) {
+      const some = keys.slice(start, start + keysPerRemove);
+      await this.#send("remove", (signal) => this.#objects.remove(some, signal));
+    }
+  }
+
+  /** Resolves after a delay, or when the store closes. */
+  pause(ms: number): Promise<void> {
+    return pause(this.#clock, ms, this.#closing.signal);
+  }
+
+  /** Aborts the calls in flight, and closes the client. */
+  async close(): Promise<void> {
+    this.#closing.abort(
+      new BackendError("closed", "the backend is closed", { outcome: "unknown" }),
+    );
+    await settledWithin(this.#clock, Promise.allSettled(this.#inFlight), lastCallsMs);
+    await this.#objects.close?.();
+  }
+
+  async #send<T>(name: string, call: (signal: AbortSignal) => Promise<T>, extraMs = 0): Promise<T> {
+    let failure: BackendError | undefined;
+    for (const [attempt, timeoutMs] of timeoutsMs.entries()) {
+      if (attempt > 1) await this.pause(100);
+      try {
+        return await boundedCall((signal) => this.#tracked(call(signal)), {
+          name,
+          clock: this.#clock,
+          timeoutMs: timeoutMs + Math.ceil(extraMs),
+          until: this.#closing.signal,
+        });
+      } catch (error) {
+        // Only the refusal of a first attempt proves that nothing has happened.
+        if (attempt === 0 && BackendError.is(error) && !error.retryable) throw error;
+        failure = failureOf(error);
+        if (!failure.retryable) break;
+      }
+    }
+    throw failure;
+  }
+
+  #tracked<T>(call: Promise<T>): Promise<T> {
+    const pending = Promise.resolve(call);
+    const forget = (): void => void this.#inFlight.delete(pending);
+    this.#inFlight.add(pending);
+    pending.then(forget, forget);
+    return pending;
+  }
+}
+
+/** An error of a client library most likely comes from the network. */
+function failureOf(cause: unknown): BackendError {
+  const { code, reason, retryable } = BackendError.from(cause);
+  return BackendError.is(cause)
+    ? new BackendError(code, reason, { retryable, outcome: "unknown", cause })
+    : new BackendError("unavailable", reason || "the object store did not answer", { cause });
+}
+
+function misbehaved(rule: string): BackendError {
+  return new BackendError("internal", `the object store's ${rule}`);
+}
