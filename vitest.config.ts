@@ -99,6 +99,7 @@ const projects: readonly TestProjectInlineConfiguration[] = [
   project("examples/opentelemetry"),
   project("examples/raft-cluster"),
   project("examples/redis"),
+  project("examples/s3", { testTimeout: hangsMs }),
   project("examples/systemd-host"),
   project("bench", { testTimeout: hangsMs }),
   project("tests/house", { isolate: false }),

@@ -27,6 +27,8 @@ export { serverForTests } from "./servers/server-for-tests.ts";
 export { storageTestsForTests } from "./servers/storage-tests.ts";
 export { kubernetesYaml } from "./servers/yaml-reader.ts";
 export { startSystemd, type SystemdMachine, systemdProblem } from "./systemd/start-systemd.ts";
+export { minio } from "./servers/minio.ts";
+export { type Minio, startMinio } from "./minio/start-minio.ts";
 export { valkey } from "./servers/valkey.ts";
 export { startValkey, type Valkey } from "./valkey/start-valkey.ts";
 export { type GoSuite, goSuiteForTests, pythonClientForTests } from "./servers/client-suites.ts";

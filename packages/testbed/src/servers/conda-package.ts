@@ -12,7 +12,7 @@ const installTimeoutMs = 600_000;
 /** The path of the program in the cache, whether or not it has been installed. */
 export function cachedCondaProgram(conda: CondaPackage, environment: NodeJS.ProcessEnv): string {
   const directory = `${conda.package}-conda-${conda.version}-${process.platform}-${process.arch}`;
-  return join(cacheDirectory(environment), directory, conda.package);
+  return join(cacheDirectory(environment), directory, conda.program ?? conda.package);
 }
 
 /**
@@ -38,7 +38,7 @@ export async function installConda(
         env: environment,
         timeoutMs: installTimeoutMs,
       });
-      await copyFile(join(prefix, "bin", conda.package), unfinished);
+      await copyFile(join(prefix, "bin", conda.program ?? conda.package), unfinished);
       await rename(unfinished, program);
     } finally {
       await rm(prefix, { recursive: true, force: true });

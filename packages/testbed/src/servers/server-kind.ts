@@ -41,8 +41,10 @@ export interface GoBuild {
   readonly duration: string;
 }
 
-/** One exact version of a conda-forge package whose executable has the package's name. */
+/** One exact version of a conda-forge package. */
 export interface CondaPackage {
   readonly package: string;
   readonly version: string;
+  /** The name of its executable. Default: the name of the package. */
+  readonly program?: string;
 }

@@ -2,6 +2,7 @@
 
 import { etcd, newestEtcd, oldestEtcd, oldestEtcd36 } from "./etcd.ts";
 import { helm, kubeApiserver, kubeControllerManager, kubectl } from "./kubernetes.ts";
+import { minio } from "./minio.ts";
 import { nomad } from "./nomad.ts";
 import type { ServerKind } from "./server-kind.ts";
 import { valkey } from "./valkey.ts";
@@ -20,5 +21,6 @@ export const serverKinds: readonly ServerKind[] =
         helm,
         nomad,
         valkey,
+        minio,
       ]
-    : [etcd, nomad, valkey];
+    : [etcd, nomad, valkey, minio];

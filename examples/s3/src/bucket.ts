@@ -1,0 +1,59 @@
+/** The driver: four calls on the objects under one prefix of a bucket. */
+
+import * as s3 from "@aws-sdk/client-s3";
+import { BackendError } from "@engenho/sdk";
+import type { ObjectStore } from "@engenho/sdk/object-store";
+
+/** @param prefix Ends with a slash. */
+export function openBucket(config: s3.S3ClientConfig, Bucket: string, prefix: string): ObjectStore {
+  const client = new s3.S3Client(config);
+  return {
+    async list(after, abortSignal) {
+      // The delimiter hides stores with longer prefixes.
+      const input = { Bucket, Prefix: prefix, StartAfter: prefix + after, Delimiter: "/" };
+      const command = new s3.ListObjectsV2Command(input);
+      const page = await client.send(command, { abortSignal }).catch(rethrow);
+      const keys = (page.Contents ?? []).map(({ Key = "" }) => Key.slice(prefix.length));
+      return { keys, more: page.IsTruncated };
+    },
+    async get(key, abortSignal) {
+      try {
+        const command = new s3.GetObjectCommand({ Bucket, Key: prefix + key });
+        const { Body } = await client.send(command, { abortSignal });
+        return await Body?.transformToByteArray();
+      } catch (error) {
+        return error instanceof s3.NoSuchKey ? undefined : rethrow(error);
+      }
+    },
+    async create(key, Body, abortSignal) {
+      try {
+        const input = { Bucket, Key: prefix + key, Body, IfNoneMatch: "*" };
+        await client.send(new s3.PutObjectCommand(input), { abortSignal });
+        return true;
+      } catch (error) {
+        return statusOf(error) === 412 ? false : rethrow(error);
+      }
+    },
+    async remove(keys, abortSignal) {
+      const Objects = keys.map((key) => ({ Key: prefix + key }));
+      const command = new s3.DeleteObjectsCommand({ Bucket, Delete: { Objects, Quiet: true } });
+      const { Errors: [failed] = [] } = await client.send(command, { abortSignal }).catch(rethrow);
+      if (failed !== undefined) throw new Error(`cannot remove ${failed.Key}: ${failed.Message}`);
+    },
+    close: () => client.destroy(),
+  };
+}
+
+function statusOf(error: unknown): number | undefined {
+  return error instanceof s3.S3ServiceException ? error.$metadata.httpStatusCode : undefined;
+}
+
+/** Names the errors that repeating a request cannot cure. The SDK treats all others as an outage. */
+function rethrow(cause: unknown): never {
+  const { name, message } = cause as Error;
+  if (name === "NoSuchBucket") throw new BackendError("not_found", message, { cause });
+  if (statusOf(cause) === 501) throw new BackendError("unsupported", message, { cause });
+  if (statusOf(cause) === 403 || name === "CredentialsProviderError")
+    throw new BackendError("permission_denied", message, { cause });
+  throw cause;
+}
