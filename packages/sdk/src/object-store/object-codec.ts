@@ -13,7 +13,7 @@ export interface Change {
 }
 
 /** What an object says besides its changes. */
-export interface Header {
+interface Header {
   /** The object's own key, which shows an object that was copied to the wrong place. */
   readonly key: string;
   /** Random, and shared by an object and its parts. */
