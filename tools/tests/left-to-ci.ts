@@ -5,6 +5,7 @@ const longest: Readonly<Record<string, readonly string[]>> = {
   "examples/custom-backend": ["test/conformance.test.ts"],
   "examples/plain-backend": ["test/conformance.test.ts"],
   "examples/redis": ["test/conformance.test.ts"],
+  "examples/s3": ["test/conformance.test.ts", "test/two-servers.test.ts"],
   "examples/raft-cluster": ["test/cluster.test.ts"],
   "packages/backend-fs": [
     "test/command.test.ts",

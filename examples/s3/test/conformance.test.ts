@@ -1,0 +1,41 @@
+/** Runs `conformance s3://…` on a real server, as a user of the plugin would. */
+
+import { execFile } from "node:child_process";
+import { mkdtemp, readFile, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { Report } from "@engenho/conformance";
+import { expect, onTestFinished, test } from "vitest";
+import { addressOf, backendFlags, environment, running } from "./server.ts";
+
+const command = join(import.meta.dirname, "../../../packages/conformance/src/cli/bin.ts");
+
+/** Every requirement runs, but only the soak uses large stores and long scenarios. */
+const size = process.env["SOAK"] === "true" ? [] : ["--lives=1"];
+
+// The command has its own timeout for a store that makes no progress.
+test.skipIf(running === undefined)(
+  "the plugin is conformant, including broken connections",
+  { timeout: 0 },
+  async () => {
+    const directory = await mkdtemp(join(tmpdir(), "s3-example-"));
+    onTestFinished(() => rm(directory, { recursive: true }));
+    const address = `${addressOf("shop")}&poll=250ms`;
+    const args = [command, address, ...backendFlags, ...size, "--timeout=120"];
+    const env = { ...environment, XDG_CACHE_HOME: directory };
+    const { status, output } = await new Promise<{ status: unknown; output: string }>((resolve) => {
+      execFile(process.execPath, [...args, "--report", directory], { env }, (error, out, err) =>
+        resolve({ status: error?.code ?? 0, output: out + err }),
+      );
+    });
+    expect(status, output).toBe(0);
+
+    const report = JSON.parse(
+      await readFile(join(directory, "conformance.json"), "utf8"),
+    ) as Report;
+    const passed = report.subjects[0]?.requirements.filter((one) => one.status === "passed");
+    expect(passed?.map(({ id }) => id)).toEqual(
+      expect.arrayContaining(["CONC-014", "DUR-024", "EXT-015", "EXT-018", "EXT-019"]),
+    );
+  },
+);
