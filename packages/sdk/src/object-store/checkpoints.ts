@@ -58,8 +58,9 @@ export class Checkpoints {
   /** Starts a checkpoint in the background, if one is due after this handle's commit. */
   consider(committed: number, state: LogState): void {
     if (committed % commitsPerCheck !== 0 || this.#running !== undefined) return;
-    if (this.#logBytes < Math.max(state.bytes, leastLogBytes)) return;
-    this.#running = this.#write(state.toCheckpoint())
+    const dueAtBytes = Math.max(state.bytes, leastLogBytes);
+    if (this.#logBytes < dueAtBytes) return;
+    this.#running = this.#write(state.toCheckpoint(), dueAtBytes)
       .then(
         () => null,
         (error: unknown) => BackendError.from(error).message,
@@ -75,13 +76,13 @@ export class Checkpoints {
     await this.#running;
   }
 
-  async #write(checkpoint: StoredRecord): Promise<void> {
+  async #write(checkpoint: StoredRecord, dueAtBytes: number): Promise<void> {
     const counted = this.#logBytes;
     const listing = new Listing(await this.#requests.list(""));
     const previous = listing.checkpoint?.position ?? 0;
     const commitsSince = checkpoint.position - previous;
-    if (previous > this.#position && commitsSince * requestBytes < leastLogBytes) {
-      // Another handle has just written one.
+    if (previous > this.#position && commitsSince * requestBytes < dueAtBytes) {
+      // Another handle has written one meanwhile.
       this.#position = previous;
       this.#logBytes = Math.max(commitsSince, 0) * requestBytes;
       return;

@@ -62,9 +62,9 @@ export async function readRecord(
   key: string,
   position: number,
 ): Promise<StoredRecord> {
-  const { id, history, parts, changes } = await readObject(requests, key);
+  const { id, history, parts, changes } = await readObject(requests, key, 0);
   const rest = await inParallel(parts, parallelParts, async (index) => {
-    return (await readObject(requests, partKey(position, id, index))).changes;
+    return (await readObject(requests, partKey(position, id, index), roomIn(requests))).changes;
   });
   return { position, id, history, changes: [changes, ...rest].flat() };
 }
@@ -89,8 +89,12 @@ export async function inParallel<T>(
   return results;
 }
 
-async function readObject(requests: Requests, key: string): Promise<StoredObject> {
-  const bytes = await requests.get(key);
+async function readObject(
+  requests: Requests,
+  key: string,
+  likelyBytes: number,
+): Promise<StoredObject> {
+  const bytes = await requests.get(key, likelyBytes);
   if (bytes === undefined) throw corruptObject(key, "is missing");
   return decodeObject(key, bytes);
 }

@@ -10,12 +10,13 @@ import { isBytes } from "../contract/is-bytes.ts";
 import type { ObjectStore } from "./object-store.ts";
 
 /** The time limit of each attempt, in milliseconds. The first is short, to replace a dead connection. */
-const timeoutsMs = [4_000, 10_000, 30_000];
+const timeoutsMs = [4_000, 10_000, 60_000];
 
-/** An upload gets more time, at 100 kB per second. */
+/** A large transfer gets more time, at 100 kB per second. */
 const slowestBytesPerMs = 100;
 
 const keysPerRemove = 1_000;
+const slowestMsPerRemovedKey = 20;
 
 /** How long `close` lets aborted calls finish before it closes the client, in milliseconds. */
 const lastCallsMs = 1_000;
@@ -50,8 +51,9 @@ export class Requests {
     }
   }
 
-  async get(key: string): Promise<Uint8Array | undefined> {
-    const bytes = await this.#send("get", (signal) => this.#objects.get(key, signal));
+  async get(key: string, likelyBytes = 0): Promise<Uint8Array | undefined> {
+    const extraMs = likelyBytes / slowestBytesPerMs;
+    const bytes = await this.#send("get", (signal) => this.#objects.get(key, signal), extraMs);
     if (bytes === undefined || isBytes(bytes)) return bytes;
     throw misbehaved("get must return a Uint8Array, or undefined for a missing object");
   }
@@ -68,7 +70,8 @@ export class Requests {
   async remove(keys: readonly string[]): Promise<void> {
     for (let start = 0; start < keys.length; start += keysPerRemove) {
       const some = keys.slice(start, start + keysPerRemove);
-      await this.#send("remove", (signal) => this.#objects.remove(some, signal));
+      const extraMs = some.length * slowestMsPerRemovedKey;
+      await this.#send("remove", (signal) => this.#objects.remove(some, signal), extraMs);
     }
   }
 

@@ -67,7 +67,7 @@ export function withPolling(driver: Driver, log: PolledLog): PollingDriver {
   let lastPoll: Promise<unknown> = Promise.resolve();
 
   function read(poll: Poll): Promise<Page> {
-    const page = readPage(log, poll, isNotified ? undefined : known);
+    const page = readPage(log, poll, poll.isWoken && !isNotified ? known : undefined);
     isNotified = false;
     known = undefined;
     lastPoll = page;

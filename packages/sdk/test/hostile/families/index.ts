@@ -4,6 +4,7 @@ import type { Family } from "../family.ts";
 import { envelopeFamily } from "./envelope.ts";
 import { hclFamily } from "./hcl.ts";
 import { jsonFamily } from "./json.ts";
+import { logObjectFamily } from "./log-object.ts";
 import { protobufFamily } from "./protobuf.ts";
 import { referenceFamily } from "./reference.ts";
 import { sealedFamily } from "./sealed.ts";
@@ -22,4 +23,5 @@ export const families: readonly Family[] = [
   referenceFamily,
   storeFamily,
   protobufFamily,
+  logObjectFamily,
 ] as readonly Family[];
