@@ -24,7 +24,7 @@ class Run {
   readonly acknowledged = new Map<string, string[]>(names.map((name) => [name, []]));
   /** Tokens whose write failed with the outcome `none`. */
   readonly refused = new Set<string>();
-  /** Every list that a read returned. */
+  /** Every list that a read or a watch returned. */
   readonly seen: { readonly name: string; readonly tokens: readonly string[] }[] = [];
   readonly staleReads: string[] = [];
   /** How often a commit was created at a number that a clean-up had freed. */
@@ -86,6 +86,21 @@ class Run {
     }
   }
 
+  /** Records every event until the store is closed. An outage ends a watch, so it opens another. */
+  async observe(store: StoreBackend): Promise<void> {
+    while (store.diagnostics().state === "open") {
+      try {
+        for await (const event of await store.watch("Job", undefined, "native")) {
+          if (!("resource" in event)) continue;
+          this.seen.push({ name: event.resource.ref.name, tokens: tokensOf(event.resource.body) });
+        }
+      } catch (error) {
+        if (!BackendError.is(error)) throw error;
+        await this.sleep(500);
+      }
+    }
+  }
+
   /** Usually a few milliseconds, and sometimes long enough for a clean-up or a timeout. */
   #delay(): Promise<void> {
     const random = this.#random;
@@ -93,10 +108,13 @@ class Run {
   }
 }
 
+function tokensOf(envelope: Uint8Array): string[] {
+  return new TextDecoder().decode(decodeEnvelope(envelope).payload).trim().split(",");
+}
+
 async function read(store: StoreBackend, name: string) {
-  const { body: envelope, revision } = await store.get(ref(name), "native");
-  const tokens = new TextDecoder().decode(decodeEnvelope(envelope).payload).trim().split(",");
-  return { tokens, revision };
+  const resource = await store.get(ref(name), "native");
+  return { tokens: tokensOf(resource.body), revision: resource.revision };
 }
 
 async function play(run: Run): Promise<void> {
@@ -104,6 +122,7 @@ async function play(run: Run): Promise<void> {
   const stores: StoreBackend[] = [];
   while (stores.length < handles) stores.push(await bucket.open(network, { clock, pollMs: 700 }));
   for (const name of names) await stores[0]?.apply("native", body(name, "start"));
+  const observers = stores.map((store) => run.observe(store));
   run.isFaulty = true;
   const clients = [...stores, ...stores].map(async (store, client) => {
     for (let index = 0; index < writesPerClient; index++)
@@ -118,7 +137,7 @@ async function play(run: Run): Promise<void> {
   }
   await done;
   run.isFaulty = false;
-  await Promise.all([...stores.map((store) => store.close()), clock.move(60_000)]);
+  await Promise.all([...stores.map((store) => store.close()), ...observers, clock.move(60_000)]);
 }
 
 test.each(Array.from({ length: seeds }, (_, index) => firstSeed + index))(
