@@ -11,7 +11,7 @@ import { addressOf, backendFlags, environment, running } from "./server.ts";
 const command = join(import.meta.dirname, "../../../packages/conformance/src/cli/bin.ts");
 
 /** Every requirement runs, but only the soak uses large stores and long scenarios. */
-const size = process.env["SOAK"] === "true" ? [] : ["--lives=1"];
+const size = process.env["SOAK"] === "true" ? [] : ["--scenario-seconds=1", "--no-full"];
 
 // The command has its own timeout for a store that makes no progress.
 test.skipIf(running === undefined)(

@@ -14,7 +14,13 @@ import { type Network, SimulatedBucket } from "./simulated-bucket.ts";
 const firstSeed = Number(process.env["SEED"] ?? 1);
 const seeds = process.env["SOAK"] === "true" ? 200 : 4;
 const names = ["a", "b", "c"];
-const handles = 3;
+/** A handle that neither polls nor has a second client learns nothing while its write is paused. */
+const handles = [
+  { clients: 2, pollMs: 700 },
+  { clients: 1, pollMs: Infinity },
+  { clients: 1, pollMs: Infinity },
+  { clients: 1, pollMs: Infinity },
+];
 const writesPerClient = 60;
 
 /** Each resource is a list of tokens, and a write appends one. A lost or repeated write shows in it. */
@@ -104,7 +110,7 @@ class Run {
   /** Usually a few milliseconds, and sometimes long enough for a clean-up or a timeout. */
   #delay(): Promise<void> {
     const random = this.#random;
-    return this.sleep(1 + random.below(random.chance(0.02) ? 6_000 : 5));
+    return this.sleep(1 + random.below(random.chance(0.04) ? 5_000 : 5));
   }
 }
 
@@ -120,11 +126,16 @@ async function read(store: StoreBackend, name: string) {
 async function play(run: Run): Promise<void> {
   const { bucket, clock, network } = run;
   const stores: StoreBackend[] = [];
-  while (stores.length < handles) stores.push(await bucket.open(network, { clock, pollMs: 700 }));
+  const writers: StoreBackend[] = [];
+  for (const { clients, pollMs } of handles) {
+    const store = await bucket.open(network, { clock, pollMs });
+    stores.push(store);
+    writers.push(...Array<StoreBackend>(clients).fill(store));
+  }
   for (const name of names) await stores[0]?.apply("native", body(name, "start"));
   const observers = stores.map((store) => run.observe(store));
   run.isFaulty = true;
-  const clients = [...stores, ...stores].map(async (store, client) => {
+  const clients = writers.map(async (store, client) => {
     for (let index = 0; index < writesPerClient; index++)
       await run.append(store, `${client}.${index}`);
   });
@@ -133,7 +144,7 @@ async function play(run: Run): Promise<void> {
   const { compact } = objectStoreTesting(() => bucket.client());
   for (let step = 0; !isDone; step++) {
     await clock.move(300);
-    if (step % 5 === 0) await compact("");
+    if (step % 3 === 0) await compact("");
   }
   await done;
   run.isFaulty = false;
