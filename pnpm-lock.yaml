@@ -39,6 +39,9 @@ catalogs:
     '@types/node':
       specifier: 24.19.2
       version: 24.19.2
+    '@types/ws':
+      specifier: 8.18.1
+      version: 8.18.1
     ajv:
       specifier: 8.17.1
       version: 8.17.1
@@ -132,6 +135,9 @@ catalogs:
     vitest:
       specifier: 5.1.1
       version: 5.1.1
+    ws:
+      specifier: ^8.23.4
+      version: 8.23.4
     yaml:
       specifier: ^2.9.1
       version: 2.9.1
@@ -171,6 +177,9 @@ importers:
       tsx:
         specifier: ^4.23.15
         version: 4.23.15
+      ws:
+        specifier: ^8.23.4
+        version: 8.23.4
     devDependencies:
       '@types/node':
         specifier: 24.19.2
@@ -580,6 +589,9 @@ importers:
       re2js:
         specifier: 'catalog:'
         version: 2.10.0
+      ws:
+        specifier: 'catalog:'
+        version: 8.23.4
     devDependencies:
       '@engenho/backend-fs':
         specifier: workspace:^
@@ -599,6 +611,9 @@ importers:
       '@kubernetes/client-node':
         specifier: 'catalog:'
         version: 2.0.2(bare-buffer@3.7.4)(supports-color@7.2.0)
+      '@types/ws':
+        specifier: 'catalog:'
+        version: 8.18.1
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
@@ -2113,6 +2128,9 @@ packages:
 
   '@types/unist@3.0.3':
     resolution: {integrity: sha512-ko/gIFJRv177XgZsZcBwnqJN5x/Gien8qNOn0D5bQU/zAzVf9Zt3BlcUiLqhV9y4ARk0GbT3tnUiPNgnTXzc/Q==}
+
+  '@types/ws@8.18.1':
+    resolution: {integrity: sha512-ThVF6DCVhA8kUGy+aazFQ4kXQ7E1Ty7A3ypFOe0IcJV8O/M511G99AW24irKrW56Wt44yG9+ij8FaqoBGkuBXg==}
 
   '@typescript/typescript-aix-ppc64@7.0.2':
     resolution: {integrity: sha512-MTKKkWB7p/0E9xi1d1tHtZ5PiLkGEMIq88pK2CubZjOsLtYTLqhgIgi6zepFa+9GHZ6h05NMCkQxGKiPXMxXtQ==}
@@ -4749,6 +4767,10 @@ snapshots:
       '@types/node': 26.6.12
 
   '@types/unist@3.0.3': {}
+
+  '@types/ws@8.18.1':
+    dependencies:
+      '@types/node': 26.6.12
 
   '@typescript/typescript-aix-ppc64@7.0.2':
     optional: true

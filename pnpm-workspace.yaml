@@ -34,6 +34,7 @@ catalog:
   "@opentelemetry/api": 1.9.1
   "@opentelemetry/sdk-trace-node": 2.12.0
   "@types/node": 24.19.2
+  "@types/ws": 8.18.1
   ajv: 8.17.1
   axe-core: 4.14.1
   cbor-x: ~1.6.9
@@ -65,6 +66,7 @@ catalog:
   typescript: 7.0.2
   unstorage: 1.17.6
   vitest: 5.1.1
+  ws: ^8.23.4
   yaml: ^2.9.1
 
 # typedoc cannot read TypeScript 7 yet: the API reference is built with version 6.

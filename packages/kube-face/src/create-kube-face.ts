@@ -8,6 +8,7 @@ import { openApi } from "./create-kube-api.ts";
 import { checkToken, refuseWebPages } from "./http/authenticate.ts";
 import { refuse } from "./http/route.ts";
 import { sendHttp } from "./http/transport.ts";
+import { requestClass, responseOn, serveWebSocket } from "./http/web-sockets.ts";
 import { checkOptions, isLoopback, type KubeFaceOptions } from "./kube-face-options.ts";
 import { kubeconfigOf } from "./kubeconfig.ts";
 
@@ -38,22 +39,32 @@ export async function createKubeFace(
   checkOptions(options);
   const { port = 0, host = "127.0.0.1", tls, token } = options;
   const { api, context } = await openApi(backend, options);
-  const listener = (request: IncomingMessage, response: ServerResponse): void => {
+  const admit = (request: IncomingMessage, respond: () => ServerResponse): boolean => {
     try {
       refuseWebPages(request, isLoopback(host));
       const [path = ""] = (request.url ?? "").split("?", 1);
       if (token !== undefined && !isHealthPath(path)) checkToken(request, token);
+      return true;
     } catch (error) {
-      sendHttp(refuse(context, request, error), request, response);
-      return;
+      sendHttp(refuse(context, request, error), request, respond());
+      return false;
     }
-    api.handle(request, response);
   };
+  const listener = (request: IncomingMessage, response: ServerResponse): void => {
+    if (admit(request, () => response)) api.handle(request, response);
+  };
+  const settings = { IncomingMessage: requestClass() };
   // An import of node:http would also load Node's WebSocket client, which takes 10 MB.
   const server: Server =
     tls === undefined
-      ? process.getBuiltinModule("node:http").createServer(listener)
-      : process.getBuiltinModule("node:https").createServer(tls, listener);
+      ? process.getBuiltinModule("node:http").createServer(settings, listener)
+      : process.getBuiltinModule("node:https").createServer({ ...tls, ...settings }, listener);
+  server.on("upgrade", (request, socket, head) => {
+    // Node no longer handles the errors of this socket.
+    socket.on("error", () => socket.destroy());
+    if (!admit(request, () => responseOn(request, socket))) return;
+    serveWebSocket(context, request, socket, head).catch(() => socket.destroy());
+  });
   // Clients keep idle connections longer than Node's default, and would send requests on closed ones.
   server.keepAliveTimeout = 120_000;
   // Node tracks a TLS connection only after its handshake, so close() needs its own list.

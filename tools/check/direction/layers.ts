@@ -154,7 +154,7 @@ export const layers: readonly Layer[] = [
     name: "kube-face",
     files: /^packages\/kube-face\/src\//,
     uses: [],
-    packages: [SDK, "@bufbuild/cel", "@bufbuild/cel/ext", "re2js"],
+    packages: [SDK, "@bufbuild/cel", "@bufbuild/cel/ext", "re2js", "ws"],
     node: true,
   },
   {

@@ -5,6 +5,7 @@ import { etcd, kubeApiserver, serverForTests, startControlPlane } from "@engenho
 import { afterAll, describe } from "vitest";
 import { createKubeFace } from "../../src/index.ts";
 import { applyTests } from "./apply.ts";
+import { celFunctionTests } from "./cel-functions.ts";
 import { Client } from "./client.ts";
 import { customResourceTests } from "./custom-resources.ts";
 import { definitionTests } from "./definitions.ts";
@@ -44,6 +45,9 @@ for (const [name, client] of Object.entries({ "this server": simulated, "kube-ap
     });
     describe("custom resources", () => {
       customResourceTests(client);
+    });
+    describe("CEL functions", () => {
+      celFunctionTests(client);
     });
     describe("definitions", () => {
       definitionTests(client);

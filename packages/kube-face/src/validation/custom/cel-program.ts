@@ -1,21 +1,25 @@
 /** Compiles CEL expressions so that evaluating them is charged to a budget. */
 
-import { isIP } from "node:net";
 import {
   celEnv,
   celFunc,
   type CelInput,
   type CelResult,
   CelScalar,
+  type CelUint,
+  celUint,
   isCelList,
   isCelMap,
+  mapType,
   parse,
   plan,
 } from "@bufbuild/cel";
 import { strings } from "@bufbuild/cel/ext";
 import { Budget } from "./budget.ts";
 import { appendFunction, listFunctions } from "./cel-lists.ts";
-import { isCidr } from "./formats.ts";
+import { networkFunctions } from "./cel-network.ts";
+import { stringFunctions } from "./cel-strings.ts";
+import { timeFunctions } from "./cel-time.ts";
 import { compilePattern } from "./patterns.ts";
 
 type Expr = ReturnType<typeof parse>["expr"];
@@ -30,7 +34,7 @@ export interface Program {
   readonly run: (variables: Record<string, CelInput>, budget: Budget) => CelResult;
 }
 
-const { BOOL, DOUBLE, DYN, INT, STRING } = CelScalar;
+const { BOOL, DOUBLE, DYN, INT, STRING, UINT } = CelScalar;
 
 /** The budget of the evaluation in progress. Evaluation is synchronous, so there is only one. */
 let activeBudget = new Budget();
@@ -42,12 +46,16 @@ const environment = celEnv({
   funcs: [
     ...strings,
     ...listFunctions,
-    celFunc("isIP", [STRING], BOOL, (text) => isIP(text) !== 0 && !/%|:.*\./.test(text)),
+    ...networkFunctions,
+    ...stringFunctions,
+    ...timeFunctions,
+    // The library takes a key whose value is null for absent.
+    celFunc("@in", [STRING, mapType(DYN, DYN)], BOOL, (key, map) => map.get(key) !== undefined),
     celFunc("matches", [STRING, STRING], BOOL, (text, pattern) => compile(pattern).test(text)),
     // The library's conversions accept whatever JavaScript does, such as an empty string.
     celFunc("int", [STRING], INT, toInt),
     celFunc("double", [STRING], DOUBLE, toDouble),
-    celFunc("isCIDR", [STRING], BOOL, isCidr),
+    celFunc("uint", [STRING], UINT, toUint),
     // Returns its first argument, and charges that value's size times the second.
     celFunc(chargeFunction, [DYN, INT], DYN, (value, factor) => {
       const isCollection = isCelList(value) || isCelMap(value);
@@ -72,6 +80,12 @@ function toInt(text: string): bigint {
   throw new Error("type conversion error from 'string' to 'int'");
 }
 
+function toUint(text: string): CelUint {
+  const number = /^\d{1,99}$/.test(text) ? BigInt(text) : undefined;
+  if (number !== undefined && BigInt.asUintN(64, number) === number) return celUint(number);
+  throw new Error("type conversion error from 'string' to 'uint'");
+}
+
 function toDouble(text: string): number {
   if (/^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$|^nan$/i.test(text)) return Number(text);
   if (/^[+-]?inf(?:inity)?$/i.test(text)) return text.startsWith("-") ? -Infinity : Infinity;
@@ -84,16 +98,20 @@ const linearFunctions = new Set([
   "_+_",
   "_==_",
   "_!=_",
+  "charAt",
   "contains",
   "format",
   "indexOf",
+  "isURL",
   "join",
   "lastIndexOf",
   "lowerAscii",
   "matches",
   "replace",
   "split",
+  "substring",
   "upperAscii",
+  "url",
 ]);
 
 /** @throws Error If the expression cannot be parsed. */

@@ -1,6 +1,6 @@
 /** Converts JSON to CEL values. The schema decides each type, as it does in Kubernetes. */
 
-import { type CelInput, isCelError } from "@bufbuild/cel";
+import { type CelInput, celMap, isCelError } from "@bufbuild/cel";
 import { isList, isObject, type Json, jsonTypeOf, plainText } from "../../values/json.ts";
 import { at, listAt, textAt } from "../../values/read.ts";
 import { Budget } from "./budget.ts";
@@ -64,7 +64,8 @@ export class CelConverter {
       for (const key of declared === undefined ? [name] : celNamesOf(name))
         fields.set(key, converted);
     }
-    return fields;
+    // The library's has() takes a key whose value is null for absent.
+    return Object.assign(celMap(fields), { has: (key: unknown) => fields.has(key as string) });
   }
 }
 
@@ -77,9 +78,7 @@ function fromString(text: string, format: string | undefined): CelInput {
   if (format === "byte") return new Uint8Array(Buffer.from(text, "base64"));
   if (format === "duration") return parseWith(toDuration, `${nanosecondsOf(text)}ns`) ?? text;
   if (format === "date") return parseWith(toTimestamp, `${text}T00:00:00Z`) ?? text;
-  if (format !== "date-time") return text;
-  // The library refuses digits beyond nanoseconds.
-  return parseWith(toTimestamp, text.replace(/(\.\d{9})\d+/, "$1")) ?? text;
+  return format === "date-time" ? (parseWith(toTimestamp, text) ?? text) : text;
 }
 
 function parseWith(program: Program, text: string): CelInput | undefined {

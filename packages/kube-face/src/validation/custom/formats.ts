@@ -17,12 +17,12 @@ function isDate(text: string): boolean {
   return !Number.isNaN(time) && new Date(time).toISOString().startsWith(text);
 }
 
-function isDateTime(text: string): boolean {
+export function isDateTime(text: string): boolean {
   const time = /^t(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:\.\d+)?(?:z|[+-]\d\d:\d\d)$/i;
   return isDate(text.slice(0, 10)) && time.test(text.slice(10));
 }
 
-export function isCidr(text: string): boolean {
+function isCidr(text: string): boolean {
   const [, address = "", bits] = /^([^/]+)\/(\d{1,3})$/.exec(text) ?? [];
   return isIP(address) !== 0 && Number(bits) <= (isIPv4(address) ? 32 : 128);
 }

@@ -1,0 +1,83 @@
+/** Watches over WebSockets, with one event in each message. The fabric8 client opens them that way. */
+
+import type { IncomingMessage, ServerResponse } from "node:http";
+import type { Socket } from "node:net";
+import { type Duplex, Writable } from "node:stream";
+import type { WebSocket, WebSocketServer } from "ws";
+import type { ApiContext } from "./exchange.ts";
+import { route } from "./route.ts";
+import { sendHttp } from "./transport.ts";
+
+/** Clients send only pings, and the frame that closes the connection. */
+const maxPayload = 1_024;
+const watchUrl = /[?&]watch=(?!(?:false|0)(?:&|$))|^\/(?:api|apis\/[^/]+)\/[^/]+\/watch\//i;
+
+let handshakes: Promise<WebSocketServer> | undefined;
+
+export function isWebSocketWatch({ method, url = "", headers }: IncomingMessage): boolean {
+  return method === "GET" && headers.upgrade?.toLowerCase() === "websocket" && watchUrl.test(url);
+}
+
+/**
+ * Node gives every request with an `Upgrade` header to the `upgrade` listener, without its body.
+ * Java's HTTP client offers HTTP/2 that way on ordinary requests, so only watches may count as
+ * upgrades. Node 22.19 has no option for that, but it reads this property.
+ */
+export function requestClass(): typeof IncomingMessage {
+  const offered = new WeakSet<object>();
+  return class extends process.getBuiltinModule("node:http").IncomingMessage {
+    get upgrade(): boolean {
+      return offered.has(this) && isWebSocketWatch(this);
+    }
+
+    set upgrade(isOffered: boolean | null) {
+      if (isOffered === true) offered.add(this);
+    }
+  };
+}
+
+/** A response on the socket of an upgrade request, for a refusal. The socket closes after it. */
+export function responseOn(request: IncomingMessage, socket: Duplex): ServerResponse {
+  const response = new (process.getBuiltinModule("node:http").ServerResponse)(request);
+  response.shouldKeepAlive = false;
+  response.assignSocket(socket as Socket);
+  response.once("finish", () => (socket as Socket).destroySoon());
+  return response;
+}
+
+/** @param head The bytes that followed the request. */
+export async function serveWebSocket(
+  context: ApiContext,
+  request: IncomingMessage,
+  socket: Duplex,
+  head: Buffer,
+): Promise<void> {
+  const result = await route(context, request.url ?? "/", {
+    method: "GET",
+    header: (name) => request.headers[name]?.toString(),
+    bytes: async () => new Uint8Array(),
+  });
+  const { body } = result;
+  if (typeof body !== "function") return sendHttp(result, request, responseOn(request, socket));
+  // The library is loaded on first use, to keep start-up short.
+  handshakes ??= import("ws").then(
+    (ws) => new ws.WebSocketServer({ noServer: true, clientTracking: false, maxPayload }),
+  );
+  (await handshakes).handleUpgrade(request, socket, head, (client) => body(messagesTo(client)));
+}
+
+function messagesTo(client: WebSocket): Writable {
+  const output = new Writable({
+    write: (event: Buffer, _, done) => client.send(event, { binary: false }, () => done()),
+    final(done) {
+      client.close(1_000);
+      done();
+    },
+    destroy(_, done) {
+      if (!this.writableFinished) client.terminate();
+      done(null);
+    },
+  });
+  client.on("close", () => output.destroy()).on("error", () => output.destroy());
+  return output;
+}
