@@ -67,6 +67,7 @@ const longest: Readonly<Record<string, readonly string[]>> = {
     "test/real-kubernetes.test.ts",
     "test/removed-settings.test.ts",
     "test/running-pods.test.ts",
+    "test/service.test.ts",
     "test/units.test.ts",
   ],
   "packages/conformance": [
@@ -89,7 +90,9 @@ const longest: Readonly<Record<string, readonly string[]>> = {
   "packages/kube-face": [
     "test/alike/alike.test.ts",
     "test/clients/outside-suites.test.ts",
+    "test/linearizable.test.ts",
     "test/parity/parity.test.ts",
+    "test/two-servers.test.ts",
   ],
   "packages/sdk": ["test/hostile/cost.test.ts"],
   "packages/testbed": ["test/etcd-cluster.test.ts", "test/leaves-nothing.test.ts"],

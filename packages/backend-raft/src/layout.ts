@@ -43,6 +43,8 @@ export interface Layout {
   watched(generation: string): KeyRange;
   /** The resources of a generation. */
   generation(id: string): KeyRange;
+  /** The resources of one kind. */
+  kind(generation: string, kind: string): KeyRange;
   /** The key of one resource. */
   resource(generation: string, ref: ResourceRef): Uint8Array;
   /** The reference that a key stands for, or undefined if it is not a resource key of this generation. */
@@ -77,6 +79,10 @@ export function layoutOf(prefix: string): Layout {
     ],
     watched: (generation) => ({ key: pointer, rangeEnd: after(start(generation)) }),
     generation: (id) => ({ key: utf8(start(id)), rangeEnd: after(start(id)) }),
+    kind(generation, kind) {
+      const first = `${start(generation)}${encodeURIComponent(kind)}/`;
+      return { key: utf8(first), rangeEnd: after(first) };
+    },
     resource: (generation, ref) => utf8(start(generation) + pathOf(ref)),
     referenceOf(generation, key) {
       const text = textOf(key);

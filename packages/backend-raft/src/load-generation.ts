@@ -7,12 +7,13 @@ import {
   type LoadedEntry,
   type LoadedStore,
   type Position,
+  type StoredEntry,
 } from "@engenho/sdk";
 import type { Draft } from "@engenho/sdk/internal";
 import type { EtcdClient } from "./etcd/etcd-client.ts";
 import { isServiceError } from "./etcd/etcd-error.ts";
 import { type Compare, compareTarget, type KeyValue, rangeCall, txnCall } from "./etcd/messages.ts";
-import type { Layout } from "./layout.ts";
+import type { KeyRange, Layout } from "./layout.ts";
 import { readEntry } from "./read-entry.ts";
 import { keyAfter } from "./remove-keys.ts";
 
@@ -52,7 +53,7 @@ export async function loadGeneration(
     try {
       const entries: LoadedEntry[] = [];
       const damaged: DamagedEntry[] = [];
-      for await (const kv of keysOf(client, layout, { generation, position, signal })) {
+      for await (const kv of keysOf(client, layout.generation(generation.id), position, signal)) {
         const found = readEntry(kv, { layout, generation: generation.id });
         if (found === undefined) continue;
         if ("where" in found) damaged.push(found);
@@ -60,10 +61,37 @@ export async function loadGeneration(
       }
       return { entries, damaged, position, generation };
     } catch (error) {
-      const isCompacted = isServiceError(error) && /compacted/.test(error.details);
-      if (!isCompacted || attempt === ATTEMPTS) throw error;
+      if (!isCompacted(error) || attempt === ATTEMPTS) throw error;
     }
   }
+}
+
+/** Loads one kind at an earlier revision. Returns undefined if that state is gone or has a damaged entry. */
+export async function loadKindAt(
+  client: EtcdClient,
+  layout: Layout,
+  kind: string,
+  { generation, position }: CurrentGeneration,
+  signal: AbortSignal | undefined,
+): Promise<readonly StoredEntry[] | undefined> {
+  if (position < generation.revision) return undefined;
+  const entries: StoredEntry[] = [];
+  try {
+    for await (const kv of keysOf(client, layout.kind(generation.id, kind), position, signal)) {
+      const found = readEntry(kv, { layout, generation: generation.id });
+      if (found === undefined) continue;
+      if ("where" in found) return undefined;
+      entries.push(found);
+    }
+    return entries;
+  } catch (error) {
+    if (isCompacted(error)) return undefined;
+    throw error;
+  }
+}
+
+function isCompacted(error: unknown): boolean {
+  return isServiceError(error) && /compacted/.test(error.details);
 }
 
 /** Reads the current generation, creating an empty one if there is none. */
@@ -105,18 +133,14 @@ function generationIn({ key, value, modRevision }: KeyValue): Generation {
 }
 
 /**
- * Reads a generation in pages. The page size adapts to the size of the values, and shrinks after a timeout.
+ * Reads a range in pages. The page size adapts to the size of the values, and shrinks after a timeout.
  */
 async function* keysOf(
   client: EtcdClient,
-  layout: Layout,
-  {
-    generation,
-    position,
-    signal,
-  }: CurrentGeneration & { readonly signal: AbortSignal | undefined },
+  { key: start, rangeEnd }: KeyRange,
+  position: Position,
+  signal: AbortSignal | undefined,
 ): AsyncGenerator<KeyValue, void> {
-  const { key: start, rangeEnd } = layout.generation(generation.id);
   let key = start;
   for (let limit = FIRST_PAGE, more = true; more;) {
     signal?.throwIfAborted();

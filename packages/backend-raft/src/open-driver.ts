@@ -22,7 +22,10 @@ export function openDriver(
     defaultNamespace,
     // Operations also wait for the change stream, so its timeout must not be shorter than theirs.
     feedTimeoutMs: Math.max(timeoutMs, 10_000),
-    positions: { of: (revision) => BigInt(revision) },
+    positions: {
+      of: (revision) => BigInt(revision),
+      loadAt: (kind, position, signal) => driver.loadAt(kind, position, signal),
+    },
     capabilities: {
       durability: "process",
       sharing: "shared",

@@ -24,7 +24,7 @@ import {
 } from "./etcd/messages.ts";
 import { feedEvents } from "./feed-events.ts";
 import type { Layout } from "./layout.ts";
-import { type Generation, isCurrent } from "./load-generation.ts";
+import { type Generation, isCurrent, loadKindAt } from "./load-generation.ts";
 import { revisionOf } from "./read-entry.ts";
 import { Fences } from "./fences.ts";
 import { Restores } from "./restores.ts";
@@ -80,6 +80,16 @@ export class RaftDriver implements Driver {
     if (store.position < this.#feed.reached) this.#feed.startOver(store.position);
     else this.#feed.reach(store.position);
     return { ...store, consistent: true };
+  }
+
+  /** See `PositionSource.loadAt`. */
+  loadAt(
+    kind: string,
+    position: Position,
+    signal: AbortSignal | undefined,
+  ): Promise<readonly StoredEntry[] | undefined> {
+    const at = { generation: this.#generation, position };
+    return translated(loadKindAt(this.#client, this.#layout, kind, at, signal));
   }
 
   async put({ ref, envelope }: StoredEntry, expected: Expected): Promise<Written> {

@@ -57,7 +57,7 @@ test("a list that an earlier release recorded as atomic can still be shortened b
 test("a rule that cannot be evaluated gives a warning, and the object is accepted", async () => {
   const client = new Client((await serve()).face);
   const rules = [
-    { rule: "self.name == 'a' || isURL(self.link)" },
+    { rule: "self.name == 'a' || isQuantity(self.link)" },
     { rule: "self.?link.hasValue()" },
   ];
   const properties = { link: { type: "string" }, name: { type: "string" } };

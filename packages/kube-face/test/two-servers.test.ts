@@ -168,6 +168,35 @@ describe.skipIf(server === undefined)("two servers", () => {
     expect(listAt(rest.body, "items")).toMatchObject([{ metadata: { name: "b" } }]);
   });
 
+  test("a server that started later continues from etcd's history, until that is gone", async () => {
+    const { near, start } = await pair();
+    for (const name of ["a", "b", "c"]) await near.send("POST", configMaps, configMap(name));
+    const page = await near.send("GET", `${configMaps}?limit=1`);
+    await near.send("POST", secrets, { metadata: { name: "other-kind" } });
+    await near.send("POST", configMaps, configMap("d"));
+    await near.send("PATCH", `${configMaps}/b`, { data: { k: "" } }, mergePatch);
+    await near.send("DELETE", `${configMaps}/c`);
+    const { face, send } = await start();
+    const rest = `${configMaps}?continue=${textAt(page.body, "metadata", "continue")}`;
+    expect(listAt((await send("GET", rest)).body, "items")).toMatchObject([
+      { metadata: { name: "b" } },
+      { metadata: { name: "c" } },
+    ]);
+    const path = `${configMaps}?watch=true&resourceVersion=${versionOf(page)}`;
+    const next = await watch(face, path);
+    await near.send("DELETE", `${configMaps}/a`);
+    for (const expected of ["DELETED c", "ADDED d", "MODIFIED b", "DELETED a"]) {
+      const { type, object } = await next();
+      expect(`${type} ${textAt(object, "metadata", "name")}`).toBe(expected);
+    }
+
+    const revision = versionOf(await near.send("GET", configMaps));
+    const compaction = { method: "POST", body: JSON.stringify({ revision }) };
+    expect((await fetch(`${cluster.endpoints[0]}/v3/kv/compaction`, compaction)).status).toBe(200);
+    const expired = await watch((await start()).face, path);
+    expect(await expired()).toMatchObject({ type: "ERROR", object: { code: 410 } });
+  });
+
   test("a made-up object has the same version on every server", async () => {
     const { near, start } = await pair();
     await near.send("POST", configMaps, configMap("a"));

@@ -63,6 +63,14 @@ export class MemberDriver implements Driver {
     }
   }
 
+  loadAt(
+    kind: string,
+    position: Position,
+    signal: AbortSignal | undefined,
+  ): Promise<readonly StoredEntry[] | undefined> {
+    return this.#inner.loadAt(kind, position, signal);
+  }
+
   diagnostics(): Readonly<Record<string, unknown>> {
     return { ...this.#inner.diagnostics(), member: this.#member.status };
   }

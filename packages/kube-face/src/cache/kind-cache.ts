@@ -19,6 +19,7 @@ import {
   type ObjectKey,
 } from "./cached-object.ts";
 import { ChangeLog } from "./change-log.ts";
+import { listAt } from "./earlier-state.ts";
 import { KindFeed } from "./kind-feed.ts";
 import { LivePoller } from "./live-poller.ts";
 import { UnreadableEntries } from "./unreadable-entries.ts";
@@ -137,10 +138,25 @@ export class KindCache {
       if (before === undefined) state.delete(cacheKey(object));
       else state.set(cacheKey(object), before);
     }
-    const objects = [...state].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, object]) => object);
+    const objects = inListOrder(state);
     this.#sorted = { resourceVersion, objects };
     if (resourceVersion === this.#latest) this.#current = objects;
     return objects;
+  }
+
+  /** Like {@link stateAt}, but asks the store for a state from before this cache's history. @throws BackendError */
+  async loadStateAt(resourceVersion: bigint): Promise<readonly CachedObject[] | undefined> {
+    const known = this.stateAt(resourceVersion);
+    if (known !== undefined || this.#store === undefined || !this.hasPositions) return known;
+    const resources = await listAt(this.#store, this.#kind.kind, resourceVersion);
+    if (resources === undefined) return undefined;
+    const state = new Map(this.#bootstrap);
+    for (const [key, object] of state) state.set(key, { ...object, resourceVersion: 1n });
+    for (const object of resources.flatMap((resource) => this.#parse(resource) ?? [])) {
+      state.set(cacheKey(object), object);
+    }
+    this.#sorted = { resourceVersion, objects: inListOrder(state) };
+    return this.#sorted.objects;
   }
 
   /** Calls the listener for every later change. Returns a function that unsubscribes. */
@@ -353,6 +369,10 @@ export class KindCache {
     this.#log?.add(change);
     for (const listener of this.#listeners) listener(change);
   }
+}
+
+function inListOrder(state: ReadonlyMap<string, CachedObject>): readonly CachedObject[] {
+  return [...state].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, object]) => object);
 }
 
 /** What clients see of a system that manages only the status. A change in any other part must not become an event. */

@@ -64,7 +64,7 @@ export async function listObjects(
   if (requested === undefined) await refreshSelection(cache, selection);
   else await awaitVersion(cache, requested.resourceVersion);
   const { resourceVersion, after } = requested ?? { resourceVersion: cache.latest, after: "" };
-  const state = cache.stateAt(resourceVersion);
+  const state = await cache.loadStateAt(resourceVersion);
   if (state === undefined) {
     const message = `resourceVersion ${resourceVersion} is not available; list again without continue or resourceVersion`;
     throw new ApiError(410, "Expired", message);

@@ -68,7 +68,11 @@ async function handleWatch(
   const { query } = request;
   const rendering = renderingOf(kind, request);
   const selection = selectionOf(target, query);
-  if (isTrue(query, "sendInitialEvents")) await awaitVersion(cache, requestedVersion(query));
+  const since = requestedVersion(query);
+  const wantsState = isTrue(query, "sendInitialEvents");
+  if (wantsState) await awaitVersion(cache, since);
+  const isOld = since > 0n && since < cache.latest && cache.changesSince(since) === undefined;
+  const earlier = isOld && !wantsState ? await cache.loadStateAt(since) : undefined;
   await refreshSelection(cache, selection);
   const isPolled = store.backend.live !== undefined;
   const hasDefinition = kind.definition !== undefined && store.simulates(definitionKind);
@@ -78,7 +82,7 @@ async function handleWatch(
     contentType: "application/json",
     body(output) {
       controllers.noteWatch(request.header("user-agent"), output);
-      watchObjects(cache, { query, rendering, selection, isPolled, definitions }, output);
+      watchObjects(cache, { query, rendering, selection, isPolled, definitions, earlier }, output);
     },
   };
 }

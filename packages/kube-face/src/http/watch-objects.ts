@@ -2,6 +2,7 @@
 
 import type { Writable } from "node:stream";
 import type { CachedObject, Change } from "../cache/cached-object.ts";
+import { changesBetween } from "../cache/earlier-state.ts";
 import type { KindCache } from "../cache/kind-cache.ts";
 import { apiVersionOf, type Kind } from "../kinds/kind.ts";
 import { shownObject } from "../resources/shown-object.ts";
@@ -27,6 +28,8 @@ export interface WatchRequest {
   readonly isPolled: boolean;
   /** The stored definitions, if one of them declares the kind. */
   readonly definitions?: KindCache | undefined;
+  /** The state at the requested version, if the cache's history does not reach back to it. */
+  readonly earlier?: readonly CachedObject[] | undefined;
 }
 
 export function watchObjects(cache: KindCache, request: WatchRequest, output: Writable): void {
@@ -71,7 +74,7 @@ export function watchObjects(cache: KindCache, request: WatchRequest, output: Wr
 
 /** Sends the current state or the missed changes. Returns the position up to which later changes are left out. */
 function sendStart(cache: KindCache, request: WatchRequest, writer: EventWriter): bigint {
-  const { query, rendering } = request;
+  const { query, rendering, earlier } = request;
   const fail = (error: unknown): void => {
     writer.add([{ type: "ERROR", object: toApiError(error).status }]);
     writer.end();
@@ -86,7 +89,8 @@ function sendStart(cache: KindCache, request: WatchRequest, writer: EventWriter)
     awaitVersion(cache, since).catch(fail);
     return since;
   } else if (since > 0n) {
-    const missed = cache.changesSince(since);
+    const missed =
+      cache.changesSince(since) ?? (earlier && changesBetween(earlier, since, cache.values()));
     if (missed !== undefined) writer.add(changeEvents(missed, request));
     else fail(new ApiError(410, "Expired", `too old resource version: ${since} (${cache.latest})`));
   }

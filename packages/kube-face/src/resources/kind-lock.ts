@@ -17,6 +17,8 @@ const leaseMs = 15_000;
 /** The holder sends no write after this time, which leaves the rest for a write that is in flight. */
 const holdMs = 10_000;
 const longestPauseMs = 50;
+/** kube-apiserver's request timeout. */
+const waitMs = 60_000;
 
 interface Held {
   readonly revision: Revision;
@@ -66,7 +68,7 @@ async function acquire(backend: StoreBackend, ref: ResourceRef): Promise<Held> {
   };
   const body = Buffer.from(JSON.stringify(lease));
   let seen: { readonly revision: Revision; readonly at: number } | undefined;
-  for (;;) {
+  for (const deadline = performance.now() + waitMs; performance.now() < deadline;) {
     const ifRevision =
       seen !== undefined && performance.now() - seen.at >= leaseMs ? seen.revision : "absent";
     const expiry = AbortSignal.timeout(holdMs);
@@ -81,6 +83,8 @@ async function acquire(backend: StoreBackend, ref: ResourceRef): Promise<Held> {
     else if (revision !== seen?.revision) seen = { revision, at: performance.now() };
     await sleep(randomInt(longestPauseMs));
   }
+  const reason = `other servers kept the Lease ${ref.namespace}/${ref.name}, and nothing was written: try again`;
+  throw new BackendError("timeout", reason, { outcome: "none" });
 }
 
 async function revisionOf(backend: StoreBackend, ref: ResourceRef): Promise<Revision | undefined> {

@@ -25,7 +25,7 @@ export const definitionKind: Kind = builtInKind("CustomResourceDefinition");
 export class ObjectStore {
   readonly backend: StoreBackend;
   readonly requiresNamespaces: boolean;
-  /** Whether others write to the store, and it can wait until it has seen their writes. */
+  /** Whether others write to the store, so that a cache can lack an acknowledged write. */
   readonly needsCatchUp: boolean;
   /** Orders this server's writes of each object, and the holders of each lock. */
   readonly queue: WriteQueue = new WriteQueue(Number.POSITIVE_INFINITY);
@@ -41,8 +41,7 @@ export class ObjectStore {
   constructor(backend: StoreBackend, requiresNamespaces: boolean) {
     this.backend = backend;
     this.requiresNamespaces = requiresNamespaces;
-    const { externalWrites, reads } = backend.capabilities;
-    this.needsCatchUp = externalWrites && reads === "linearizable";
+    this.needsCatchUp = backend.capabilities.externalWrites;
   }
 
   /** The built-in kinds, those of stored definitions, and those that the backend last reported. */
@@ -119,7 +118,8 @@ export class ObjectStore {
   }
 
   /**
-   * Returns the cache once it has every write that any server acknowledged before this call.
+   * Returns the cache once it has every write that any server acknowledged before this call, as
+   * far as the store's own reads do.
    *
    * @param key Set it if only this object matters.
    * @throws BackendError

@@ -36,7 +36,7 @@ export function inTurn<Result>(
         return await attempt();
       } catch (error) {
         if (!BackendError.is(error, "conflict")) throw error;
-        // Even a store that does not catch up for reads has done so before it reported the conflict.
+        // This process can also write to the store directly, so even a private store's cache may lag.
         await (store.needsCatchUp ? store.catchUp(kind, key) : cache.catchUp());
         if (cache.get(key)?.revision !== revision) continue;
         if (++unexplained === maxUnexplained) throw error;
@@ -60,7 +60,8 @@ export async function confirmUnchanged(
   { ref, revision, management }: CachedObject,
 ): Promise<void> {
   const { backend } = store;
-  const mayBeStale = backend.capabilities.sharing === "shared" && !store.needsCatchUp;
+  const { sharing, reads } = backend.capabilities;
+  const mayBeStale = sharing === "shared" && reads !== "linearizable";
   if (!mayBeStale || management !== undefined || revision === notStored) return;
   if (!store.preconditionsOf(kind).includes("replace")) return;
   const { body } = await backend.get(ref, "native");

@@ -107,8 +107,7 @@ export async function attemptWrite(
   };
   if (lock !== undefined || claims.length === 0) return commit(lock?.expiry);
   return withKindLock(store, kind, async (expiry) => {
-    const cache = await store.cacheOf(kind);
-    if (store.backend.capabilities.externalWrites) await cache.catchUp();
+    const cache = await store.catchUp(kind);
     const isOvertaken = claims.some(takenByOthers(cache, kind, request));
     return isOvertaken ? attemptWrite(store, request, { expiry }) : commit(expiry);
   });

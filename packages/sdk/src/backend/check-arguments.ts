@@ -36,7 +36,12 @@ export function checkReadOptions(options: ReadOptions): void {
 /** Checks the options of a list. Throws a TypeError that names the invalid option. */
 export function checkListOptions(options: ListOptions): void {
   checkReadOptions(options);
-  const { labelSelector, limit, after } = options;
+  const { labelSelector, limit, after, atPosition } = options;
+  if (
+    atPosition !== undefined &&
+    (typeof atPosition !== "string" || !/^\d{1,40}$/.test(atPosition))
+  )
+    wrong("options.atPosition", "a position", atPosition);
   if (labelSelector !== undefined) checkText("options.labelSelector", labelSelector);
   if (limit !== undefined && (!Number.isInteger(limit) || limit < 1))
     wrong("options.limit", "a positive integer", limit);

@@ -12,11 +12,17 @@ import type { WatchScope } from "./watch/watch-stream.ts";
  * Lists the resources as of this call, even if sorting, filtering and rendering take several turns.
  */
 export async function listResources(
-  { cache, broadcaster: { cursor }, position, renderer, slices }: StoreState,
+  state: StoreState,
   { kind, namespace, format }: Omit<WatchScope, "bufferLimit">,
   options: ListOptions,
 ): Promise<ResourceList> {
-  const { labelSelector, limit, after } = options;
+  const { labelSelector, limit, after, atPosition, signal } = options;
+  const { broadcaster, renderer, slices } = state;
+  // A watch cannot continue from an earlier state, so that list gets the cursor that causes a reset.
+  const cursor = atPosition === undefined ? broadcaster.cursor : broadcaster.replayCursor;
+  const position = atPosition === undefined ? state.position : BigInt(atPosition);
+  const cache =
+    atPosition === undefined ? state.cache : await state.readAt(kind, BigInt(atPosition), signal);
   const selector = parseLabelSelector(labelSelector ?? "");
   const matches = (entry: Entry): boolean => selector((key) => renderer.labels(entry).get(key));
   const entries = await cache.list(kind, namespace, slices);

@@ -2,6 +2,7 @@
 
 import type { Revision } from "../contract/index.ts";
 import type { Position } from "./feed-event.ts";
+import type { StoredEntry } from "./stored-entry.ts";
 
 /**
  * Maps revisions to positions. Use it if the system has a counter that all handles share and that
@@ -19,4 +20,13 @@ export interface PositionSource {
    * `changes`, and not allowed with it.
    */
   next?(): Position;
+  /**
+   * Reads the entries that a kind had at an earlier position, or returns undefined if the system no
+   * longer has them. With it, clients of a face can continue their watches after its restart.
+   */
+  loadAt?(
+    kind: string,
+    position: Position,
+    signal: AbortSignal | undefined,
+  ): Promise<readonly StoredEntry[] | undefined>;
 }

@@ -96,6 +96,23 @@ export class StoreState {
     return readStore(driver, this.mintRevision, this.#clock, signal);
   }
 
+  /** Reads one kind as it was at an earlier position. @throws BackendError */
+  async readAt(kind: string, position: Position, signal?: AbortSignal): Promise<EntryCache> {
+    const isPast = this.#position !== undefined && position <= this.#position;
+    const entries = isPast ? await this.#positions?.loadAt?.(kind, position, signal) : undefined;
+    if (entries === undefined)
+      throw new BackendError("unsupported", `the state at position ${position} is not available`);
+    const cache = new EntryCache();
+    for (const found of entries) {
+      const entry = entryFound(found, () => found.revision);
+      if ("where" in entry)
+        throw new BackendError("corrupt", `${entry.where} cannot be read: ${entry.reason}`);
+      cache.set(entry);
+      if (this.slices.isOver) await this.slices.pause();
+    }
+    return cache;
+  }
+
   /** Replaces the state and forgets all indeterminate writes. Does not notify watches. */
   adopt(content: StoreContent): void {
     this.replace(content);

@@ -37,7 +37,7 @@ export interface RestoreOptions extends ReadOptions {
   readonly onWarning?: (warning: string) => void;
 }
 
-/** Options for list. All except `signal` require the `selection` capability. */
+/** Options for list. `labelSelector`, `limit` and `after` require the `selection` capability. */
 export interface ListOptions extends ReadOptions {
   /** Only manifests whose `metadata.labels` match, as with `kubectl get -l`: `app=web,tier in (a, b),!old`. */
   readonly labelSelector?: string;
@@ -48,6 +48,11 @@ export interface ListOptions extends ReadOptions {
    * different instants.
    */
   readonly after?: ResourceRef;
+  /**
+   * Lists the resources as they were at this earlier position. A store that does not have that state
+   * rejects with `unsupported`, or ignores the option, which the result's `position` shows.
+   */
+  readonly atPosition?: string;
 }
 
 /** Options of apply and delete. */
