@@ -92,6 +92,8 @@ function loopDelay(writers: number): Contestant {
   };
 }
 
+const [sqlite] = peersWriting(1);
+
 export const writeCases: readonly BenchCase[] = [
   comparedWithLoop(1, 0.6, {
     name: "applies that survive power loss, 1 writer",
@@ -100,8 +102,16 @@ export const writeCases: readonly BenchCase[] = [
     operations: { full: 1_000, small: 100, tiny: 5 },
     rounds,
     subject: applying(fileMode, 1),
-    peers: [applying(journalMode, 1, { journal: true }), ...peersWriting(1)],
+    peers: peersWriting(1),
   }),
+  {
+    name: "the journal, 1 writer",
+    measures: "rate",
+    unit: "applies/s",
+    operations: { full: 2_000, small: 500, tiny: 5 },
+    subject: applying(journalMode, 1, { journal: true }),
+    ...(sqlite !== undefined && { floor: sqlite, bar: { atLeast: 0.6 } }),
+  },
   // CPU limits this case. A C program that batches as the backend does needs 140 µs for each write, nearly all
   // in the kernel. Node needs about 200 on its workers and 70 on the main thread, which fills two cores at 0.8.
   comparedWithLoop(64, 1.1, {

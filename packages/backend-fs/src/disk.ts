@@ -3,8 +3,10 @@
 import type { JobRunner } from "./commit/job.ts";
 import { threadRunner } from "./commit/job-runners.ts";
 import type { WorkerPlace } from "./commit/file-worker.ts";
+import { syncFileOperations } from "./commit/sync-file-operations.ts";
 import type { PlatformEvidence } from "./evidence/platform-evidence.ts";
 import { type FileOperations, fileOperations } from "./file-operations.ts";
+import { appendRunner } from "./journal/append-runner.ts";
 
 /** Every modification goes through `operations` or a runner, except for the lock file (see root-lock.ts). */
 export interface Disk {
@@ -17,4 +19,9 @@ export interface Disk {
 }
 
 /** The real disk, with worker threads for writes. */
-export const disk: Disk = { operations: fileOperations, makeRunner: threadRunner };
+export const disk: Disk = { operations: fileOperations, makeRunner };
+
+function makeRunner(place: WorkerPlace): JobRunner {
+  const threads = threadRunner(place);
+  return place.inOrder === true ? appendRunner(place, threads, syncFileOperations) : threads;
+}

@@ -120,6 +120,13 @@ export class DurableTree {
     return this.#commits.add(change);
   }
 
+  /** Commits changes to distinct files as one batch, which uses one thread. Returns an error or undefined for each. */
+  async commitTogether(changes: readonly Change[]): Promise<CommitResult["errors"]> {
+    const { errors, syncs } = await this.#commitBatch(changes);
+    this.#commits.statistics.syncs += syncs;
+    return errors;
+  }
+
   /**
    * Appends change records after creating their directories and checking their target paths. Earlier appends
    * may still be in flight. Returns undefined if nothing was appended; use {@link appendExclusive} then.

@@ -335,7 +335,7 @@ test("a write is acknowledged after one append, and its file is written later", 
   await backend.apply("yaml", podManifest("nginx"));
   const steps = observed.steps.map(({ operation }) => operation);
   expect(steps).toEqual(["openToWrite", "writeAt", "syncData", "close"]);
-  vi.advanceTimersByTime(50); // the pause that the journal waits for
+  vi.advanceTimersByTime(1_000); // the pause that the journal waits for
   await segmentGone.promise;
   expect(existsSync(join(root, pathOf("nginx")))).toBe(true);
   const written = { pending: 0, pendingBytes: 0, problem: null };

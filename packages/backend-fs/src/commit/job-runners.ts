@@ -149,7 +149,10 @@ class Thread {
     // Keep the compile cache: without it, a worker takes three times as long to start from source.
     const cache = process.env["NODE_COMPILE_CACHE"];
     const env = cache === undefined ? {} : { NODE_COMPILE_CACHE: cache };
-    this.#worker = new Worker(script, { workerData: place, execArgv: [], env, name });
+    // A worker keeps nothing between jobs, so a larger young generation would only hold garbage.
+    const resourceLimits = { maxYoungGenerationSizeMb: 6 };
+    const options = { workerData: place, execArgv: [], env, name, resourceLimits };
+    this.#worker = new Worker(script, options);
     this.#worker.unref();
     this.#worker.once("online", () => (this.#hasStarted = true));
     this.#worker.on("message", (answer: WorkerReply) => {

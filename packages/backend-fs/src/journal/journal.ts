@@ -31,8 +31,9 @@ const maxJournalBytes = 256 * 1024 * 1024;
 const maxAppendsInFlight = 2;
 /**
  * Files are written once writers pause for `pauseMs`, or once the oldest pending change is `behindMs` old.
+ * A flush takes five fsyncs or more, so after a shorter pause an occasional writer would pay them for each write.
  */
-const pauseMs = 50;
+const pauseMs = 1_000;
 const behindMs = 5_000;
 /** The delay before retrying files that could not be written. */
 const retryMs = 1_000;
@@ -65,6 +66,8 @@ export class Journal {
   #timer: NodeJS.Timeout | undefined;
   #lastAppend = 0;
   #oldest = 0;
+  /** The number of callers that wait for the files. */
+  #draining = 0;
   #isClosed = false;
 
   constructor(tree: DurableTree) {
@@ -97,8 +100,10 @@ export class Journal {
 
   /** Resolves when every change acknowledged before the call is in its file and removed from the journal. */
   async drain(): Promise<void> {
+    this.#draining++;
     await this.#writing?.catch(() => undefined);
     await this.#write();
+    this.#draining--;
     this.#assertProgress();
   }
 
@@ -188,7 +193,9 @@ export class Journal {
       if (result.errors[index] === undefined) segments.note(change, records[index]?.size ?? 0);
     }
     this.#lastAppend = performance.now();
-    this.#writeSoon(segments.pendingBytes > backlogToWrite ? 0 : pauseMs);
+    const isDue = segments.pendingBytes > backlogToWrite && this.#problem === undefined;
+    if (isDue && !this.#isClosed) void this.#write();
+    else this.#writeSoon(pauseMs);
     return result;
   }
 
@@ -209,7 +216,7 @@ export class Journal {
       const hasPaused = now - this.#lastAppend >= pauseMs;
       const isDue = now - this.#oldest > behindMs || this.#segments.pendingBytes > backlogToWrite;
       if (hasPaused || isDue) void this.#write();
-      else this.#writeSoon(pauseMs);
+      else this.#writeSoon(this.#lastAppend + pauseMs - now);
     }, ms);
     this.#timer.unref();
   }
@@ -240,10 +247,13 @@ export class Journal {
     // Seal the current segment so that it can be removed after this flush. If a sealed one is stuck, do not
     // add more.
     if (!hadFull) await this.#order.alone(async () => segments.end());
-    const failed = await writeFiles(this.#tree, segments.changes(), (change) => {
+    const onWritten = (change: Change): void => {
       segments.written(change);
       this.#advanced();
-    });
+    };
+    const isUrgent = (): boolean =>
+      this.#draining > 0 || this.#isBacklogFull || segments.pendingBytes > backlogToWrite;
+    const failed = await writeFiles(this.#tree, segments.changes(), onWritten, isUrgent);
     this.#stuckBytes = segments.bytesOf(failed.map(({ change }) => change));
     for (let spent = segments.spent; spent !== undefined; spent = segments.spent) {
       await this.#tree.removeFiles([spent.path]);

@@ -6,6 +6,7 @@ import { forEachLimited } from "../for-each-limited.ts";
 
 /** A few batches' worth. Submitting every change at once would block the event loop and other writers. */
 const changesAtOnce = 1_024;
+const changesInOneBatch = 256;
 
 /** A change that could not be written. */
 export interface FailedChange {
@@ -18,12 +19,14 @@ export interface FailedChange {
  * first, because they free space on a full disk.
  *
  * @param onWritten Called for each change once it is durable.
+ * @param isUrgent While it returns false, one batch runs at a time, which takes less CPU time and one thread.
  * @returns The failed changes, after all changes have finished.
  */
 export async function writeFiles(
   tree: DurableTree,
   changes: readonly Change[],
   onWritten: (change: Change) => void = () => {},
+  isUrgent: () => boolean = () => true,
 ): Promise<readonly FailedChange[]> {
   const failed: FailedChange[] = [];
   const write = async (change: Change): Promise<void> => {
@@ -35,8 +38,21 @@ export async function writeFiles(
     }
     onWritten(change);
   };
+  const writeBatch = async (batch: readonly Change[]): Promise<void> => {
+    const errors = await tree
+      .commitTogether(batch)
+      .catch((error: unknown) => batch.map(() => error));
+    for (const [index, change] of batch.entries()) {
+      const error = errors[index];
+      if (error === undefined) onWritten(change);
+      else failed.push({ change, error });
+    }
+  };
   const removals = changes.filter(({ put }) => put === undefined);
   const others = changes.filter(({ put }) => put !== undefined);
-  for (const each of [removals, others]) await forEachLimited(each, changesAtOnce, write);
+  for (const each of [removals, others]) {
+    while (each.length > 0 && !isUrgent()) await writeBatch(each.splice(0, changesInOneBatch));
+    await forEachLimited(each, changesAtOnce, write);
+  }
   return failed;
 }
