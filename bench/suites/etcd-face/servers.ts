@@ -71,7 +71,8 @@ async function startServer(file: string, args: readonly string[], url: string): 
     residentBytes: () =>
       Number(/VmRSS:\s*(\d+)/.exec(readFileSync(`${directory}/status`, "utf8"))?.[1]) * 1024,
     async idle() {
-      for (let before = -1; cpuSeconds() - before > 0.005; await sleep(300)) before = cpuSeconds();
+      // Longer than the pause after which the journal writes its files.
+      for (let before = -1; cpuSeconds() - before > 0.01; await sleep(1_200)) before = cpuSeconds();
     },
     [Symbol.asyncDispose]: () => workspace.close(),
   };

@@ -5,6 +5,7 @@ import type { StoreBackend } from "@engenho/sdk";
 import type { Terminal } from "../command.ts";
 import { shellWord } from "../shell-word.ts";
 import { type EtcdSettings, etcdFaceOptionsOf } from "./etcd-settings.ts";
+import { limitYoungGeneration } from "./limit-young-generation.ts";
 
 type Listen = (
   store: StoreBackend,
@@ -14,6 +15,7 @@ type Listen = (
 /** Checks the settings, so that a mistake opens no store. Returns the function that starts the face. */
 export async function prepareEtcdFace(settings: EtcdSettings): Promise<Listen> {
   const options = await etcdFaceOptionsOf(settings);
+  limitYoungGeneration();
   // Other commands should not pay for loading HTTP/2.
   const { createEtcdFace } = await import("@engenho/etcd-face");
   return (store, hooks) => createEtcdFace(store, { ...options, ...hooks });

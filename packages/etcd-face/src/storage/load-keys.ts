@@ -1,13 +1,20 @@
 /** Reads every key of a store at the start. */
 
-import { formatReference, type ResourceRef, type StoreBackend } from "@engenho/sdk";
-import { etcdRecordKinds } from "@engenho/sdk/internal";
+import {
+  formatReference,
+  type ListOptions,
+  type ResourceRef,
+  type StoreBackend,
+} from "@engenho/sdk";
+import { etcdRecordKinds, sharesBytes } from "@engenho/sdk/internal";
 import type { Homes } from "./homes.ts";
 import { definitionKind, type Layout } from "./layout.ts";
 import { type FoundKey, readResource } from "./read-resource.ts";
 
 /** The Namespaces that kube-apiserver creates by itself. */
 const systemNamespaces = new Set(["default", "kube-node-lease", "kube-public", "kube-system"]);
+
+const withoutCopies: ListOptions & { readonly [sharesBytes]: true } = { [sharesBytes]: true };
 
 /** The kinds that can hold keys. Definitions come first, because they say where their objects' keys are. */
 export async function kindsToRead(store: StoreBackend): Promise<readonly string[]> {
@@ -29,7 +36,7 @@ export async function loadKeys(
   const keys = new Map<string, FoundKey>();
   const unusable: ResourceRef[] = [];
   for (const kind of await kindsToRead(store)) {
-    for (const resource of (await store.list(kind, undefined, "native")).items) {
+    for (const resource of (await store.list(kind, undefined, "native", withoutCopies)).items) {
       const found = readResource(resource, layout);
       const rival = found && keys.get(found.key);
       if (found === undefined || (rival !== undefined && rival.modRevision >= found.modRevision)) {

@@ -1,6 +1,7 @@
 /** The store calls that write one key. */
 
-import { BackendError, type Revision, type StoreBackend } from "@engenho/sdk";
+import { BackendError, type Revision, type StoreBackend, type WriteOptions } from "@engenho/sdk";
+import { sharesBytes } from "@engenho/sdk/internal";
 import type { KeyValue } from "../protocol/messages.ts";
 import { hasPreconditions } from "./check-store.ts";
 import type { Home } from "./homes.ts";
@@ -21,8 +22,9 @@ export class Sender {
   }
 
   async put(home: Home, envelope: Uint8Array): Promise<void> {
-    const ifRevision = home.revision ?? "absent";
-    const options = this.#isConditional ? ({ ifRevision } as const) : {};
+    const options: WriteOptions & { readonly [sharesBytes]: true } = this.#isConditional
+      ? { ifRevision: home.revision ?? "absent", [sharesBytes]: true }
+      : { [sharesBytes]: true };
     home.revision = (await this.#store.apply("native", envelope, options)).revision;
   }
 

@@ -29,6 +29,7 @@ import {
   checkWriteOptions,
 } from "./check-arguments.ts";
 import type { Domain } from "./domain.ts";
+import { sharesBytes } from "./cache/shared-bytes.ts";
 import { draftApply } from "./writes/draft-apply.ts";
 
 /** The call that an error belongs to. */
@@ -91,7 +92,7 @@ export class CheckedFront {
       this.#admit("apply", options);
       const write = options.ifRevision === "absent" ? "create" : "replace";
       if (options.ifRevision !== undefined) this.#domain.precondition(write);
-      const draft = draftApply(format, body, this.#domain, this.#adapters);
+      const draft = draftApply(format, body, this.#domain, this.#adapters, sharesBytes in options);
       about(draft.ref);
       if (options.ifRevision !== undefined) this.#domain.precondition(write, draft.ref.kind);
       return run(draft);

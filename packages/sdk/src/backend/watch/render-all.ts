@@ -7,6 +7,7 @@ import {
   type ResourceFormat,
 } from "../../contract/index.ts";
 import type { Entry } from "../cache/entry.ts";
+import { sharesBytes } from "../cache/shared-bytes.ts";
 import type { Renderer } from "./render.ts";
 import type { TimeSlices } from "../async/time-slices.ts";
 
@@ -26,11 +27,14 @@ export async function renderAll(
   entries: readonly Entry[],
   format: ResourceFormat,
   renderer: Renderer,
-  { signal, slices }: ReadOptions & { readonly slices: TimeSlices },
+  options: ReadOptions & { readonly slices: TimeSlices },
 ): Promise<Resource[]> {
+  const { signal, slices } = options;
+  const isShared = format === "native" && sharesBytes in options;
   const items: Resource[] = [];
   for (const entry of entries) {
-    items.push(renderer.leniently(entry, format));
+    const item = renderer.leniently(entry, format);
+    items.push(isShared ? { ...item, body: entry.envelope } : item);
     if (items.length % renderedAtOnce !== 0 || !slices.isOver) continue;
     await slices.pause();
     if (signal?.aborted === true) {

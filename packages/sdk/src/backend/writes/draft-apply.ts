@@ -7,17 +7,18 @@ import { copyBytes } from "../cache/bytes.ts";
 import type { Domain } from "../domain.ts";
 import { type Draft, draftFromEnvelope } from "../cache/entry.ts";
 
-/** Validates a body against the backend's capabilities and copies it into a draft. */
+/** Validates a body against the backend's capabilities, and copies it into a draft unless it is shared. */
 export function draftApply(
   format: ResourceFormat,
   body: Uint8Array,
   domain: Domain,
   adapters: AdapterRegistry,
+  isShared = false,
 ): Draft {
   domain.format(format);
   if (format !== "native") domain.size(body.length);
   else domain.envelope(body.length, domain.maxBodyBytes);
-  const bytes = copyBytes(body);
+  const bytes = isShared ? body : copyBytes(body);
   const declared = declaredReference(adapters.select(format), bytes);
   const ref = domain.reference(declared);
   domain.format(format, ref.kind);
