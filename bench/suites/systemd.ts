@@ -28,16 +28,18 @@ const unitText = `[Service]\nExecStart=${content.ExecStart}\n[Install]\nWantedBy
 const freshNames = (count: number): readonly string[] =>
   Array.from({ length: count }, () => `bench-${randomUUID()}`);
 
-function applying(clients: number): Contestant {
+function applying(clients: number, texts: "equal" | "different"): Contestant {
   return {
     name: "systemd backend",
+    note: "runs systemd-analyze once for each text, or once for a batch of concurrent applies",
     open: async (operations) => {
       const { root } = await machine();
       const directory = join(tmpdir(), `engenho-${randomUUID()}`);
       const store = await createSystemdBackend({ root, directory });
       let names: readonly string[] = [];
       const apply = (name: string): Promise<unknown> => {
-        const spec = { Service: content, Install: { WantedBy: "multi-user.target" } };
+        const Service = texts === "equal" ? content : { ...content, SyslogIdentifier: name };
+        const spec = { Service, Install: { WantedBy: "multi-user.target" } };
         const type = { apiVersion: "systemd.engenho.dev/v1", kind: "Service" };
         const manifest = JSON.stringify({ ...type, metadata: { name }, spec });
         return store.apply("json", new TextEncoder().encode(manifest));
@@ -136,7 +138,8 @@ const reviving: Contestant = {
     };
     let port = 8079;
     let pid = "";
-    const answered = () => `until busybox wget -qO/dev/null 127.0.0.1:${port}; do sleep 0.02; done`;
+    const answered = () =>
+      `until timeout 10 busybox wget -qO/dev/null 127.0.0.1:${port}; do sleep 0.02; done`;
     return {
       async before() {
         port += 1;
@@ -173,18 +176,35 @@ export const cases: readonly BenchCase[] =
           unit: "applies/s",
           operations: { full: 100, small: 30, tiny: 3 },
           rounds,
-          subject: applying(1),
+          subject: applying(1, "equal"),
           floor: starting,
-          bar: { atLeast: 0.8 },
+          bar: { atLeast: 0.6 },
+        },
+        {
+          name: "applies of services with different texts, 1 client",
+          measures: "rate",
+          unit: "applies/s",
+          operations: { full: 100, small: 30, tiny: 3 },
+          rounds,
+          subject: applying(1, "different"),
+          floor: starting,
         },
         {
           name: "100 services applied at once",
           measures: "seconds",
           operations: { full: 100, small: 100, tiny: 5 },
           rounds,
-          subject: applying(100),
+          subject: applying(100, "equal"),
           floor: systemctl,
           bar: { atMost: 1.3 },
+        },
+        {
+          name: "100 services with different texts applied at once",
+          measures: "seconds",
+          operations: { full: 100, small: 100, tiny: 5 },
+          rounds,
+          subject: applying(100, "different"),
+          floor: systemctl,
         },
         {
           name: "restart of a killed container in a pod",

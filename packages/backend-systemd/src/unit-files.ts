@@ -2,9 +2,11 @@
 
 import { createHash } from "node:crypto";
 import fs from "node:fs";
-import { writeFile } from "node:fs/promises";
 import { basename, dirname, join, relative } from "node:path";
+import { promisify } from "node:util";
 import type { Unit } from "./unit.ts";
+
+const fsync = promisify(fs.fsync);
 
 /** One of the store's unit files, as it is on disk. */
 export interface WrittenUnit {
@@ -21,7 +23,7 @@ export function withoutMark(content: string): string {
   return content.replace(/^# engenho [\da-f-]{36} .*\n/, "");
 }
 
-/** Reads and writes the units of one store. Reads are synchronous: for small files that is faster than the thread pool. */
+/** Reads and writes the units of one store. Only fsync is asynchronous: for small files the thread pool is slower. */
 export class UnitFiles {
   /** Every directory in which systemd looks for unit files. */
   readonly searchPath: readonly string[];
@@ -50,7 +52,8 @@ export class UnitFiles {
 
   /** The path of the file or link that systemd finds under this name, whether or not it is the store's. */
   locate(name: string): string | undefined {
-    const paths = this.searchPath.map((directory) => join(directory, name));
+    // An apply searches ten times, and `join` would take as long as the system call.
+    const paths = this.searchPath.map((directory) => `${directory}/${name}`);
     return paths.find((path) => lstat(path) !== undefined);
   }
 
@@ -71,9 +74,15 @@ export class UnitFiles {
     const temporary = join(dirname(path), `.engenho-${basename(name)}`);
     const advice = "(changes here are lost: use systemctl edit)";
     const firstLine = `${this.#mark}${revision} ${checksumOf(text)} ${advice}`;
-    await writeFile(temporary, `${firstLine}\n${text}`, { flush: true });
-    // The mode must not depend on the umask.
-    fs.chmodSync(temporary, 0o644);
+    const file = fs.openSync(temporary, "w");
+    try {
+      fs.writeFileSync(file, `${firstLine}\n${text}`);
+      // The mode must not depend on the umask.
+      fs.fchmodSync(file, 0o644);
+      await fsync(file);
+    } finally {
+      fs.closeSync(file);
+    }
     fs.renameSync(temporary, path);
   }
 

@@ -66,6 +66,9 @@ export class UnitInstaller {
     const isWritten = restart !== true && files.read(unit.path)?.text === unit.text;
     const isAdopted = earlier === undefined && files.locate(unit.name) !== undefined;
     const unfinished = marks.read(unit.name);
+    const hasNoTrace = earlier === undefined && !isAdopted && unfinished === undefined;
+    if (hasNoTrace && (await this.#isUnloadedAndEnabled(unit)))
+      return await this.#installUnloaded(unit, revision);
     const [isChanged, blocked] = await Promise.all([
       unfinished?.isChanged === true || (restart ?? (!isWritten && this.#changes(unit))),
       autoReload ? blockedBy(unitOf(unit.name), this.#parts) : [],
@@ -133,6 +136,25 @@ export class UnitInstaller {
       ...warnings,
       `the change takes effect at the next start: systemctl restart ${outdated.join(" ")}`,
     ];
+  }
+
+  /** Whether the unit is an ordinary one that the store starts, and of which systemd knows nothing. */
+  async #isUnloadedAndEnabled({ name, path, starts }: RenderedUnit): Promise<boolean> {
+    const { autoReload, manager } = this.#parts;
+    if (!autoReload || starts !== name || path !== name || isTrigger(name)) return false;
+    return (await manager.find(name)) === undefined;
+  }
+
+  /** The common case. Nothing can be outdated or blocked, which saves most of the calls to systemd. */
+  async #installUnloaded(unit: RenderedUnit, revision: string): Promise<readonly string[]> {
+    const { files, links, marks, starter } = this.#parts;
+    this.checkOwnership(unit);
+    marks.write(unit.name, { step: "write", isChanged: false });
+    await files.write({ name: unit.path, text: unit.text, links: [] }, revision);
+    // Another unit may have taken this unit's alias while the file was written.
+    this.checkOwnership(unit);
+    links.create(unit);
+    return [...(await starter.startWaiting(unit)), ...(await starter.startUnloaded(unit))];
   }
 
   async #activate(

@@ -46,6 +46,11 @@ export class UnitStarter {
     return this.#queue.enqueue(unit.name, () => this.#start(unit, isChanged));
   }
 
+  /** Like `start`, for a unit that systemd has just reported as not loaded, and that is no trigger. */
+  startUnloaded(unit: RenderedUnit): Promise<readonly string[]> {
+    return this.#queue.enqueue(unit.name, () => this.#start(unit, false, true));
+  }
+
   /** Tries again to start the units that were refused for lack of this one. */
   async startWaiting({ name, links }: RenderedUnit): Promise<readonly string[]> {
     this.#arrivals++;
@@ -113,12 +118,19 @@ export class UnitStarter {
     return Number(InactiveExitTimestamp) / 1_000 <= sinceMs;
   }
 
-  async #start(unit: RenderedUnit, isChanged: boolean): Promise<readonly string[]> {
+  async #start(
+    unit: RenderedUnit,
+    isChanged: boolean,
+    isUnloaded = false,
+  ): Promise<readonly string[]> {
     const { marks, units } = this.#parts;
+    const started = unit.starts ?? unit.name;
     const warnings: string[] = [];
-    for (;;) {
+    for (let attempts = 0; ; attempts++) {
       const arrivals = this.#arrivals;
-      const { reason, restarted = [] } = await this.#attempt(unit.starts ?? unit.name, isChanged);
+      const { reason, restarted = [] } = await (isUnloaded && attempts === 0
+        ? this.#queueJob(started, "Start")
+        : this.#attempt(started, isChanged));
       const foreign = restarted.filter((name) => !isAmong(name, units)).join(", ");
       if (foreign !== "")
         warnings.push(
