@@ -17,7 +17,8 @@ async function start({ root }: SystemdMachine, ...words: readonly string[]): Pro
 }
 
 async function page(host: SystemdMachine): Promise<string> {
-  return (await host.run("busybox", "wget", "-qO-", "http://127.0.0.1:8080")).output;
+  return (await host.run("timeout", "10", "busybox", "wget", "-qO-", "http://127.0.0.1:8080"))
+    .output;
 }
 
 test(

@@ -34,7 +34,7 @@ describe.skipIf(problem !== undefined)("with docker, a pod", () => {
     const server = () => run("docker ps --quiet --filter name=shop_web_server");
     const answers = async (): Promise<void> => {
       await expect
-        .poll(() => run("busybox wget -qO- http://127.0.0.1:8080/"))
+        .poll(() => run("timeout 10 busybox wget -qO- http://127.0.0.1:8080/"))
         .toBe('welcome\n100% "sure" $HOME\n');
       await expect.poll(() => run("docker ps --quiet | wc -l")).toBe("3\n");
     };

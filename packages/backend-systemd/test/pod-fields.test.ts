@@ -326,8 +326,9 @@ describe.skipIf(problem !== undefined).concurrent("a container", () => {
       containers: [shell("echo hi >/tmp/index.html; exec httpd -f -h /tmp", { ports })],
     };
     await host.apply("port", spec);
+    // podman reserves the port before it forwards it. A connection in between is never answered.
     await eventually(async () =>
-      expect(await host.sh("busybox wget -qO- http://127.0.0.1:8085/")).toBe("hi\n"),
+      expect(await host.sh("timeout 10 busybox wget -qO- http://127.0.0.1:8085/")).toBe("hi\n"),
     );
     await host.apply("port-too", spec);
     const waiting = { message: expect.stringContaining("8085") };

@@ -43,7 +43,7 @@ describe.skipIf(problem !== undefined)("a pod", () => {
     await store.apply("json", encode(login));
     await expect.poll(() => store.live?.(pod("web"))).toMatchObject({ ready: true, reason: null });
     await expect
-      .poll(() => inside("busybox wget -qO- http://127.0.0.1:8080/"))
+      .poll(() => inside("timeout 10 busybox wget -qO- http://127.0.0.1:8080/"))
       .toBe('welcome\n100% "sure" $HOME\n');
     await expect
       .poll(async () => (await store.live?.(pod("web")))?.object["shop_web_worker"])
@@ -121,7 +121,9 @@ spec:
     await machine.run("systemctl", "start", "--no-block", "multi-user.target");
     const second = await openStore(directory);
     await expect.poll(() => second.live?.(pod("web"))).toMatchObject({ ready: true });
-    expect(await inside("busybox wget -qO- http://127.0.0.1:8080/")).toContain("welcome");
+    expect(await inside("timeout 10 busybox wget -qO- http://127.0.0.1:8080/")).toContain(
+      "welcome",
+    );
     await second.delete(pod("web"));
   });
 });

@@ -203,9 +203,16 @@ describe.skipIf(problem !== undefined)("a unit", () => {
     const store = await openStore({ root });
     await store.apply("json", daemon("edited"));
     await machine.run("systemctl", "set-property", "edited.service", "CPUWeight=50");
-    writeFileSync(join(root, "run/edit"), "[Service]\nNice=5\n");
+    // Newer versions pass a line number before the file.
+    const editor = `for file; do :; done; printf '[Service]\\nNice=5\\n' >"$file"`;
+    writeFileSync(join(root, "run/editor"), editor);
     // `script` provides the terminal that `systemctl edit` requires.
-    await machine.run("script", "-qc", "EDITOR='cp /run/edit' systemctl edit edited", "/dev/null");
+    await machine.run(
+      "script",
+      "-qc",
+      "EDITOR='sh /run/editor' systemctl edit edited",
+      "/dev/null",
+    );
     await store.apply("json", daemon("edited", "1000"));
     expect(await show("edited.service", "Nice")).toBe("5");
     expect(await show("edited.service", "CPUWeight")).toBe("50");

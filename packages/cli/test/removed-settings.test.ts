@@ -43,6 +43,7 @@ describe.skipIf(problem !== undefined)("a removed setting", () => {
     write("old.snapshot", await source.snapshot());
     const restored = await engenho("restore", "systemd:", "old.snapshot");
     expect(restored).toMatchObject({ code: 0 });
+    expect(restored.complaint).toMatch(/^warning: .*MemoryLimit.* no effect: use MemoryMax/m);
     expect(await machine.run("systemctl", "is-active", "old")).toMatchObject({ code: 0 });
 
     const { code, output, complaint } = await engenho("doctor");

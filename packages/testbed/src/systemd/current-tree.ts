@@ -15,11 +15,13 @@ const packages = [
   "base-files",
   "base-passwd",
   "bash",
+  "bsdutils",
   "busybox-static",
   "catatonit",
   "coreutils",
   "dash",
   "dbus",
+  "dbus-user-session",
   "findutils",
   "grep",
   "hostname",
@@ -46,6 +48,7 @@ const files: Readonly<Record<string, string>> = {
   "etc/resolv.conf": "",
   // Without an ID, systemd takes this for a first boot, and enables every service.
   "etc/machine-id": "0123456789abcdef0123456789abcdef\n",
+  "etc/pam.d/other": "auth required pam_deny.so\n",
   "etc/pam.d/systemd-user": "account required pam_permit.so\nsession optional pam_systemd.so\n",
   // crun raises a limit that only the host's root may raise.
   "etc/containers/containers.conf": '[engine]\nruntime="runc"\n',
@@ -53,7 +56,7 @@ const files: Readonly<Record<string, string>> = {
 
 /** Returns the path of the directory, which is created once and cached. Throws an Error if apt fails. */
 export function currentTree(): Promise<string> {
-  return cachedTree(`systemd-debian-${suite}`, "tree-1", async (tree, scratch) => {
+  return cachedTree(`systemd-debian-${suite}`, "tree-3", async (tree, scratch) => {
     const archives = await download(scratch);
     // This one comes first, because it has the links from /bin and /lib into /usr.
     const isBase = (path: string): boolean => path.includes("/base-files_");
