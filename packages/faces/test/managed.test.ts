@@ -2,6 +2,7 @@
 
 import {
   type ApiResource,
+  BackendError,
   decodeSnapshot,
   encodeEnvelope,
   type KindDomain,
@@ -121,6 +122,25 @@ test("a face passes on what each part keeps in a restore", async () => {
     Buffer.from('{"apiVersion":"v1","kind":"Secret","metadata":{"name":"a"}}'),
   );
   expect(await face.validateRestore?.(await face.snapshot())).toEqual(["0 entries"]);
+});
+
+test("no part is restored if a later one would refuse", async () => {
+  const first = await memory("first", { kinds: [{ kind: "Secret" }] });
+  const refusal = new BackendError("conflict", "a Service is in the way", { outcome: "none" });
+  const second = wrapBackend(await memory("second"), {
+    validateRestore: () => Promise.reject(refusal),
+  });
+  await using mixed = await mix({
+    routes: [{ kinds: ["Secret"], backend: first }],
+    otherwise: second,
+  });
+  const empty = await mixed.snapshot();
+  await mixed.apply(
+    "json",
+    Buffer.from('{"apiVersion":"v1","kind":"Secret","metadata":{"name":"a"}}'),
+  );
+  await expect(mixed.restore(empty)).rejects.toMatchObject({ code: "conflict", outcome: "none" });
+  expect(first.resourceCount()).toBe(1);
 });
 
 const stayOpen = { close: async (): Promise<void> => {} };

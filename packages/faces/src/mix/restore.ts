@@ -51,6 +51,9 @@ export async function restoreParts(
   for (const entry of entries) checkEnvelopeSize(entry, placement.partOf(entry.ref));
   const entriesByPart = Map.groupBy(entries, ({ ref }) => placement.partOf(ref));
   const parts = inRestoreOrder(placement.parts);
+  // The first part checks its entries itself before it writes. The others would do so too late.
+  for (const part of parts.slice(1))
+    await part.validateRestore?.(encodeSnapshot(entriesByPart.get(part) ?? []), options);
   for (const [restored, part] of parts.entries()) {
     try {
       await part.restore(encodeSnapshot(entriesByPart.get(part) ?? []), options);
