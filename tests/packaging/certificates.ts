@@ -16,20 +16,15 @@ interface Request {
   readonly issuer?: Certificate;
   /** Its subject alternative names. Without them it is an authority. */
   readonly hosts?: string;
+  /** Default: an elliptic curve. */
+  readonly rsaBits?: number;
 }
 
-export function issue(directory: string, { name, issuer, hosts }: Request): Certificate {
+export function issue(directory: string, { name, issuer, hosts, rsaBits }: Request): Certificate {
   const cert = join(directory, `${name}.pem`);
   const key = join(directory, `${name}.key`);
-  const args = [
-    "req",
-    "-x509",
-    "-newkey",
-    "ec",
-    "-pkeyopt",
-    "ec_paramgen_curve:prime256v1",
-    "-nodes",
-  ];
+  const curve = ["ec", "-pkeyopt", "ec_paramgen_curve:prime256v1"];
+  const args = ["req", "-x509", "-nodes", "-newkey", ...(rsaBits ? [`rsa:${rsaBits}`] : curve)];
   args.push("-subj", `/CN=${name}`, "-keyout", key, "-out", cert);
   if (issuer !== undefined) args.push("-CA", issuer.cert, "-CAkey", issuer.key);
   args.push("-addext", `basicConstraints=critical,CA:${hosts === undefined ? "TRUE" : "FALSE"}`);

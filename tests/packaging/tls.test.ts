@@ -77,6 +77,10 @@ const setUps: Readonly<Record<string, SetUp>> = {
     ca: intermediate.cert,
     client: chainFor("client", "DNS:client"),
   },
+  "an RSA key of 1,024 bits": {
+    server: issue(directory, { name: "old", issuer: root, hosts: "IP:127.0.0.1", rsaBits: 1_024 }),
+    ca: root.cert,
+  },
   "no verification": { server: elsewhere, skipVerify: true },
   "another server name": { server: elsewhere, ca: root.cert, serverName: "server.global.nomad" },
   "an IPv4 address as server name": { server: elsewhere, ca: root.cert, serverName: "192.0.2.1" },
@@ -119,6 +123,7 @@ async function listen(setUp: SetUp, upstream: URL, serverNames: Set<string>): Pr
     cert: joined(setUp.server.cert),
     key: joined(setUp.server.key),
     ALPNProtocols: ["h2"],
+    ciphers: "DEFAULT:@SECLEVEL=1",
     ...(setUp.client && { ca: joined(root.cert), requestCert: true }),
   };
   const target = { host: upstream.hostname, port: Number(upstream.port) };

@@ -62,7 +62,7 @@ const byText: readonly (readonly [RegExp, Classification])[] = [
     ),
   ],
   [
-    /^No connection established.*(?:verify|self.signed|altnames|certificate has expired)/,
+    /^No connection established.*(?:verify|self.signed|altnames|issuer certificate|certificate (?:has expired|is not yet valid|signature failure|purpose))/,
     untrusted(
       "unavailable",
       "TLS: etcd's certificate is not trusted or not valid for this host: check `tls.ca` (for an address: ETCDCTL_CACERT)",

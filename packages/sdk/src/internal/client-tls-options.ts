@@ -7,10 +7,11 @@ import type { ConnectionOptions, PeerCertificate } from "node:tls";
 const certificateBlock = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
 
 /**
- * Returns the options for connections to a host. They differ from Node's defaults in three ways:
+ * Returns the options for connections to a host. They differ from Node's defaults in four ways:
  *
  * - Every certificate in `ca` is trusted, also an intermediate one or the server's own.
  * - Without `ca`, the operating system's authorities are trusted as well as Node's.
+ * - A certificate may have an RSA key of 1,024 bits, as it could up to Node 22.
  * - An IP address is verified, but is not sent as the server name, which Node 25 refuses to do.
  *
  * @param host A name or an IP address, with or without brackets.
@@ -23,13 +24,16 @@ export function clientTlsOptions(host: string, options: ConnectionOptions): Conn
   const ca = options.ca
     ? [options.ca].flat().flatMap(certificatesIn)
     : [...new Set([...tls.getCACertificates("default"), ...tls.getCACertificates("system")])];
-  const secureContext = tls.createSecureContext({ ...options, ca, allowPartialTrustChain: true });
+  // OpenSSL's level 1 is Go's rule for certificates. A level in Node's own settings comes later, and wins.
+  const ciphers = `@SECLEVEL=1:${tls.DEFAULT_CIPHERS}`;
+  const context = { ciphers, ...options, ca, allowPartialTrustChain: true };
+  // That level would also allow a weak key exchange, which Go does not have.
+  const common = { minDHSize: 2_048, ...options, secureContext: tls.createSecureContext(context) };
   const name = (options.servername || host).replace(/^\[(.*)\]$/, "$1");
-  if (isIP(name) === 0) return { ...options, secureContext, servername: name };
+  if (isIP(name) === 0) return { ...common, servername: name };
   return {
     checkServerIdentity: (_, certificate) => checkAddress(name, certificate),
-    ...options,
-    secureContext,
+    ...common,
     servername: "",
   };
 }

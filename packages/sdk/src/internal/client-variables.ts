@@ -1,7 +1,6 @@
 /** The environment variables of other systems' clients: their syntax, and a warning for those that have no effect here. */
 
-import { emitWarning, getBuiltinModule } from "node:process";
-import { invalidAddress } from "../plugin/index.ts";
+import process from "node:process";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -12,20 +11,17 @@ export function warnOfIgnoredVariable(variable: string, advice: string): void {
   const message = `${variable} is ignored: ${advice}`;
   if (warned.has(message)) return;
   warned.add(message);
-  emitWarning(message, { code: "ENGENHO_IGNORED_VARIABLE" });
+  process.emitWarning(message, { code: "ENGENHO_IGNORED_VARIABLE" });
 }
 
-/**
- * Reads a variable as Go's `strconv.ParseBool` does. Undefined if it is not set.
- *
- * @throws BackendError `invalid_reference` for any other text.
- */
+/** Reads a variable as Go's `strconv.ParseBool` does. Undefined if it is not set, or has any other text. */
 export function booleanOfVariable(environment: Environment, variable: string): boolean | undefined {
   const text = environment[variable];
   if (text === undefined || text === "") return undefined;
   if (/^(?:1|t|true)$/i.test(text)) return true;
   if (/^(?:0|f|false)$/i.test(text)) return false;
-  throw invalidAddress(`${variable} is neither true nor false: correct it or unset it`);
+  warnOfIgnoredVariable(variable, "set it to true or false");
+  return undefined;
 }
 
 /** Warns if a Go client would reach this server through a proxy. Our connections are always direct. */
@@ -53,7 +49,7 @@ function isExcepted(host: string, port: string, exception: string): boolean {
 }
 
 function isInNetwork(host: string, network: string): boolean {
-  const { BlockList, isIP } = getBuiltinModule("node:net");
+  const { BlockList, isIP } = process.getBuiltinModule("node:net");
   const [address = "", bits = ""] = network.split("/");
   const version = isIP(address);
   const isValid = /^\d+$/.test(bits) && Number(bits) <= (version === 4 ? 32 : 128);
