@@ -5,8 +5,15 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createEtcdFace } from "@engenho/etcd-face";
-import { serverForTests, startValkey, storageTestsForTests, valkey } from "@engenho/testbed";
-import { afterAll, describe, expect, test } from "vitest";
+import {
+  minio,
+  serverForTests,
+  startMinio,
+  startValkey,
+  storageTestsForTests,
+  valkey,
+} from "@engenho/testbed";
+import { afterAll, describe, expect, test, vi } from "vitest";
 import { openStore } from "../src/open-store.ts";
 
 const program = await storageTestsForTests();
@@ -30,6 +37,15 @@ if (process.env["SOAK"] === "true") {
     afterAll(() => redis.close());
     backends.push(`redis=${join(examples, "redis/src/plugin.ts")}`);
     stores["Redis"] = (name) => `redis://127.0.0.1:${redis.port}/${name}`;
+  }
+  const objectServer = await serverForTests(minio);
+  if (objectServer !== undefined) {
+    const s3 = await startMinio(objectServer);
+    afterAll(() => s3.close());
+    for (const [name, value] of Object.entries(s3.environment)) vi.stubEnv(name, value);
+    afterAll(() => void vi.unstubAllEnvs());
+    backends.push(`s3=${join(examples, "s3/src/plugin.ts")}`);
+    stores["S3"] = (name) => `s3://${s3.bucket}/${name}?endpoint=${s3.url}`;
   }
 }
 

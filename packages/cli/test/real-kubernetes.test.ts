@@ -348,6 +348,11 @@ describe.skipIf(server === undefined || controllers === undefined)(
       expect(table.printed).toMatch(/^NAME +SIZE\none +7$/);
 
       await using store = await openStore(file("cluster.yaml"));
+      const others = await store.list("EtcdKey.engenho.dev", undefined, "native");
+      for (const { ref } of others.items)
+        expect(ref.name).toMatch(
+          /^(compact_rev_key|registry-(ranges|masterleases|peerserverleases))-/,
+        );
       const records = async () =>
         (await store.list("EtcdState.engenho.dev", undefined, "json")).items;
       const before = await records();
