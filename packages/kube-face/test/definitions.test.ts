@@ -5,6 +5,8 @@ import { compileJsonPath, unsupportedStep } from "../src/tables/json-path.ts";
 import { at } from "../src/values/read.ts";
 import {
   anyObject,
+  configMap,
+  configMaps,
   definition,
   definitions,
   manifest,
@@ -46,6 +48,25 @@ test("without its conversion webhook, a write in another version erases nothing"
     metadata: { labels: { a: "b" }, deletionTimestamp: expect.any(String) },
     spec: { size: "3" },
   });
+});
+
+test("orphaning an object keeps the fields that its first version lacks", async () => {
+  const { send } = await serve();
+  const versions = [
+    { name: "v1", spec: { type: "object" } },
+    { name: "v2", spec: anyObject },
+  ].map(({ name, spec }) => {
+    const schema = { openAPIV3Schema: { type: "object", properties: { spec } } };
+    return { name, served: true, storage: name === "v2", schema };
+  });
+  await send("POST", definitions, withSpec(definition("Recipe"), { versions }));
+  const { body: owner } = await send("POST", configMaps, configMap("owner"));
+  const uid = at(owner, "metadata", "uid");
+  const ownerReferences = [{ apiVersion: "v1", kind: "ConfigMap", name: "owner", uid }];
+  await send("POST", recipesIn("v2"), { metadata: { name: "a", ownerReferences }, spec: { n: 1 } });
+  await send("DELETE", `${configMaps}/owner?propagationPolicy=Orphan`);
+  const { body } = await send("GET", `${recipesIn("v2")}/a`);
+  expect([at(body, "metadata", "ownerReferences"), body["spec"]]).toEqual([undefined, { n: 1 }]);
 });
 
 test("a definition cannot share the objects of a built-in kind", async () => {

@@ -55,7 +55,9 @@ export function toStored(
   current: CachedObject | undefined,
 ): JsonObject {
   const { kind } = request;
-  if (current !== undefined && isUnconvertible(kind, current.stored)) {
+  // The server's own writes go through any version, and must not drop the fields that it lacks.
+  const isOwnWrite = kind.custom !== undefined && request.verb === "internal";
+  if (current !== undefined && (isOwnWrite || isUnconvertible(kind, current.stored))) {
     return withNewMetadata(request, desired, current);
   }
   const before = current?.stored;
