@@ -2,9 +2,9 @@
 
 import { setMaxListeners } from "node:events";
 import { boundedCall } from "../backend/async/bounded-call.ts";
+import { CallsInFlight } from "../backend/async/calls-in-flight.ts";
 import type { Clock } from "../backend/async/clock.ts";
 import { pause } from "../backend/async/sleep.ts";
-import { settledWithin } from "../backend/async/timeout.ts";
 import { BackendError } from "../contract/index.ts";
 import { isBytes } from "../contract/is-bytes.ts";
 import type { ObjectStore } from "./object-store.ts";
@@ -26,7 +26,7 @@ export class Requests {
   readonly #objects: ObjectStore;
   readonly #clock: Clock;
   readonly #closing = new AbortController();
-  readonly #inFlight = new Set<Promise<unknown>>();
+  readonly #inFlight = new CallsInFlight();
 
   constructor(objects: ObjectStore, clock: Clock) {
     this.maxObjectBytes = objects.maxObjectBytes ?? Infinity;
@@ -85,7 +85,7 @@ export class Requests {
     this.#closing.abort(
       new BackendError("closed", "the backend is closed", { outcome: "unknown" }),
     );
-    await settledWithin(this.#clock, Promise.allSettled(this.#inFlight), lastCallsMs);
+    await this.#inFlight.settledWithin(this.#clock, lastCallsMs);
     await this.#objects.close?.();
   }
 
@@ -94,7 +94,7 @@ export class Requests {
     for (const [attempt, timeoutMs] of timeoutsMs.entries()) {
       if (attempt > 1) await this.pause(100);
       try {
-        return await boundedCall((signal) => this.#tracked(call(signal)), {
+        return await boundedCall((signal) => this.#inFlight.add(Promise.resolve(call(signal))), {
           name,
           clock: this.#clock,
           timeoutMs: timeoutMs + Math.ceil(extraMs),
@@ -108,14 +108,6 @@ export class Requests {
       }
     }
     throw failure;
-  }
-
-  #tracked<T>(call: Promise<T>): Promise<T> {
-    const pending = Promise.resolve(call);
-    const forget = (): void => void this.#inFlight.delete(pending);
-    this.#inFlight.add(pending);
-    pending.then(forget, forget);
-    return pending;
   }
 }
 

@@ -12,6 +12,7 @@ import { ManualClock } from "@engenho/testbed";
 import { beforeEach, expect, test } from "vitest";
 import { SharedSystem, SystemDriver } from "./changes/shared-system.ts";
 import { eventsOf } from "./changes/support.ts";
+import { Gate } from "./map-driver.ts";
 import { body, failure, ref, settle } from "./support.ts";
 
 const pollMs = 1_600;
@@ -137,8 +138,22 @@ test("the stream ends on abort, even if a poll never returns", async () => {
   const store = await open({ readAfter: () => new Promise(() => {}) });
   put("a");
   await clock.move(pollMs);
-  await Promise.all([store.close(), clock.move(1_000)]);
+  await Promise.all([store.close(), clock.move(5_000)]);
   expect([inner.isClosed, store.diagnostics().lastError]).toEqual([true, null]);
+});
+
+test("the driver is closed only after a sync that cannot be aborted", async () => {
+  const answer = new Gate();
+  let isSlow = false;
+  const store = await open({ latest: () => (isSlow ? answer.passed.then(latest) : latest()) });
+  isSlow = true;
+  const read = failure(store.list("Job", undefined, "native"));
+  await settle();
+  const closed = store.close();
+  await clock.move(2_000);
+  expect([inner.isClosed, (await read).code]).toEqual([false, "closed"]);
+  answer.open();
+  await closed;
 });
 
 test("an outage ends with the first poll that succeeds", async () => {

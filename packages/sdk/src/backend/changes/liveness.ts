@@ -124,7 +124,9 @@ export class Liveness {
 
   #silentFor(ms: number): StreamTimeout {
     const problem = `no event after position ${this.#parts.received()} arrived within ${ms} ms`;
-    return new StreamTimeout(`${problem}, although a later position exists`);
+    return new StreamTimeout(
+      `${problem}, although a later position exists; if the system is only slow, raise feedTimeoutMs`,
+    );
   }
 
   async #probe(): Promise<void> {

@@ -1,7 +1,7 @@
 /** A change stream for systems that have a log, but cannot push it. */
 
+import { CallsInFlight } from "../async/calls-in-flight.ts";
 import { type Clock, systemClock } from "../async/clock.ts";
-import { settledWithin } from "../async/timeout.ts";
 import { checkPosition } from "../changes/event-order.ts";
 import { checkDriver, checkTimeout, copyDriver } from "../check-driver.ts";
 import type { Driver, Written } from "../driver.ts";
@@ -42,8 +42,8 @@ export interface PollingDriver extends Driver {
   wake(): void;
 }
 
-/** How long `close` lets a poll finish before it closes the driver under it, in milliseconds. */
-const lastPollMs = 1_000;
+/** How long `close` lets reads finish before it closes the driver under them, in milliseconds. */
+const lastReadsMs = 5_000;
 
 /**
  * Returns the driver with `changes` and `sync` added. The stream polls after each write and `sync`,
@@ -64,14 +64,14 @@ export function withPolling(driver: Driver, log: PolledLog): PollingDriver {
   let known: Position | undefined;
   /** Whether `wake` was called since the last poll, which must then ask the system. */
   let isNotified = false;
-  let lastPoll: Promise<unknown> = Promise.resolve();
+  // Many clients cannot abort a query, and leak if they are closed during one.
+  const reads = new CallsInFlight();
 
   function read(poll: Poll): Promise<Page> {
     const page = readPage(log, poll, poll.isWoken && !isNotified ? known : undefined);
     isNotified = false;
     known = undefined;
-    lastPoll = page;
-    return page;
+    return reads.add(page);
   }
   const poller = new Poller(read, pollMs, clock);
 
@@ -94,7 +94,7 @@ export function withPolling(driver: Driver, log: PolledLog): PollingDriver {
   const inner = copyDriver(driver);
   inner.changes = (from, signal) => poller.connect(from, signal);
   inner.sync = async (signal) => {
-    const position = await latestOf(log, signal);
+    const position = await reads.add(latestOf(log, signal));
     wakeFor(position);
     return position;
   };
@@ -111,7 +111,7 @@ export function withPolling(driver: Driver, log: PolledLog): PollingDriver {
       syncResource: (ref, signal) => syncResource(ref, signal).finally(wake),
     }),
     async close() {
-      await settledWithin(clock, lastPoll, lastPollMs);
+      await reads.settledWithin(clock, lastReadsMs);
       await inner.close();
     },
     wake,
