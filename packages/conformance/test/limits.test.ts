@@ -134,7 +134,7 @@ describe("on a slow machine", () => {
     [
       "a read does not show in time what was written",
       () => eventually(followsOthers, async () => assertEqual(1, 2, "a list")),
-      "a list: expected 2, got 1",
+      "a list: expected 2, got 1, still after 5 s",
     ],
   ])("%s: inconclusive, with the measured slowdown", async (_, check, message) => {
     const patient = { ...options, timeoutMs: check === never ? 60 : 10_000 };

@@ -1,10 +1,12 @@
 /** The requirements that break connections, on the suite's own key-value server. */
 
+import { setTimeout as sleep } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { requirements, runSuite, type Subject } from "../src/index.ts";
 import { judgeMutant, mutants } from "../src/mutants/index.ts";
 import { remote, remoteSubject } from "../src/mutants/subjects/remote/subject.ts";
 import type { RequirementReport } from "../src/report/report.ts";
+import { traceLines } from "../src/report/trace-lines.ts";
 import { corruptAndRepair, repeat, stressScenarios } from "../src/scenarios/index.ts";
 import { requirement, runAll } from "./support/fake-backend.ts";
 
@@ -84,7 +86,7 @@ test("a reconnect that times out states the limit, and shows the calls even if i
   const [result] = await resultsOf(subject, ["EXT-017"], { timeoutMs: 6_000, measureSlowness });
   expect(result).toMatchObject({ notJudged: true });
   expect(result?.message).toContain("the handle did not reconnect within 6 s");
-  expect(result?.calls?.map(({ text }) => text).join("\n")).toContain("disconnect()");
+  expect(traceLines(result as RequirementReport).join("\n")).toContain("disconnect()");
   expect(limits).toEqual([6_000]);
 });
 
@@ -93,4 +95,19 @@ test("corruption scenarios hold in a store with a default namespace", async () =
   const check = requirement("T-1", stressScenarios({ scripts, stepPool: [] }));
   const subject = remoteSubject({ isExclusive: true, defaultNamespace: "default" });
   expect((await runAll([check], subject)).requirements).toMatchObject([{ status: "passed" }]);
+});
+
+test("watches may all reject during a long outage, also those that miss nothing", async () => {
+  const subject = remoteSubject({ feedTimeoutMs: 2_000 });
+  const slowToReturn: Subject = {
+    ...subject,
+    async disconnect(context) {
+      const reconnect = await subject.disconnect?.(context);
+      return async () => {
+        await sleep(2_500);
+        await reconnect?.();
+      };
+    },
+  };
+  expect(await resultsOf(slowToReturn, ["EXT-017"])).toMatchObject([{ status: "passed" }]);
 });

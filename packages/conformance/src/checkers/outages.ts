@@ -8,7 +8,7 @@ import { nextTurn } from "../runner/next-turn.ts";
 import { noteProgress } from "../runner/requirement-scope.ts";
 import { hitLimit, recoveryTimeoutMs, resultTimeoutMs } from "../runner/result-timeout.ts";
 import { awaitedLater, wait } from "../scenarios/pause.ts";
-import { isOutage } from "./assertions.ts";
+import { fail, isOutage } from "./assertions.ts";
 
 /** What `createBackend` reports about a driver's change stream. Other backends report nothing. */
 export interface FeedDiagnostics {
@@ -33,7 +33,13 @@ export async function retryUntilRecovered<T>(
     try {
       return await call();
     } catch (error) {
-      if (!mayPass(error)) throw error;
+      if (!mayPass(error)) {
+        if (!BackendError.is(error, "internal")) throw error;
+        fail(
+          `${what}: expected "unavailable" or "timeout" for a broken connection, got ${errorLine(error)}`,
+          error,
+        );
+      }
       if (performance.now() > end)
         hitLimit(`${what} within ${formatDuration(limitMs)}: ${errorLine(error)}`, limitMs);
     }

@@ -128,6 +128,10 @@ export function createProgress(
           if (report.status === "failed") failed++;
           if (verbose) showResult(event.outcome);
           else if (report.status === "failed") showFailure(report);
+          else if (report.notJudged === true)
+            terminal.line(
+              `${subject}: ${paint.yellow("inconclusive")} ${report.id} ${report.message}`,
+            );
           break;
         }
         case "subject-end":

@@ -39,6 +39,7 @@ export function summaryLines(report: Report, options: SummaryOptions): string[] 
     ...report.subjects.flatMap((subject) => untested(report, subject, verbose)),
     ...(verbose ? [] : untestedSummary(report, reportPath)),
     ...runLimits(report),
+    ...failedShoulds(report),
     "",
     verdict(report, paint) + (reportPath === undefined ? "" : ` Report: ${reportPath}`),
   ];
@@ -198,6 +199,14 @@ function runLimits(report: Report): string[] {
   const stopped = stoppedWords(report);
   if (stopped !== undefined) lines.push(`Incomplete: ${stopped}`);
   return lines;
+}
+
+/** They do not change the verdict, which would otherwise be the last word. */
+function failedShoulds({ subjects }: Report): string[] {
+  const failed = subjects
+    .flatMap(({ requirements }) => requirements)
+    .filter(({ level, status }) => level === "SHOULD" && status === "failed");
+  return failed.length === 0 ? [] : [`Failed, but only a SHOULD: ${someIds(failed)}`];
 }
 
 function verdict(report: Report, paint: Paint): string {

@@ -10,8 +10,10 @@ const manySteps = 30;
  * not a step, and gets no number.
  */
 export function traceLines({ story = [], calls = [] }: RequirementReport): string[] {
+  // A scenario that timed out has calls in several steps, but no story.
+  if (story.length === 0) return calls.map(({ text }) => text);
   const byStep = Map.groupBy(calls, ({ step }) => step);
-  const indent = story.length === 0 ? "" : "   ";
+  const indent = "   ";
   const callLines = (step: number): string[] =>
     (byStep.get(step) ?? []).map(({ text }) => indent + text);
   const lines = callLines(0);

@@ -73,6 +73,11 @@ export class Reader {
     this.#recorder.abort(this.#controller);
   }
 
+  /** The error that the iteration has rejected with so far, if any. */
+  get failure(): unknown {
+    return this.#end?.error;
+  }
+
   get isHeld(): boolean {
     return this.#hold !== undefined;
   }

@@ -56,7 +56,7 @@ export const outageRequirements: readonly Requirement[] = [
     title:
       "If a handle's connections go silent without closing, its watches deliver other clients' changes, reset, or reject with `unavailable` or `timeout`.",
     why: "Firewalls and load balancers drop idle connections without telling either end.",
-    fix: "Give the Driver a `sync`, which the SDK calls while a watch is idle, or expect heartbeats in `changes`.",
+    fix: "Give the Driver a `sync`, which the SDK calls while a watch is idle, or expect heartbeats in `changes`. Throw `unavailable` for a connection that turns out to be closed.",
     appliesTo: allOf(hasHook("endpoint"), supportsWatch),
     check: throughRelay(scenarioNeeding("outside", applyAll(), watchAll(), silenceConnections())),
   }),

@@ -15,6 +15,7 @@ import { describeReference, unique } from "../references.ts";
 import type { Scenario } from "../scenario.ts";
 import { runStep, sizedStep, type Step, step } from "../step.ts";
 import { catchUp, verifyGet } from "../verify.ts";
+import type { Watches } from "../watches.ts";
 import { externalWrite, externalWriteAll, isShared, verifyAllHandles } from "./other-clients.ts";
 import { settleWrite } from "./outcome.ts";
 import { applyMany, buildSnapshot, manyRefs } from "./snapshots.ts";
@@ -187,10 +188,12 @@ export function disconnectWhileIdle({
   readonly writes: "during" | "after";
 }): Step {
   return withoutStalls("a broken connection", async (scenario, random) => {
-    if (scenario.watches.readers.length === 0) await runStep(watchAll(), scenario, random);
+    const [{ kind }] = scenario.population.places;
+    const isWatched = scenario.watches.readers.some(({ request }) => request.kind === kind);
+    if (!isWatched) await runStep(watchAll(), scenario, random);
     await scenario.watches.settle();
     scenario.record(
-      `break the connection for ${outageMs} ms; another client writes ${writes} the outage; make no call on the handle`,
+      `break the connection for ${outageMs} ms; another client writes ${writes} the outage; wait for the watches before any call; then list`,
     );
     await whileDisconnected(scenario, async () => {
       await wait(outageMs);
@@ -213,7 +216,7 @@ export function silenceConnections(): Step {
     await scenario.renewExternalWriter();
     await scenario.watches.settle();
     scenario.record(
-      "make the open connections go silent; another client writes; make no call on the handle",
+      "make the open connections go silent; another client writes; wait for the watches before any call; then cut the connections and list",
     );
     relay.silence();
     try {
@@ -276,6 +279,14 @@ async function settleAfterOutage({ watches }: Scenario): Promise<void> {
     if (!isOutage(failure.value)) throw failure.value;
     await rejection(watches.end(reader, ["close"]));
   }
+  await closeRejectedWatches(watches);
+}
+
+/** A long outage also ends the watches that missed nothing, and so had nothing to wait for. */
+async function closeRejectedWatches(watches: Watches): Promise<void> {
+  await nextTurn();
+  for (const reader of watches.readers)
+    if (isOutage(reader.failure)) await rejection(watches.end(reader, ["close"]));
 }
 
 /** Waits until the handle can list again, and shows what other clients wrote. */
@@ -287,4 +298,5 @@ async function waitForReconnect(scenario: Scenario): Promise<void> {
   );
   // If reads can lag, that list may have come from the cache of a handle that is still cut off.
   await catchUp(scenario, recoveryTimeoutMs());
+  await closeRejectedWatches(scenario.watches);
 }
