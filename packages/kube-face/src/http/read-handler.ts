@@ -34,7 +34,7 @@ export async function handleRead(
   const { query } = request;
   const cache = await store.cacheOf(kind);
   if (isWatch(target, query)) return handleWatch(context, cache, target, request);
-  await awaitVersion(cache, requestedVersion(query));
+  if (query.has("resourceVersion")) await awaitVersion(cache, requestedVersion(query));
   const rendering = renderingOf(kind, request);
   const warnings = isBuiltIn(kind, "Endpoints") ? [endpointsWarning] : [];
   const unreadable = cache.unreadable.describe(kind.plural, namespace, name);

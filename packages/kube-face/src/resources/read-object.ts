@@ -1,6 +1,6 @@
 /** Reads one object for a request. */
 
-import type { CachedObject, ObjectKey } from "../cache/cached-object.ts";
+import { type CachedObject, notStored, type ObjectKey } from "../cache/cached-object.ts";
 import type { Kind } from "../kinds/kind.ts";
 import { damageOf } from "./damage.ts";
 import type { ObjectStore } from "./object-store.ts";
@@ -17,8 +17,11 @@ export async function readObject(
   key: ObjectKey,
 ): Promise<CachedObject | undefined> {
   const cache = await store.cacheOf(kind);
-  const damage = await damageOf(store, kind, key);
-  if (damage !== undefined) throw damage;
+  // Only another writer can damage an entry that has been read.
+  if (store.needsCatchUp || (cache.get(key)?.revision ?? notStored) === notStored) {
+    const damage = await damageOf(store, kind, key);
+    if (damage !== undefined) throw damage;
+  }
   const cached = cache.get(key);
   if (cached?.management === undefined) return cached;
   await cache.refresh([cached]);
