@@ -153,7 +153,8 @@ export interface Subject {
   readonly endpoint?: TcpEndpoint | undefined;
   /**
    * Breaks the connections of the store's open handles. `outside` and handles opened later must
-   * still work. If the hook also blocks reconnecting, it returns a function that unblocks it.
+   * still work. If the hook also blocks reconnecting, it returns a function that unblocks it. It
+   * is also called for exclusive stores, and while a handle is still opening.
    */
   disconnect?(context: StoreContext): Promise<(() => Promise<void>) | void>;
   /**

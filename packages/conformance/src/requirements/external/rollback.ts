@@ -58,7 +58,10 @@ async function rollbacksAreNoticed(context: CheckContext): Promise<void> {
     await reconnect?.();
   }
   if (other === undefined)
-    notApplicable(context, "crash() cannot copy a crash image back into the original store");
+    notApplicable(
+      context,
+      "crash() did not copy a crash image back into the original store, or not in time",
+    );
 
   // Without a relay, the subject's hooks may have left the handle with no way to the system.
   let reachesSystem = store.relay !== undefined;
@@ -91,7 +94,8 @@ async function rollBack(store: Instance, image: Instance): Promise<StoreBackend 
   for (const clearsFirst of [false, true]) {
     const opening = store.rollBackTo?.(image, clearsFirst);
     if (opening === undefined) return undefined;
-    const failure = await settleWithin(rejection(opening), resultTimeoutMs());
+    // The hooks may wait for the disconnected handle. Give up before the requirement times out.
+    const failure = await settleWithin(rejection(opening), (2 * recoveryTimeoutMs()) / 3);
     if (failure === timedOut) return undefined;
     if (failure !== undefined) continue;
     const other = await opening;
