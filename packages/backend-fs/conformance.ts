@@ -5,13 +5,13 @@ import { chmod, readFile, stat, truncate, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { defineSubject, samplesFrom, type StoreContext, type Subject } from "@engenho/conformance";
 import { decodeEnvelope, type ResourceRef, type StoreBackend } from "@engenho/sdk";
+import { layoutToRead } from "./src/choose-layout.ts";
 import { inProcessRunner } from "./src/commit/job-runners.ts";
 import { copyAtOneInstant, copyTree } from "./src/copy-tree.ts";
 import type { Disk } from "./src/disk.ts";
 import { gatherEvidence } from "./src/evidence/gather-evidence.ts";
 import { type FileOperations, modifiedOf } from "./src/file-operations.ts";
 import { createFsBackend, type FsBackendOptions } from "./src/index.ts";
-import { storePath } from "./src/layout.ts";
 import { openFsBackend } from "./src/open-fs-backend.ts";
 import { plugin } from "./src/plugin.ts";
 import { readRegularFile } from "./src/read-regular-file.ts";
@@ -80,19 +80,19 @@ function fsSubject(name: string, options: Options): Subject {
     fail: async ({ directory }) => void failing.add(directory),
     outside: async (context) => ({
       put: async (envelope) => {
-        const file = fileOf(context, decodeEnvelope(envelope).ref);
+        const file = await fileOf(context, decodeEnvelope(envelope).ref);
         mkdirSync(dirname(file), { recursive: true });
         writeFileSync(file, envelope);
       },
-      remove: async (ref) => rmSync(fileOf(context, ref)),
+      remove: async (ref) => rmSync(await fileOf(context, ref)),
     }),
     steps: true,
     damage: {
       truncate: async (context, ref) => {
-        const path = fileOf(context, ref);
+        const path = await fileOf(context, ref);
         await truncate(path, Math.floor((await stat(path)).size / 2));
       },
-      block: (context, ref) => chmod(fileOf(context, ref), 0o000),
+      block: async (context, ref) => await chmod(await fileOf(context, ref), 0o000),
       outdate: async (context) => {
         const path = join(rootOf(context), "_meta.json");
         const text = await readFile(path, "utf8");
@@ -107,8 +107,9 @@ function rootOf({ directory }: StoreContext): string {
   return join(directory, "store");
 }
 
-function fileOf(context: StoreContext, ref: ResourceRef): string {
-  return join(rootOf(context), storePath(ref));
+async function fileOf(context: StoreContext, ref: ResourceRef): Promise<string> {
+  const layout = await layoutToRead(rootOf(context));
+  return join(rootOf(context), layout.pathOf(ref));
 }
 
 /**

@@ -20,8 +20,8 @@ import { npmInstall } from "./npm-install.mjs";
 /** Holds the fingerprint of a complete install, and is empty during one. */
 const MARKER = "node_modules/.small-install";
 
-/** These have a fetched Node, which may be the running one. */
-const KEPT = new Set([".bin", ".cache", ".small-install"]);
+/** The marker, and a fetched Node, which may be the running one. */
+const KEPT = new Set([".bin", ".cache", ".small-install", "node", "node.exe"]);
 
 export function hasSmallInstall() {
   return existsSync(MARKER);
@@ -80,8 +80,12 @@ export function pinnedManifest(dependencies, lockfile) {
 }
 
 function clearModules() {
-  for (const name of readdirSync("node_modules").filter((each) => !KEPT.has(each)))
-    rmSync(join("node_modules", name), { recursive: true, force: true });
+  for (const directory of ["node_modules", "node_modules/.bin"].filter((path) =>
+    existsSync(path),
+  )) {
+    for (const name of readdirSync(directory).filter((each) => !KEPT.has(each)))
+      rmSync(join(directory, name), { recursive: true, force: true });
+  }
 }
 
 /** Changes with the lockfile, and when a clone is used from another platform, such as a container. */

@@ -28,7 +28,7 @@ const isCi = process.env["CI"] === "true";
 /** The oldest Node that the published packages support. */
 const OLDEST_FOR_USERS = "22.19";
 
-/** Node 22 cannot parse `await using`, so tsx compiles the sources for it. Older ones are replaced. */
+/** Node 22 cannot parse the `await using` in the command's sources, so tsx compiles them for it. */
 const compiler =
   isAtLeast(process.version, OLDEST_FOR_USERS) && !isAtLeast(process.version, "24.0")
     ? ["--import", "tsx"]
@@ -153,7 +153,6 @@ export const tasks = {
         name: "conformance",
         command: [
           "node",
-          ...compiler,
           "--conditions=@engenho/source",
           "packages/conformance/src/cli/bin.ts",
           ...SUBJECTS,

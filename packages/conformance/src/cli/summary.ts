@@ -177,12 +177,16 @@ function absentProfiles(report: Report, subject: SubjectReport): string[] {
 }
 
 /** One line for the missing hooks and the remarks of all subjects. */
-function untestedSummary({ subjects }: Report, reportPath: string | undefined): string[] {
+function untestedSummary(
+  { subjects, environment }: Report,
+  reportPath: string | undefined,
+): string[] {
   const hooks = new Set(subjects.flatMap(({ missingHooks = [] }) => missingHooks));
   const partial = subjects.flatMap(({ requirements }) => requirements).filter(({ notes }) => notes);
   const parts = [
     ...(hooks.size > 0 ? [`what needs ${[...hooks].join(", ")}`] : []),
     ...(partial.length > 0 ? [`parts of ${plural(partial.length, "requirement")}`] : []),
+    ...(environment.platform === "linux" ? [] : ["leaked files, which only Linux shows"]),
   ];
   if (parts.length === 0) return [];
   const where = reportPath === undefined ? "--verbose" : "The report";

@@ -37,6 +37,10 @@ const subject: Subject = defineSubject({
   //   disconnect: ({ directory }) => killClientsOf(prefixOf(directory)),
   //   compact: ({ directory }) => trimStream(prefixOf(directory)),
   //
+  // For a TCP server. The suite then breaks connections through a relay, so `open` and `reopen`
+  // must connect to `context.endpoint` whenever that is set:
+  //   endpoint: { host: "127.0.0.1", port: 6379 },
+  //
   // For `externalWrites` without `sharing: "shared"`. Writes directly to the system:
   //   outside: async ({ directory }) => ({ put: async (envelope) => …, remove: async (ref) => … }),
   //
