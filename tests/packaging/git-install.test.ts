@@ -75,6 +75,14 @@ test.skipIf(!realKubectl)("README's backend answers kubectl", async () => {
   expect(existsSync(server.kubeconfig)).toBe(false);
 });
 
+test("conformance init writes a package that installs without the git URL", async () => {
+  const made = join(place, "made");
+  await shell(`npx conformance init ${made}`);
+  const path = `PATH=${dirname(process.execPath)}:$PATH`;
+  const script = withPart("npm install --no-fund\nnpx conformance ./conformance.ts");
+  expect(await shell(`${path}\n${script}`, made)).toContain("Conformant");
+});
+
 test("the libraries are subpaths with types, and the documented paths make @engenho/* resolve", async () => {
   const program = `import { createFsBackend } from "engenho-backends/backend-fs";
     import type { StoreBackend } from "engenho-backends/sdk";

@@ -5,7 +5,7 @@
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, delimiter, join } from "node:path";
@@ -23,6 +23,8 @@ const npmInstall = ["install", "--prefer-offline", "--no-audit", "--no-fund"];
 
 let project: string;
 let made: string;
+/** A clone of the new package in another place, as its CI workflow gets one. */
+let checkout: string;
 let environment: NodeJS.ProcessEnv;
 
 beforeAll(async () => {
@@ -45,19 +47,25 @@ beforeAll(async () => {
   await expectToRun("npm", [...npmInstall, ...tarballs], project);
   await expectToRun("npx", ["conformance", "init", "my-backend"], project);
   await expectToRun("npm", npmInstall, made);
+  checkout = await mkdtemp(join(tmpdir(), "engenho-checkout-"));
+  const commit = "git -c user.name=test -c user.email=test@example.com commit --message=test";
+  const script = `git init && git add --all && ${commit} && git clone . ${checkout}`;
+  await expectToRun("sh", ["-c", script], made);
+  await expectToRun("npm", ["ci", ...npmInstall.slice(1)], checkout);
 });
 
-afterAll(() => rm(project, { recursive: true, force: true }));
+afterAll(async () => {
+  for (const path of [project, checkout]) await rm(path, { recursive: true, force: true });
+});
 
-test("depends on the kit that made it, from the same tarballs", () => {
-  const { devDependencies } = JSON.parse(
-    readFileSync(join(made, "package.json"), "utf8"),
-  ) as Record<"devDependencies", Record<string, string>>;
-  const specifiers = [devDependencies["@engenho/sdk"], devDependencies["@engenho/conformance"]];
-  for (const specifier of specifiers) {
-    expect(specifier).toMatch(/^file:.*\.tgz$/);
-    expect(existsSync(join(made, specifier?.slice("file:".length) ?? ""))).toBe(true);
-  }
+test("depends on the two packages that it needs, and has their tarballs", () => {
+  const { devDependencies } = JSON.parse(readFileSync(join(checkout, "package.json"), "utf8"));
+  expect(Object.entries(devDependencies).filter(([name]) => name.startsWith("@engenho/"))).toEqual([
+    ["@engenho/sdk", expect.stringMatching(/^file:vendor\//)],
+    ["@engenho/conformance", expect.stringMatching(/^file:vendor\//)],
+  ]);
+  expect(readdirSync(join(checkout, "vendor"))).toHaveLength(2);
+  expect(readFileSync(join(checkout, "package-lock.json"), "utf8")).not.toContain("file:..");
 });
 
 test("is built by npm install", () => {
@@ -104,7 +112,7 @@ test("once installed, is found by its scheme in both commands", async () => {
   expect(response.status).toBe(201);
 });
 
-describe.each(versions)("under Node $version", ({ version, node }) => {
+describe.each(versions)("in a fresh checkout, under Node $version", ({ version, node }) => {
   test.each([
     ["its types are right", ["run", "check"], ""],
     ["its tests pass", ["test", "--", ...vitestPart], "passed"],
@@ -116,8 +124,8 @@ describe.each(versions)("under Node $version", ({ version, node }) => {
   ])("%s: npm %j", async (_, args, shown) => {
     const path = [dirname(node), environment["PATH"]].join(delimiter);
     const there = { ...environment, PATH: path };
-    expect((await runCommand("node", ["--version"], made, there)).output.trim()).toBe(version);
-    const { output } = await expectToRun("npm", args, made, there);
+    expect((await runCommand("node", ["--version"], checkout, there)).output.trim()).toBe(version);
+    const { output } = await expectToRun("npm", args, checkout, there);
     expect(output).toContain(shown);
   });
 });

@@ -96,11 +96,15 @@ const longest: Readonly<Record<string, readonly string[]>> = {
   ],
   "packages/sdk": ["test/hostile/cost.test.ts"],
   "packages/testbed": ["test/etcd-cluster.test.ts", "test/leaves-nothing.test.ts"],
+  "tests/platforms": ["ignored-case.test.ts"],
   "tests/programs": ["examples.test.ts", "exec.test.ts"],
   "tests/released": ["third-systemd.test.ts"],
   "tests/docs": ["reference-pages.test.ts"],
   // These install the packages and run the commands from the documentation.
   "tests/packaging": [
+    "alpine.test.ts",
+    "clone.test.ts",
+    "windows.test.ts",
     "init.test.ts",
     "linters.test.ts",
     "outside-project.test.ts",

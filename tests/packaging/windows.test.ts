@@ -1,0 +1,130 @@
+/**
+ * The tarballs on Node for Windows, under Wine. Wine cannot show npm's `.cmd` shims, links, or the
+ * names that Windows refuses: backend-fs tests those names on NTFS.
+ */
+
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { expectCommandsToWork } from "../platforms/directory-commands.ts";
+import type { CommandResult } from "../run-command.ts";
+import { codeBlocks } from "./code-blocks.ts";
+import { installTarballs } from "./install-tarballs.ts";
+import { quickMode } from "./suite-part.ts";
+import { Wine } from "./wine.ts";
+
+const place = mkdtempSync(join(tmpdir(), "engenho-windows-"));
+const project = join(place, "project");
+const wine = new Wine(place);
+const engenhoBin = "node_modules/@engenho/cli/dist/bin.js";
+// Only for a run that hangs. The suite has its own limits.
+const timeout = 1_800_000;
+const isSoak = process.env["SOAK"] === "true";
+
+function engenho(...args: readonly string[]): Promise<CommandResult> {
+  return wine.node([engenhoBin, ...args], project).result;
+}
+
+function conformance(...args: readonly string[]): Promise<CommandResult> {
+  return wine.node(["node_modules/@engenho/conformance/dist/cli/bin.js", ...args], project).result;
+}
+
+beforeAll(async () => {
+  mkdirSync(project);
+  await Promise.all([wine.setUp(), installTarballs(project, ["--os=win32", "--cpu=x64"])]);
+});
+
+afterAll(async () => {
+  await wine.stop();
+  rmSync(place, { recursive: true });
+});
+
+test("the tutorial's SQLite backend is conformant, with its kill tests", { timeout }, async () => {
+  const page = readFileSync(join(import.meta.dirname, "../../docs/writing-a-backend.md"), "utf8");
+  for (const { code } of codeBlocks(page)) {
+    const name = /^\/\/ (sqlite[\w-]*\.ts)\n/.exec(code)?.[1];
+    if (name !== undefined) writeFileSync(join(project, name), code);
+  }
+  const args = [
+    String.raw`.\sqlite-subject.ts`,
+    ...quickMode,
+    "--workers=2",
+    "--report",
+    "reports",
+  ];
+  const { code, output } = await conformance(...args);
+  expect(code, output).toBe(0);
+  expect(output).toContain("leaked files, which only Linux shows");
+  const report = JSON.parse(readFileSync(join(project, "reports/conformance.json"), "utf8"));
+  expect(report.environment.platform).toBe("win32");
+  expect(report.subjects[0].requirements).toEqual(
+    expect.arrayContaining(
+      ["DUR-001", "DUR-002"].map((id) => expect.objectContaining({ id, status: "passed" })),
+    ),
+  );
+});
+
+test("files, sealed files and a directory store work", async () => {
+  const { output } = await wine.node(["library-program.ts"], project).result;
+  expect(output).toBe("durability process\n");
+  expect(readdirSync(join(project, "library/Node/_cluster")).toSorted()).toEqual([
+    "%57eb.envelope",
+    "%61ux.envelope",
+    "system%3Anode.envelope",
+    "web.envelope",
+  ]);
+});
+
+test("a directory is conformant", async () => {
+  const part = isSoak ? [] : ["--filter", "/CORE-(00[1-5]|04[0-2]|061|10[02])|DUR-001/"];
+  const { code, output } = await conformance(String.raw`.\reports`, ...quickMode, ...part);
+  expect(code, output).toBe(0);
+});
+
+test("durability that Windows cannot give is refused, and nothing is created", async () => {
+  const served = await engenho("serve", "dir:./safe?journal=true");
+  expect(served.output).toMatch(/^engenho serve: Windows cannot fsync a directory[^\n]*\n$/);
+  expect(readdirSync(project)).not.toContain("safe");
+});
+
+test("driver programs are refused in one line", async () => {
+  writeFileSync(join(project, "driver.py"), "");
+  expect(await conformance("--exec", String.raw`python .\driver.py`)).toEqual({
+    code: 2,
+    output: expect.stringMatching(/^conformance: [^\n]*run it in WSL[^\n]*\n$/),
+  });
+  const { output } = await engenho(
+    "get",
+    "pods",
+    "--store",
+    "mine:",
+    "--backend",
+    "mine=driver.py",
+  );
+  expect(output).toMatch(/^engenho get: [^\n]*must be an \.exe file\n$/);
+});
+
+test("init prints commands for Windows, and writes a package for every platform", async () => {
+  const { code, output } = await conformance("init", String.raw`my backends\redis`);
+  expect(code, output).toBe(0);
+  expect(output).toContain(String.raw`cd "my backends\redis"`);
+  const manifest = readFileSync(join(project, "my backends/redis/package.json"), "utf8");
+  expect(manifest).toContain('"file:vendor/engenho-sdk-');
+  expect(manifest).not.toContain("\\");
+});
+
+test("apply, get, snapshot, restore and serve work on a directory", async () => {
+  await expectCommandsToWork(engenho, project);
+  const server = wine.node([engenhoBin, "serve", String.raw`.\data`, "--port", "0"], project);
+  const address = /http:\/\/127\.0\.0\.1:\d+(?=\D)/;
+  await expect.poll(() => server.output(), { timeout: 300_000 }).toMatch(address);
+  const url = `${address.exec(server.output())?.[0]}/api/v1/namespaces/shop/configmaps`;
+  const response = await fetch(url, {
+    method: "POST",
+    headers: { "content-type": "application/json" },
+    body: JSON.stringify({ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "hello" } }),
+  });
+  expect(response.status).toBe(201);
+  expect(readdirSync(join(project, "data/ConfigMap/shop"))).toContain("hello.envelope");
+});
