@@ -103,9 +103,10 @@ async function openDriver(
       : await Records.open(directory, kindNames);
     const files = new UnitFiles(host.unitDirectory, searchPath, records.id);
     const temporaryPrefix = `${prefix}engenho-${records.id}-`;
-    const validator = createUnitValidator(host.scratchDirectory, temporaryPrefix, manager);
-    // Closing would remove the files that a killed process left.
-    if (readOnly) validator.close = () => undefined;
+    // A validator writes temporary files, and removes those that a killed process left.
+    const validator = readOnly
+      ? { validate: async () => undefined, close: () => undefined }
+      : createUnitValidator(host.scratchDirectory, temporaryPrefix, manager);
     const inspect = unitInspector(manager, host.journalArguments);
     const supervisor = await createSupervisor({
       root,

@@ -8,6 +8,10 @@ export function refusingWrites(driver: Driver): Driver {
     const reason = "the store is read-only: open it without readOnly to change it";
     return Promise.reject(new BackendError("unsupported", reason, { outcome: "none" }));
   };
-  // `check` has systemd load a temporary file, and `confirm` starts a unit that is not running.
-  return Object.assign(driver, { check: refuse, put: refuse, confirm: refuse, remove: refuse });
+  const checkEntry = driver.check?.bind(driver);
+  // The dry run of a restore needs its checks. Any other check is the first step of an apply.
+  const check: Driver["check"] = (entry, restored, warn) =>
+    restored === undefined ? refuse() : checkEntry?.(entry, restored, warn);
+  // `confirm` starts a unit that is not running.
+  return Object.assign(driver, { check, put: refuse, confirm: refuse, remove: refuse });
 }

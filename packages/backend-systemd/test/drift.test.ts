@@ -2,6 +2,7 @@
 
 import fs from "node:fs";
 import { join } from "node:path";
+import { createInMemoryBackend } from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
 import { useMachine } from "./machine.ts";
 import {
@@ -86,6 +87,20 @@ describe.skipIf(problem !== undefined)("a read-only store", () => {
     const store = await openStore({ root: machine.root, directory, readOnly: true });
     expect(store.resourceCount()).toBe(0);
     expect(fs.existsSync(directory)).toBe(false);
+  });
+
+  test("checks a restore for its dry run, and writes nothing", async () => {
+    await using source = await createInMemoryBackend();
+    const Service = { ...sleeps.Service, Restart: "Always" };
+    await source.apply("json", unit("Service", "previewed", { Service }));
+    const snapshot = await source.snapshot();
+    const store = await openStore({ root: machine.root, readOnly: true });
+    const files = () => machine.run("ls", "-AR", "/etc/systemd/system", "/run/systemd/system");
+    const before = await files();
+    const warning = expect.stringContaining("spec.Service.Restart");
+    expect(await store.validateRestore?.(snapshot)).toEqual([warning]);
+    await expect(store.restore(snapshot)).rejects.toMatchObject({ code: "unsupported" });
+    expect(await files()).toEqual(before);
   });
 
   test("is shared with other readers, but not with a writer", async () => {
