@@ -7,7 +7,8 @@ import { BackendError, formatReference, referenceKey, type ResourceRef } from "@
 import type { StoredEntry } from "@engenho/sdk";
 import { listObjects } from "../api/list-objects.ts";
 import { collectionPath } from "../api/served-kinds.ts";
-import { referenceOf } from "../objects/kube-object.ts";
+import { type KubeObject, referenceOf } from "../objects/kube-object.ts";
+import type { Source } from "../source.ts";
 import type { StoreParts } from "../store-parts.ts";
 import { writeAfter } from "./restore-order.ts";
 import { type RestoredEntry, restoredSpecs, specOf } from "./restored-entries.ts";
@@ -77,21 +78,32 @@ function conflict(allocation: Allocation, holder: ResourceRef, detail: string): 
   return new BackendError("conflict", reason, { outcome: "none", retryable: false });
 }
 
-async function readAllocations(
-  { snapshot, source }: RestoredEntry,
-  { client, prefix }: StoreParts,
-): Promise<Allocations> {
+/** All Services, or those in the store's namespaces. The dry run then finds the others. */
+async function listServices(
+  source: Source,
+  { client, prefix, namespaces, defaultNamespace }: StoreParts,
+): Promise<readonly KubeObject[]> {
   const listIn = (namespace: string | undefined): ReturnType<typeof listObjects> =>
     listObjects(client, { path: collectionPath(source.kind, namespace), metadataOnly: false });
-  let list = await listIn(undefined);
-  // A user who is confined to namespaces learns of the other Services from the dry run.
-  if ("error" in list && source.namespace !== undefined)
-    list = await listIn(prefix + source.namespace);
-  if ("error" in list) throw list.error;
+  const all = await listIn(undefined);
+  if (!("error" in all)) return all.items;
+  if (all.status !== 403) throw all.error;
+  const own = (namespaces ?? [defaultNamespace]).map((namespace) => listIn(prefix + namespace));
+  return (await Promise.all(own)).flatMap((list) => {
+    if (!("error" in list)) return list.items;
+    if (list.status === 403) return [];
+    throw list.error;
+  });
+}
+
+async function readAllocations(
+  { snapshot, source }: RestoredEntry,
+  parts: StoreParts,
+): Promise<Allocations> {
   const holders = new Map<Allocation, ResourceRef>();
-  for (const service of list.items) {
+  for (const service of await listServices(source, parts)) {
     for (const allocation of allocationsOf(service["spec"] as ServiceSpec))
-      holders.set(allocation, referenceOf(service, source.kind, prefix));
+      holders.set(allocation, referenceOf(service, source.kind, parts.prefix));
   }
   const services = restoredSpecs(snapshot, "Service");
   const wantedBy = new Map<Allocation, ResourceRef[]>();

@@ -23,6 +23,7 @@ const lockDirectory = "engenho/locks";
 const leaseMs = 5_000;
 const renewEveryMs = 1_500;
 const maxPollPauseMs = 100;
+const maxReleaseTries = 4;
 /** How long `close` waits for locks to be released. */
 const closeTimeoutMs = 2_000;
 
@@ -163,7 +164,9 @@ export class JobLocks {
   #release({ job, index }: HeldLock): void {
     const release = async (): Promise<void> => {
       let response = await this.#checkAndSet("DELETE", job, index);
-      while (this.#isOwnConflict(response))
+      // Renewals in flight can still change the index. The next write of this job waits for this
+      // release, so a lock with this holder is never a newer one.
+      for (let tries = 1; tries < maxReleaseTries && this.#isOwnConflict(response); tries++)
         response = await this.#checkAndSet("DELETE", job, indexOf(response));
       if (response.status === 403) this.#undeletable.add(namespaceOf(job));
     };
