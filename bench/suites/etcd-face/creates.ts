@@ -49,6 +49,7 @@ export const createCases: readonly BenchCase[] = (server === undefined ? [] : [1
     measures: "rate",
     unit: "creates/s",
     operations: { full: 1_500, small: 500, tiny: 4 },
+    rounds: { full: 7, small: 3, tiny: 1 },
     subject: creating(face, clients),
     floor: creating(reference, clients),
     bar: { atLeast: 0.9 },

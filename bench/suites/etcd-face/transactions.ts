@@ -99,7 +99,8 @@ function cpuCase(clients: number, atMost: number): BenchCase {
   return {
     name: `the server's CPU time for 1,000 transactions, ${clients} at once`,
     measures: "seconds",
-    operations: { full: 4_000, small: 2_000, tiny: 4 },
+    operations: { full: 4_000, small: 4_000, tiny: 4 },
+    rounds: { full: 7, small: 3, tiny: 1 },
     subject: cpuOf(face, clients),
     floor: cpuOf(reference, clients),
     bar: { atMost },

@@ -59,6 +59,19 @@ function runProgram(pattern: string, endpoint = ""): Promise<string> {
   });
 }
 
+interface Case {
+  readonly name: string;
+  readonly store: string;
+}
+
+async function expectToPass({ name, store }: Case): Promise<void> {
+  await using backend = await openStore(stores[store]?.(name) ?? "", { backends });
+  await using face = await createEtcdFace(backend);
+  const output = await runProgram(`^TestStorage$/^${name}$`, face.url);
+  expect(output).toContain(`--- PASS: TestStorage/${name} `);
+  expect(output).toMatch(/^PASS$/m);
+}
+
 const listing = program === undefined ? "" : await runProgram("^TestNames$");
 const names = [...listing.matchAll(/^name: (\w+)$/gm)].map(([, name = ""]) => name);
 
@@ -67,17 +80,14 @@ describe.skipIf(program === undefined)("Kubernetes' storage tests", () => {
     expect(names).toHaveLength(54);
   });
 
-  // They mostly wait: for leases to expire, and for events that must not arrive.
   const cases = Object.keys(stores).flatMap((store) => names.map((name) => ({ name, store })));
-  test.concurrent.for(cases)(
-    "$name passes on $store",
-    { timeout: 330_000 },
-    async ({ name, store }) => {
-      await using backend = await openStore(stores[store]?.(name) ?? "", { backends });
-      await using face = await createEtcdFace(backend);
-      const output = await runProgram(`^TestStorage$/^${name}$`, face.url);
-      expect(output).toContain(`--- PASS: TestStorage/${name} `);
-      expect(output).toMatch(/^PASS$/m);
-    },
-  );
+  const limit = { timeout: 330_000 };
+
+  // These two fail if they take more than a few seconds, so they do not share the cores with the others.
+  const isTimed = ({ name }: Case): boolean => ["Get", "WatcherTimeout"].includes(name);
+  test.for(cases.filter(isTimed))("$name passes on $store", limit, expectToPass);
+
+  // These mostly wait: for leases to expire, and for events that must not arrive.
+  const others = cases.filter((one) => !isTimed(one));
+  test.concurrent.for(others)("$name passes on $store", limit, expectToPass);
 });

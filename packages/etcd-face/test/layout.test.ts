@@ -187,6 +187,22 @@ describe("a resource that another program stored", () => {
     );
   });
 
+  test("belongs to the definition that has its kind, not to one that was refused the name", async () => {
+    const store = await memory();
+    const refused = {
+      ...widgetDefinition,
+      metadata: { name: "others.example.com" },
+      spec: { ...widgetDefinition.spec, names: { kind: "Widget", plural: "others" } },
+      status: { conditions: [{ type: "NamesAccepted", status: "False" }] },
+    };
+    const metadata = { name: "a", namespace: "default" };
+    const widget = { apiVersion: "example.com/v1", kind: "Widget", metadata };
+    for (const object of [refused, widgetDefinition, widget])
+      await store.apply("json", json(object));
+    const { client } = await serve(store);
+    expect(await client.get("/registry/example.com/widgets/default/a")).toBeDefined();
+  });
+
   test("that kube-apiserver cannot use is reported, and never overwritten", async () => {
     const store = await memory();
     const ref = { kind: "ConfigMap", name: "a", namespace: "shop" };

@@ -1,5 +1,7 @@
 /** Restarts, restores, and the stores and options that are refused. */
 
+import { globSync, truncateSync } from "node:fs";
+import { join } from "node:path";
 import { createFsBackend } from "@engenho/backend-fs";
 import { mix } from "@engenho/faces";
 import type { Capabilities, StoreBackend } from "@engenho/sdk";
@@ -72,6 +74,30 @@ describe("after a restart", () => {
     await store.delete({ kind: "EtcdState.engenho.dev", name: "state" });
     const { client } = await serve(store, {}, stoppedClock);
     expect(await client.put(b, "1")).toBeGreaterThan(last);
+  });
+});
+
+describe("a damaged file", () => {
+  async function storeWithDamaged(kind: string): Promise<StoreBackend> {
+    const root = await temporaryDirectory();
+    const store = await createFsBackend({ root });
+    const { client, face } = await serve(store);
+    await client.put(a, "1");
+    await face.close();
+    await store.close();
+    const [file = ""] = globSync(`${kind}*/*/*.envelope`, { cwd: root });
+    truncateSync(join(root, file), 10);
+    return closedAfterTest(await createFsBackend({ root }));
+  }
+
+  test("of an object stops the start, because controllers would take the object for deleted", async () => {
+    const store = await storeWithDamaged("ConfigMap");
+    await expect(createEtcdFace(store)).rejects.toMatchObject({ code: "corrupt" });
+  });
+
+  test("of the state record is replaced", async () => {
+    const { client } = await serve(await storeWithDamaged("EtcdState"));
+    expect(await client.text(a)).toBe("1");
   });
 });
 

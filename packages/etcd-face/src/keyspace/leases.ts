@@ -8,6 +8,9 @@ import { etcdError } from "../protocol/rpc-error.ts";
 
 const idsPerMs = 1_000;
 
+/** As in etcd with its default timeouts. */
+const minTtlSeconds = 2;
+
 /** About 160 years. The ids of longer leases would not be safe integers. */
 const maxTtlSeconds = 5e9;
 
@@ -24,7 +27,7 @@ export class Leases {
   /** @throws RpcError If the time is too long. */
   grant(seconds: number): Lease {
     if (seconds > maxTtlSeconds) throw etcdError("leaseTooLong");
-    const ttl = Math.max(seconds, 1);
+    const ttl = Math.max(seconds, minTtlSeconds);
     const expiry = Math.floor(this.#now()) + ttl * 1_000;
     return { id: expiry * idsPerMs + (this.#grants++ % idsPerMs), ttl };
   }

@@ -54,6 +54,10 @@ function completeService(service: Mapping, { namespace, name }: ResourceRef): vo
   const [listed] = Array.isArray(addresses) ? (addresses as readonly ManifestValue[]) : [];
   setDefault(spec, "clusterIP", listed ?? derivedClusterIp(`${namespace}/${name}`));
   setDefault(spec, "clusterIPs", [spec.get("clusterIP") ?? null]);
+  if (type === "LoadBalancer" && spec.get("externalTrafficPolicy") === "Local") {
+    const port = derivedNodePort(`${namespace}/${name}/health`);
+    setDefault(spec, "healthCheckNodePort", new DecimalNumber(`${port}`));
+  }
   const ports = spec.get("ports");
   if ((type !== "NodePort" && type !== "LoadBalancer") || !Array.isArray(ports)) return;
   const mayHaveNone =

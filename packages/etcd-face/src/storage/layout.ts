@@ -181,9 +181,18 @@ interface Definition {
     readonly scope?: unknown;
     readonly names?: { readonly kind?: unknown; readonly plural?: unknown };
   };
+  readonly status?: { readonly conditions?: unknown };
 }
 
-/** Undefined for a value that is encrypted, or that is not a complete definition. */
+/** Whether the definition is stored but not served, because another one has its names. */
+function hasLostItsNames({ status }: Definition): boolean {
+  if (!Array.isArray(status?.conditions)) return false;
+  const conditions = status.conditions as readonly ({ type?: unknown; status?: unknown } | null)[];
+  const statusOf = (type: string): unknown => conditions.find((one) => one?.type === type)?.status;
+  return statusOf("NamesAccepted") === "False" && statusOf("Established") !== "True";
+}
+
+/** Undefined for a value that is encrypted, or that is not a complete and served definition. */
 function folderOfDefinition(value: Uint8Array): Folder | undefined {
   let definition: Definition | null;
   try {
@@ -191,7 +200,8 @@ function folderOfDefinition(value: Uint8Array): Folder | undefined {
   } catch {
     return undefined;
   }
-  const { group, scope, names } = definition?.spec ?? {};
+  if (definition === null || hasLostItsNames(definition)) return undefined;
+  const { group, scope, names } = definition.spec ?? {};
   const { kind, plural } = names ?? {};
   if (typeof group !== "string" || typeof kind !== "string" || typeof plural !== "string")
     return undefined;

@@ -49,8 +49,16 @@ export class OutsideWrites {
   /** Publishes the changes that the face did not make. After a failure, the next call continues. */
   async catchUp(): Promise<void> {
     if (this.#hasStateChanged) await this.#checkState();
-    if (this.#wasReset) await this.#listEverything();
-    for (const kind of [...this.#kindsToList]) await this.#list(kind);
+    try {
+      if (this.#wasReset) await this.#listEverything();
+      for (const kind of [...this.#kindsToList]) await this.#list(kind);
+    } finally {
+      // A kind that cannot be listed, as with a damaged entry, must not hold back what watches saw.
+      await this.#absorbSightings();
+    }
+  }
+
+  async #absorbSightings(): Promise<void> {
     const sightings = [...this.#sightings.values()];
     for (const sighting of sightings)
       if (sighting.ref.kind === definitionKind) await this.#absorb(sighting);

@@ -58,11 +58,19 @@ export class StateRecord {
   /** Names this face as the owner. Returns a revision that is at least `floor`, and that no earlier face has used. */
   async takeOver(floor: number): Promise<number> {
     for (let attempt = 1; ; attempt++) {
-      const found = await findResource(this.#store, ref);
+      let found: Resource | undefined;
+      try {
+        found = await findResource(this.#store, ref);
+      } catch (error) {
+        if (!BackendError.is(error, "corrupt")) throw error;
+        // No command can name this record, so nobody else could repair it.
+        await this.#write(floor + this.#block, undefined);
+        return floor;
+      }
       // A client that saw the ceiling resumes after it, and must be told that this is compacted.
       const start = Math.max(stateOf(found).ceiling + 2, floor);
       try {
-        await this.#write(start + this.#block, found);
+        await this.#write(start + this.#block, found?.revision ?? "absent");
         return start;
       } catch (error) {
         if (!BackendError.is(error, "conflict") || attempt === maxTakeOverAttempts) throw error;
@@ -100,10 +108,11 @@ export class StateRecord {
 
   async #raise(used: number): Promise<void> {
     const found = await this.confirm();
-    await this.#write(Math.max(this.#ceiling, used, stateOf(found).ceiling) + this.#block, found);
+    const ceiling = Math.max(this.#ceiling, used, stateOf(found).ceiling) + this.#block;
+    await this.#write(ceiling, found?.revision ?? "absent");
   }
 
-  async #write(ceiling: number, found: Resource | undefined): Promise<void> {
+  async #write(ceiling: number, ifRevision: Revision | "absent" | undefined): Promise<void> {
     const record = {
       apiVersion: "engenho.dev/v1",
       kind: "EtcdState",
@@ -112,8 +121,7 @@ export class StateRecord {
       owner: this.#owner,
     };
     const body = Buffer.from(JSON.stringify(record));
-    const ifRevision = found?.revision ?? "absent";
-    const options = hasPreconditions(this.#store) ? ({ ifRevision } as const) : {};
+    const options = ifRevision !== undefined && hasPreconditions(this.#store) ? { ifRevision } : {};
     this.#revision = (await this.#store.apply("json", body, options)).revision;
     this.#ceiling = ceiling;
   }
