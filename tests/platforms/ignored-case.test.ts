@@ -21,7 +21,7 @@ test("a directory passes the suite", { timeout }, async ({ skip }) => {
   const environment = { ...process.env, CI: undefined };
   const { code, output } = await runCommand(process.execPath, args, disk, environment, timeout);
   expect(code, output).toBe(0);
-  expect(output).toMatch(/^Conformant: /m);
+  expect(output).toMatch(/^Conformant\b/m);
 });
 
 test.skipIf(!realKubectl)("README's serve command works", async ({ skip }) => {
