@@ -141,6 +141,7 @@ function program(name, file) {
 }
 
 const mutants = program("mutants", "tools/mutants/main.ts");
+const picture = program("terminal picture", "tools/picture/main.ts");
 const fuzz = program("hostile inputs", "packages/sdk/test/hostile/cli/main.ts");
 const faults = program("faults", "packages/backend-raft/test/faults/cli/main.ts");
 const engenho = program("engenho", "packages/cli/src/bin.ts");
@@ -190,6 +191,7 @@ export const tasks = {
       : [],
   ],
   mutants: (passedArguments) => [[mutants(passedArguments)]],
+  picture: () => [[picture([])]],
   pack: () => [[build], [{ name: "tarballs in packs/", command: ["node", "tools/pack.ts"] }]],
   release: (passedArguments) => [
     [build],
