@@ -102,7 +102,7 @@ const projects: readonly TestProjectInlineConfiguration[] = [
   project("examples/s3", { testTimeout: hangsMs }),
   project("examples/systemd-host"),
   project("bench", { testTimeout: hangsMs }),
-  project("tests/house", { isolate: false }),
+  project("tests/repository", { isolate: false }),
   project("tests/docs", { testTimeout: hangsMs }),
   project("tests/platforms", { testTimeout: hangsMs }),
   project("tests/programs", { testTimeout: 1_800_000 }),

@@ -10,7 +10,7 @@ import type { KubeObject } from "./src/objects/kube-object.ts";
 import { placeOf } from "./src/objects/kube-object.ts";
 import { envelopeKey, storeLabel } from "./src/objects/marks.ts";
 import { openKubeBackend } from "./src/open-kube-backend.ts";
-import { type Ask, type Asked, asker } from "./test/ask.ts";
+import { type Ask, type Asked, asker } from "./test/request.ts";
 import { defineKinds, groupOfTests } from "./test/kinds.ts";
 
 /** Passes the endpoint, token and CA of the running server to child processes. */

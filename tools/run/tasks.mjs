@@ -70,7 +70,7 @@ function checks(paths = []) {
       command: ["node", "tools/docs/main.ts", "--check", ...paths],
     },
     { name: "unused files, exports and dependencies", command: ["knip", "--cache"] },
-    { name: "house rules", command: ["node", "tools/check/main.ts"] },
+    { name: "repository rules", command: ["node", "tools/check/main.ts"] },
     { name: "generated lists of the specification", command: [...SPEC, "--check"] },
     { name: "shell scripts", command: ["node", "tools/check/shell-scripts.ts"] },
     { name: "format", command: ["oxfmt", "--check"] },

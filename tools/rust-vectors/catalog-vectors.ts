@@ -2,7 +2,7 @@
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { CatalogSnapshot, CatalogSnapshotError } from "@engenho/sdk/sealed";
-import { askRevoada, type CatalogPut, type RustOutcome, type RustStep } from "./ask-revoada.ts";
+import { askRevoada, type CatalogPut, type RustOutcome, type RustStep } from "./run-revoada.ts";
 import type { RustLab } from "./rust-lab.ts";
 import { loadBytes, type StoredBytes, storeBytes } from "./stored-bytes.ts";
 

@@ -1,7 +1,7 @@
 /** Checks that each implementation reads the directories and snapshots that the other one writes. */
 
 import { createInMemoryBackend } from "@engenho/sdk";
-import { askRevoada, hex, type RustOutcome, type RustStep } from "./ask-revoada.ts";
+import { askRevoada, hex, type RustOutcome, type RustStep } from "./run-revoada.ts";
 import { type FileTree, readTree } from "./file-tree.ts";
 import { nomadJob, rootCases } from "./root-cases.ts";
 import { nameOf, type RustLab } from "./rust-lab.ts";

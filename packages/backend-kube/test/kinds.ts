@@ -1,7 +1,7 @@
 /** Custom kinds for tests. They accept any content. */
 
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Ask } from "./ask.ts";
+import type { Ask } from "./request.ts";
 
 export const groupOfTests = "tests.engenho.dev";
 

@@ -2,7 +2,7 @@
 
 import type { ControlPlane } from "@engenho/testbed";
 import type { KubeObject } from "../src/objects/kube-object.ts";
-import { asker } from "./ask.ts";
+import { asker } from "./request.ts";
 import { groupOfTests } from "./kinds.ts";
 
 export interface Manifest {

@@ -17,7 +17,7 @@ import {
 } from "@engenho/testbed";
 import { afterAll, onTestFinished } from "vitest";
 import { createKubeBackend, type KubeBackendOptions } from "../src/index.ts";
-import { type Ask, asker } from "./ask.ts";
+import { type Ask, asker } from "./request.ts";
 
 /** Starts a cluster for the tests of one file. Undefined if the machine lacks the servers. */
 export async function controlPlane({ withControllers = false } = {}): Promise<

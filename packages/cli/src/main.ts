@@ -21,10 +21,10 @@ import { runSuite } from "./commands/run-suite.ts";
 import { serve } from "./commands/serve.ts";
 import { copy, restore, snapshot } from "./commands/snapshots.ts";
 import { watch } from "./commands/watch.ts";
-import { addressHelp, backendOption, pluginsOf } from "./plugins.ts";
-import { withoutSecrets } from "./secrets.ts";
-import { alignedRows } from "./table-text.ts";
-import { visible } from "./visible.ts";
+import { addressHelp, backendOption, pluginsOf } from "./stores/plugins.ts";
+import { withoutSecrets } from "./terminal/secrets.ts";
+import { alignedRows } from "./terminal/table-text.ts";
+import { visible } from "./terminal/visible.ts";
 
 const working = [serve, apply, get, watch, remove, snapshot, restore, copy, diff, doctor, runSuite];
 const commands: readonly Command[] = [...working, completionOf(working)];

@@ -1,8 +1,8 @@
 /** Connects the command to the streams and signals of this process, and runs it. */
 
-import { onFirstSignal } from "./first-signal.ts";
+import { onFirstSignal } from "./terminal/first-signal.ts";
 import { main } from "./main.ts";
-import { visible } from "./visible.ts";
+import { visible } from "./terminal/visible.ts";
 
 // A closed pipe (`| head`) ends a watch, but must not interrupt an apply or delete.
 const ended = Promise.withResolvers<void>();

@@ -5,7 +5,7 @@ import { readdir, symlink } from "node:fs/promises";
 import { join } from "node:path";
 import { readYaml, writeJson } from "@engenho/sdk";
 import { expect, test } from "vitest";
-import { parseFile } from "../src/read-files.ts";
+import { parseFile } from "../src/files/read-files.ts";
 import { configMap, directoryWith, engenho, fileWith, filled, storeWith } from "./support.ts";
 
 const json = (name: string): string =>

@@ -2,7 +2,7 @@
 
 import { EventEmitter } from "node:events";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { onFirstSignal } from "../src/first-signal.ts";
+import { onFirstSignal } from "../src/terminal/first-signal.ts";
 
 test("a Ctrl-C that comes twice is one, and a later one ends the process", () => {
   vi.useFakeTimers();

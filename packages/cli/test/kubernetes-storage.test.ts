@@ -14,7 +14,7 @@ import {
   valkey,
 } from "@engenho/testbed";
 import { afterAll, describe, expect, test, vi } from "vitest";
-import { openStore } from "../src/open-store.ts";
+import { openStore } from "../src/stores/open-store.ts";
 
 const program = await storageTestsForTests();
 const examples = join(import.meta.dirname, "../../../examples");

@@ -3,7 +3,7 @@
 import { readFile, rename, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { kubeconfigCommands } from "../src/kubeconfig-file.ts";
+import { kubeconfigCommands } from "../src/server/kubeconfig-file.ts";
 import { configMap, engenho, fileWith, start, storeWith, temporaryDirectory } from "./support.ts";
 
 const configMaps = "/api/v1/namespaces/default/configmaps";

@@ -8,7 +8,7 @@ import { withSkippedKinds } from "@engenho/sdk/internal";
 import { expect, test } from "vitest";
 import { openStore } from "../src/index.ts";
 import { runRestore } from "../src/restore/run-restore.ts";
-import { writeNewFile } from "../src/write-new-file.ts";
+import { writeNewFile } from "../src/files/write-new-file.ts";
 import {
   bin,
   configMap,

@@ -3,7 +3,7 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { withProgress } from "../src/progress.ts";
+import { withProgress } from "../src/terminal/progress.ts";
 import { engenho, fileWith } from "./support.ts";
 
 test.each([

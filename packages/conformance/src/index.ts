@@ -7,7 +7,7 @@ export type {
   Killed,
   StepListener,
 } from "./runner/check-context.ts";
-export { CannotRunError } from "./runner/cannot-run-error.ts";
+export { CannotRunError } from "./runner/results/cannot-run-error.ts";
 export type { CheckOptions, LifeSettings } from "./runner/check-settings.ts";
 export {
   checkLinearizability,
@@ -32,14 +32,14 @@ export type {
 } from "./checkers/watches/observed-watch.ts";
 export type { WatchRule, WatchViolation } from "./checkers/watches/watch-violation.ts";
 export type { Script, ScriptApply, ScriptCall, ScriptDelete } from "./runner/kill/script.ts";
-export { currentRequirement } from "./runner/requirement-scope.ts";
-export type { FailureKind } from "./runner/findings.ts";
-export type { RequirementOutcome } from "./runner/outcome.ts";
+export { currentRequirement } from "./runner/leaks/requirement-scope.ts";
+export type { FailureKind } from "./runner/results/findings.ts";
+export type { RequirementOutcome } from "./runner/results/outcome.ts";
 export type { RunEvent } from "./runner/run-subject.ts";
 export { runSuite, type RunOptions } from "./runner/run-suite.ts";
-export { type ExtraHooks, pluginSubject } from "./runner/plugin-subject.ts";
-export { storeName } from "./runner/store-name.ts";
-export { samplesFrom } from "./runner/samples-from.ts";
+export { type ExtraHooks, pluginSubject } from "./runner/subject/plugin-subject.ts";
+export { storeName } from "./runner/subject/store-name.ts";
+export { samplesFrom } from "./runner/subject/samples-from.ts";
 export type { Selection } from "./runner/select-requirements.ts";
 export {
   type Damage,
@@ -50,8 +50,8 @@ export {
   type StoreContext,
   type Subject,
   type SubjectManifest,
-} from "./runner/subject.ts";
-export { type BackendWrapper, wrapSubject } from "./runner/wrap-subject.ts";
+} from "./runner/subject/subject.ts";
+export { type BackendWrapper, wrapSubject } from "./runner/subject/wrap-subject.ts";
 export { type Relay, type RelayOptions, startRelay } from "./fixtures/relay/relay.ts";
 export { createSimulatedDisk, type SimulatedDisk } from "./fixtures/simulated-disk.ts";
 export { renderReport, type ReportFormat } from "./report/formats.ts";

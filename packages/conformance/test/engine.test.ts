@@ -7,7 +7,7 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { deriveSeed } from "../src/runner/derive-seed.ts";
 import { runSuite } from "../src/runner/run-suite.ts";
 import type { RunEvent } from "../src/runner/run-subject.ts";
-import type { StoreContext } from "../src/runner/subject.ts";
+import type { StoreContext } from "../src/runner/subject/subject.ts";
 import { fakeBackend, fakeSubject, runAll, runOne, requirement } from "./support/fake-backend.ts";
 
 describe("isolation", () => {

@@ -9,7 +9,7 @@ import type { Report } from "../src/report/report.ts";
 import { verdictOf } from "../src/report/verdict.ts";
 import type { CheckContext } from "../src/runner/check-context.ts";
 import { runSuite } from "../src/runner/run-suite.ts";
-import { afterTimeJump } from "../src/runner/time-jump.ts";
+import { afterTimeJump } from "../src/runner/timing/time-jump.ts";
 import { fakeBackend, fakeSubject, runAll, runOne, requirement } from "./support/fake-backend.ts";
 
 const pass = (): void => {};

@@ -10,10 +10,10 @@ import {
 } from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
 import type { CheckContext } from "../src/runner/check-context.ts";
-import type { Subject } from "../src/runner/subject.ts";
+import type { Subject } from "../src/runner/subject/subject.ts";
 import { runSuite } from "../src/runner/run-suite.ts";
-import { nextTurn } from "../src/runner/next-turn.ts";
-import { withResultTimeout } from "../src/runner/result-timeout.ts";
+import { nextTurn } from "../src/runner/timing/next-turn.ts";
+import { withResultTimeout } from "../src/runner/timing/result-timeout.ts";
 import { eventually } from "../src/checkers/eventually.ts";
 import { assertEqual } from "../src/checkers/assertions.ts";
 import { recordWatch } from "../src/checkers/watch-recorder.ts";

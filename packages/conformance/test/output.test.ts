@@ -5,7 +5,7 @@ import { createPaint } from "../src/cli/paint.ts";
 import { createProgress } from "../src/cli/progress.ts";
 import { summaryLines } from "../src/cli/summary.ts";
 import { createTerminal } from "../src/cli/terminal.ts";
-import { ScenarioError } from "../src/runner/scenario-error.ts";
+import { ScenarioError } from "../src/runner/results/scenario-error.ts";
 import { runSuite } from "../src/runner/run-suite.ts";
 import { kitVersion } from "../src/report/kit-version.ts";
 import { asCommanded } from "./support/as-commanded.ts";

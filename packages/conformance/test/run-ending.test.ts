@@ -7,7 +7,7 @@ import { createTerminal } from "../src/cli/terminal.ts";
 import { renderReport, requirements, runSuite } from "../src/index.ts";
 import { resolveSettings } from "../src/runner/check-settings.ts";
 import { inProcessExecutor } from "../src/runner/executor.ts";
-import { measureSlowness } from "../src/runner/machine.ts";
+import { measureSlowness } from "../src/runner/timing/machine.ts";
 import { runSuiteOn } from "../src/runner/run-suite.ts";
 import { remote, remoteSubject } from "../src/mutants/subjects/remote/subject.ts";
 import { fakeSubject, requirement } from "./support/fake-backend.ts";

@@ -7,8 +7,8 @@ import { applyNamed } from "../src/fixtures/apply-manifests.ts";
 import { requirements, type StoreContext, wrapSubject } from "../src/index.ts";
 import { diskStore } from "../src/mutants/subjects/disk-store.ts";
 import { assertRunnerContext } from "../src/runner/check-context.ts";
-import { nextTurn } from "../src/runner/next-turn.ts";
-import { afterTimeJump } from "../src/runner/time-jump.ts";
+import { nextTurn } from "../src/runner/timing/next-turn.ts";
+import { afterTimeJump } from "../src/runner/timing/time-jump.ts";
 import {
   applyMany,
   corruptAndRepair,

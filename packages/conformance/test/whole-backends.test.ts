@@ -11,7 +11,7 @@ import { expect, test } from "vitest";
 import { Fixtures } from "../src/fixtures/fixtures.ts";
 import { requirements } from "../src/index.ts";
 import { malformedManifests } from "../src/requirements/core/malformed-manifests.ts";
-import type { Subject } from "../src/runner/subject.ts";
+import type { Subject } from "../src/runner/subject/subject.ts";
 import { delegate } from "./support/delegate.ts";
 import { expectFailure } from "./support/expect-failure.ts";
 import { runAll } from "./support/fake-backend.ts";

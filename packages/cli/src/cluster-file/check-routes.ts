@@ -11,9 +11,9 @@ import {
 } from "../kinds/definitions.ts";
 import { kubeKinds } from "../kinds/kube-kinds.ts";
 import { withSystemKinds } from "../kinds/system-kinds.ts";
-import { defaultNamespace } from "../open-options.ts";
-import type { ReadManifest } from "../read-files.ts";
-import { diagnosticLines } from "../store-reader.ts";
+import { defaultNamespace } from "../stores/open-options.ts";
+import type { ReadManifest } from "../files/read-files.ts";
+import { diagnosticLines } from "../stores/store-reader.ts";
 import type { FacePlan } from "./read-cluster-file.ts";
 
 /** Common add-on kinds in `*.k8s.io` groups. Routes name them without a group, often before their definitions are installed. */

@@ -7,9 +7,9 @@ import {
   openLocation,
   type OpenMode,
   type OpenOptions,
-} from "../open-options.ts";
-import { withOtherKinds } from "../other-kinds.ts";
-import { at } from "../read-input.ts";
+} from "../stores/open-options.ts";
+import { withOtherKinds } from "../stores/other-kinds.ts";
+import { at } from "../files/read-input.ts";
 import type { FacePlan, Placed } from "./read-cluster-file.ts";
 
 /** @throws BackendError with the line of the store at fault. Stores that were already opened are closed. */

@@ -11,12 +11,18 @@ import {
   type EtcdSettings,
   isEtcdSetting,
 } from "../etcd/etcd-settings.ts";
-import { defaultPort, isPort, type Listener, listenerKeys, listenerSwitches } from "../listener.ts";
-import { otherKindsOf } from "../other-kinds.ts";
-import { pluginsOf, type PluginSources } from "../plugins.ts";
-import { readFiles, type ReadManifest } from "../read-files.ts";
-import { at, readText } from "../read-input.ts";
-import { protectAddress } from "../secrets.ts";
+import {
+  defaultPort,
+  isPort,
+  type Listener,
+  listenerKeys,
+  listenerSwitches,
+} from "../server/listener.ts";
+import { otherKindsOf } from "../stores/other-kinds.ts";
+import { pluginsOf, type PluginSources } from "../stores/plugins.ts";
+import { readFiles, type ReadManifest } from "../files/read-files.ts";
+import { at, readText } from "../files/read-input.ts";
+import { protectAddress } from "../terminal/secrets.ts";
 import { Setting } from "./setting.ts";
 import { StoreTable } from "./store-table.ts";
 

@@ -1,7 +1,7 @@
 /** A value in a YAML file together with its line number, so that every error can name the line. */
 
 import { BackendError, type ManifestValue, readSettings, type Settings } from "@engenho/sdk";
-import { findPasteMistake } from "../paste-mistakes.ts";
+import { findPasteMistake } from "../files/paste-mistakes.ts";
 
 interface Source extends Settings {
   readonly file: string;

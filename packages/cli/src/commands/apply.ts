@@ -1,9 +1,9 @@
 /** `engenho apply`: writes manifests to a store. */
 
 import { BackendError } from "@engenho/sdk";
-import { applyAll, checkAllRun } from "../apply-all.ts";
-import { checkNamespace } from "../check-namespace.ts";
-import { connect } from "../client.ts";
+import { applyAll, checkAllRun } from "../kinds/apply-all.ts";
+import { checkNamespace } from "../files/check-namespace.ts";
+import { connect } from "../kinds/client.ts";
 import {
   addressOf,
   type Command,
@@ -13,8 +13,8 @@ import {
   textOption,
   UsageError,
 } from "../command.ts";
-import { fileOptions, readFileOptions } from "../file-options.ts";
-import { manifestsFor } from "../found-units.ts";
+import { fileOptions, readFileOptions } from "../files/file-options.ts";
+import { manifestsFor } from "../units/found-units.ts";
 
 export const apply: Command = {
   name: "apply",

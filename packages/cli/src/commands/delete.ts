@@ -2,9 +2,9 @@
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError } from "@engenho/sdk";
-import { describeUnknownKind } from "../apply-all.ts";
-import { checkNamespace } from "../check-namespace.ts";
-import { connect } from "../client.ts";
+import { describeUnknownKind } from "../kinds/apply-all.ts";
+import { checkNamespace } from "../files/check-namespace.ts";
+import { connect } from "../kinds/client.ts";
 import {
   addressOf,
   type Command,
@@ -15,15 +15,15 @@ import {
   textOption,
   UsageError,
 } from "../command.ts";
-import { fileOptions, readFileOptions } from "../file-options.ts";
-import { manifestsFor } from "../found-units.ts";
+import { fileOptions, readFileOptions } from "../files/file-options.ts";
+import { manifestsFor } from "../units/found-units.ts";
 import { groupOf } from "../kinds/definitions.ts";
 import { isContainer, nameOf } from "../kinds/kind.ts";
-import { withProgress } from "../progress.ts";
-import { type Selected, selectObjects } from "../select-objects.ts";
-import type { RowMetadata } from "../table-text.ts";
-import { deleteRank } from "../unit-order.ts";
-import { visible } from "../visible.ts";
+import { withProgress } from "../terminal/progress.ts";
+import { type Selected, selectObjects } from "../kinds/select-objects.ts";
+import type { RowMetadata } from "../terminal/table-text.ts";
+import { deleteRank } from "../units/unit-order.ts";
+import { visible } from "../terminal/visible.ts";
 
 const pollIntervalMs = 100;
 

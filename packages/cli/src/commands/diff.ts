@@ -3,14 +3,14 @@
 import { decodeSnapshot, type SnapshotEntry } from "@engenho/sdk";
 import { isClusterFile } from "../cluster-file/read-cluster-file.ts";
 import { type Command, exactly, Findings, type Terminal } from "../command.ts";
-import { type Difference, differences, summaryOf } from "../differences.ts";
-import { isFile } from "../find-files.ts";
-import { openReader } from "../open-reader.ts";
-import { warnOfDrift } from "../open-store.ts";
-import { withProgress } from "../progress.ts";
-import { at, readInput } from "../read-input.ts";
-import { counted } from "../table-text.ts";
-import { visible } from "../visible.ts";
+import { type Difference, differences, summaryOf } from "../stores/differences.ts";
+import { isFile } from "../files/find-files.ts";
+import { openReader } from "../stores/open-reader.ts";
+import { warnOfDrift } from "../stores/open-store.ts";
+import { withProgress } from "../terminal/progress.ts";
+import { at, readInput } from "../files/read-input.ts";
+import { counted } from "../terminal/table-text.ts";
+import { visible } from "../terminal/visible.ts";
 
 const signs: Readonly<Record<Difference["type"], string>> = {
   removed: "-",

@@ -13,14 +13,14 @@ import {
   readFaceManifests,
 } from "../cluster-file/read-cluster-file.ts";
 import { type Command, Findings, type Terminal } from "../command.ts";
-import { openReader, useUrlAdvice, withLockAdvice } from "../open-reader.ts";
-import { pluginsOf } from "../plugins.ts";
-import { withProgress } from "../progress.ts";
-import { diagnosticLines, readinessOf, type StoreReader } from "../store-reader.ts";
+import { openReader, useUrlAdvice, withLockAdvice } from "../stores/open-reader.ts";
+import { pluginsOf } from "../stores/plugins.ts";
+import { withProgress } from "../terminal/progress.ts";
+import { diagnosticLines, readinessOf, type StoreReader } from "../stores/store-reader.ts";
 import { isSuiteInstalled, suitePackage } from "../suite-package.ts";
-import { counted } from "../table-text.ts";
-import { unitLines } from "../unit-diagnostics.ts";
-import { visible } from "../visible.ts";
+import { counted } from "../terminal/table-text.ts";
+import { unitLines } from "../units/unit-diagnostics.ts";
+import { visible } from "../terminal/visible.ts";
 
 type Check = readonly [result: "ok" | "note" | "problem", text: string];
 

@@ -1,12 +1,12 @@
 /** `engenho get`: shows the resources in a store, as kubectl does. */
 
 import { BackendError, readJson, writeJson, writeYaml } from "@engenho/sdk";
-import { connect } from "../client.ts";
+import { connect } from "../kinds/client.ts";
 import { addressOf, type Command, storeOption, textOption } from "../command.ts";
 import { nameOf } from "../kinds/kind.ts";
-import { queryOptions, type Selected, selectObjects } from "../select-objects.ts";
-import { alignedRows, tableCells } from "../table-text.ts";
-import { visible, visibleLines } from "../visible.ts";
+import { queryOptions, type Selected, selectObjects } from "../kinds/select-objects.ts";
+import { alignedRows, tableCells } from "../terminal/table-text.ts";
+import { visible, visibleLines } from "../terminal/visible.ts";
 
 const choices = ["wide", "yaml", "json", "hcl", "name"];
 

@@ -9,8 +9,8 @@ import {
   type KubeFaceOptions,
 } from "@engenho/kube-face";
 import { BackendError, type StoreBackend } from "@engenho/sdk";
-import { applyAll, checkAllRun, type Failures } from "../apply-all.ts";
-import { clientOf } from "../client.ts";
+import { applyAll, checkAllRun, type Failures } from "../kinds/apply-all.ts";
+import { clientOf } from "../kinds/client.ts";
 import {
   type FacePlan,
   isClusterFile,
@@ -25,20 +25,29 @@ import {
   textOption,
   UsageError,
 } from "../command.ts";
-import { controllerHint, storedWorkloadKind } from "../controller-hint.ts";
+import { controllerHint, storedWorkloadKind } from "../server/controller-hint.ts";
 import { etcdOptions, etcdSettingsOf } from "../etcd/etcd-settings.ts";
 import { announceEtcdFace, prepareEtcdFace } from "../etcd/serve-etcd.ts";
-import { fileOptions, readFileOptions } from "../file-options.ts";
-import { manifestsFor } from "../found-units.ts";
-import { checkKubeconfigPath, kubeconfigCommands, KubeconfigFiles } from "../kubeconfig-file.ts";
-import { faceOptionsOf, type Listener, listenerKeys, listenerSwitches } from "../listener.ts";
-import { openFaceFor, openFor } from "../open-store.ts";
-import { containsStore, findPlainManifest } from "../plain-manifests.ts";
-import type { ReadManifest } from "../read-files.ts";
-import { at } from "../read-input.ts";
-import { shellWord } from "../shell-word.ts";
-import { counted } from "../table-text.ts";
-import { visible } from "../visible.ts";
+import { fileOptions, readFileOptions } from "../files/file-options.ts";
+import { manifestsFor } from "../units/found-units.ts";
+import {
+  checkKubeconfigPath,
+  kubeconfigCommands,
+  KubeconfigFiles,
+} from "../server/kubeconfig-file.ts";
+import {
+  faceOptionsOf,
+  type Listener,
+  listenerKeys,
+  listenerSwitches,
+} from "../server/listener.ts";
+import { openFaceFor, openFor } from "../stores/open-store.ts";
+import { containsStore, findPlainManifest } from "../stores/plain-manifests.ts";
+import type { ReadManifest } from "../files/read-files.ts";
+import { at } from "../files/read-input.ts";
+import { shellWord } from "../terminal/shell-word.ts";
+import { counted } from "../terminal/table-text.ts";
+import { visible } from "../terminal/visible.ts";
 
 type Server = KubeFace | EtcdFace;
 

@@ -3,18 +3,18 @@
 import { BackendError, decodeSnapshot, encodeSnapshot } from "@engenho/sdk";
 import { skippedKindsOf, withSkippedKinds } from "@engenho/sdk/internal";
 import { type Command, exactly, type Options, type Terminal, UsageError } from "../command.ts";
-import { openReader, withLockAdvice } from "../open-reader.ts";
-import { openFor, warnOfDrift } from "../open-store.ts";
-import { withProgress } from "../progress.ts";
-import { at, readInput } from "../read-input.ts";
+import { openReader, withLockAdvice } from "../stores/open-reader.ts";
+import { openFor, warnOfDrift } from "../stores/open-store.ts";
+import { withProgress } from "../terminal/progress.ts";
+import { at, readInput } from "../files/read-input.ts";
 import { previewRestore } from "../restore/preview-restore.ts";
 import { runRestore, type Snapshot } from "../restore/run-restore.ts";
 import { isServerUrl } from "../server/connection.ts";
-import { diagnosticLines } from "../store-reader.ts";
-import { counted } from "../table-text.ts";
-import { unitLines } from "../unit-diagnostics.ts";
-import { visible } from "../visible.ts";
-import { checkNewFile, writeNewFile } from "../write-new-file.ts";
+import { diagnosticLines } from "../stores/store-reader.ts";
+import { counted } from "../terminal/table-text.ts";
+import { unitLines } from "../units/unit-diagnostics.ts";
+import { visible } from "../terminal/visible.ts";
+import { checkNewFile, writeNewFile } from "../files/write-new-file.ts";
 
 const restoreOptions: Command["options"] = {
   replace: {

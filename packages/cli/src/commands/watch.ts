@@ -1,12 +1,12 @@
 /** `engenho watch`: shows resources and then streams their changes. */
 
 import { BackendError } from "@engenho/sdk";
-import { connect } from "../client.ts";
+import { connect } from "../kinds/client.ts";
 import { addressOf, type Command, storeOption, textOption, UsageError } from "../command.ts";
 import { type KindEvent, nameOf } from "../kinds/kind.ts";
-import { queryOptions, type Selected, selectObjects } from "../select-objects.ts";
-import { alignedRow, type Table, tableCells } from "../table-text.ts";
-import { visible } from "../visible.ts";
+import { queryOptions, type Selected, selectObjects } from "../kinds/select-objects.ts";
+import { alignedRow, type Table, tableCells } from "../terminal/table-text.ts";
+import { visible } from "../terminal/visible.ts";
 
 export const watch: Command = {
   name: "watch",

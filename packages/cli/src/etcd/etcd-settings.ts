@@ -2,7 +2,13 @@
 
 import type { EtcdFaceOptions } from "@engenho/etcd-face";
 import { type Command, type Options, textOption, UsageError } from "../command.ts";
-import { isPort, listenerKeys, listenerSwitches, loopbackHosts, readTls } from "../listener.ts";
+import {
+  isPort,
+  listenerKeys,
+  listenerSwitches,
+  loopbackHosts,
+  readTls,
+} from "../server/listener.ts";
 import { readCertificate } from "../server/credentials.ts";
 
 /** The settings that only an etcd face has. */

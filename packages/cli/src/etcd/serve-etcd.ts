@@ -3,7 +3,7 @@
 import type { EtcdFace, EtcdFaceOptions } from "@engenho/etcd-face";
 import type { StoreBackend } from "@engenho/sdk";
 import type { Terminal } from "../command.ts";
-import { shellWord } from "../shell-word.ts";
+import { shellWord } from "../terminal/shell-word.ts";
 import { type EtcdSettings, etcdFaceOptionsOf } from "./etcd-settings.ts";
 import { limitYoungGeneration } from "./limit-young-generation.ts";
 

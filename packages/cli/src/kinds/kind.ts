@@ -1,7 +1,7 @@
 /** The operations that `apply`, `get`, `watch` and `delete` need, for Kubernetes, Nomad and systemd kinds alike. */
 
-import type { ReadManifest } from "../read-files.ts";
-import type { Table } from "../table-text.ts";
+import type { ReadManifest } from "../files/read-files.ts";
+import type { Table } from "../terminal/table-text.ts";
 
 /** Selects objects of one kind. */
 export interface Query {

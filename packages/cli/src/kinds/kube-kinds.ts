@@ -5,7 +5,7 @@ import type { ReadableStream } from "node:stream/web";
 import type { KubeReply } from "@engenho/kube-face";
 import { BackendError, type ManifestValue, readJson, writeJson } from "@engenho/sdk";
 import { UsageError } from "../command.ts";
-import type { Table } from "../table-text.ts";
+import type { Table } from "../terminal/table-text.ts";
 import type { Kind, KindEvent, Query } from "./kind.ts";
 import { type Api, checked, requestJson, requestStream } from "./requests.ts";
 

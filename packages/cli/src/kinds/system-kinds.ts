@@ -8,11 +8,11 @@ import {
   type StoreBackend,
 } from "@engenho/sdk";
 import { UsageError } from "../command.ts";
-import { readinessOf } from "../store-reader.ts";
-import type { Table } from "../table-text.ts";
-import { unitGroup } from "../unit-file.ts";
+import { readinessOf } from "../stores/store-reader.ts";
+import type { Table } from "../terminal/table-text.ts";
+import { unitGroup } from "../units/unit-file.ts";
 import type { Applied, Kind, Query } from "./kind.ts";
-import { awaitingOutcome } from "./unit-outcome.ts";
+import { awaitingOutcome } from "../units/unit-outcome.ts";
 
 const unitKinds = [
   "Service",

@@ -12,7 +12,7 @@ import {
   writeJson,
 } from "@engenho/sdk";
 import { definitionOf, referenceKind } from "../kinds/definitions.ts";
-import { defaultNamespace } from "../open-options.ts";
+import { defaultNamespace } from "../stores/open-options.ts";
 import { cancelDeletion, manifestOf } from "./cancel-deletion.ts";
 import { readTarget, type TargetContent } from "./read-target.ts";
 

@@ -2,8 +2,8 @@
 
 import { encodeSnapshot, formatReference, referenceKey, type StoreBackend } from "@engenho/sdk";
 import type { Terminal } from "../command.ts";
-import { type Difference, differences, summaryOf } from "../differences.ts";
-import { visible } from "../visible.ts";
+import { type Difference, differences, summaryOf } from "../stores/differences.ts";
+import { visible } from "../terminal/visible.ts";
 import { planRestore, type RestoreSource } from "./plan-restore.ts";
 
 const actions: Readonly<Record<Difference["type"], string>> = {

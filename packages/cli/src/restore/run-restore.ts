@@ -8,10 +8,10 @@ import {
   type StoreBackend,
 } from "@engenho/sdk";
 import type { Terminal } from "../command.ts";
-import { withProgress } from "../progress.ts";
-import { diagnosticLines } from "../store-reader.ts";
-import { counted } from "../table-text.ts";
-import { visible } from "../visible.ts";
+import { withProgress } from "../terminal/progress.ts";
+import { diagnosticLines } from "../stores/store-reader.ts";
+import { counted } from "../terminal/table-text.ts";
+import { visible } from "../terminal/visible.ts";
 import { planRestore, type RestoreSource } from "./plan-restore.ts";
 
 export interface Snapshot extends RestoreSource {

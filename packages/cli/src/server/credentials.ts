@@ -4,7 +4,7 @@ import { X509Certificate } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { delimiter } from "node:path";
 import { BackendError, readYaml, writeJson } from "@engenho/sdk";
-import { readText } from "../read-input.ts";
+import { readText } from "../files/read-input.ts";
 
 export interface Credentials {
   /** The certificate to trust, in PEM. Default: the authorities of Node and the system. */

@@ -2,7 +2,7 @@
 
 import type { KubeApi } from "@engenho/kube-face";
 import { BackendError, type Capabilities, type Diagnostics } from "@engenho/sdk";
-import type { Readiness, StoreReader } from "../store-reader.ts";
+import type { Readiness, StoreReader } from "../stores/store-reader.ts";
 
 interface Description {
   readonly capabilities: Capabilities;

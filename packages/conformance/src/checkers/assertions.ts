@@ -11,9 +11,9 @@ import {
   type Outcome,
   type ResourceRef,
 } from "@engenho/sdk";
-import { causeChain } from "../runner/error-line.ts";
-import { currentScope } from "../runner/requirement-scope.ts";
-import { isSkip } from "../runner/skip-signal.ts";
+import { causeChain } from "../runner/results/error-line.ts";
+import { currentScope } from "../runner/leaks/requirement-scope.ts";
+import { isSkip } from "../runner/results/skip-signal.ts";
 
 /** Fails the check. `cause` is the error from the backend, if one caused the failure. */
 export function fail(message: string, cause?: unknown): never {

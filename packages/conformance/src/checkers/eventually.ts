@@ -3,8 +3,8 @@
 import { AssertionError } from "node:assert";
 import type { StoreBackend } from "@engenho/sdk";
 import { rejection } from "./assertions.ts";
-import { formatDuration } from "../runner/deadline.ts";
-import { hitLimit, resultTimeoutMs } from "../runner/result-timeout.ts";
+import { formatDuration } from "../runner/timing/deadline.ts";
+import { hitLimit, resultTimeoutMs } from "../runner/timing/result-timeout.ts";
 
 /** Runs an assertion once if reads are linearizable. Otherwise repeats it until it passes or the time limit expires. */
 export async function eventually(

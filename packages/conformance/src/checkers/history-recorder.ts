@@ -16,7 +16,7 @@ import { show } from "./assertions.ts";
 import { Fixtures, fixturesOf } from "../fixtures/fixtures.ts";
 import { keepsBytes } from "../fixtures/kind-capabilities.ts";
 import type { Operation, OperationInput, OperationResult } from "./linearizability/operation.ts";
-import type { SubjectManifest } from "../runner/subject.ts";
+import type { SubjectManifest } from "../runner/subject/subject.ts";
 import type { ObservedEvent } from "./watches/observed-watch.ts";
 
 /** A write to make and record. */

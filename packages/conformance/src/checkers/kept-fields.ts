@@ -12,7 +12,7 @@ import {
 import { assertBytes, assertEqual, fail } from "./assertions.ts";
 import { fixturesOf } from "../fixtures/fixtures.ts";
 import { keepsBytes } from "../fixtures/kind-capabilities.ts";
-import type { Sample } from "../runner/subject.ts";
+import type { Sample } from "../runner/subject/subject.ts";
 
 /** Fails unless the bytes are those applied or, with `semantic` fidelity, every applied field has its value. */
 export function assertKept(

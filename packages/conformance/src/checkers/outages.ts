@@ -2,11 +2,11 @@
 
 import { BackendError, type StoreBackend } from "@engenho/sdk";
 import type { Instance } from "../runner/check-context.ts";
-import { formatDuration, settleWithin } from "../runner/deadline.ts";
-import { causeChain, errorLine } from "../runner/error-line.ts";
-import { nextTurn } from "../runner/next-turn.ts";
-import { noteProgress } from "../runner/requirement-scope.ts";
-import { hitLimit, recoveryTimeoutMs, resultTimeoutMs } from "../runner/result-timeout.ts";
+import { formatDuration, settleWithin } from "../runner/timing/deadline.ts";
+import { causeChain, errorLine } from "../runner/results/error-line.ts";
+import { nextTurn } from "../runner/timing/next-turn.ts";
+import { noteProgress } from "../runner/leaks/requirement-scope.ts";
+import { hitLimit, recoveryTimeoutMs, resultTimeoutMs } from "../runner/timing/result-timeout.ts";
 import { awaitedLater, wait } from "../scenarios/pause.ts";
 import { fail, isOutage } from "./assertions.ts";
 

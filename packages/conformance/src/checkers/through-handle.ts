@@ -10,7 +10,7 @@ import {
 import { assertEqual } from "./assertions.ts";
 import { fixturesOf } from "../fixtures/fixtures.ts";
 import { eventually } from "./eventually.ts";
-import type { OutsideWriter } from "../runner/subject.ts";
+import type { OutsideWriter } from "../runner/subject/subject.ts";
 
 /**
  * Writes envelopes through `other`, in a format that it accepts. If its reads can lag, it first waits until it shows

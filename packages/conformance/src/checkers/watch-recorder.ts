@@ -12,8 +12,8 @@ import {
 } from "@engenho/sdk";
 import { assertResolves, fail } from "./assertions.ts";
 import { recordWatchCall, recordWatchEvent } from "../runner/history/call-history.ts";
-import { withResultTimeout } from "../runner/result-timeout.ts";
-import { noteProgress } from "../runner/requirement-scope.ts";
+import { withResultTimeout } from "../runner/timing/result-timeout.ts";
+import { noteProgress } from "../runner/leaks/requirement-scope.ts";
 
 /** A change event, as opposed to a bookmark or a reset. */
 export type ChangeEvent = Extract<WatchEvent, { readonly resource: Resource }>;

@@ -2,8 +2,8 @@
 
 import { kitVersion } from "../report/kit-version.ts";
 import { requirements } from "../requirements/index.ts";
-import { CannotRunError } from "../runner/cannot-run-error.ts";
-import { errorDetails } from "../runner/error-line.ts";
+import { CannotRunError } from "../runner/results/cannot-run-error.ts";
+import { errorDetails } from "../runner/results/error-line.ts";
 import { selectRequirements } from "../runner/select-requirements.ts";
 import { listLines } from "./list/list-lines.ts";
 import { type Arguments, helpText, parseArguments } from "./parse-arguments.ts";

@@ -4,7 +4,7 @@ import { availableParallelism } from "node:os";
 import { type ReportFormat, reportFormats } from "../report/formats.ts";
 import type { Profile } from "../requirements/requirement.ts";
 import { profiles } from "../runner/select-requirements.ts";
-import type { ProgramSource } from "../runner/subject-source.ts";
+import type { ProgramSource } from "../runner/subject/subject-source.ts";
 import { integer, milliseconds, profileNamed, readOptions } from "./read-options.ts";
 import { subcommandHelp } from "./subcommands.ts";
 import { UsageError } from "./usage-error.ts";

@@ -4,7 +4,7 @@ import { causeOf, otherViolated } from "../report/failure-groups.ts";
 import type { RequirementReport } from "../report/report.ts";
 import { outcomeOf, outcomeWords } from "../report/verdict.ts";
 import type { Executor } from "../runner/executor.ts";
-import type { RequirementOutcome } from "../runner/outcome.ts";
+import type { RequirementOutcome } from "../runner/results/outcome.ts";
 import type { RunEvent } from "../runner/run-subject.ts";
 import type { Task } from "../runner/schedule.ts";
 import type { Terminal } from "./terminal.ts";

@@ -1,8 +1,8 @@
 /** Connects `main` to the process's streams, signals and exit status, and runs it. */
 
 import { writeSync } from "node:fs";
-import { errorDetails, errorLine } from "../runner/error-line.ts";
-import { currentScope } from "../runner/requirement-scope.ts";
+import { errorDetails, errorLine } from "../runner/results/error-line.ts";
+import { currentScope } from "../runner/leaks/requirement-scope.ts";
 import { interrupt } from "./interruption.ts";
 import { main } from "./main.ts";
 import { redact } from "./secrets.ts";

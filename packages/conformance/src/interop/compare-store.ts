@@ -9,7 +9,7 @@ import {
   type StoreBackend,
 } from "@engenho/sdk";
 import { assertBytes, assertEqual } from "../checkers/assertions.ts";
-import { errorLine } from "../runner/error-line.ts";
+import { errorLine } from "../runner/results/error-line.ts";
 import type { Manifest } from "../fixtures/fixtures.ts";
 import { assertKept } from "../checkers/kept-fields.ts";
 

@@ -1,21 +1,21 @@
 /** Restores every subject's snapshot into every subject and back. */
 
 import { decodeEnvelope, decodeSnapshot, encodeSnapshot, type SnapshotEntry } from "@engenho/sdk";
-import { CannotRunError } from "../runner/cannot-run-error.ts";
-import { refuseSameNames } from "../runner/refuse-same-names.ts";
+import { CannotRunError } from "../runner/results/cannot-run-error.ts";
+import { refuseSameNames } from "../runner/subject/refuse-same-names.ts";
 import {
   type CheckOptions,
   type CheckSettings,
   resolveSettings,
 } from "../runner/check-settings.ts";
-import { formatDuration, settleUnlessIdle, timedOut } from "../runner/deadline.ts";
-import { errorLine } from "../runner/error-line.ts";
+import { formatDuration, settleUnlessIdle, timedOut } from "../runner/timing/deadline.ts";
+import { errorLine } from "../runner/results/error-line.ts";
 import type { Manifest } from "../fixtures/fixtures.ts";
 import { OpenStores } from "../runner/open-stores.ts";
-import { type PreparedSubject, prepareSubject } from "../runner/prepare-subject.ts";
-import { createScope, runInScope } from "../runner/requirement-scope.ts";
-import { captureStrayErrors } from "../runner/stray-errors.ts";
-import type { Subject } from "../runner/subject.ts";
+import { type PreparedSubject, prepareSubject } from "../runner/subject/prepare-subject.ts";
+import { createScope, runInScope } from "../runner/leaks/requirement-scope.ts";
+import { captureStrayErrors } from "../runner/leaks/stray-errors.ts";
+import type { Subject } from "../runner/subject/subject.ts";
 import { currentEnvironment } from "../report/environment.ts";
 import { kitVersion } from "../report/kit-version.ts";
 import { restores, snapshots } from "../fixtures/snapshot-capabilities.ts";

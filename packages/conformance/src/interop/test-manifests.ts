@@ -12,8 +12,8 @@ import {
 } from "@engenho/sdk";
 import { samplesOf } from "../fixtures/apply-manifests.ts";
 import { type Manifest, nativeManifest } from "../fixtures/fixtures.ts";
-import type { PreparedSubject } from "../runner/prepare-subject.ts";
-import type { Sample } from "../runner/subject.ts";
+import type { PreparedSubject } from "../runner/subject/prepare-subject.ts";
+import type { Sample } from "../runner/subject/subject.ts";
 import { trickyJson, trickyReference, trickyYaml } from "../requirements/core/tricky-manifests.ts";
 import { weirdNames } from "../fixtures/weird-names.ts";
 

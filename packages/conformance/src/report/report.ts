@@ -2,7 +2,7 @@
 
 import type { Capabilities } from "@engenho/sdk";
 import type { Profile, Requirement } from "../requirements/requirement.ts";
-import type { FailureKind } from "../runner/findings.ts";
+import type { FailureKind } from "../runner/results/findings.ts";
 
 /** The status of one requirement. */
 export type RequirementStatus = "passed" | "failed" | "skipped" | "known-failure";

@@ -2,7 +2,7 @@
 
 import type { Capabilities } from "@engenho/sdk";
 import type { CheckContext } from "../runner/check-context.ts";
-import type { Subject } from "../runner/subject.ts";
+import type { Subject } from "../runner/subject/subject.ts";
 
 /** A group of requirements with its own result. */
 export type Profile = "core" | "watch" | "snapshot" | "concurrency" | "durability" | "external";

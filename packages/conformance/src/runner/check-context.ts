@@ -4,7 +4,7 @@ import type { Capabilities, ResourceRef, StoreBackend } from "@engenho/sdk";
 import type { Relay } from "../fixtures/relay/relay.ts";
 import type { Script } from "./kill/script.ts";
 import type { LifeSettings } from "./check-settings.ts";
-import type { Damage, OutsideWriter, Sample, Subject } from "./subject.ts";
+import type { Damage, OutsideWriter, Sample, Subject } from "./subject/subject.ts";
 
 /** A store for which a crash can be simulated, even while it is still opening. */
 export interface Endable {

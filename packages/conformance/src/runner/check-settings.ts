@@ -1,7 +1,7 @@
 /** The settings of a run, and their defaults. */
 
-import { measureSlowness } from "./machine.ts";
-import type { MeasureSlowness } from "./requirement-scope.ts";
+import { measureSlowness } from "./timing/machine.ts";
+import type { MeasureSlowness } from "./leaks/requirement-scope.ts";
 
 /** Which scenarios a requirement runs. A scenario is also called a life. */
 export interface LifeSettings {

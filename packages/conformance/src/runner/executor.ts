@@ -1,8 +1,8 @@
 /** Where tasks run: in this process, or in worker processes. */
 
 import type { CheckSettings } from "./check-settings.ts";
-import type { RequirementOutcome } from "./outcome.ts";
-import type { PreparedSubject } from "./prepare-subject.ts";
+import type { RequirementOutcome } from "./results/outcome.ts";
+import type { PreparedSubject } from "./subject/prepare-subject.ts";
 import { checkRequirement } from "./run-requirement.ts";
 import type { Task } from "./schedule.ts";
 

@@ -1,26 +1,26 @@
 /** Owns the stores that one requirement opens, and closes and removes all of them. */
 
 import type { StoreBackend } from "@engenho/sdk";
-import { CallLog } from "./call-log.ts";
-import { CannotRunError } from "./cannot-run-error.ts";
+import { CallLog } from "./timing/call-log.ts";
+import { CannotRunError } from "./results/cannot-run-error.ts";
 import type { Instance, StepListener } from "./check-context.ts";
-import { formatDuration, settleUnlessIdle, timedOut } from "./deadline.ts";
-import { errorLine } from "./error-line.ts";
+import { formatDuration, settleUnlessIdle, timedOut } from "./timing/deadline.ts";
+import { errorLine } from "./results/error-line.ts";
 import { rememberSubject } from "../fixtures/fixtures.ts";
 import { type Relay, startRelay } from "../fixtures/relay/relay.ts";
 import { StoreHistory } from "./history/call-history.ts";
-import { noteLastCall } from "./last-call.ts";
-import { openFilesBelow } from "./open-files.ts";
-import { currentScope, noteProgress, runOutsideScopes } from "./requirement-scope.ts";
-import { SkipSignal } from "./skip-signal.ts";
+import { noteLastCall } from "./timing/last-call.ts";
+import { openFilesBelow } from "./leaks/open-files.ts";
+import { currentScope, noteProgress, runOutsideScopes } from "./leaks/requirement-scope.ts";
+import { SkipSignal } from "./results/skip-signal.ts";
 import { type Opening, type StoreOwner, StoreInstance } from "./store-instance.ts";
-import { relatedEndings } from "./store-name.ts";
-import type { Subject } from "./subject.ts";
+import { relatedEndings } from "./subject/store-name.ts";
+import type { Subject } from "./subject/subject.ts";
 import {
   makeRelatedDirectory,
   makeTemporaryDirectory,
   removeTemporaryDirectory,
-} from "./temporary-directories.ts";
+} from "./leaks/temporary-directories.ts";
 
 /** What went wrong while closing a requirement's stores, one line per problem. */
 export interface Closing {

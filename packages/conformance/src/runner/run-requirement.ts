@@ -3,27 +3,33 @@
 import { samplesOf } from "../fixtures/apply-manifests.ts";
 import type { RequirementReport } from "../report/report.ts";
 import type { Requirement } from "../requirements/requirement.ts";
-import { CallLog } from "./call-log.ts";
+import { CallLog } from "./timing/call-log.ts";
 import type { CheckContext, Instance } from "./check-context.ts";
 import type { CheckSettings } from "./check-settings.ts";
-import { formatDuration, mostProgress, settleUnlessIdle, timedOut, waitUntil } from "./deadline.ts";
+import {
+  formatDuration,
+  mostProgress,
+  settleUnlessIdle,
+  timedOut,
+  waitUntil,
+} from "./timing/deadline.ts";
 import { deriveSeed } from "./derive-seed.ts";
-import { causeChain, errorDetails, errorLine } from "./error-line.ts";
-import { Findings } from "./findings.ts";
-import { forgetHandles, leakedHandles } from "./handle-tracker.ts";
+import { causeChain, errorDetails, errorLine } from "./results/error-line.ts";
+import { Findings } from "./results/findings.ts";
+import { forgetHandles, leakedHandles } from "./leaks/handle-tracker.ts";
 import { excerpt } from "./history/excerpt.ts";
 import { historyLines } from "./history/history-lines.ts";
-import { lowFileLimit } from "./open-files.ts";
+import { lowFileLimit } from "./leaks/open-files.ts";
 import { OpenStores } from "./open-stores.ts";
 import {
   applyKnownFailures,
   describeRequirement,
   notRun,
   type RequirementOutcome,
-} from "./outcome.ts";
-import type { PreparedSubject } from "./prepare-subject.ts";
-import { createScope, type RequirementScope, runInScope } from "./requirement-scope.ts";
-import { NotApplicableSignal, SkipSignal } from "./skip-signal.ts";
+} from "./results/outcome.ts";
+import type { PreparedSubject } from "./subject/prepare-subject.ts";
+import { createScope, type RequirementScope, runInScope } from "./leaks/requirement-scope.ts";
+import { NotApplicableSignal, SkipSignal } from "./results/skip-signal.ts";
 
 /** How long the operating system gets to release closed handles before they count as leaks. */
 const leakGraceMs = 250;

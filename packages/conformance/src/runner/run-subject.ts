@@ -6,13 +6,13 @@ import type { RequirementReport, SubjectReport } from "../report/report.ts";
 import { whyNotApplicable } from "../requirements/applicability.ts";
 import type { Requirement } from "../requirements/requirement.ts";
 import type { LifeSettings } from "./check-settings.ts";
-import { waitUntil } from "./deadline.ts";
+import { waitUntil } from "./timing/deadline.ts";
 import type { Executor } from "./executor.ts";
 import { mapConcurrently } from "./map-concurrently.ts";
-import { missingHooks } from "./missing-hooks.ts";
-import { openFileGaps } from "./open-files.ts";
-import { applyKnownFailures, combine, notRun, type RequirementOutcome } from "./outcome.ts";
-import type { PreparedSubject } from "./prepare-subject.ts";
+import { missingHooks } from "./subject/missing-hooks.ts";
+import { openFileGaps } from "./leaks/open-files.ts";
+import { applyKnownFailures, combine, notRun, type RequirementOutcome } from "./results/outcome.ts";
+import type { PreparedSubject } from "./subject/prepare-subject.ts";
 import { schedule, sleepingIds, type Task } from "./schedule.ts";
 
 /** A progress event of a run. */

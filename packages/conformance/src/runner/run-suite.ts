@@ -4,17 +4,17 @@ import { currentEnvironment } from "../report/environment.ts";
 import { kitVersion } from "../report/kit-version.ts";
 import type { Report, SubjectReport } from "../report/report.ts";
 import type { Requirement } from "../requirements/requirement.ts";
-import { CannotRunError } from "./cannot-run-error.ts";
+import { CannotRunError } from "./results/cannot-run-error.ts";
 import { type CheckOptions, resolveSettings } from "./check-settings.ts";
 import { type Executor, inProcessExecutor } from "./executor.ts";
-import { trackHandles } from "./handle-tracker.ts";
-import { describeRequirement } from "./outcome.ts";
-import { type PreparedSubject, prepareSubject } from "./prepare-subject.ts";
-import { refuseSameNames } from "./refuse-same-names.ts";
+import { trackHandles } from "./leaks/handle-tracker.ts";
+import { describeRequirement } from "./results/outcome.ts";
+import { type PreparedSubject, prepareSubject } from "./subject/prepare-subject.ts";
+import { refuseSameNames } from "./subject/refuse-same-names.ts";
 import { applicable, type RunEvent, runSubject } from "./run-subject.ts";
 import { type Selection, selectRequirements } from "./select-requirements.ts";
-import { captureStrayErrors, strayErrorLine } from "./stray-errors.ts";
-import type { Subject } from "./subject.ts";
+import { captureStrayErrors, strayErrorLine } from "./leaks/stray-errors.ts";
+import type { Subject } from "./subject/subject.ts";
 
 /** The options of {@link runSuite}. All have defaults. */
 export interface RunOptions extends Selection, CheckOptions {

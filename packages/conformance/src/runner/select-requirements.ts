@@ -1,7 +1,7 @@
 /** Selects the requirements to run. */
 
 import type { Profile, Requirement } from "../requirements/requirement.ts";
-import { CannotRunError } from "./cannot-run-error.ts";
+import { CannotRunError } from "./results/cannot-run-error.ts";
 
 /** Every profile, in the order of reports. */
 export const profiles: readonly Profile[] = [

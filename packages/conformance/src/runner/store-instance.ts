@@ -5,16 +5,16 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError, type ResourceRef, type StoreBackend } from "@engenho/sdk";
 import { rejection } from "../checkers/assertions.ts";
 import type { Relay } from "../fixtures/relay/relay.ts";
-import { CannotRunError } from "./cannot-run-error.ts";
+import { CannotRunError } from "./results/cannot-run-error.ts";
 import type { Instance, Killed, StepListener } from "./check-context.ts";
-import { errorLine } from "./error-line.ts";
+import { errorLine } from "./results/error-line.ts";
 import type { StoreHistory } from "./history/call-history.ts";
 import { killProcess } from "./kill/kill-process.ts";
 import { runScript, type Script } from "./kill/script.ts";
-import { currentScope, noteProgress } from "./requirement-scope.ts";
-import { isSkip, SkipSignal } from "./skip-signal.ts";
-import type { Damage, OutsideWriter, StoreContext, Subject } from "./subject.ts";
-import { sourceOf } from "./subject-source.ts";
+import { currentScope, noteProgress } from "./leaks/requirement-scope.ts";
+import { isSkip, SkipSignal } from "./results/skip-signal.ts";
+import type { Damage, OutsideWriter, StoreContext, Subject } from "./subject/subject.ts";
+import { sourceOf } from "./subject/subject-source.ts";
 import { throughHandle } from "../checkers/through-handle.ts";
 
 /** The services that an instance needs from the owner of all of a requirement's stores. */

@@ -1,8 +1,8 @@
 /** Short random delays that make calls interleave. */
 
 import { setTimeout as sleep } from "node:timers/promises";
-import { nextTurn } from "../runner/next-turn.ts";
-import { runOutsideScopes } from "../runner/requirement-scope.ts";
+import { nextTurn } from "../runner/timing/next-turn.ts";
+import { runOutsideScopes } from "../runner/leaks/requirement-scope.ts";
 import type { Random } from "./random.ts";
 
 /** A store waits on microtasks, event loop turns or I/O. To race with it, a delay must use the same unit. */

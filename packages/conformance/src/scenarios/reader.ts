@@ -4,8 +4,8 @@ import { BackendError, type ResourceRef, type StoreBackend, type WatchEvent } fr
 import { fail, rejection, show } from "../checkers/assertions.ts";
 import { WatchRecorder } from "../checkers/watch-recorder.ts";
 import { blaming } from "../runner/history/suspects.ts";
-import { withRecoveryTimeout, withResultTimeout } from "../runner/result-timeout.ts";
-import { isSkip } from "../runner/skip-signal.ts";
+import { withRecoveryTimeout, withResultTimeout } from "../runner/timing/result-timeout.ts";
+import { isSkip } from "../runner/results/skip-signal.ts";
 import type { OpenWatch, ReaderGroup, SavedCursor, WatchRequest } from "./open-watch.ts";
 import { Random } from "./random.ts";
 import { describeReference } from "./references.ts";

@@ -1,11 +1,11 @@
 /** Runs one scenario, and shrinks it to its shortest failing form if it fails. */
 
-import { errorLine } from "../runner/error-line.ts";
-import { nextTurn } from "../runner/next-turn.ts";
-import { LimitError } from "../runner/result-timeout.ts";
-import { currentScope } from "../runner/requirement-scope.ts";
-import { isSkip } from "../runner/skip-signal.ts";
-import { ScenarioError } from "../runner/scenario-error.ts";
+import { errorLine } from "../runner/results/error-line.ts";
+import { nextTurn } from "../runner/timing/next-turn.ts";
+import { LimitError } from "../runner/timing/result-timeout.ts";
+import { currentScope } from "../runner/leaks/requirement-scope.ts";
+import { isSkip } from "../runner/results/skip-signal.ts";
+import { ScenarioError } from "../runner/results/scenario-error.ts";
 import { failureContext } from "./failure-context.ts";
 import { abandonStore, discardStore } from "./lifecycle.ts";
 import { needs } from "./needs.ts";

@@ -15,13 +15,13 @@ import {
   type CheckSettings,
   resolveSettings,
 } from "../runner/check-settings.ts";
-import { trackHandles } from "../runner/handle-tracker.ts";
-import { prepareSubject } from "../runner/prepare-subject.ts";
+import { trackHandles } from "../runner/leaks/handle-tracker.ts";
+import { prepareSubject } from "../runner/subject/prepare-subject.ts";
 import { runRequirement } from "../runner/run-requirement.ts";
 import { applicable, staleKnownFailures } from "../runner/run-subject.ts";
 import { profiles } from "../runner/select-requirements.ts";
-import { captureStrayErrors } from "../runner/stray-errors.ts";
-import type { Subject } from "../runner/subject.ts";
+import { captureStrayErrors } from "../runner/leaks/stray-errors.ts";
+import type { Subject } from "../runner/subject/subject.ts";
 
 /** The options of {@link conformance}. All have defaults. */
 export interface ConformanceOptions extends CheckOptions {

@@ -3,7 +3,7 @@
 import { defaultCapabilities, type StoreBackend } from "@engenho/sdk";
 import type { CheckContext } from "../../src/runner/check-context.ts";
 import { runSuite, type RunOptions } from "../../src/runner/run-suite.ts";
-import type { Subject } from "../../src/runner/subject.ts";
+import type { Subject } from "../../src/runner/subject/subject.ts";
 import type { RequirementReport, SubjectReport } from "../../src/report/report.ts";
 import type { Requirement } from "../../src/requirements/requirement.ts";
 

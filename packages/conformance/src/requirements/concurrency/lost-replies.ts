@@ -13,7 +13,7 @@ import { fixturesOf, type Manifest } from "../../fixtures/fixtures.ts";
 import { restores } from "../../fixtures/snapshot-capabilities.ts";
 import { snapshotEntry } from "../../fixtures/snapshot-entry.ts";
 import type { CheckContext, Instance } from "../../runner/check-context.ts";
-import { withRecoveryTimeout } from "../../runner/result-timeout.ts";
+import { withRecoveryTimeout } from "../../runner/timing/result-timeout.ts";
 import { throughRelay } from "../../scenarios/index.ts";
 import { allOf } from "../applicability.ts";
 import { concurrencyMust } from "../chapters.ts";

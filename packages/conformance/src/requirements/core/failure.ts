@@ -6,7 +6,7 @@ import { assertVerbsReject, isRead, verbCalls } from "../../checkers/verb-calls.
 import { applyNamed } from "../../fixtures/apply-manifests.ts";
 import type { Manifest } from "../../fixtures/fixtures.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
-import { withResultTimeout } from "../../runner/result-timeout.ts";
+import { withResultTimeout } from "../../runner/timing/result-timeout.ts";
 import { coreMust } from "../chapters.ts";
 import { hasHook } from "../conditions.ts";
 import { failStore } from "../fail-store.ts";

@@ -26,7 +26,7 @@ import {
 import { restores } from "../../fixtures/snapshot-capabilities.ts";
 import { snapshotEntry } from "../../fixtures/snapshot-entry.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
-import { nextTurn } from "../../runner/next-turn.ts";
+import { nextTurn } from "../../runner/timing/next-turn.ts";
 import { condition } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";

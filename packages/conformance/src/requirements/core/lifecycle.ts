@@ -15,7 +15,7 @@ import { restores } from "../../fixtures/snapshot-capabilities.ts";
 import { snapshotEntry } from "../../fixtures/snapshot-entry.ts";
 import type { CheckContext, Instance } from "../../runner/check-context.ts";
 import { isQuickMode } from "../../runner/check-settings.ts";
-import { withResultTimeout } from "../../runner/result-timeout.ts";
+import { withResultTimeout } from "../../runner/timing/result-timeout.ts";
 import { optional, rewriteOne, scenario, verifyAll, watchAll } from "../../scenarios/index.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";

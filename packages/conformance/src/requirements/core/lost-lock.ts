@@ -5,7 +5,7 @@ import { assertEqual, fail, rejection } from "../../checkers/assertions.ts";
 import { isLocked, reopenAfterFault } from "../../checkers/outages.ts";
 import { fixturesOf } from "../../fixtures/fixtures.ts";
 import type { CheckContext, Instance } from "../../runner/check-context.ts";
-import { withRecoveryTimeout } from "../../runner/result-timeout.ts";
+import { withRecoveryTimeout } from "../../runner/timing/result-timeout.ts";
 import { throughRelay } from "../../scenarios/index.ts";
 import { notApplicable } from "../../scenarios/not-applicable.ts";
 import { wait } from "../../scenarios/pause.ts";

@@ -7,7 +7,11 @@ import { applyAtOnce, applyNamed } from "../../fixtures/apply-manifests.ts";
 import { fixturesOf } from "../../fixtures/fixtures.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { isQuickMode } from "../../runner/check-settings.ts";
-import { hitLimit, resultTimeoutMs, withRecoveryTimeout } from "../../runner/result-timeout.ts";
+import {
+  hitLimit,
+  resultTimeoutMs,
+  withRecoveryTimeout,
+} from "../../runner/timing/result-timeout.ts";
 import { throughRelay } from "../../scenarios/index.ts";
 import { notApplicable } from "../../scenarios/not-applicable.ts";
 import { wait } from "../../scenarios/pause.ts";

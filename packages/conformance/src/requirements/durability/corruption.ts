@@ -3,7 +3,7 @@
 import { assertRejects } from "../../checkers/assertions.ts";
 import { applyNamed } from "../../fixtures/apply-manifests.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
-import type { Damage } from "../../runner/subject.ts";
+import type { Damage } from "../../runner/subject/subject.ts";
 import {
   applyAll,
   applyRandom,

@@ -5,8 +5,8 @@
 
 import { assert, assertResolves } from "../../checkers/assertions.ts";
 import type { CheckContext, Instance, StepListener } from "../../runner/check-context.ts";
-import { settleWithin } from "../../runner/deadline.ts";
-import { nextTurn } from "../../runner/next-turn.ts";
+import { settleWithin } from "../../runner/timing/deadline.ts";
+import { nextTurn } from "../../runner/timing/next-turn.ts";
 
 /** The subject hook that takes the crash image. */
 export type CrashHook = "crash" | "cutPower";

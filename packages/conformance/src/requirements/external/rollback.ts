@@ -5,10 +5,14 @@ import { rejection } from "../../checkers/assertions.ts";
 import { applyNamed } from "../../fixtures/apply-manifests.ts";
 import { fixturesOf } from "../../fixtures/fixtures.ts";
 import type { CheckContext, Instance } from "../../runner/check-context.ts";
-import { formatDuration, settleWithin, timedOut } from "../../runner/deadline.ts";
-import { errorLine } from "../../runner/error-line.ts";
-import { noteProgress } from "../../runner/requirement-scope.ts";
-import { hitLimit, recoveryTimeoutMs, resultTimeoutMs } from "../../runner/result-timeout.ts";
+import { formatDuration, settleWithin, timedOut } from "../../runner/timing/deadline.ts";
+import { errorLine } from "../../runner/results/error-line.ts";
+import { noteProgress } from "../../runner/leaks/requirement-scope.ts";
+import {
+  hitLimit,
+  recoveryTimeoutMs,
+  resultTimeoutMs,
+} from "../../runner/timing/result-timeout.ts";
 import { throughRelay } from "../../scenarios/index.ts";
 import { notApplicable } from "../../scenarios/not-applicable.ts";
 import { wait } from "../../scenarios/pause.ts";

@@ -6,9 +6,9 @@
 
 import { readFileSync, writeSync } from "node:fs";
 import { deserialize } from "node:v8";
-import { errorLine } from "../error-line.ts";
-import { loadSource } from "../load-subject.ts";
-import type { SubjectSource } from "../subject-source.ts";
+import { errorLine } from "../results/error-line.ts";
+import { loadSource } from "../subject/load-subject.ts";
+import type { SubjectSource } from "../subject/subject-source.ts";
 import { runScript, type Script } from "./script.ts";
 
 const [directory = "", seed = ""] = process.argv.slice(2);

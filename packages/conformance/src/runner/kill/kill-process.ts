@@ -5,11 +5,11 @@ import { once } from "node:events";
 import type { Readable, Writable } from "node:stream";
 import { fileURLToPath } from "node:url";
 import { serialize } from "node:v8";
-import { CannotRunError } from "../cannot-run-error.ts";
+import { CannotRunError } from "../results/cannot-run-error.ts";
 import { childNodeOptions } from "../child-node-options.ts";
-import { noteProgress } from "../requirement-scope.ts";
-import type { StoreContext } from "../subject.ts";
-import type { SubjectSource } from "../subject-source.ts";
+import { noteProgress } from "../leaks/requirement-scope.ts";
+import type { StoreContext } from "../subject/subject.ts";
+import type { SubjectSource } from "../subject/subject-source.ts";
 import type { Script } from "./script.ts";
 
 /** The published package contains JavaScript instead of TypeScript. */

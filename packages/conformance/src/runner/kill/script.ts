@@ -2,7 +2,7 @@
 
 import type { ResourceFormat, ResourceRef, StoreBackend } from "@engenho/sdk";
 import { assertResolves } from "../../checkers/assertions.ts";
-import { nextTurn } from "../next-turn.ts";
+import { nextTurn } from "../timing/next-turn.ts";
 
 /** An unconditional apply. */
 export interface ScriptApply {

@@ -1,9 +1,9 @@
 /** The messages between the command and its worker processes. */
 
 import type { CheckSettings } from "../check-settings.ts";
-import type { RequirementOutcome } from "../outcome.ts";
-import type { PreparedSubject } from "../prepare-subject.ts";
-import type { SubjectSource } from "../subject-source.ts";
+import type { RequirementOutcome } from "../results/outcome.ts";
+import type { PreparedSubject } from "../subject/prepare-subject.ts";
+import type { SubjectSource } from "../subject/subject-source.ts";
 
 /** Sent over IPC and not as arguments, because an address may contain a password. */
 export type ToWorker =

@@ -3,19 +3,19 @@
 import { type ChildProcess, fork } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { fileURLToPath } from "node:url";
-import { CannotRunError } from "../cannot-run-error.ts";
+import { CannotRunError } from "../results/cannot-run-error.ts";
 import type { CheckSettings } from "../check-settings.ts";
 import { childNodeOptions } from "../child-node-options.ts";
-import { settleWithin, timedOut } from "../deadline.ts";
-import { errorLine } from "../error-line.ts";
+import { settleWithin, timedOut } from "../timing/deadline.ts";
+import { errorLine } from "../results/error-line.ts";
 import type { Executor } from "../executor.ts";
-import { notRun, type RequirementOutcome } from "../outcome.ts";
-import type { PreparedSubject } from "../prepare-subject.ts";
+import { notRun, type RequirementOutcome } from "../results/outcome.ts";
+import type { PreparedSubject } from "../subject/prepare-subject.ts";
 import { defaultConcurrency } from "../run-suite.ts";
 import type { Task } from "../schedule.ts";
-import type { Subject } from "../subject.ts";
-import { loadedFrom, type SubjectSource } from "../subject-source.ts";
-import { directoriesWithPrefix, removeTemporaryDirectory } from "../temporary-directories.ts";
+import type { Subject } from "../subject/subject.ts";
+import { loadedFrom, type SubjectSource } from "../subject/subject-source.ts";
+import { directoriesWithPrefix, removeTemporaryDirectory } from "../leaks/temporary-directories.ts";
 import type { FromWorker, ToWorker } from "./messages.ts";
 
 /** The published package contains JavaScript instead of TypeScript. */

@@ -6,7 +6,7 @@ import { recordWatch } from "../../checkers/watch-recorder.ts";
 import { fixturesOf } from "../../fixtures/fixtures.ts";
 import { acceptsClusterScope } from "../../fixtures/kind-capabilities.ts";
 import { restores, snapshots } from "../../fixtures/snapshot-capabilities.ts";
-import type { Damage } from "../../runner/subject.ts";
+import type { Damage } from "../../runner/subject/subject.ts";
 import type { Entry } from "../bodies.ts";
 import { withRevision } from "../conditions.ts";
 import { closeHandles, reopenClosed } from "../lifecycle.ts";

@@ -6,7 +6,7 @@ import { assertVerbsReject } from "../../checkers/verb-calls.ts";
 import { fixturesOf } from "../../fixtures/fixtures.ts";
 import { restores } from "../../fixtures/snapshot-capabilities.ts";
 import type { Instance } from "../../runner/check-context.ts";
-import { nextTurn } from "../../runner/next-turn.ts";
+import { nextTurn } from "../../runner/timing/next-turn.ts";
 import { closeAndReopen, continueWithImage, replaceWithNewStore } from "../lifecycle.ts";
 import { needs } from "../needs.ts";
 import { plural } from "../plural.ts";

@@ -3,7 +3,7 @@
 import { referenceKey, type StoreBackend } from "@engenho/sdk";
 import { rejection } from "../../checkers/assertions.ts";
 import { mapConcurrently } from "../../runner/map-concurrently.ts";
-import { noteProgress } from "../../runner/requirement-scope.ts";
+import { noteProgress } from "../../runner/leaks/requirement-scope.ts";
 import { closeHandles, reopenClosed, replaceWithNewStore } from "../lifecycle.ts";
 import { sameBytes } from "../model.ts";
 import { needs } from "../needs.ts";

@@ -4,9 +4,13 @@ import { BackendError } from "@engenho/sdk";
 import { fail, isOutage, rejection } from "../../checkers/assertions.ts";
 import { feedOf, retryUntilRecovered } from "../../checkers/outages.ts";
 import { restores } from "../../fixtures/snapshot-capabilities.ts";
-import { settleWithin } from "../../runner/deadline.ts";
-import { nextTurn } from "../../runner/next-turn.ts";
-import { hitLimit, recoveryTimeoutMs, resultTimeoutMs } from "../../runner/result-timeout.ts";
+import { settleWithin } from "../../runner/timing/deadline.ts";
+import { nextTurn } from "../../runner/timing/next-turn.ts";
+import {
+  hitLimit,
+  recoveryTimeoutMs,
+  resultTimeoutMs,
+} from "../../runner/timing/result-timeout.ts";
 import { needs } from "../needs.ts";
 import { paces, pause, wait } from "../pause.ts";
 import { plural } from "../plural.ts";

@@ -2,7 +2,7 @@
 
 import type { Cursor } from "@engenho/sdk";
 import { assert, assertEqual, isOutage, rejection, show } from "../../checkers/assertions.ts";
-import { afterTimeJump } from "../../runner/time-jump.ts";
+import { afterTimeJump } from "../../runner/timing/time-jump.ts";
 import { closeHandles, replaceWithNewStore } from "../lifecycle.ts";
 import { needs } from "../needs.ts";
 import { plural } from "../plural.ts";

@@ -10,8 +10,8 @@ import {
 import { fail, rejection, show } from "../../checkers/assertions.ts";
 import { CborEncoder } from "../../fixtures/cbor-encodings.ts";
 import { doesBoth, restores, snapshots } from "../../fixtures/snapshot-capabilities.ts";
-import { settleWithin } from "../../runner/deadline.ts";
-import { nextTurn } from "../../runner/next-turn.ts";
+import { settleWithin } from "../../runner/timing/deadline.ts";
+import { nextTurn } from "../../runner/timing/next-turn.ts";
 import type { Entry } from "../bodies.ts";
 import { replaceWithNewStore } from "../lifecycle.ts";
 import { snapshotOf } from "../model.ts";

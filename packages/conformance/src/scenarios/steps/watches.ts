@@ -2,7 +2,7 @@
 
 import { type Cursor, referenceKey } from "@engenho/sdk";
 import { recordWatch } from "../../checkers/watch-recorder.ts";
-import { nextTurn } from "../../runner/next-turn.ts";
+import { nextTurn } from "../../runner/timing/next-turn.ts";
 import { needs } from "../needs.ts";
 import { plural } from "../plural.ts";
 import type { SavedCursor } from "../open-watch.ts";

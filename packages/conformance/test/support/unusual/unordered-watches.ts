@@ -8,7 +8,7 @@ import {
   type Watch,
   type WatchEvent,
 } from "@engenho/sdk";
-import { nextTurn } from "../../../src/runner/next-turn.ts";
+import { nextTurn } from "../../../src/runner/timing/next-turn.ts";
 import { delegate } from "../delegate.ts";
 
 type ChangeEvent = Extract<WatchEvent, { readonly resource: Resource }>;

@@ -9,7 +9,7 @@ import {
   type TcpEndpoint,
 } from "@engenho/sdk";
 import type { StoreContext, Subject } from "../../../index.ts";
-import { runOutsideScopes } from "../../../runner/requirement-scope.ts";
+import { runOutsideScopes } from "../../../runner/leaks/requirement-scope.ts";
 import type { Reached } from "../../mutant.ts";
 import { bodyLimit } from "../body-limit.ts";
 import { apiOf, type Connection, connectInProcess, connectOverTcp, listen } from "./connection.ts";

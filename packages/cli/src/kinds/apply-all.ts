@@ -1,0 +1,152 @@
+/** Applies manifests one by one, and continues after one is rejected. */
+
+import { basename } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { BackendError } from "@engenho/sdk";
+import type { Client } from "./client.ts";
+import type { Terminal } from "../command.ts";
+import { definitionOf, groupOf, isCustomGroup } from "./definitions.ts";
+import { type Applied, isContainer, type Kind, nameOf } from "./kind.ts";
+import type { ReadManifest } from "../files/read-files.ts";
+import { counted } from "../terminal/table-text.ts";
+import { unitGroup } from "../units/unit-file.ts";
+import { mayNeedLaterUnit, rankOf } from "../units/unit-order.ts";
+import { visible } from "../terminal/visible.ts";
+
+/** How often, and how many times, to check whether a cluster serves a newly defined kind. */
+const pollIntervalMs = 100;
+const maxPolls = 100;
+
+/** How long to wait for all units to start. */
+const startTimeoutMs = 10_000;
+
+/** How many manifests had a problem. Each reason has been printed. */
+export interface Failures {
+  readonly rejected: number;
+  /** Units that are stored, and that systemd refused to start or that failed. */
+  readonly notRunning: number;
+}
+
+/**
+ * Applies Namespaces and CustomResourceDefinitions first, because other manifests may need them.
+ */
+export async function applyAll(
+  client: Client,
+  manifests: readonly ReadManifest[],
+  namespace: string | undefined,
+  terminal: Terminal,
+): Promise<Failures> {
+  const others = manifests.filter((one) => !isContainer(one));
+  const stages = [manifests.filter(isContainer), others.toSorted((a, b) => rankOf(a) - rankOf(b))];
+  const applied: ReadManifest[] = [];
+  const results = new Map<ReadManifest, Applied>();
+  for (const stage of stages) {
+    if (stage.length === 0) continue;
+    const kinds = await kindsIncluding(client, applied);
+    const queue = [...stage];
+    // The loop also visits what it adds.
+    for (const [index, manifest] of queue.entries()) {
+      try {
+        const kind = kindOf(manifest, kinds);
+        const answer = await kind.apply(manifest, namespace);
+        const { result, warnings } = answer;
+        results.set(manifest, answer);
+        applied.push(manifest);
+        for (const warning of warnings)
+          terminal.log(visible(`warning: ${manifest.place}: ${warning}`));
+        terminal.print(visible(`${nameOf(kind, manifest.ref.name)} ${result}`));
+      } catch (error) {
+        if (!BackendError.is(error)) throw error;
+        const isEarly = index < stage.length - 1 && mayNeedLaterUnit(manifest, error);
+        if (isEarly) queue.push(manifest);
+        else terminal.log(visible(`${manifest.place}: ${error.reason}`));
+      }
+    }
+  }
+  const notRunning = await reportOutcomes(results, terminal);
+  return { rejected: manifests.length - applied.length, notRunning };
+}
+
+/** Returns the number of failures. */
+async function reportOutcomes(
+  results: ReadonlyMap<ReadManifest, Applied>,
+  terminal: Terminal,
+): Promise<number> {
+  const deadline = performance.now() + startTimeoutMs;
+  let failures = 0;
+  for (const [{ place }, applied] of results) {
+    const { warnings = [], failure } = (await applied.outcome?.(deadline)) ?? {};
+    // A plain unit file is named after its unit, with which these lines start.
+    const placed = (line: string): string =>
+      `${place}: ${line.replace(`${basename(place)}: `, "")}`;
+    for (const warning of warnings) terminal.log(visible(`warning: ${placed(warning)}`));
+    if (failure === undefined) continue;
+    terminal.log(visible(placed(failure)));
+    failures++;
+  }
+  return failures;
+}
+
+/** @throws BackendError `unavailable` unless the count is 0. */
+export function checkAllRun(notRunning: number): void {
+  if (notRunning === 0) return;
+  throw new BackendError("unavailable", `${counted(notRunning, "unit")} stored, but not running`);
+}
+
+/** A real cluster starts serving a kind shortly after its definition is written. Other stores serve it at once. */
+async function kindsIncluding(
+  client: Client,
+  applied: readonly ReadManifest[],
+): Promise<readonly Kind[]> {
+  const defined = applied.flatMap(({ json }) => definitionOf(json) ?? []);
+  for (let polls = 1; ; polls++) {
+    const kinds = await client.kinds();
+    const isComplete = defined.every(({ group, kind }) =>
+      kinds.some((one) => one.group === group && one.kind === kind),
+    );
+    if (isComplete || polls === maxPolls) return kinds;
+    await sleep(pollIntervalMs);
+  }
+}
+
+function kindOf(manifest: ReadManifest, kinds: readonly Kind[]): Kind {
+  const found = kinds.find(
+    ({ kind, apiVersion }) => kind === manifest.kind && apiVersion === manifest.apiVersion,
+  );
+  if (found !== undefined) return found;
+  throw new BackendError("invalid_manifest", describeUnknownKind(manifest, kinds));
+}
+
+/** Says that the store does not have the manifest's kind, and suggests the most likely fix. */
+export function describeUnknownKind(
+  { kind, apiVersion }: ReadManifest,
+  kinds: readonly Kind[],
+): string {
+  if (apiVersion === "nomad/v1") return "Nomad jobs cannot be used with this address";
+  const problem = `there is no kind ${kind} of ${apiVersion}`;
+  const group = groupOf(apiVersion);
+  const similar = kinds.filter(
+    (one) => one.names.includes(kind.toLowerCase()) || one.kind === kind,
+  );
+  const inGroup = similar.filter((one) => one.group === group);
+  // Knative's Service is not a misspelt core Service, so a custom group is compared only with itself.
+  const moved = isCustomGroup(group)
+    ? []
+    : similar.filter((one) => !isCustomGroup(one.group) && one.group !== "nomad");
+  const candidates = inGroup.length > 0 ? inGroup : moved;
+  const [first] = candidates;
+  if (first === undefined && group === unitGroup) {
+    const known = kinds.filter((one) => one.group === group).map((one) => one.kind);
+    if (known.length === 0) return "systemd units cannot be used with this address";
+    return `${problem}: use one of ${known.join(", ")}`;
+  }
+  if (first === undefined) {
+    return group.includes(".")
+      ? `${problem}: apply its CustomResourceDefinition first`
+      : `${problem}: check the spelling, and whether Kubernetes has removed the kind`;
+  }
+  const versions = candidates.map((one) => one.apiVersion);
+  if (versions.includes(apiVersion)) return `${problem}: use kind ${first.kind}`;
+  const kindFix = first.kind === kind ? "" : `kind ${first.kind} and `;
+  return `${problem}: use ${kindFix}apiVersion ${versions.join(" or ")}`;
+}

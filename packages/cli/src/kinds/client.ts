@@ -1,0 +1,96 @@
+/** Gives commands access to the kinds of a store, or of a running `engenho serve`. */
+
+import { createKubeApi, type KubeApiOptions } from "@engenho/kube-face";
+import { BackendError, type Diagnostics, managedBy, type StoreBackend } from "@engenho/sdk";
+import type { Terminal } from "../command.ts";
+import type { Kind } from "./kind.ts";
+import { kubeKinds } from "./kube-kinds.ts";
+import { apiOver } from "./requests.ts";
+import { withSystemKinds } from "./system-kinds.ts";
+import { defaultNamespace as fallbackNamespace, type OpenMode } from "../stores/open-options.ts";
+import { useUrlAdvice, withLockAdvice } from "../stores/open-reader.ts";
+import { openFor, warnOfDrift } from "../stores/open-store.ts";
+import type { ReadManifest } from "../files/read-files.ts";
+import { connectToServer, isServerUrl } from "../server/connection.ts";
+import { readServedStore } from "../server/served-store.ts";
+import { visible } from "../terminal/visible.ts";
+
+export interface Client extends AsyncDisposable {
+  /** Whether the client sees writes from other processes. */
+  readonly seesExternalWrites: boolean;
+  /** The namespace to use if neither a manifest nor `--namespace` names one. */
+  readonly defaultNamespace: string;
+  /** Returns the current kinds. Applying a CustomResourceDefinition changes them. */
+  kinds(): Promise<readonly Kind[]>;
+}
+
+/** Disposing of the client leaves the store open. */
+export async function clientOf(store: StoreBackend, options?: KubeApiOptions): Promise<Client> {
+  const api = await createKubeApi(store, options);
+  const { externalWrites, defaultNamespace = fallbackNamespace } = store.capabilities;
+  // No kubelet can reach this private API to confirm a Pod's deletion. A real cluster applies its own grace period regardless.
+  // A backend that runs Pods itself would kill them.
+  const skipsGracePeriod = (namespace: string): boolean =>
+    managedBy(store.capabilities, "Pod", namespace) !== "status";
+  const kindOptions = { defaultNamespace, skipsGracePeriod };
+  return {
+    seesExternalWrites: externalWrites,
+    defaultNamespace,
+    kinds: async () => withSystemKinds(store, await kubeKinds(api, kindOptions)),
+    [Symbol.asyncDispose]: () => api.close(),
+  };
+}
+
+/**
+ * Opens a store or connects to a server. Disposing of the client closes the store.
+ *
+ * @param manifests Manifests that the command is about to apply.
+ */
+export async function connect(
+  terminal: Terminal,
+  address: string,
+  mode: OpenMode,
+  manifests: readonly ReadManifest[] = [],
+): Promise<Client> {
+  if (isServerUrl(address)) return serverClient(address, terminal, mode);
+  const store = await openFor(terminal, address, mode, manifests).catch((error: unknown) => {
+    throw withLockAdvice(error, useUrlAdvice);
+  });
+  try {
+    if (mode === "read") warnOfDrift(terminal, store);
+    if (mode === "read") warnOfDamage(terminal, store.diagnostics());
+    const client = await clientOf(store);
+    const close = async (): Promise<void> => {
+      await client[Symbol.asyncDispose]();
+      await store.close();
+    };
+    return { ...client, [Symbol.asyncDispose]: close };
+  } catch (error) {
+    await store.close();
+    throw error;
+  }
+}
+
+/** Lists and watches leave damaged entries out. */
+function warnOfDamage(terminal: Terminal, { damaged }: Diagnostics): void {
+  const [first] = damaged;
+  if (first === undefined) return;
+  const others = damaged.length > 1 ? ` and ${damaged.length - 1} more` : "";
+  terminal.log(visible(`warning: ${first.where}${others} cannot be read: see engenho doctor`));
+}
+
+async function serverClient(address: string, terminal: Terminal, mode: OpenMode): Promise<Client> {
+  const fetch = await connectToServer(address, terminal.environment);
+  const served = await readServedStore(fetch).catch((error: unknown) => {
+    // An older server has only the Kubernetes API, which is enough here.
+    if (!BackendError.is(error, "unsupported")) throw error;
+  });
+  if (mode === "read" && served !== undefined) warnOfDamage(terminal, served.diagnostics());
+  const defaultNamespace = served?.capabilities.defaultNamespace ?? fallbackNamespace;
+  return {
+    seesExternalWrites: true,
+    defaultNamespace,
+    kinds: () => kubeKinds(apiOver(fetch), { defaultNamespace }),
+    [Symbol.asyncDispose]: async () => {},
+  };
+}

@@ -1,0 +1,93 @@
+/** Resolves arguments such as `pods`, `deploy/web`, `pods,svc` and `all`. */
+
+import { type Command, namespaceOption, type Options, textOption, UsageError } from "../command.ts";
+import type { Kind, Query } from "./kind.ts";
+import { unitGroup } from "../units/unit-file.ts";
+
+/** All objects of a kind, or one by name. */
+export interface Selected {
+  readonly kind: Kind;
+  readonly query: Query;
+}
+
+export const queryOptions: Command["options"] = {
+  namespace: namespaceOption,
+  "all-namespaces": { type: "boolean", short: "A", help: "include all namespaces" },
+  selector: {
+    type: "string",
+    short: "l",
+    value: "LABELS",
+    help: "filter by labels, as in app=web",
+  },
+};
+
+/** @throws UsageError */
+export function selectObjects(
+  values: readonly string[],
+  options: Options,
+  kinds: readonly Kind[],
+): readonly Selected[] {
+  const allNamespaces = options["all-namespaces"] === true;
+  const namespace = textOption(options, "namespace");
+  const labels = textOption(options, "selector");
+  return parseTargets(values, kinds).map(({ kind, name }) => {
+    // An unset shell variable must not select every object.
+    if (name === "") throw new UsageError("a name is empty");
+    if (name !== undefined && allNamespaces && kind.isNamespaced)
+      throw new UsageError("a name cannot be combined with --all-namespaces: use --namespace");
+    return { kind, query: { namespace, allNamespaces, labels, name } };
+  });
+}
+
+function parseTargets(
+  values: readonly string[],
+  kinds: readonly Kind[],
+): readonly { readonly kind: Kind; readonly name: string | undefined }[] {
+  const [first = "", ...names] = values;
+  if (first === "")
+    throw new UsageError("no kind given: use, for example, pods, deploy/web or all");
+  if (first.includes("/")) {
+    return values.map((value) => {
+      // The name of a Nomad job may contain slashes.
+      const [kind = "", ...rest] = value.split("/");
+      const name = rest.join("/");
+      if (kind === "" || name === "") {
+        throw new UsageError(`${value} is not KIND/NAME`);
+      }
+      return { kind: findKind(kind, kinds), name };
+    });
+  }
+  const found = first
+    .split(",")
+    .flatMap((word) =>
+      word === "all"
+        ? kinds.filter(({ categories }) => categories.includes(word))
+        : [findKind(word, kinds)],
+    );
+  // A kind can be served in several versions. The first is the preferred one.
+  const unique = found.filter(
+    (kind, index) => found.findIndex((one) => isSameKind(one, kind)) === index,
+  );
+  return names.length === 0
+    ? unique.map((kind) => ({ kind, name: undefined }))
+    : unique.flatMap((kind) => names.map((name) => ({ kind, name })));
+}
+
+function isSameKind(a: Kind, b: Kind): boolean {
+  return a.group === b.group && a.kind === b.kind;
+}
+
+function findKind(word: string, kinds: readonly Kind[]): Kind {
+  const [name = "", ...parts] = word.toLowerCase().split(".");
+  // As in kubectl, a prefix of the group is enough: `services.systemd`.
+  const found = kinds.find(
+    ({ names, group }) =>
+      names.includes(name) && parts.every((part, index) => group.split(".")[index] === part),
+  );
+  if (found !== undefined) return found;
+  const type = parts.at(-1) ?? "";
+  const unitKind = kinds.find(({ names, group }) => group === unitGroup && names.includes(type));
+  if (unitKind === undefined) throw new UsageError(`there is no kind ${word}`);
+  const unit = `${unitKind.names[0]}.systemd ${word.slice(0, word.lastIndexOf("."))}`;
+  throw new UsageError(`there is no kind ${word}: for that unit, write ${unit}`);
+}

@@ -1,0 +1,116 @@
+/** Where and how a Kubernetes face listens. Flags and cluster files use the same setting names. */
+
+import { createPrivateKey, type KeyObject, randomBytes, X509Certificate } from "node:crypto";
+import { hostname } from "node:os";
+import type { KubeFaceOptions } from "@engenho/kube-face";
+import { BackendError, parameter } from "@engenho/sdk";
+import { UsageError } from "../command.ts";
+import { readText } from "../files/read-input.ts";
+import { readCertificate, readToken } from "./credentials.ts";
+import { selfSignedCertificate } from "./self-signed-certificate.ts";
+
+/** The settings that have a value. */
+export const listenerKeys = [
+  "port",
+  "host",
+  "tls-cert",
+  "tls-key",
+  "token-file",
+  "kubeconfig",
+  "event-ttl",
+] as const;
+
+/** The settings that are on or off. */
+export const listenerSwitches = ["secure", "require-namespaces", "log-requests"] as const;
+
+export type Listener = Partial<
+  Record<(typeof listenerKeys)[number], string | undefined> &
+    Record<(typeof listenerSwitches)[number], boolean | undefined>
+>;
+
+type Tls = NonNullable<KubeFaceOptions["tls"]>;
+
+/** The default port of `kubectl proxy`. */
+export const defaultPort: number = 8001;
+
+export const loopbackHosts: readonly string[] = ["127.0.0.1", "::1", "localhost"];
+
+export function isPort(text: string): boolean {
+  return /^\d+$/.test(text) && Number(text) <= 65_535;
+}
+
+/** Reads and checks the files that the settings name. `secure` generates the certificate and token if no files are named. */
+export async function faceOptionsOf(listener: Listener): Promise<KubeFaceOptions> {
+  const { port = `${defaultPort}`, host, secure = false } = listener;
+  const { "tls-cert": certFile, "tls-key": keyFile, "token-file": tokenFile } = listener;
+  if (!isPort(port)) throw new UsageError("--port must be a number from 0 to 65535");
+  if ((certFile === undefined) !== (keyFile === undefined))
+    throw new UsageError("tls-cert and tls-key must be given together");
+  const eventTtlMs = eventTtlOf(listener["event-ttl"]);
+
+  let tls = certFile && keyFile ? await readTls(certFile, keyFile) : undefined;
+  let token = tokenFile === undefined ? undefined : await readToken(tokenFile);
+  if (secure) {
+    tls ??= selfSignedCertificate(certificateHosts(host));
+    token ??= randomBytes(32).toString("base64url");
+  }
+  if (token !== undefined && tls === undefined)
+    throw new UsageError("token-file requires TLS: add secure, or tls-cert and tls-key");
+  if (host !== undefined && !loopbackHosts.includes(host) && token === undefined) {
+    const fix = "add secure, or tls-cert, tls-key and token-file";
+    throw new UsageError(
+      `host ${host} is not a loopback address, so it requires TLS and a token: ${fix}`,
+    );
+  }
+  return {
+    port: Number(port),
+    ...(host !== undefined && { host }),
+    ...(tls !== undefined && { tls }),
+    ...(token !== undefined && { token }),
+    ...(listener["require-namespaces"] === true && { requireNamespaces: true }),
+    ...(listener["log-requests"] === true && { logRequests: true }),
+    ...(eventTtlMs !== undefined && { eventTtlMs }),
+  };
+}
+
+/** Accepts Go's notation, such as `1h30m`, because people copy the value from kube-apiserver's flag. */
+function eventTtlOf(text: string | undefined): number | undefined {
+  if (text === undefined) return undefined;
+  const terms = text.match(/[\d.]+[a-z]+/g) ?? [];
+  let total = 0;
+  for (const term of terms) {
+    const [, amount = "", unit = ""] = /^([\d.]+)(.+)$/.exec(term) ?? [];
+    total += Number(amount) * (parameter.duration.parse(`1${unit}`) ?? Number.NaN);
+  }
+  if (terms.join("") === text && total > 0) return total;
+  throw new UsageError(
+    "event-ttl must be a duration above 0 with its unit, such as 90s, 30m or 1h",
+  );
+}
+
+/** Clients on other machines reach a server that listens on all addresses by the machine's name. */
+function certificateHosts(host: string | undefined): readonly string[] {
+  if (host === undefined || loopbackHosts.includes(host)) return loopbackHosts;
+  return [...new Set([host, hostname(), ...loopbackHosts])];
+}
+
+/** OpenSSL's own errors name neither the setting nor the file. */
+export async function readTls(certFile: string, keyFile: string): Promise<Tls> {
+  const cert = await readCertificate("tls-cert", certFile);
+  const key = await readText(keyFile);
+  if (new X509Certificate(cert).checkPrivateKey(parseKey(keyFile, key))) return { cert, key };
+  const reason = `tls-key: ${keyFile} is not the key of the certificate in ${certFile}`;
+  throw new BackendError("invalid_manifest", reason);
+}
+
+function parseKey(file: string, text: string): KeyObject {
+  try {
+    // An explicit passphrase stops OpenSSL from prompting for one.
+    return createPrivateKey({ key: text, passphrase: "" });
+  } catch (cause) {
+    const problem = text.includes("ENCRYPTED")
+      ? "is encrypted: remove its passphrase"
+      : "is not a private key in PEM format";
+    throw new BackendError("invalid_manifest", `tls-key: ${file} ${problem}`, { cause });
+  }
+}

@@ -1,0 +1,100 @@
+/** Collects what happened while one requirement was checked. No findings means a pass. */
+
+import { AssertionError } from "node:assert";
+import { BackendError } from "@engenho/sdk";
+import { causeChain, errorDetails, errorLine } from "./error-line.ts";
+import type { HistoryPosition } from "../history/call-history.ts";
+import type { MeasureSlowness } from "../leaks/requirement-scope.ts";
+import { NotApplicableSignal, InconclusiveSignal, skipIn } from "./skip-signal.ts";
+import { ScenarioError } from "./scenario-error.ts";
+
+/**
+ * How a requirement failed: an `assertion` of its check, the `rejection` of a call that should
+ * have succeeded, any other `error`, a `timeout`, a failed `close`, a `leak`, or a `stray`
+ * (uncaught) error.
+ */
+export type FailureKind =
+  | "assertion"
+  | "rejection"
+  | "error"
+  | "timeout"
+  | "close"
+  | "leak"
+  | "stray";
+
+export class Findings {
+  /** One line per problem. */
+  readonly problems: string[] = [];
+  /** The kind of each problem. */
+  readonly kinds: FailureKind[] = [];
+  /** Stacks and causes. */
+  readonly details: string[] = [];
+  /** Remarks from `context.note`. */
+  readonly notes: Set<string> = new Set();
+  /** The trace of a failed scenario. */
+  trace: Pick<ScenarioError, "story" | "life"> | undefined;
+  /** Where in the history of calls the check failed or timed out. */
+  failedAt: HistoryPosition | undefined;
+  /** Why the check was skipped. */
+  skipped: string | undefined;
+  /** Why the requirement does not apply. */
+  notApplicable: string | undefined;
+  /** The timeout that expired on an overloaded machine, and the measured slowdown. */
+  inconclusive: string | undefined;
+
+  add(kind: FailureKind, problems: readonly string[]): void {
+    for (const problem of problems) {
+      this.problems.push(problem);
+      this.kinds.push(kind);
+    }
+  }
+
+  /** Adds timeouts. On an overloaded machine they are inconclusive, unless there is another problem. */
+  addTimeouts(kind: FailureKind, late: readonly string[], measureSlowness: MeasureSlowness): void {
+    const isOnlyProblem = late.length > 0 && this.problems.length === 0;
+    const slowness = isOnlyProblem ? measureSlowness() : undefined;
+    if (slowness === undefined) this.add(kind, late);
+    else this.inconclusive ??= `${late[0]}; ${slowness}`;
+  }
+
+  /**
+   * Adds the error that a check threw.
+   *
+   * @param backendTimeouts Errors with which the backend gave up waiting for its own system.
+   */
+  addError(
+    error: unknown,
+    backendTimeouts: ReadonlySet<BackendError>,
+    measureSlowness: MeasureSlowness,
+  ): void {
+    const skip = skipIn(error);
+    if (skip instanceof InconclusiveSignal) this.inconclusive = skip.message;
+    else if (skip instanceof NotApplicableSignal) this.notApplicable = skip.message;
+    else if (skip !== undefined) this.skipped ??= skip.message;
+    if (skip !== undefined) return;
+
+    const line = errorLine(error);
+    // Assertions quote the backend's error instead of keeping it as their cause.
+    const isTimeout = [...backendTimeouts].some(({ reason }) => line.includes(reason));
+    if (isTimeout) this.addTimeouts(kindOf(error), [line], measureSlowness);
+    else this.add(kindOf(error), [line]);
+    this.details.push(errorDetails(error));
+    if (error instanceof ScenarioError) this.trace = { story: error.story, life: error.life };
+  }
+
+  /** The distinct problems on one line. */
+  summary(): string {
+    const distinct = [...new Set(this.problems)];
+    const shown = distinct.slice(0, 3).join("; ");
+    return distinct.length > 3 ? `${shown}; and ${distinct.length - 3} more` : shown;
+  }
+}
+
+/** Looks at the causes too, because property tests wrap the error. */
+function kindOf(error: unknown): FailureKind {
+  for (const each of causeChain(error)) {
+    if (each instanceof AssertionError) return "assertion";
+    if (BackendError.is(each)) return "rejection";
+  }
+  return "error";
+}

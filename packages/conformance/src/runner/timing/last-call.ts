@@ -1,0 +1,15 @@
+/** Records the latest backend call in shared memory, so that the watchdog thread can report it. */
+
+import { currentScope } from "../leaks/requirement-scope.ts";
+
+const capacity = 64;
+const encoder = new TextEncoder();
+
+/** Text such as `CORE-044 apply`, in UTF-8 and padded with NULs. Empty before the first call. */
+export const lastCall: Uint8Array = new Uint8Array(new SharedArrayBuffer(capacity));
+
+/** Records a call for the current requirement. */
+export function noteLastCall(verb: string): void {
+  const { written } = encoder.encodeInto(`${currentScope()?.id ?? ""} ${verb}`.trim(), lastCall);
+  lastCall.fill(0, written);
+}
