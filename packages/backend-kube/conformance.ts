@@ -10,14 +10,14 @@ import type { KubeObject } from "./src/objects/kube-object.ts";
 import { placeOf } from "./src/objects/kube-object.ts";
 import { envelopeKey, storeLabel } from "./src/objects/marks.ts";
 import { openKubeBackend } from "./src/open-kube-backend.ts";
-import { type Ask, type Asked, asker } from "./test/request.ts";
+import { type SendRequest, type RequestTarget, requester } from "./test/request.ts";
 import { defineKinds, groupOfTests } from "./test/kinds.ts";
 
 /** Passes the endpoint, token and CA of the running server to child processes. */
 const variable = "ENGENHO_KUBE_SERVER";
 
 // Started before any requirement runs, so that it is not reported as a leak. It ends with this process.
-const server = JSON.parse((process.env[variable] ??= await startServer())) as Asked;
+const server = JSON.parse((process.env[variable] ??= await startServer())) as RequestTarget;
 
 /** One built-in, one namespaced custom and one cluster-scoped custom kind. */
 const kinds: Readonly<Record<string, string>> = {
@@ -48,7 +48,7 @@ export function kubeSubject(
       // A TLS handshake costs more than a request, so the connection is reused.
       const agent = new Agent({ keepAlive: true });
       try {
-        await copyObjects(asker(server, agent), storeOf(context), storeOf(survivor));
+        await copyObjects(requester(server, agent), storeOf(context), storeOf(survivor));
       } finally {
         agent.destroy();
       }
@@ -69,7 +69,7 @@ export default { ...kubeSubject("kube-apiserver"), module: import.meta.url };
 async function startServer(): Promise<string> {
   const found = { server: await findServer(kubeApiserver), etcd: await findServer(etcd) };
   const { endpoint, token, ca } = await startControlPlane(found);
-  await defineKinds(asker({ endpoint, token, ca }));
+  await defineKinds(requester({ endpoint, token, ca }));
   return JSON.stringify({ endpoint, token, ca });
 }
 
@@ -79,12 +79,12 @@ function storeOf({ directory }: StoreContext): string {
 }
 
 /** Makes the crash image: a client's crash leaves what the server has, so this copies one store's objects to another. */
-async function copyObjects(ask: Ask, from: string, to: string): Promise<void> {
+async function copyObjects(request: SendRequest, from: string, to: string): Promise<void> {
   for (const [kind, root] of Object.entries(kinds)) {
     const plural = `${kind.split(".")[0]?.toLowerCase()}s`;
     const version = root.split("/").slice(2).join("/");
     const type = { apiVersion: version, kind: kind.split(".")[0] };
-    const { items } = await ask<{ readonly items: readonly KubeObject[] }>(
+    const { items } = await request<{ readonly items: readonly KubeObject[] }>(
       "GET",
       `${root}/${plural}?labelSelector=${storeLabel}=${from}`,
     );
@@ -92,10 +92,10 @@ async function copyObjects(ask: Ask, from: string, to: string): Promise<void> {
       const { name, namespace, annotations = {} } = item.metadata;
       const place = { name: renamed(name, from, to), namespace: renamed(namespace, from, to) };
       if (place.namespace !== undefined)
-        await ask("POST", "/api/v1/namespaces", { metadata: { name: place.namespace } }, [409]);
+        await request("POST", "/api/v1/namespaces", { metadata: { name: place.namespace } }, [409]);
       const space = place.namespace === undefined ? "" : `/namespaces/${place.namespace}`;
       const labels = { [storeLabel]: to };
-      await ask(
+      await request(
         "PATCH",
         `${root}${space}/${plural}/${place.name}?fieldManager=engenho&force=true`,
         { ...item, ...type, metadata: { ...place, labels, annotations } },
@@ -110,14 +110,20 @@ function renamed<Text extends string | undefined>(text: Text, from: string, to: 
 
 /** Corrupts a resource by cutting its envelope annotation in half. */
 async function truncate(context: StoreContext, ref: ResourceRef): Promise<void> {
-  const ask = asker(server);
+  const request = requester(server);
   const { name, namespace } = placeOf(ref, `${storeOf(context)}-`);
   const plural = `${ref.kind.split(".")[0]?.toLowerCase()}s`;
   const root = kinds[ref.kind];
   const space = namespace === undefined ? "" : `/namespaces/${namespace}`;
   const path = `${root}${space}/${plural}/${name}`;
-  const { metadata } = await ask<KubeObject>("GET", path);
+  const { metadata } = await request<KubeObject>("GET", path);
   const applied = metadata.annotations?.[envelopeKey] ?? "";
   const cut = { [envelopeKey]: applied.slice(0, applied.length / 2) };
-  await ask("PATCH", path, { metadata: { annotations: cut } }, [], "application/merge-patch+json");
+  await request(
+    "PATCH",
+    path,
+    { metadata: { annotations: cut } },
+    [],
+    "application/merge-patch+json",
+  );
 }

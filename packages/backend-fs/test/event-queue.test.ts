@@ -14,7 +14,7 @@ test("an awaited event is not retained by the signal", async () => {
   }) as () => void;
   onTestFinished(endCount);
   const events = queue.after(0n, stop.signal);
-  for (let told = 0; told < 100; told++) {
+  for (let received = 0; received < 100; received++) {
     const next = events.next();
     queue.emit([]);
     expect((await next).value).toMatchObject({ type: "changes" });

@@ -54,15 +54,15 @@ function eventually(assertion: () => Promise<void> | void): Promise<void> {
 async function follow(backend: StoreBackend): Promise<string[]> {
   const watch = await backend.watch("Pod", undefined, "yaml");
   onTestFinished(() => watch.close());
-  const told: string[] = [];
+  const received: string[] = [];
   const named = (event: WatchEvent): string =>
     "resource" in event ? `${event.type} ${event.resource.ref.name}` : event.type;
   void (async () => {
-    for await (const event of watch) told.push(named(event));
+    for await (const event of watch) received.push(named(event));
   })();
-  await eventually(() => expect(told).toContain("bookmark"));
-  told.length = 0;
-  return told;
+  await eventually(() => expect(received).toContain("bookmark"));
+  received.length = 0;
+  return received;
 }
 
 /** The names of the Pods that a list shows. */
@@ -78,18 +78,18 @@ describe.each([
     kernel.isDeaf = isDeaf;
     const root = makeDirectory();
     const backend = await openExternal(root, rescanMs);
-    const told = await follow(backend);
+    const received = await follow(backend);
     putFile(root, "a", "1");
-    await eventually(() => expect(told).toEqual(["added a"]));
+    await eventually(() => expect(received).toEqual(["added a"]));
     const first = await backend.get(podRef("a"), "yaml");
     expect(first.body).toEqual(podManifest("a", "1"));
     putFile(root, "a", "2");
-    await eventually(() => expect(told).toEqual(["added a", "modified a"]));
+    await eventually(() => expect(received).toEqual(["added a", "modified a"]));
     const second = await backend.get(podRef("a"), "yaml");
     expect(second.body).toEqual(podManifest("a", "2"));
     expect(second.revision).not.toBe(first.revision);
     rmSync(pathOf(root, "a"));
-    await eventually(() => expect(told).toEqual(["added a", "modified a", "deleted a"]));
+    await eventually(() => expect(received).toEqual(["added a", "modified a", "deleted a"]));
     expect((await failureOf(backend.get(podRef("a"), "yaml"))).code).toBe("not_found");
   });
 
@@ -123,13 +123,13 @@ test("a directory that replaces one of the same name is watched too", async () =
 test("changes during the open are not missed, and the store's own writes are not emitted twice", async () => {
   const root = makeDirectory();
   const backend = await openExternal(root);
-  const told = await follow(backend);
+  const received = await follow(backend);
   await backend.apply("yaml", podManifest("own", "1"));
   await backend.apply("yaml", podManifest("own", "2"));
   putFile(root, "other", "1");
   await backend.delete(podRef("own"));
-  await eventually(() => expect(told).toContain("added other"));
-  expect(told.filter((event) => event.endsWith(" own"))).toEqual([
+  await eventually(() => expect(received).toContain("added other"));
+  expect(received.filter((event) => event.endsWith(" own"))).toEqual([
     "added own",
     "modified own",
     "deleted own",

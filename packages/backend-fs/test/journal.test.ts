@@ -154,7 +154,7 @@ describe("a leftover journal", () => {
   test("with many changes yields to the event loop and reports progress", async () => {
     const changes = Array.from({ length: 2_500 }, (_, at) => putting(`n${at}`));
     const root = await leftBehind(appended([changes]).at(-1) ?? Buffer.alloc(0));
-    const told: unknown[] = [];
+    const received: unknown[] = [];
     let turns = 0;
     const count = setInterval(() => turns++, 0);
     const tree = new DurableTree(root, diskOver(fileOperations), false);
@@ -162,9 +162,9 @@ describe("a leftover journal", () => {
     clearInterval(count);
     expect(journal?.changes).toHaveLength(2_500);
     expect(turns).toBeGreaterThanOrEqual(4);
-    await (await open(root, { onProgress: (progress) => told.push(progress) })).close();
+    await (await open(root, { onProgress: (progress) => received.push(progress) })).close();
     const replaying = (left: number) => ({ found: 0, read: 0, replaying: left });
-    expect(told.slice(0, 4)).toEqual([2_500, 2_000, 1_000, 0].map(replaying));
+    expect(received.slice(0, 4)).toEqual([2_500, 2_000, 1_000, 0].map(replaying));
   });
 
   test("is replayed before anything is served, and the last change wins", async () => {

@@ -124,10 +124,10 @@ test("reports progress after listing, after every thousand files, and at the end
   for (let number = 0; number < 2_100; number++)
     writeFileSync(join(directory, `${number}.envelope`), "");
   const steps = [0, 1_000, 2_000, 2_101].map((read) => ({ found: 2_101, read }));
-  const told: unknown[] = [];
-  const onProgress = (progress: unknown): number => told.push(progress);
+  const received: unknown[] = [];
+  const onProgress = (progress: unknown): number => received.push(progress);
   await (await openFsReadOnly({ root, onProgress })).close();
-  expect(told).toEqual(steps);
+  expect(received).toEqual(steps);
   await (await open(root, { onProgress })).close();
-  expect(told).toEqual([...steps, ...steps]);
+  expect(received).toEqual([...steps, ...steps]);
 });

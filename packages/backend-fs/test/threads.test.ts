@@ -104,9 +104,9 @@ test("no thread starts after close, even for a late or in-flight read", async ()
   const closed = runner.close();
   const late = [() => runner.list("."), () => runner.read(".", ["a"], 10), () => runner.run([])];
   const refused = { code: "closed", outcome: "none" };
-  for (const ask of late) await expect(ask()).rejects.toMatchObject(refused);
+  for (const request of late) await expect(request()).rejects.toMatchObject(refused);
   await Promise.all([closed, underWay]);
-  for (const ask of late) await expect(ask()).rejects.toMatchObject(refused);
+  for (const request of late) await expect(request()).rejects.toMatchObject(refused);
   expect(system.begun.size).toBe(0);
 });
 

@@ -5,7 +5,7 @@ import { defineKinds, definitionOf, groupOfTests } from "./kinds.ts";
 import { manifest, otherUser } from "./objects.ts";
 import { type Reply, startProxy } from "./proxy.ts";
 import {
-  askOf,
+  requesterOf,
   configMap,
   controlPlane,
   failureOf,
@@ -26,7 +26,7 @@ function list(resourceVersion: string | undefined, itemVersion?: string): Reply 
 
 describe.skipIf(plane === undefined)("one kind's server", () => {
   if (plane === undefined) return;
-  beforeAll(() => defineKinds(askOf(plane)));
+  beforeAll(() => defineKinds(requesterOf(plane)));
 
   test.for([
     ["versions like 12/34", list("12/34", "12/34"), "unsupported"],

@@ -1,7 +1,7 @@
 /** Custom kinds for tests. They accept any content. */
 
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Ask } from "./request.ts";
+import type { SendRequest } from "./request.ts";
 
 export const groupOfTests = "tests.engenho.dev";
 
@@ -35,12 +35,12 @@ export function definitionOf(
 }
 
 /** Defines the namespaced `Memo` and the cluster-scoped `Place`. Resolves when both can be listed. */
-export async function defineKinds(ask: Ask): Promise<void> {
-  await ask("POST", definitionsPath, definitionOf("Memo"));
-  await ask("POST", definitionsPath, definitionOf("Place", "Cluster"));
+export async function defineKinds(request: SendRequest): Promise<void> {
+  await request("POST", definitionsPath, definitionOf("Memo"));
+  await request("POST", definitionsPath, definitionOf("Place", "Cluster"));
   for (const plural of ["memos", "places"])
     for (let isThere = false; !isThere; await sleep(50))
-      isThere = await ask("GET", `/apis/${groupOfTests}/v1/${plural}`).then(
+      isThere = await request("GET", `/apis/${groupOfTests}/v1/${plural}`).then(
         () => true,
         () => false,
       );

@@ -8,7 +8,7 @@ import { type BackendError, createAdapterRegistry } from "@engenho/sdk";
 import { kubectl, serverForTests } from "@engenho/testbed";
 import { describe, expect, test } from "vitest";
 import type { KubeObject } from "../src/objects/kube-object.ts";
-import { askOf, controlPlane, open, textOf } from "./support.ts";
+import { requesterOf, controlPlane, open, textOf } from "./support.ts";
 
 const directory = join(import.meta.dirname, "../../../examples/manifests");
 const files = globSync("*.{yaml,json}", { cwd: directory }).toSorted();
@@ -59,7 +59,12 @@ describe.skipIf(ours === undefined || program === undefined)("a manifest of", ()
     const ref = registry.select(format).reference(body);
     const { namespace } = ref;
     if (namespace !== undefined)
-      await askOf(theirs)("POST", "/api/v1/namespaces", { metadata: { name: namespace } }, [409]);
+      await requesterOf(theirs)(
+        "POST",
+        "/api/v1/namespaces",
+        { metadata: { name: namespace } },
+        [409],
+      );
     const options = { adopt: true, createNamespaces: true, kinds: [ref.kind] };
     const applying = open(ours, options)
       .then((opened) => opened.apply(format, body))

@@ -2,7 +2,7 @@
 
 import type { ControlPlane } from "@engenho/testbed";
 import type { KubeObject } from "../src/objects/kube-object.ts";
-import { asker } from "./request.ts";
+import { requester } from "./request.ts";
 import { groupOfTests } from "./kinds.ts";
 
 export interface Manifest {
@@ -80,19 +80,19 @@ export interface OtherUser {
 }
 
 export function otherUser(plane: ControlPlane): OtherUser {
-  const ask = asker(plane);
+  const request = requester(plane);
   const pathOf = (object: Manifest): string => `${collectionOf(object)}/${object.metadata.name}`;
-  const read = (object: Manifest) => ask<KubeObject>("GET", pathOf(object), undefined, [404]);
+  const read = (object: Manifest) => request<KubeObject>("GET", pathOf(object), undefined, [404]);
   return {
-    create: (object) => ask("POST", collectionOf(object), object),
+    create: (object) => request("POST", collectionOf(object), object),
     async get(object) {
       const found = await read(object);
       return found.kind === "Status" || found.metadata.deletionTimestamp ? undefined : found;
     },
     exists: async (object) => (await read(object)).kind !== "Status",
     patch: (object, patch) =>
-      ask("PATCH", pathOf(object), patch, [], "application/merge-patch+json"),
-    delete: (object) => ask("DELETE", pathOf(object)),
+      request("PATCH", pathOf(object), patch, [], "application/merge-patch+json"),
+    delete: (object) => request("DELETE", pathOf(object)),
   };
 }
 

@@ -6,7 +6,16 @@ import { promisify } from "node:util";
 import type { WatchEvent } from "@engenho/sdk";
 import { kubectl, serverForTests } from "@engenho/testbed";
 import { describe, expect, test } from "vitest";
-import { askOf, configMap, controlPlane, failureOf, json, open, refOf, textOf } from "./support.ts";
+import {
+  requesterOf,
+  configMap,
+  controlPlane,
+  failureOf,
+  json,
+  open,
+  refOf,
+  textOf,
+} from "./support.ts";
 
 const plane = await controlPlane();
 const program = await serverForTests(kubectl);
@@ -20,7 +29,7 @@ async function run(...args: readonly string[]): Promise<string> {
 
 describe.skipIf(plane === undefined || program === undefined)("with other clients", () => {
   if (plane === undefined) return;
-  const ask = askOf(plane);
+  const request = requesterOf(plane);
 
   test("a body comes back as it was applied, until another client changes one of its fields", async () => {
     const store = await open(plane, { store: "edited" });
@@ -92,7 +101,7 @@ describe.skipIf(plane === undefined || program === undefined)("with other client
     })();
     const path = "/apis/apps/v1/namespaces/default/deployments/web/status";
     const status = { observedGeneration: 1, replicas: 3, readyReplicas: 1 };
-    await ask("PATCH", path, { status }, [], "application/merge-patch+json");
+    await request("PATCH", path, { status }, [], "application/merge-patch+json");
     const ref = { kind: "Deployment", name: "web" };
     expect(await store.live?.(ref)).toMatchObject({
       ready: false,

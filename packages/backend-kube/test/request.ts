@@ -3,14 +3,14 @@
 import { type Agent, request } from "node:https";
 
 /** A server and the credentials for it. */
-export interface Asked {
+export interface RequestTarget {
   readonly endpoint: string;
   readonly token: string;
   readonly ca: string;
 }
 
 /** Sends one request and returns the response's JSON. */
-export type Ask = <T = unknown>(
+export type SendRequest = <T = unknown>(
   method: string,
   path: string,
   body?: unknown,
@@ -20,7 +20,10 @@ export type Ask = <T = unknown>(
 ) => Promise<T>;
 
 /** @param agent Default: a connection for each request, so that none stays open. */
-export function asker({ endpoint, token, ca }: Asked, agent: Agent | false = false): Ask {
+export function requester(
+  { endpoint, token, ca }: RequestTarget,
+  agent: Agent | false = false,
+): SendRequest {
   return (method, path, body, allowed = [], type) =>
     new Promise((resolve, reject) => {
       const usual = method === "PATCH" ? "application/apply-patch+yaml" : "application/json";

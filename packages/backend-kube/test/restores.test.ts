@@ -8,7 +8,7 @@ import type { KubeObject } from "../src/objects/kube-object.ts";
 import { definitionOf, groupOfTests } from "./kinds.ts";
 import { jobSpec, type Manifest, manifest, otherUser, ownedBy, workload } from "./objects.ts";
 import {
-  askOf,
+  requesterOf,
   controlPlane,
   failureOf,
   guestKubeconfig,
@@ -37,7 +37,7 @@ async function restore(
 describe.skipIf(plane === undefined)("a restore", () => {
   if (plane === undefined) return;
   const other = otherUser(plane);
-  const ask = askOf(plane);
+  const request = requesterOf(plane);
   const openStore = (store: string) => open(plane, { store, kinds: "all" });
 
   /** Resolves once the garbage collector has deleted an object that was orphaned after everything written so far. */
@@ -91,7 +91,8 @@ describe.skipIf(plane === undefined)("a restore", () => {
       }),
     );
     const count = async (plural: string) =>
-      (await ask<{ items: unknown[] }>("GET", `/api/v1/namespaces/emptied/${plural}`)).items.length;
+      (await request<{ items: unknown[] }>("GET", `/api/v1/namespaces/emptied/${plural}`)).items
+        .length;
     await expect.poll(() => count("pods")).toBe(1);
     await expect.poll(() => count("endpoints")).toBe(1);
     // The ReplicaSet, Endpoints and EndpointSlice have copies of the store's marks.
@@ -153,7 +154,7 @@ describe.skipIf(plane === undefined)("a restore", () => {
     ) as [Manifest, Manifest];
     await restore(store, settings, tier, used, unused, manifest("ServiceAccount", "needed/robot"));
     const pods = async () =>
-      (await ask<{ items: KubeObject[] }>("GET", "/api/v1/namespaces/needed/pods")).items;
+      (await request<{ items: KubeObject[] }>("GET", "/api/v1/namespaces/needed/pods")).items;
     await expect.poll(pods).toHaveLength(2);
     const podName = (await pods()).find(({ metadata }) => metadata.name.startsWith("used"))
       ?.metadata.name;
@@ -394,7 +395,7 @@ describe.skipIf(plane === undefined)("a restore", () => {
         subjects: [{ kind: "User", name: "guest" }],
       }),
     );
-    const asGuest = askOf({ ...plane, token: plane.guestToken });
+    const asGuest = requesterOf({ ...plane, token: plane.guestToken });
     await expect.poll(() => asGuest("GET", "/api/v1/namespaces/team/secrets")).toBeDefined();
     await using store = await createKubeBackend({
       kubeconfig: await guestKubeconfig(plane, "team"),
@@ -421,7 +422,7 @@ describe.skipIf(plane === undefined)("a restore", () => {
         subjects: [{ kind: "User", name: "guest" }],
       }),
     );
-    const asGuest = askOf({ ...plane, token: plane.guestToken });
+    const asGuest = requesterOf({ ...plane, token: plane.guestToken });
     await expect.poll(() => asGuest("GET", "/api/v1/namespaces/viewed/configmaps")).toBeDefined();
     await using store = await createKubeBackend({
       kubeconfig: await guestKubeconfig(plane, "viewed"),

@@ -4,7 +4,7 @@ import { freePorts } from "@engenho/testbed";
 import { describe, expect, test } from "vitest";
 import { createKubeBackend } from "../src/index.ts";
 import { defineKinds, definitionsPath, groupOfTests } from "./kinds.ts";
-import { askOf, configMap, controlPlane, failureOf, open, refOf, textOf } from "./support.ts";
+import { requesterOf, configMap, controlPlane, failureOf, open, refOf, textOf } from "./support.ts";
 
 const plane = await controlPlane();
 
@@ -41,21 +41,23 @@ test("the error for an unreachable server names it", async () => {
 
 describe.skipIf(plane === undefined)("in a cluster", () => {
   if (plane === undefined) return;
-  const ask = askOf(plane);
+  const request = requesterOf(plane);
   const guest = { bearerToken: plane.guestToken, kinds: ["ConfigMap"] };
 
   /** The server's authorizer sees a new role only after a short delay. */
   const untilGuestMayList = (path: string) =>
-    expect.poll(() => askOf({ ...plane, token: plane.guestToken })("GET", path)).toBeDefined();
+    expect
+      .poll(() => requesterOf({ ...plane, token: plane.guestToken })("GET", path))
+      .toBeDefined();
 
   /** Grants the guest these verbs on ConfigMaps in one namespace. */
   async function allow(namespace: string, verbs: readonly string[]): Promise<void> {
-    await ask("POST", "/api/v1/namespaces", { metadata: { name: namespace } }, [409]);
+    await request("POST", "/api/v1/namespaces", { metadata: { name: namespace } }, [409]);
     const path = `/apis/rbac.authorization.k8s.io/v1/namespaces/${namespace}`;
     const rules = [{ apiGroups: [""], resources: ["configmaps"], verbs }];
     const metadata = { name: "guests" };
-    await ask("POST", `${path}/roles`, { metadata, rules });
-    await ask("POST", `${path}/rolebindings`, {
+    await request("POST", `${path}/roles`, { metadata, rules });
+    await request("POST", `${path}/rolebindings`, {
       metadata,
       roleRef: { apiGroup: "rbac.authorization.k8s.io", kind: "Role", name: "guests" },
       subjects: [{ kind: "User", name: "guest" }],
@@ -111,8 +113,8 @@ describe.skipIf(plane === undefined)("in a cluster", () => {
     const path = "/apis/rbac.authorization.k8s.io/v1";
     const metadata = { name: "definitions" };
     const rules = [{ apiGroups: ["apiextensions.k8s.io"], resources: ["*"], verbs: ["*"] }];
-    await ask("POST", `${path}/clusterroles`, { metadata, rules });
-    await ask("POST", `${path}/clusterrolebindings`, {
+    await request("POST", `${path}/clusterroles`, { metadata, rules });
+    await request("POST", `${path}/clusterrolebindings`, {
       metadata,
       roleRef: { kind: "ClusterRole", ...metadata },
       subjects: [{ kind: "User", name: "guest" }],
@@ -120,7 +122,7 @@ describe.skipIf(plane === undefined)("in a cluster", () => {
     await untilGuestMayList(definitionsPath);
     const kind = `Memo.${groupOfTests}`;
     const store = await open(plane, { ...guest, kinds: ["CustomResourceDefinition", kind] });
-    await defineKinds(ask);
+    await defineKinds(request);
     await expect
       .poll(() => failureOf(store.get({ ...refOf("one"), kind }, "json")))
       .toMatchObject({ code: "permission_denied" });

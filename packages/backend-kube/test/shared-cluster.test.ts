@@ -8,7 +8,7 @@ import { definitionOf, groupOfTests } from "./kinds.ts";
 import { jobSpec, manifest, otherUser, workload } from "./objects.ts";
 import { startProxy } from "./proxy.ts";
 import {
-  askOf,
+  requesterOf,
   configMap,
   controlPlane,
   eventsOf,
@@ -25,7 +25,7 @@ const plane = await controlPlane();
 describe.skipIf(plane === undefined)("in a shared cluster", () => {
   if (plane === undefined) return;
   const other = otherUser(plane);
-  const ask = askOf(plane);
+  const request = requesterOf(plane);
 
   test("a kind that another user has defined is listed by apiResources and can be applied", async () => {
     const store = await open(plane, { store: "discovery", kinds: "all" });
@@ -175,7 +175,8 @@ describe.skipIf(plane === undefined)("in a shared cluster", () => {
     });
     await expect
       .poll(
-        async () => await ask<{ code?: number }>("GET", `/apis/${group}/v1/things`).catch(String),
+        async () =>
+          await request<{ code?: number }>("GET", `/apis/${group}/v1/things`).catch(String),
       )
       .toContain("503");
     const after = await open(plane, { store: "aggregated", kinds: "all" });
@@ -213,7 +214,7 @@ describe.skipIf(plane === undefined)("in a shared cluster", () => {
     });
     await expect
       .poll(() =>
-        ask("GET", `/apis/${groupOfTests}/v2/namespaces/default/brokens/one`).catch(String),
+        request("GET", `/apis/${groupOfTests}/v2/namespaces/default/brokens/one`).catch(String),
       )
       .toContain("conversion webhook");
     const kind = `Broken.${groupOfTests}`;

@@ -17,7 +17,7 @@ import {
 } from "@engenho/testbed";
 import { afterAll, onTestFinished } from "vitest";
 import { createKubeBackend, type KubeBackendOptions } from "../src/index.ts";
-import { type Ask, asker } from "./request.ts";
+import { type SendRequest, requester } from "./request.ts";
 
 /** Starts a cluster for the tests of one file. Undefined if the machine lacks the servers. */
 export async function controlPlane({ withControllers = false } = {}): Promise<
@@ -58,8 +58,8 @@ export async function open(
   return backend;
 }
 
-export function askOf(plane: ControlPlane): Ask {
-  return asker(plane);
+export function requesterOf(plane: ControlPlane): SendRequest {
+  return requester(plane);
 }
 
 export function configMap(name: string, value = "", more = ""): Uint8Array {

@@ -5,7 +5,7 @@ import { createServer, type Server } from "node:https";
 import type { AddressInfo } from "node:net";
 import { afterAll, describe, expect, test } from "vitest";
 import { certificate } from "./certificate.ts";
-import { askOf, configMap, controlPlane, failureOf, open, refOf, textOf } from "./support.ts";
+import { requesterOf, configMap, controlPlane, failureOf, open, refOf, textOf } from "./support.ts";
 
 const plane = await controlPlane();
 
@@ -54,7 +54,7 @@ describe.skipIf(plane === undefined)("a webhook", () => {
   test("has its changes shown by get, and its rejections reported", async () => {
     const { key, cert } = await certificate();
     const { port } = (await serve(key, cert)).address() as AddressInfo;
-    await askOf(plane)(
+    await requesterOf(plane)(
       "POST",
       "/apis/admissionregistration.k8s.io/v1/mutatingwebhookconfigurations",
       {

@@ -128,12 +128,12 @@ describe.each(["callAtMostOnce", "retryingCall"] as const)(
     /** The fraction of the timeout that the call may use. */
     const share = verb === "callAtMostOnce" ? 1 - outcomeCheckShare : 1;
 
-    function ask(endpoints: readonly string[], ms: number) {
+    function request(endpoints: readonly string[], ms: number) {
       const clock = new ManualClock();
       const client = new EtcdClient({ endpoints, timeoutMs: ms / share, clock });
       onTestFinished(() => client.close());
-      const told = client[verb](txnCall, { success: [] }).catch((caught: unknown) => caught);
-      return { clock, told: told.then((error) => (etcdError(error) as Error).message) };
+      const received = client[verb](txnCall, { success: [] }).catch((caught: unknown) => caught);
+      return { clock, received: received.then((error) => (etcdError(error) as Error).message) };
     }
 
     test("a member's own error in preference to another member being unreachable", async () => {
@@ -149,10 +149,10 @@ describe.each(["callAtMostOnce", "retryingCall"] as const)(
       );
       onTestFinished(() => member.forceShutdown());
       const endpoints = [nobody, port].map((each) => `http://127.0.0.1:${each}`);
-      const { clock, told } = ask([...endpoints, await startMute()], 1_000);
+      const { clock, received } = request([...endpoints, await startMute()], 1_000);
       await passFailures(clock, 2);
       await clock.move(1_000);
-      expect(await told).toMatch(/no leader/);
+      expect(await received).toMatch(/no leader/);
     });
 
     test("a silent member, not an earlier failure to resolve its name", async () => {
@@ -162,13 +162,13 @@ describe.each(["callAtMostOnce", "retryingCall"] as const)(
       onTestFinished(() => lookup.mockRestore());
       lookup.mockRejectedValueOnce(new Error("not now"));
       lookup.mockResolvedValue([{ address: "127.0.0.1", family: 4 }] as never);
-      const { clock, told } = ask([`http://etcd.example:${port}`], 60_000);
+      const { clock, received } = request([`http://etcd.example:${port}`], 60_000);
       const stop = clock.run();
       // The time of grpc-js's next resolution is not under our control.
       await expect.poll(() => lookup.mock.calls.length).toBeGreaterThan(1);
       stop();
       await clock.move(60_000);
-      expect(await told).toMatch(/the connection attempt timed out$/);
+      expect(await received).toMatch(/the connection attempt timed out$/);
     });
   },
 );

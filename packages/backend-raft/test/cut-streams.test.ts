@@ -64,17 +64,17 @@ test.each(Object.entries(ends))("a stream that %s is a lost connection", async (
   const { client, clock, asked } = await clientOf(end);
   const lost = { code: "unavailable", outcome: "unknown", retryable: true };
   const { pointer: key } = layoutOf("test");
-  const told = async (answer: Promise<unknown>): Promise<unknown> =>
+  const received = async (answer: Promise<unknown>): Promise<unknown> =>
     etcdError(await answer.catch((error: unknown) => error));
-  expect(await told(client.callAtMostOnce(rangeCall, { key }))).toMatchObject(lost);
+  expect(await received(client.callAtMostOnce(rangeCall, { key }))).toMatchObject(lost);
   // A call that may have taken effect is never sent again.
   expect(asked).toHaveLength(1);
-  const answer = told(client.retryingCall(rangeCall, { key }));
+  const answer = received(client.retryingCall(rangeCall, { key }));
   await passFailures(clock, 2);
   expect(await answer).toMatchObject(lost);
   expect(asked).toHaveLength(1 + 3);
   const range = { key, rangeEnd: key };
-  const watch = told(new WatchFeed(client).follow(range, 1n, new AbortController().signal));
+  const watch = received(new WatchFeed(client).follow(range, 1n, new AbortController().signal));
   if (how === "ends without a status") {
     // Only the member's half of the stream ended, which raises no event, so the liveness check detects it.
     await clock.due(silentMs);
@@ -87,6 +87,6 @@ test("the response of a server that is not etcd is quoted in the error", async (
   const { client } = await clientOf((stream) => stream.close(constants.NGHTTP2_PROTOCOL_ERROR));
   const answer = client.callAtMostOnce(rangeCall, { key: layoutOf("test").pointer });
   const error = etcdError(await answer.catch((thrown: unknown) => thrown));
-  const told = "the call ended without a response from etcd: Received RST_STREAM with code 1";
-  expect(error).toMatchObject({ reason: told });
+  const received = "the call ended without a response from etcd: Received RST_STREAM with code 1";
+  expect(error).toMatchObject({ reason: received });
 });

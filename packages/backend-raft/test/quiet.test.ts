@@ -72,10 +72,10 @@ test.skipIf(server === undefined)(
     };
     // The latest revision is first the pointer's, then a resource's.
     await store.restore(new Uint8Array([0x80]));
-    const told: string[] = [];
+    const received: string[] = [];
     const watch = await store.watch("ConfigMap", undefined, "json");
     const following = (async () => {
-      for await (const event of watch) told.push(event.type);
+      for await (const event of watch) received.push(event.type);
     })();
     await expect.poll(() => client.begins).toHaveLength(2);
     await expect.poll(() => driver.diagnostics()["watchedEndpoint"]).not.toBeNull();
@@ -97,7 +97,7 @@ test.skipIf(server === undefined)(
     expect(client.begins).toEqual(begins);
     await store.apply("json", configMap("one", "2"));
     expect(await contentOf(store)).toEqual({ one: "2" });
-    await expect.poll(() => told).toEqual(["bookmark", "added", "modified"]);
+    await expect.poll(() => received).toEqual(["bookmark", "added", "modified"]);
     expect(store.diagnostics()["feed"]).toMatchObject({ following: true });
     await watch.close();
     await following;

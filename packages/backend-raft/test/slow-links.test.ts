@@ -71,8 +71,8 @@ describe.skipIf(cluster === undefined)("a change of a megabyte", () => {
     const held: Buffer[] = [];
     far.unpipe().on("data", (chunk: Buffer) => held.push(chunk));
     far.resume();
-    const told = nextSize();
-    told.catch(() => {}); // Awaited below.
+    const received = nextSize();
+    received.catch(() => {}); // Awaited below.
     await putLarge("narrow");
     await expect.poll(() => Buffer.concat(held).length).toBeGreaterThan(size);
     const all = Buffer.concat(held);
@@ -83,19 +83,19 @@ describe.skipIf(cluster === undefined)("a change of a megabyte", () => {
       await clock.move(silentMs);
     }
     near.write(Buffer.concat(held).subarray(size - part));
-    expect(await told).toBe(size);
+    expect(await received).toBe(size);
   });
 
   test("fetched by unary calls does not keep a silent watch alive", async () => {
     await putLarge("read");
     // etcd sends nothing to a watch that starts at a future revision.
     const { clock, get, isWatching, nextSize } = await watchOverLink("silent");
-    const told = nextSize();
+    const received = nextSize();
     for (let look = 0; look < 4; look++) {
       await get("read");
       await clock.move(silentMs);
     }
     await expect.poll(isWatching).toBe(false);
-    expect(await told).toBeUndefined();
+    expect(await received).toBeUndefined();
   });
 });

@@ -162,20 +162,20 @@ describe.skipIf(server === undefined)("a store", () => {
 
   test("without a quorum ends its watches, and new ones resume from their last cursors", async () => {
     const { cluster, clock, store } = await openOnThree();
-    const told: string[] = [];
+    const received: string[] = [];
     let last: Cursor | undefined;
     const read = async (): Promise<void> => {
       const since = last === undefined ? {} : { since: last };
       for await (const event of await store.watch("ConfigMap", undefined, "json", since)) {
         last = event.type === "reset" ? undefined : event.cursor;
-        told.push(event.type);
+        received.push(event.type);
       }
     };
     let hasEnded = false;
     const end = failureOf(read()).finally(() => (hasEnded = true));
-    await expect.poll(() => told).toEqual(["added", "bookmark"]);
+    await expect.poll(() => received).toEqual(["added", "bookmark"]);
     await store.apply("json", configMap("two", "1"));
-    await expect.poll(() => told).toEqual(["added", "bookmark", "added"]);
+    await expect.poll(() => received).toEqual(["added", "bookmark", "added"]);
     const [, second, third] = cluster.members;
     await Promise.all([second?.kill(), third?.kill()]);
     await expect.poll(() => store.diagnostics()["feed"]).toMatchObject({ following: false });
@@ -196,8 +196,8 @@ describe.skipIf(server === undefined)("a store", () => {
     void reading().catch(() => {}); // it ends when the store closes
     const again = (): Promise<unknown> => store.apply("json", configMap("three", "1"));
     await expect.poll(() => again().catch(() => undefined)).toBeDefined();
-    await expect.poll(() => told.slice(3)).toContain("added");
-    expect(told.slice(3).filter((type) => type !== "bookmark")).toEqual(["added"]);
+    await expect.poll(() => received.slice(3)).toContain("added");
+    expect(received.slice(3).filter((type) => type !== "bookmark")).toEqual(["added"]);
   });
 
   test("loses no acknowledged write when the leader is killed or stalls", async () => {

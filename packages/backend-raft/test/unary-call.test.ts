@@ -17,7 +17,7 @@ import { startCall } from "../src/etcd/unary-call.ts";
 const broken = Buffer.from([0x0a, 0xff]);
 
 /** Calls a server that returns these bytes, or never responds if there are none. */
-async function ask(answer?: Buffer) {
+async function request(answer?: Buffer) {
   const definition = {
     Range: {
       path: rangeCall.path,
@@ -54,12 +54,12 @@ async function ask(answer?: Buffer) {
 }
 
 test("an undecodable response fails the call", async () => {
-  const { call } = await ask(broken);
+  const { call } = await request(broken);
   await expect(call.answer).rejects.toMatchObject({ code: status.INTERNAL });
 });
 
 test("a cancelled call rejects and says that the client cancelled it", async () => {
-  const { call, asked } = await ask();
+  const { call, asked } = await request();
   await asked;
   call.cancel();
   const details = "Cancelled on client";

@@ -132,7 +132,7 @@ describe.skipIf(problem !== undefined)("a unit", () => {
     await machine.run("systemctl", "show", "none.service");
     const { call } = Bus.prototype;
     onTestFinished(() => void vi.restoreAllMocks());
-    vi.spyOn(Bus.prototype, "call").mockImplementation(function ask(this: Bus, asked) {
+    vi.spyOn(Bus.prototype, "call").mockImplementation(function request(this: Bus, asked) {
       stopClock();
       return call.call(this, asked);
     });

@@ -20,7 +20,7 @@ const plain = `faces:\n${face("./data")}`;
 const routed = (...routes: string[]) =>
   `faces:\n${face("")}      otherwise: ./data\n      routes:\n${routes.map((one) => `        - ${one}\n`).join("")}`;
 const names = async (kinds: string, store: string) =>
-  (await engenho("get", kinds, "-o", "name", "-s", store)).printed;
+  (await engenho("get", kinds, "-o", "name", "-s", store)).stdout;
 
 test("the example starts each face on its store", async () => {
   const place = await temporaryDirectory();
@@ -31,12 +31,12 @@ test("the example starts each face on its store", async () => {
   expect(await names("cm,secrets", await server.shows(/is at (\S+),/))).toBe(
     "configmap/settings\nsecret/database",
   );
-  expect((await server.stop()).told).toContain("batch (nomad) has 1 resource");
+  expect((await server.stop()).stderr).toContain("batch (nomad) has 1 resource");
   expect(await names("cm,secrets", join(place, "data/secrets"))).toBe("secret/database");
   expect(await names("jobs.nomad", `${file}#batch`)).toBe("job.nomad/report");
-  expect((await engenho("get", "cm", "-s", file)).told).toContain("has several faces");
-  expect((await engenho("get", "cm", "-s", `${file}#x`)).told).toContain("it has shop, batch");
-  expect((await engenho("doctor", file)).printed).toContain("#batch: 1 resource");
+  expect((await engenho("get", "cm", "-s", file)).stderr).toContain("has several faces");
+  expect((await engenho("get", "cm", "-s", `${file}#x`)).stderr).toContain("it has shop, batch");
+  expect((await engenho("doctor", file)).stdout).toContain("#batch: 1 resource");
 });
 
 const nomadServer = await serverForTests(nomadKind);
@@ -47,13 +47,13 @@ test.skipIf(!nomadServer)("jobs go to Nomad, and the rest to a directory", async
   const file = await fileWith("cluster.yaml", routed(`{ kinds: [Job], store: "${address}" }`));
   const watch = start(["watch", "jobs", "-s", address]);
   await filled(file, configMap("settings"));
-  expect((await engenho("apply", "-f", join(example, "jobs"), "-s", file)).printed).toBe(
+  expect((await engenho("apply", "-f", join(example, "jobs"), "-s", file)).stdout).toBe(
     "job.nomad/report created",
   );
   await watch.shows(/ADDED +report/);
   expect(await names("jobs,cm", file)).toBe("job.nomad/report\nconfigmap/settings");
   expect(await names("jobs.nomad,cm", join(dirname(file), "data"))).toBe("configmap/settings");
-  expect((await engenho("get", "job/report", "-o", "hcl", "-s", file)).printed).toMatch(
+  expect((await engenho("get", "job/report", "-o", "hcl", "-s", file)).stdout).toMatch(
     /^job "report"/,
   );
   expect((await engenho("delete", "-f", join(example, "jobs"), "-s", file)).status).toBe(0);
@@ -65,15 +65,15 @@ test.skipIf(!nomadServer)("jobs go to Nomad, and the rest to a directory", async
     Job: { ID: "json", Namespace: null, TaskGroups: [{ Name: "only", Tasks: [task] }] },
   };
   const jobFile = await fileWith("job.json", JSON.stringify(job));
-  expect((await engenho("apply", "-f", jobFile, "-s", address)).printed).toBe(
+  expect((await engenho("apply", "-f", jobFile, "-s", address)).stdout).toBe(
     "job.nomad/json created",
   );
   const shown = await engenho("get", "job/json", "-o", "json", "-s", address);
-  expect(JSON.parse(shown.printed)).toEqual(job);
+  expect(JSON.parse(shown.stdout)).toEqual(job);
   expect((await engenho("delete", "-f", jobFile, "-s", address)).status).toBe(0);
 
   await writeFile(file, `faces:\n${face(address)}`);
-  expect((await engenho("serve", file)).told).toContain(
+  expect((await engenho("serve", file)).stderr).toContain(
     "cluster.yaml:5: the kubernetes face shop needs",
   );
 });
@@ -91,7 +91,7 @@ test("new routes move resources only when the file says so", async () => {
   const file = await filled(await fileWith("cluster.yaml", plain), configMap("settings"));
   const text = routed("{ kinds: ConfigMap, store: ./other }", "{ kinds: Pod, store: ./other/ }");
   await writeFile(file, text);
-  expect((await engenho("serve", file)).told).toMatch(/cluster.yaml:5: .*settings/);
+  expect((await engenho("serve", file)).stderr).toMatch(/cluster.yaml:5: .*settings/);
   await writeFile(file, `${text}      misplaced: move\n`);
   expect((await engenho("serve", file)).status).toBe(0);
   expect(await names("cm", join(dirname(file), "other"))).toBe("configmap/settings");
@@ -101,13 +101,13 @@ test("without a Kubernetes face, serve exits, and fails if a manifest was refuse
   const manifests = await fileWith("wrong.yaml", configMap("Wrong"));
   const faces = [{ name: "plain", protocol: "pure-raft", store: "memory:", manifests }];
   const file = await fileWith("cluster.yaml", JSON.stringify({ faces }));
-  expect((await start(["serve", file]).ended).told).toContain("1 manifest could not be applied");
+  expect((await start(["serve", file]).ended).stderr).toContain("1 manifest could not be applied");
 });
 
 test("a face that cannot start is named, and the others are closed again", async () => {
   const port = await start(["serve", "memory:", "--port", "0"]).shows(/:(\d+),/);
   const file = await fileWith("cluster.yaml", plain + face("./two", "two").replace("0", port));
-  expect((await engenho("serve", file)).told).toContain(`cluster.yaml:8: port ${port}`);
+  expect((await engenho("serve", file)).stderr).toContain(`cluster.yaml:8: port ${port}`);
   expect((await engenho("doctor", file)).status).toBe(0);
 });
 
@@ -136,8 +136,8 @@ test.each([
   ["9: unknown scheme ftp:", plain + face("ftp:x", "two")],
 ])("reports line %s, and creates nothing", async (message, text) => {
   const file = await fileWith("cluster.yaml", text);
-  const told = expect.stringMatching(`cluster.yaml:${message}`);
-  expect(await engenho("serve", file)).toMatchObject({ status: 1, told });
+  const stderr = expect.stringMatching(`cluster.yaml:${message}`);
+  expect(await engenho("serve", file)).toMatchObject({ status: 1, stderr });
   expect(await readdir(dirname(file))).toEqual(["cluster.yaml"]);
 });
 

@@ -33,45 +33,45 @@ const apply = () => engenho("apply", "-f", join(place, "shop.yaml"), "--store", 
 test("apply reports created, unchanged and configured", async () => {
   expect(await apply()).toMatchObject({
     status: 0,
-    printed: "configmap/settings created\nservice/web created",
+    stdout: "configmap/settings created\nservice/web created",
   });
-  expect((await apply()).printed).toBe("configmap/settings unchanged\nservice/web unchanged");
+  expect((await apply()).stdout).toBe("configmap/settings unchanged\nservice/web unchanged");
   await writeFile(join(place, "shop.yaml"), shop.replace("blue", "red"));
-  expect((await apply()).printed).toBe("configmap/settings configured\nservice/web unchanged");
+  expect((await apply()).stdout).toBe("configmap/settings configured\nservice/web unchanged");
 });
 
 test("apply continues after a rejected manifest, and then fails", async () => {
   const wrong = "apiVersion: v1\nkind: ConfigMap\nmetadata: { name: Wrong }\n---\n";
   await writeFile(join(place, "shop.yaml"), wrong + shop);
-  const { status, printed, told } = await apply();
+  const { status, stdout, stderr } = await apply();
   expect(status).toBe(1);
-  expect(printed).toContain("configmap/settings created");
-  expect(told).toContain("shop.yaml:1: ConfigMap");
+  expect(stdout).toContain("configmap/settings created");
+  expect(stderr).toContain("shop.yaml:1: ConfigMap");
 });
 
 describe("get", () => {
   beforeEach(apply);
 
   test("shows tables as kubectl does", async () => {
-    const { printed } = await engenho("get", "cm", "-s", store);
-    expect(printed).toMatch(/^NAME {7}DATA {3}AGE\nsettings {3}1 {6}\d+s$/);
+    const { stdout } = await engenho("get", "cm", "-s", store);
+    expect(stdout).toMatch(/^NAME {7}DATA {3}AGE\nsettings {3}1 {6}\d+s$/);
     const all = await engenho("get", "svc,configmaps", "--all-namespaces", "-s", store);
-    expect(all.printed).toMatch(/^shop +service\/web +ClusterIP/m);
-    expect(all.printed).toMatch(/^default +configmap\/settings/m);
+    expect(all.stdout).toMatch(/^shop +service\/web +ClusterIP/m);
+    expect(all.stdout).toMatch(/^default +configmap\/settings/m);
   });
 
   test("shows names, selected by their labels", async () => {
-    const { printed } = await engenho("get", "cm", "-l", "app=web", "-o", "name", "-s", store);
-    expect(printed).toBe("configmap/settings");
+    const { stdout } = await engenho("get", "cm", "-l", "app=web", "-o", "name", "-s", store);
+    expect(stdout).toBe("configmap/settings");
     const none = await engenho("get", "cm", "-l", "app=api", "-s", store);
-    expect(none).toMatchObject({ status: 0, told: "No resources found in default namespace." });
+    expect(none).toMatchObject({ status: 0, stderr: "No resources found in default namespace." });
   });
 
   test("shows a manifest that can be applied again", async () => {
-    const { printed } = await engenho("get", "cm/settings", "-o", "yaml", "-s", store);
-    expect(printed).toMatch(/^apiVersion: v1\ndata:\n {2}colour: blue\nkind: ConfigMap\n/);
+    const { stdout } = await engenho("get", "cm/settings", "-o", "yaml", "-s", store);
+    expect(stdout).toMatch(/^apiVersion: v1\ndata:\n {2}colour: blue\nkind: ConfigMap\n/);
     const list = await engenho("get", "cm", "-o", "json", "-s", store);
-    expect(JSON.parse(list.printed)).toMatchObject({
+    expect(JSON.parse(list.stdout)).toMatchObject({
       kind: "List",
       items: [{ kind: "ConfigMap" }],
     });
@@ -82,8 +82,8 @@ test("delete accepts names and files, and reports missing objects", async () => 
   await apply();
   expect(await engenho("delete", "cm", "settings", "-s", store)).toMatchObject({ status: 0 });
   const again = await engenho("delete", "-f", join(place, "shop.yaml"), "-s", store);
-  expect(again).toMatchObject({ status: 1, printed: "service/web deleted" });
-  expect(again.told).toContain('"settings" not found');
+  expect(again).toMatchObject({ status: 1, stdout: "service/web deleted" });
+  expect(again.stderr).toContain('"settings" not found');
   await using opened = await openStore(store);
   expect(opened.resourceCount()).toBe(0);
 });
@@ -95,8 +95,10 @@ test("delete does not confuse kinds of the same name in different groups", async
     "apiVersion: serving.knative.dev/v1\nkind: Service\nmetadata: { name: web, namespace: shop }\n";
   await writeFile(file, object);
   const result = await engenho("delete", "-f", file, "-s", store);
-  expect(result).toMatchObject({ status: 1, printed: "" });
-  expect(result.told).toContain("other.yaml:1: there is no kind Service of serving.knative.dev/v1");
+  expect(result).toMatchObject({ status: 1, stdout: "" });
+  expect(result.stderr).toContain(
+    "other.yaml:1: there is no kind Service of serving.knative.dev/v1",
+  );
   expect((await engenho("get", "svc/web", "-n", "shop", "-s", store)).status).toBe(0);
 });
 
@@ -115,7 +117,7 @@ spec:
 ${cache("one")}`;
   await filled(store, declared + cache("two"));
   const result = await engenho("delete", "-f", await fileWith("all.yaml", declared), "-s", store);
-  expect(result).toMatchObject({ status: 0, told: "" });
+  expect(result).toMatchObject({ status: 0, stderr: "" });
   await using opened = await openStore(store);
   expect(opened.resourceCount()).toBe(0);
 });
@@ -126,11 +128,11 @@ test("systemd units and Kubernetes Services coexist in one store", async () => {
     `${shop}---\napiVersion: systemd.engenho.dev/v1\nkind: Service\nmetadata: { name: web }`,
   );
   const names = () => engenho("get", "services,services.systemd", "-A", "-o", "name", "-s", store);
-  expect((await names()).printed).toMatch(/^service\/web\nservice.systemd.engenho.dev\/web$/m);
-  const { printed } = await engenho("get", "services.systemd", "-o", "json", "-s", store);
-  expect(JSON.parse(printed).items).toMatchObject([{ apiVersion: "systemd.engenho.dev/v1" }]);
+  expect((await names()).stdout).toMatch(/^service\/web\nservice.systemd.engenho.dev\/web$/m);
+  const { stdout } = await engenho("get", "services.systemd", "-o", "json", "-s", store);
+  expect(JSON.parse(stdout).items).toMatchObject([{ apiVersion: "systemd.engenho.dev/v1" }]);
   expect((await engenho("delete", "service.systemd/web", "-s", store)).status).toBe(0);
-  expect((await names()).printed).toMatch(/service\/web$/);
+  expect((await names()).stdout).toMatch(/service\/web$/);
 });
 
 test("a mistyped address empties no store and creates no directory", async () => {
@@ -138,8 +140,10 @@ test("a mistyped address empties no store and creates no directory", async () =>
   const wrong = join(place, "dta");
   const result = await engenho("copy", wrong, store, "--replace");
   expect(result.status).toBe(1);
-  expect(result.told).toContain(`there is no store in ${wrong}`);
-  expect((await engenho("copy", "memory:", store, "--replace")).told).toContain("has no resources");
+  expect(result.stderr).toContain(`there is no store in ${wrong}`);
+  expect((await engenho("copy", "memory:", store, "--replace")).stderr).toContain(
+    "has no resources",
+  );
   expect((await engenho("get", "cm", "-s", wrong)).status).toBe(1);
   expect((await engenho("restore", wrong, join(place, "shop.yaml"))).status).toBe(1);
   expect(await engenho("snapshot", wrong, join(place, "backup"))).toMatchObject({ status: 1 });
@@ -179,5 +183,5 @@ test.each([
 ])("%j exits with %i", async (args, status, message) => {
   const result = await engenho(...args);
   expect(result.status).toBe(status);
-  expect(result.told).toContain(message);
+  expect(result.stderr).toContain(message);
 });

@@ -28,14 +28,14 @@ test.each([
   ],
 ])("apply reads %s", async (_, name, text) => {
   const result = await apply("-f", await fileWith(name, text));
-  expect(result).toMatchObject({ status: 0, printed: created("a", "b") });
+  expect(result).toMatchObject({ status: 0, stdout: created("a", "b") });
 });
 
 test("a truncated JSON file applies nothing", async () => {
   const file = await fileWith("x.json", `${json("a")}\n${json("b").slice(0, -8)}`);
   const result = await apply("-f", file);
-  expect(result).toMatchObject({ status: 1, printed: "" });
-  expect(result.told).toContain("x.json: document 2");
+  expect(result).toMatchObject({ status: 1, stdout: "" });
+  expect(result.stderr).toContain("x.json: document 2");
 });
 
 test.each([
@@ -46,7 +46,7 @@ test.each([
   ],
   [`// settings\n${json("a")}`, "x.yaml:1: comments cannot start with //"],
 ])("pasted text is rejected with its cause: %j", async (text, message) => {
-  expect((await apply("-f", await fileWith("x.yaml", text))).told).toContain(message);
+  expect((await apply("-f", await fileWith("x.yaml", text))).stderr).toContain(message);
 });
 
 test("-f accepts directories, -R, comma-separated lists and patterns", async () => {
@@ -61,17 +61,17 @@ test("-f accepts directories, -R, comma-separated lists and patterns", async () 
   });
   await symlink(root, join(root, "loop.yaml"));
   const flat = await apply("-f", root);
-  expect(flat).toMatchObject({ status: 0, printed: created("a", "b") });
-  expect(flat.told).toContain("add -R");
+  expect(flat).toMatchObject({ status: 0, stdout: created("a", "b") });
+  expect(flat.stderr).toContain("add -R");
   expect(await apply("-R", "-f", root)).toMatchObject({
-    printed: created("a", "b", "d", "e"),
-    told: "",
+    stdout: created("a", "b", "d", "e"),
+    stderr: "",
   });
   const list = `${join(root, "x.yaml/d.json")},${join(root, "a.yaml")}`;
-  expect((await apply("-f", list)).printed).toBe(created("d", "a"));
-  expect((await apply("-f", join(root, "b,c.yml"))).printed).toBe(created("b"));
-  expect((await apply("-f", join(root, "[ab]*.y*ml"))).printed).toBe(created("a", "b"));
-  expect((await apply("-f", join(root, "*.none"))).told).toContain("no file matches");
+  expect((await apply("-f", list)).stdout).toBe(created("d", "a"));
+  expect((await apply("-f", join(root, "b,c.yml"))).stdout).toBe(created("b"));
+  expect((await apply("-f", join(root, "[ab]*.y*ml"))).stdout).toBe(created("a", "b"));
+  expect((await apply("-f", join(root, "*.none"))).stderr).toContain("no file matches");
 });
 
 const clusterScoped = `
@@ -97,11 +97,11 @@ test("the namespace of a cluster-scoped object is ignored, even if -n names anot
   const store = join(await directoryWith({}), "data");
   const file = await fileWith("chart.yaml", clusterScoped);
   const args = ["-f", file, "-n", "other", "-s", store];
-  expect(await engenho("apply", ...args)).toMatchObject({ status: 0, told: "" });
-  const { printed } = await engenho("get", "zones", "-o", "yaml", "-s", store);
-  expect(printed).toContain("name: north");
-  expect(printed).not.toContain("namespace:");
-  expect(await engenho("delete", ...args)).toMatchObject({ status: 0, told: "" });
+  expect(await engenho("apply", ...args)).toMatchObject({ status: 0, stderr: "" });
+  const { stdout } = await engenho("get", "zones", "-o", "yaml", "-s", store);
+  expect(stdout).toContain("name: north");
+  expect(stdout).not.toContain("namespace:");
+  expect(await engenho("delete", ...args)).toMatchObject({ status: 0, stderr: "" });
 });
 
 test("a namespaced object of another namespace than -n applies nothing", async () => {
@@ -113,7 +113,7 @@ test("a namespaced object of another namespace than -n applies nothing", async (
     "b.yaml",
     clusterScoped.replace("scope: Cluster", "scope: Namespaced"),
   );
-  expect(await apply("-f", custom, "-n", "other")).toMatchObject({ status: 1, printed: "" });
+  expect(await apply("-f", custom, "-n", "other")).toMatchObject({ status: 1, stdout: "" });
 });
 
 test.each([
@@ -125,7 +125,7 @@ test.each([
   ["serving.knative.dev/v1", "Service", "apply its CustomResourceDefinition first"],
 ])("%s %s is rejected with the fix", async (apiVersion, kind, fix) => {
   const text = JSON.stringify({ apiVersion, kind, metadata: { name: "one" } });
-  expect((await apply("-f", await fileWith("x.json", text))).told).toContain(fix);
+  expect((await apply("-f", await fileWith("x.json", text))).stderr).toContain(fix);
 });
 
 test("a job in Nomad's JSON is recognised", () => {
@@ -142,9 +142,9 @@ test.each(["json", "yaml"])("get -o %s escapes terminal controls losslessly", as
   };
   const manifest = { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "odd" }, data };
   const store = await storeWith(JSON.stringify(manifest));
-  const { printed } = await engenho("get", "cm/odd", "-o", format, "-s", store);
-  expect(printed).not.toMatch(/[\u009b\u202e\u2066]/);
-  const parsed = writeJson(readYaml(Buffer.from(`${printed}\n`)));
+  const { stdout } = await engenho("get", "cm/odd", "-o", format, "-s", store);
+  expect(stdout).not.toMatch(/[\u009b\u202e\u2066]/);
+  const parsed = writeJson(readYaml(Buffer.from(`${stdout}\n`)));
   expect(JSON.parse(Buffer.from(parsed).toString()).data).toEqual(data);
 });
 
@@ -155,7 +155,7 @@ test.each([
   const root = await directoryWith({ [path]: configMap("a") });
   const before = await readdir(root);
   const result = await engenho("serve", root, "--port", "0");
-  expect(result).toMatchObject({ status: 1, told: expect.stringMatching(command) });
+  expect(result).toMatchObject({ status: 1, stderr: expect.stringMatching(command) });
   expect(await readdir(root)).toEqual(before);
 });
 
@@ -165,6 +165,6 @@ test("serve accepts other files in the directory, and warns of manifests in an e
   const store = await filled(await directoryWith({ "a.yaml": configMap("a") }), configMap("b"));
   expect(await engenho("serve", store, "--port", "0")).toMatchObject({
     status: 0,
-    told: expect.stringContaining("a.yaml is not part of the store"),
+    stderr: expect.stringContaining("a.yaml is not part of the store"),
   });
 });

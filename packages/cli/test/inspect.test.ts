@@ -17,7 +17,7 @@ test("watch follows a served directory, and fails when the server goes away", as
   const store = await storeWith(configMap("one"));
   const server = start(["serve", store, "--port", "0"]);
   const url = await server.shows(/is at (\S+),/);
-  expect((await engenho("get", "cm", "-s", store)).told).toContain("use the server's URL");
+  expect((await engenho("get", "cm", "-s", store)).stderr).toContain("use the server's URL");
   const table = start(["watch", "cm", "-s", url]);
   const named = start(["watch", "cm/one", "-o", "json", "-s", url]);
   await Promise.all([table.shows(/ADDED/), named.shows(/ADDED/)]);
@@ -29,9 +29,9 @@ test("watch follows a served directory, and fails when the server goes away", as
   expect((await table.stop()).status).toBe(0);
   await named.shows(/DELETED/);
   await server.stop();
-  const { status, printed } = await named.ended;
+  const { status, stdout } = await named.ended;
   expect(status).toBe(1);
-  expect(printed.split("\n").map((line) => JSON.parse(line).object.data.colour)).toEqual([
+  expect(stdout.split("\n").map((line) => JSON.parse(line).object.data.colour)).toEqual([
     "blue",
     "a\u2028b",
     "a\u2028b",
@@ -43,12 +43,12 @@ test("diff names resources and fields, but no values", async () => {
   const to = await storeWith(configMap("b", "red") + configMap("c") + configMap("same"));
   expect(await engenho("diff", from, to)).toMatchObject({
     status: 3,
-    printed: "- ConfigMap default/a\n~ ConfigMap default/b: data.colour\n+ ConfigMap default/c",
+    stdout: "- ConfigMap default/a\n~ ConfigMap default/b: data.colour\n+ ConfigMap default/c",
   });
-  expect((await engenho("diff", from, to, "--exact")).printed).toMatch(/same: .*metadata.uid/);
+  expect((await engenho("diff", from, to, "--exact")).stdout).toMatch(/same: .*metadata.uid/);
   const backup = join(await temporaryDirectory(), "backup");
   await engenho("snapshot", from, backup);
-  expect(await engenho("diff", backup, from, "--exact")).toMatchObject({ status: 0, printed: "" });
+  expect(await engenho("diff", backup, from, "--exact")).toMatchObject({ status: 0, stdout: "" });
   expect((await engenho("diff", from, `${to}-missing`)).status).toBe(1);
 });
 
@@ -56,10 +56,10 @@ test("doctor finds a missing store and a damaged file", async () => {
   const store = await storeWith(configMap("one"));
   expect((await engenho("doctor", store)).status).toBe(0);
   await writeFile(join(store, "ConfigMap/default/one.envelope"), "torn");
-  const { status, printed } = await engenho("doctor", `${store}-missing`, store);
+  const { status, stdout } = await engenho("doctor", `${store}-missing`, store);
   expect(status).toBe(3);
-  expect(printed).toMatch(/^problem +there is no store in/m);
-  expect(printed).toMatch(/^problem .*one.envelope is damaged/m);
+  expect(stdout).toMatch(/^problem +there is no store in/m);
+  expect(stdout).toMatch(/^problem .*one.envelope is damaged/m);
 });
 
 test("commands use a backend's default namespace, and doctor shows its warnings, also when served", async () => {
@@ -78,13 +78,15 @@ test("commands use a backend's default namespace, and doctor shows its warnings,
   const file = await fileWith("one.yaml", configMap("one"));
   const server = start(["serve", "mine:", "--port", "0", "-f", file, backend]);
   const url = await filled(await server.shows(/is at (\S+),/), configMap("two"));
-  expect((await engenho("get", "cm", "-A", "-s", url)).printed).toMatch(
+  expect((await engenho("get", "cm", "-A", "-s", url)).stdout).toMatch(
     /^team +one .*\nteam +two /m,
   );
   expect((await engenho("delete", "cm/one", "-s", url)).status).toBe(0);
-  expect((await engenho("get", "cm", "-s", "mine:", backend)).told).toContain("in team namespace");
+  expect((await engenho("get", "cm", "-s", "mine:", backend)).stderr).toContain(
+    "in team namespace",
+  );
   for (const address of ["mine:", url]) {
-    const { printed } = await engenho("doctor", address, backend);
-    expect(printed).toMatch(/^note .*: no locks\nproblem .*: no Widgets$/m);
+    const { stdout } = await engenho("doctor", address, backend);
+    expect(stdout).toMatch(/^note .*: no locks\nproblem .*: no Widgets$/m);
   }
 });

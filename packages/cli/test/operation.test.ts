@@ -20,22 +20,22 @@ test("a store that has failed for good ends the command with 1 and the reason", 
   const url = await server.shows(announcement);
   await rename(join(place, "data"), join(place, "moved"));
   await create(`${url}${configMaps}`, { metadata: { name: "a" } }).catch(() => {});
-  const { status, told } = await server.ended;
+  const { status, stderr } = await server.ended;
   expect(status).toBe(1);
-  expect(told.split("\n").at(-1)).toMatch(/^engenho serve: .*must be reopened/);
+  expect(stderr.split("\n").at(-1)).toMatch(/^engenho serve: .*must be reopened/);
 });
 
 test("--log-requests writes one line for each request", async () => {
   const server = start(["serve", "memory:", "--port", "0", "--log-requests"]);
   await fetch(`${await server.shows(announcement)}${configMaps}/a`);
-  expect((await server.stop()).told).toMatch(/^GET \S+\/configmaps\/a 404 [\d.]+ ms$/m);
+  expect((await server.stop()).stderr).toMatch(/^GET \S+\/configmaps\/a 404 [\d.]+ ms$/m);
 });
 
 test("a damaged entry is named at the start", async () => {
   const store = await storeWith(configMap("a"));
   await writeFile(join(store, "ConfigMap/default/a.envelope"), "");
-  const { told } = await engenho("serve", store, "--port", "0");
-  expect(told).toMatch(/^warning: .*a\.envelope is damaged: .*apply or delete/m);
+  const { stderr } = await engenho("serve", store, "--port", "0");
+  expect(stderr).toMatch(/^warning: .*a\.envelope is damaged: .*apply or delete/m);
 });
 
 test.each(["apply", "delete"])(
@@ -44,12 +44,12 @@ test.each(["apply", "delete"])(
     const store = await storeWith(configMap("a") + configMap("b"));
     await writeFile(join(store, "ConfigMap/default/a.envelope"), "");
     expect(await engenho("get", "cm", "-o", "name", "-s", store)).toMatchObject({
-      printed: "configmap/b",
-      told: expect.stringContaining("a.envelope cannot be read"),
+      stdout: "configmap/b",
+      stderr: expect.stringContaining("a.envelope cannot be read"),
     });
     const file = await fileWith("a.yaml", configMap("a"));
     expect(await engenho(verb, "-f", file, "-s", store)).toMatchObject({ status: 0 });
-    expect(await engenho("get", "cm", "-s", store)).toMatchObject({ status: 0, told: "" });
+    expect(await engenho("get", "cm", "-s", store)).toMatchObject({ status: 0, stderr: "" });
   },
 );
 
@@ -57,7 +57,7 @@ test("--kubeconfig writes a private file that stays, and the next run replaces i
   const path = join(await temporaryDirectory(), "new directory", "config");
   const run = async (): Promise<string> => {
     const result = await engenho("serve", "memory:", "-p", "0", "--secure", "--kubeconfig", path);
-    expect(result).toMatchObject({ status: 0, printed: `export KUBECONFIG='${path}'` });
+    expect(result).toMatchObject({ status: 0, stdout: `export KUBECONFIG='${path}'` });
     return readFile(path, "utf8");
   };
   expect(await run()).not.toBe(await run());
@@ -71,7 +71,7 @@ test.each([
 ])("--kubeconfig leaves another file alone: %j", async (content) => {
   const path = await fileWith("config", content);
   const result = await engenho("serve", "memory:", "--port", "0", "--kubeconfig", path);
-  expect(result).toMatchObject({ status: 1, told: expect.stringContaining("name a new file") });
+  expect(result).toMatchObject({ status: 1, stderr: expect.stringContaining("name a new file") });
   expect(await readFile(path, "utf8")).toBe(content);
 });
 
@@ -81,10 +81,10 @@ test("without a writable temporary directory it still serves, unless the token w
   const server = start(["serve", "memory:", "--port", "0"]);
   const url = await server.shows(/^kubectl --server (\S+)/m);
   expect((await fetch(`${url}${configMaps}`)).status).toBe(200);
-  expect(await server.stop()).toMatchObject({ status: 0, printed: "" });
+  expect(await server.stop()).toMatchObject({ status: 0, stdout: "" });
   expect(await engenho("serve", "memory:", "--port", "0", "--secure")).toMatchObject({
     status: 1,
-    told: expect.stringContaining("use --kubeconfig FILE, or set TMPDIR"),
+    stderr: expect.stringContaining("use --kubeconfig FILE, or set TMPDIR"),
   });
 });
 
@@ -105,5 +105,5 @@ test("--event-ttl deletes old Events, also when a cluster file sets it", async (
 
 test.each(["", "0s", "10", "1d", "1h x", "-1h"])("--event-ttl=%s is refused", async (ttl) => {
   const result = await engenho("serve", "memory:", "--port", "0", `--event-ttl=${ttl}`);
-  expect(result).toMatchObject({ status: 2, told: expect.stringContaining("such as 90s") });
+  expect(result).toMatchObject({ status: 2, stderr: expect.stringContaining("such as 90s") });
 });

@@ -65,7 +65,7 @@ test("a backup has both stores, and restores on a new host", async () => {
   const old = await newRunner();
   expect((await old.apply(pod + job)).status).toBe(0);
   expect(
-    (await engenho("get", "pods,jobs", "-o", "name", "-s", join(old.root, "others"))).printed,
+    (await engenho("get", "pods,jobs", "-o", "name", "-s", join(old.root, "others"))).stdout,
   ).toBe("job.batch/once");
   const backup = join(old.root, "backup");
   await old.run("snapshot", old.address, backup);
@@ -75,7 +75,7 @@ test("a backup has both stores, and restores on a new host", async () => {
   expect((await run("get", "pods", "-s", address)).status).toBe(0);
   expect(existsSync(join(root, "others"))).toBe(false);
   expect((await run("restore", address, backup)).status).toBe(0);
-  expect((await run("get", "pods,jobs", "-o", "name", "-s", address)).printed).toBe(
+  expect((await run("get", "pods,jobs", "-o", "name", "-s", address)).stdout).toBe(
     "pod/a\njob.batch/once",
   );
 });
@@ -96,12 +96,12 @@ test("apply prints warnings, and a new status is not a change", async () => {
   const { address, apply } = await newRunner();
   const warned = /^warning: \S+: größe, "quoted"\nwarning: \S+: second$/;
   expect(await apply(pod)).toMatchObject({
-    printed: "pod/a created",
-    told: expect.stringMatching(warned),
+    stdout: "pod/a created",
+    stderr: expect.stringMatching(warned),
   });
-  expect((await apply(pod, address)).printed).toBe("pod/a unchanged");
+  expect((await apply(pod, address)).stdout).toBe("pod/a unchanged");
   const unit = "{ apiVersion: systemd.engenho.dev/v1, kind: Service, metadata: { name: web } }";
-  expect((await apply(unit)).told).toMatch(/^warning: .*use the systemd: address/);
+  expect((await apply(unit)).stderr).toMatch(/^warning: .*use the systemd: address/);
 });
 
 test("delete leaves a running Pod its grace period", async () => {
@@ -115,14 +115,14 @@ test("serve prints the controller's command for a new workload, and for a stored
   const { address, flag, run, apply } = await newRunner();
   const server = start(["serve", address, "--port=0", flag]);
   const url = await server.shows(/is at (\S+),/);
-  expect((await apply(job, url)).told).toMatch(/^warning: .*kube-controller-manager/);
+  expect((await apply(job, url)).stderr).toMatch(/^warning: .*kube-controller-manager/);
   expect(await server.shows(/^kube-controller-manager --kubeconfig=(\S+) /m)).toBe(
     await server.shows(/KUBECONFIG=(\S+)/),
   );
   await server.stop();
-  expect((await run("serve", address, "--port=0")).told).toMatch(/^kube-controller-manager /m);
+  expect((await run("serve", address, "--port=0")).stderr).toMatch(/^kube-controller-manager /m);
   const empty = await newRunner();
-  expect((await empty.run("serve", empty.address, "--port=0")).told).not.toContain("controller");
+  expect((await empty.run("serve", empty.address, "--port=0")).stderr).not.toContain("controller");
 });
 
 function clusterFile(store: string): Promise<string> {
@@ -135,7 +135,7 @@ function clusterFile(store: string): Promise<string> {
 test("a face without routes has both stores", async () => {
   const { address, run, apply } = await newRunner();
   await apply(job);
-  expect((await run("get", "jobs", "-o", "name", "-s", await clusterFile(address))).printed).toBe(
+  expect((await run("get", "jobs", "-o", "name", "-s", await clusterFile(address))).stdout).toBe(
     "job.batch/once",
   );
 });
@@ -146,10 +146,10 @@ test("routes that separate Pods from their ConfigMaps are reported with the fix"
     clusterFile(`{ routes: [{ kinds: [${kinds}], store: "${address}" }], otherwise: ./data }`);
   const line = /cluster.yaml:5: a Pod .*kinds: \[Pod, ConfigMap\]$/m;
   const file = await routing("Pod");
-  expect((await run("serve", file)).told).toMatch(line);
+  expect((await run("serve", file)).stderr).toMatch(line);
   expect(await run("doctor", file)).toMatchObject({
     status: 3,
-    printed: expect.stringMatching(line),
+    stdout: expect.stringMatching(line),
   });
-  expect((await run("serve", await routing("Pod, ConfigMap"))).told).not.toContain("warning");
+  expect((await run("serve", await routing("Pod, ConfigMap"))).stderr).not.toContain("warning");
 });

@@ -184,8 +184,8 @@ describe("addresses", () => {
   test("parameters reach the backend", async () => {
     const root = join(await temporaryDirectory(), "data");
     const address = await filled(`dir:${root}?durability=process`, configMap("a"));
-    expect((await engenho("doctor", address)).printed).toContain("1 resource, durability process");
-    expect((await engenho("doctor", root)).printed).toContain("1 resource, durability power-loss");
+    expect((await engenho("doctor", address)).stdout).toContain("1 resource, durability process");
+    expect((await engenho("doctor", root)).stdout).toContain("1 resource, durability power-loss");
   });
 
   test("a cluster file cannot name one store with two sets of parameters", async () => {
@@ -193,7 +193,7 @@ describe("addresses", () => {
     const faces = [{ name: "a", protocol: "pure-raft", store: { routes, otherwise: "./data" } }];
     const file = await fileWith("cluster.yaml", JSON.stringify({ faces }));
     await symlink(".", join(dirname(file), "link"));
-    expect((await engenho("doctor", file)).printed).toContain("different parameters");
+    expect((await engenho("doctor", file)).stdout).toContain("different parameters");
     expect(existsSync(join(dirname(file), "data"))).toBe(false);
   });
 });

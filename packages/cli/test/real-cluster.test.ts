@@ -106,9 +106,9 @@ describe.skipIf(plane === undefined)("on a real cluster", { timeout: 600_000 }, 
     `kube:${context}?store=${store}&timeout=60s`;
   const attempt = (...args: readonly string[]): Promise<Result> => start(args, environment).ended;
   const engenho = async (...args: readonly string[]): Promise<string> => {
-    const { status, printed, told } = await attempt(...args);
-    expect(status, told).toBe(0);
-    return `${printed}\n${told}`;
+    const { status, stdout, stderr } = await attempt(...args);
+    expect(status, stderr).toBe(0);
+    return `${stdout}\n${stderr}`;
   };
   const apply = async (store: string, text: string, ...flags: readonly string[]): Promise<string> =>
     engenho("apply", "-f", await fileWith("manifests.yaml", text), "--store", store, ...flags);
@@ -331,8 +331,8 @@ describe.skipIf(plane === undefined)("on a real cluster", { timeout: 600_000 }, 
 
     const asGuest = `${address("confined", "dev")}&namespaces=confined`;
     const warning = /warning: skipped .*Sprocket\.example\.com/;
-    const { status, told } = await attempt("snapshot", asGuest, `${backup}.snapshot`);
-    expect([status, told]).toEqual([0, expect.stringMatching(warning)]);
+    const { status, stderr } = await attempt("snapshot", asGuest, `${backup}.snapshot`);
+    expect([status, stderr]).toEqual([0, expect.stringMatching(warning)]);
     const kept = "Sprocket.example.com confined/one";
     expect(await engenho("restore", backup, `${backup}.snapshot`, "--replace")).toContain(
       `kept ${kept}`,
@@ -437,12 +437,12 @@ describe.skipIf(plane === undefined)("on a real cluster", { timeout: 600_000 }, 
 
     const blocked = {
       status: 1,
-      told: expect.stringMatching(/Service default\/renamed .* delete it first/),
+      stderr: expect.stringMatching(/Service default\/renamed .* delete it first/),
     };
     const preview = await attempt("restore", store, backup, "--dry-run");
     expect(preview).toMatchObject({
       ...blocked,
-      printed: expect.stringContaining("delete Service"),
+      stdout: expect.stringContaining("delete Service"),
     });
     expect(await attempt("restore", store, backup, "--replace")).toMatchObject(blocked);
     await engenho("delete", "service/renamed", "--store", store);
@@ -498,7 +498,7 @@ describe.skipIf(plane === undefined)("on a real cluster", { timeout: 600_000 }, 
       namespace("existing") + configMap("name: one, namespace: existing"),
     );
     const refused = await attempt("copy", source, address("adopting"));
-    expect(refused).toMatchObject({ status: 1, told: expect.stringContaining("adopt=true") });
+    expect(refused).toMatchObject({ status: 1, stderr: expect.stringContaining("adopt=true") });
     expect(await isAlive("configmap one -n existing")).toBe(false);
     await engenho("copy", source, `${address("adopting")}&adopt=true`);
     expect(await isAlive("configmap one -n existing")).toBe(true);
@@ -594,10 +594,10 @@ describe.skipIf(plane === undefined)("on a real cluster", { timeout: 600_000 }, 
         )
         .toBe(false);
     expect(await engenho("get", "cm", "--store", store)).toContain("beside-broken");
-    const { status, told } = await attempt("copy", store, backup, "--replace");
+    const { status, stderr } = await attempt("copy", store, backup, "--replace");
     expect(status).toBe(1);
-    expect(told).toContain("agg.example.com");
-    expect(told).toContain("Broken.example.org");
+    expect(stderr).toContain("agg.example.com");
+    expect(stderr).toContain("Broken.example.org");
     const output = await engenho(
       "copy",
       await directoryWith(configMap("name: replaced")),

@@ -133,7 +133,7 @@ describe.skipIf(server === undefined || controllers === undefined)(
       const applied = await engenho("apply", "-f", file("seed.yaml"), "-s", store);
       expect(applied).toMatchObject({ status: 0 });
       const shown = await engenho("get", "svc", "web", "-n", "shop", "-o", "json", "-s", store);
-      simulatedService = JSON.parse(shown.printed);
+      simulatedService = JSON.parse(shown.stdout);
 
       const started = await startFace(workspace, [store]);
       face = started.process;
@@ -345,7 +345,7 @@ describe.skipIf(server === undefined || controllers === undefined)(
         "deployment.apps/web",
       );
       const table = await engenho("get", "widgets", "-n", "shop", "-s", file("cluster.yaml"));
-      expect(table.printed).toMatch(/^NAME +SIZE\none +7$/);
+      expect(table.stdout).toMatch(/^NAME +SIZE\none +7$/);
 
       await using store = await openStore(file("cluster.yaml"));
       const others = await store.list("EtcdKey.engenho.dev", undefined, "native");

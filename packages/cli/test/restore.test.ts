@@ -76,17 +76,17 @@ test("--dry-run lists what the real run then does, and writes nothing", async ()
 
   const preview = await engenho("copy", from, to, "--dry-run");
   expect(preview.status).toBe(0);
-  expect(preview.printed.split("\n")).toEqual([
+  expect(preview.stdout.split("\n")).toEqual([
     expect.stringMatching(/^change ConfigMap default\/both: .*data.colour/),
     "delete ConfigMap default/old",
     "create ConfigMap shop/new",
     "keep   Namespace shop: it still holds ConfigMap shop/new",
   ]);
-  expect(preview.told).toContain("requires --replace");
+  expect(preview.stderr).toContain("requires --replace");
   expect((await engenho("diff", before, to, "--exact")).status).toBe(0);
 
   await engenho("copy", from, to, "--replace");
-  expect((await engenho("diff", from, to, "--exact")).printed).toBe("+ Namespace shop");
+  expect((await engenho("diff", from, to, "--exact")).stdout).toBe("+ Namespace shop");
 });
 
 test("--dry-run creates no directory, also for the parts of a mix", async () => {
@@ -94,7 +94,7 @@ test("--dry-run creates no directory, also for the parts of a mix", async () => 
   const file = await mixOfDirectories();
   for (const to of [join(dirname(file), "new"), file]) {
     const result = await engenho("copy", from, to, "--dry-run");
-    expect(result).toMatchObject({ status: 0, printed: "create ConfigMap default/one" });
+    expect(result).toMatchObject({ status: 0, stdout: "create ConfigMap default/one" });
   }
   expect(await readdir(dirname(file))).toEqual(["cluster.yaml"]);
 });
@@ -107,9 +107,9 @@ test("restore --replace keeps the kinds that a snapshot has recorded as skipped"
   const to = await storeWith(configMap("old") + definition("Widget"));
   const kept = "CustomResourceDefinition widgets.example.com: its kind could not be read";
   const file = await fileWith("backup", recorded);
-  expect((await engenho("restore", to, file, "--dry-run")).printed).toContain(`keep   ${kept}`);
-  expect((await engenho("restore", to, file, "--replace")).told).toContain(`kept ${kept}`);
-  expect((await engenho("diff", file, to)).printed).toBe(
+  expect((await engenho("restore", to, file, "--dry-run")).stdout).toContain(`keep   ${kept}`);
+  expect((await engenho("restore", to, file, "--replace")).stderr).toContain(`kept ${kept}`);
+  expect((await engenho("diff", file, to)).stdout).toBe(
     "+ CustomResourceDefinition widgets.example.com",
   );
   await engenho("restore", to, await fileWith("older", plain), "--replace");
@@ -120,8 +120,8 @@ test("a store with a damaged entry can be previewed and replaced", async () => {
   const from = await storeWith(configMap("new, namespace: shop"));
   const to = await storeWith(namespace("shop") + configMap("torn"));
   await writeFile(join(to, "ConfigMap/default/torn.envelope"), "torn");
-  expect((await engenho("copy", from, to, "--dry-run")).told).toContain("list is incomplete");
-  expect((await engenho("copy", from, to, "--replace")).told).toContain("kept Namespace shop");
+  expect((await engenho("copy", from, to, "--dry-run")).stderr).toContain("list is incomplete");
+  expect((await engenho("copy", from, to, "--replace")).stderr).toContain("kept Namespace shop");
   expect(await names("cm", to)).toBe("configmap/new");
 });
 
@@ -138,11 +138,11 @@ test.each([
     await using source = await openStore(from);
     await source.apply("yaml", Buffer.from(widget));
   }
-  const { status, told } = await engenho("copy", from, to, "--replace");
+  const { status, stderr } = await engenho("copy", from, to, "--replace");
   expect(status).toBe(0);
-  expect(told).toContain("kept Namespace shop: it still holds ConfigMap shop/mine");
-  expect(told).toContain("kept CustomResourceDefinition widgets.example.com");
-  expect((await engenho("diff", from, to)).printed).toBe(
+  expect(stderr).toContain("kept Namespace shop: it still holds ConfigMap shop/mine");
+  expect(stderr).toContain("kept CustomResourceDefinition widgets.example.com");
+  expect((await engenho("diff", from, to)).stdout).toBe(
     "+ CustomResourceDefinition widgets.example.com\n+ Namespace shop",
   );
 });
@@ -158,20 +158,20 @@ test("--replace cancels the unfinished deletion of a Namespace and a definition 
     for (const container of [namespace("shop"), definition("Widget")])
       await target.apply("yaml", Buffer.from(container.replace("metadata: {", mark)));
   }
-  const { status, told } = await engenho("copy", from, to, "--replace");
+  const { status, stderr } = await engenho("copy", from, to, "--replace");
   expect(status).toBe(0);
   await using target = await openStore(to);
   expect(target.resourceCount()).toBe(3);
   expect(Buffer.from(await target.snapshot()).toString()).not.toContain("deletionTimestamp");
-  expect(told.match(/its unfinished deletion is cancelled/g)).toHaveLength(2);
+  expect(stderr.match(/its unfinished deletion is cancelled/g)).toHaveLength(2);
 });
 
 test("Ctrl-C lets a restore into a mix finish, and says what a second one would leave", async () => {
   const from = await storeWith(namespace("new") + configMap("new"));
   const to = await filled(await mixOfDirectories(), namespace("old") + configMap("old"));
-  const { status, told } = await start(["copy", from, to, "--replace"]).stop();
+  const { status, stderr } = await start(["copy", from, to, "--replace"]).stop();
   expect(status).toBe(0);
-  expect(told).toMatch(/Another Ctrl-C .* partly restored/);
+  expect(stderr).toMatch(/Another Ctrl-C .* partly restored/);
   expect((await engenho("diff", from, to)).status).toBe(0);
 });
 

@@ -39,18 +39,18 @@ test.each([
   const line = new RegExp(`cluster.yaml:8: the route for .*${fix}$`, "m");
   expect(await engenho("serve", file)).toMatchObject({
     status: 0,
-    told: expect.stringMatching(line),
+    stderr: expect.stringMatching(line),
   });
   expect(await engenho("doctor", file)).toMatchObject({
     status: 3,
-    printed: expect.stringMatching(line),
+    stdout: expect.stringMatching(line),
   });
 });
 
 test("correct kinds are not reported, even before their definitions exist", async () => {
   const kinds = "Secret, Job, HTTPRoute, Widget.example.com, Service.serving.knative.dev";
   const file = await clusterFile(`kinds: [${kinds}]`);
-  expect((await engenho("serve", file)).told).not.toContain("warning");
+  expect((await engenho("serve", file)).stderr).not.toContain("warning");
   expect((await engenho("doctor", file)).status).toBe(0);
 });
 
@@ -58,18 +58,18 @@ test("a store with such a route still opens, and its objects stay where they are
   const file = await clusterFile("kinds: [Widget]", { persist: true });
   const applied = await engenho("apply", "-f", await fileWith("w.yaml", widgets), "-s", file);
   expect(applied.status).toBe(0);
-  expect(applied.told).toContain("write Widget.example.com");
+  expect(applied.stderr).toContain("write Widget.example.com");
   expect(await engenho("get", "widgets", "-o", "name", "-s", file)).toMatchObject({
-    printed: "widget.example.com/w",
-    told: expect.stringContaining("write Widget.example.com"),
+    stdout: "widget.example.com/w",
+    stderr: expect.stringContaining("write Widget.example.com"),
   });
   expect(await names("widgets", join(dirname(file), "b"))).toBe("widget.example.com/w");
 });
 
 test("doctor checks the routes before any store exists", async () => {
-  const { printed } = await engenho(
+  const { stdout } = await engenho(
     "doctor",
     await clusterFile("kinds: [Secrets]", { persist: true }),
   );
-  expect(printed).toContain("write Secret");
+  expect(stdout).toContain("write Secret");
 });

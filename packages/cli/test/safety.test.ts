@@ -23,7 +23,7 @@ const inShop = configMap("one, namespace: shop");
 
 test.each([".", ".."])("delete refuses the name %s", async (name) => {
   const url = await filled(await served(), inShop);
-  expect((await engenho("delete", "cm", name, "-n", "shop", "-s", url)).told).toContain(
+  expect((await engenho("delete", "cm", name, "-n", "shop", "-s", url)).stderr).toContain(
     "not a valid name",
   );
   expect(await names("cm", url)).toBe("configmap/one");
@@ -35,7 +35,7 @@ test.each(["apply", "delete"])(
     const [store, file] = [await storeWith(inShop), await fileWith("shop.yaml", inShop)];
     expect(await engenho(verb, "-f", file, "-n", "staging", "-s", store)).toMatchObject({
       status: 1,
-      printed: "",
+      stdout: "",
     });
     expect((await engenho(verb, "-f", file, "-n", "shop", "-s", store)).status).toBe(0);
   },
@@ -44,7 +44,9 @@ test.each(["apply", "delete"])(
 test("copy does not treat a store with only damaged files as empty", async () => {
   const [from, to] = [await storeWith(inShop), await storeWith(configMap("two"))];
   await writeFile(join(to, "ConfigMap/default/two.envelope"), "torn");
-  expect((await engenho("copy", from, to)).told).toContain("already has 1 resource: add --replace");
+  expect((await engenho("copy", from, to)).stderr).toContain(
+    "already has 1 resource: add --replace",
+  );
 });
 
 test("delete waits for finalizers, but not for an object that is recreated", async () => {
@@ -88,14 +90,14 @@ test("doctor moves nothing, even if the cluster file says misplaced: move", asyn
     "cluster.yaml",
     JSON.stringify({ faces: [{ name: "shop", protocol: "kubernetes", store }] }),
   );
-  expect((await engenho("doctor", file)).printed).toContain("run engenho serve first");
+  expect((await engenho("doctor", file)).stdout).toContain("run engenho serve first");
   expect(await names("cm", otherwise)).toBe("configmap/one");
 });
 
 test("get hides managedFields in metadata only", async () => {
   const store = await storeWith(inShop.replace("colour", "managedFields"));
-  const { printed } = await engenho("get", "cm", "-A", "-o", "yaml", "-s", store);
-  expect(printed.match(/managedFields.*/g)).toEqual(["managedFields: blue"]);
+  const { stdout } = await engenho("get", "cm", "-A", "-o", "yaml", "-s", store);
+  expect(stdout.match(/managedFields.*/g)).toEqual(["managedFields: blue"]);
 });
 
 test.each([
@@ -112,13 +114,13 @@ test.each([
     export const plugin = { version: 1, parse: () => ({ key: "mine", open: () => open() }) };`,
   );
   const store = args.includes("STORE") ? await storeWith(inShop) : "";
-  const { told } = await engenho(
+  const { stderr } = await engenho(
     ...args.map((arg) => arg.replace("ADDRESS", "mine://app:hunter2@host").replace("STORE", store)),
     `--backend=mine=${plugin}`,
   );
-  expect(told).toContain(message);
-  expect(told).toContain("mine://***@host");
-  expect(told).not.toContain("hunter2");
+  expect(stderr).toContain(message);
+  expect(stderr).toContain("mine://***@host");
+  expect(stderr).not.toContain("hunter2");
 });
 
 test("apply continues after its output pipe is closed", async () => {

@@ -23,7 +23,7 @@ describe("serve --protocol etcd", () => {
     expect((await fetch(`${url}/readyz`)).status).toBe(200);
     expect(await server.stop()).toMatchObject({
       status: 0,
-      printed: `--etcd-servers=${url} --etcd-prefix=/mine --storage-media-type=application/json --service-cluster-ip-range=10.96.0.0/12`,
+      stdout: `--etcd-servers=${url} --etcd-prefix=/mine --storage-media-type=application/json --service-cluster-ip-range=10.96.0.0/12`,
     });
   });
 
@@ -31,7 +31,10 @@ describe("serve --protocol etcd", () => {
     const store = await temporaryDirectory();
     await start(["serve", store, ...asEtcd]).shows(/--etcd-servers/);
     const second = await engenho("serve", store, ...asEtcd);
-    expect(second).toMatchObject({ status: 1, told: expect.stringContaining("by another handle") });
+    expect(second).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining("by another handle"),
+    });
   });
 
   test.for([
@@ -43,7 +46,7 @@ describe("serve --protocol etcd", () => {
     [["--port", "0", "--protocol", "redis"], "kubernetes, etcd"],
   ] as const)("refuses %j", async ([flags, message]) => {
     const result = await engenho("serve", "memory:", ...flags);
-    expect(result).toMatchObject({ status: 2, told: expect.stringContaining(message) });
+    expect(result).toMatchObject({ status: 2, stderr: expect.stringContaining(message) });
   });
 });
 
@@ -53,10 +56,13 @@ describe("a cluster file", () => {
 
   test("starts faces of both protocols", async () => {
     const faces = `faces:\n${face("real", "etcd")}${face("simulated", "kubernetes")}`;
-    const { status, printed, told } = await engenho("serve", await fileWith("cluster.yaml", faces));
+    const { status, stdout, stderr } = await engenho(
+      "serve",
+      await fileWith("cluster.yaml", faces),
+    );
     expect(status).toBe(0);
-    expect(printed).toMatch(/^--etcd-servers=.*\n.*KUBECONFIG/);
-    expect(told).toContain("real (etcd) is at");
+    expect(stdout).toMatch(/^--etcd-servers=.*\n.*KUBECONFIG/);
+    expect(stderr).toContain("real (etcd) is at");
   });
 
   test.for([
@@ -69,8 +75,8 @@ describe("a cluster file", () => {
       "cluster.yaml:2: client-ca applies only to etcd faces",
     ],
   ])("refuses a setting of the other protocol", async ([line, message = ""]) => {
-    const { told } = await engenho("serve", await fileWith("cluster.yaml", `faces:\n${line}`));
-    expect(told).toContain(message);
+    const { stderr } = await engenho("serve", await fileWith("cluster.yaml", `faces:\n${line}`));
+    expect(stderr).toContain(message);
   });
 });
 
@@ -92,22 +98,22 @@ describe("on a store with values that only kube-apiserver can read", () => {
     [["configmaps"], "readable", "1 of the stored configmaps"],
     [["pod", "opaque"], "", 'pods "opaque"'],
   ] as const)("get %j says what it cannot show", async ([args, shown, hidden]) => {
-    const { status, printed, told } = await engenho(
+    const { status, stdout, stderr } = await engenho(
       "get",
       ...args,
       "-s",
       await storeWithProtobuf(),
     );
     expect(status).toBe(1);
-    expect(printed).toContain(shown);
-    expect(told).toContain(`cannot show ${hidden}`);
-    expect(told).not.toContain("No resources");
+    expect(stdout).toContain(shown);
+    expect(stderr).toContain(`cannot show ${hidden}`);
+    expect(stderr).not.toContain("No resources");
   });
 
   test("get says the same through a server, and nothing of other namespaces", async () => {
     const server = start(["serve", await storeWithProtobuf(), "--port", "0"]);
     const url = await server.shows(/ is at (\S+),/);
-    expect((await engenho("get", "pods", "-s", url)).told).toContain("cannot show 1");
+    expect((await engenho("get", "pods", "-s", url)).stderr).toContain("cannot show 1");
     expect(await engenho("get", "pods", "-n", "other", "-s", url)).toMatchObject({ status: 0 });
   });
 });
@@ -119,7 +125,7 @@ describe("the face's own records", () => {
     await engenho("snapshot", served, saved);
     await engenho("serve", served, ...asEtcd);
     expect(await engenho("diff", saved, served)).toMatchObject({ status: 0 });
-    expect((await engenho("diff", saved, served, "--exact")).printed).toContain("EtcdState");
+    expect((await engenho("diff", saved, served, "--exact")).stdout).toContain("EtcdState");
   });
 
   test("are neither shown nor deleted through a definition of their kind", async () => {
@@ -137,7 +143,9 @@ spec:
   versions: [{ name: v1, served: true, storage: true, schema: { openAPIV3Schema: { type: object } } }]
 `,
     );
-    expect((await engenho("get", "etcdstates", "-s", address)).told).toContain("there is no kind");
+    expect((await engenho("get", "etcdstates", "-s", address)).stderr).toContain(
+      "there is no kind",
+    );
     const deleted = await engenho("delete", "crd", "etcdstates.engenho.dev", "-s", address);
     expect(deleted).toMatchObject({ status: 0 });
     await using store = await openStore(address);

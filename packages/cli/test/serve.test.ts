@@ -70,5 +70,5 @@ test.skipIf(server === undefined)("a directory is copied to etcd, and back", asy
   expect(copied.resourceCount()).toBe(1);
   const back = join(place, "back");
   expect(await engenho("copy", `etcd://${hosts}/shop`, back)).toMatchObject({ status: 0 });
-  expect((await engenho("get", "cm", "-o", "name", "-s", back)).printed).toBe("configmap/settings");
+  expect((await engenho("get", "cm", "-o", "name", "-s", back)).stdout).toBe("configmap/settings");
 });

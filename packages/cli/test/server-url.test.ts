@@ -41,15 +41,15 @@ test("snapshot, copy, diff and doctor read a served directory", async () => {
   const server = await serve(store, "--port", "0");
   const file = join(await temporaryDirectory(), "backup");
   const copy = await temporaryDirectory();
-  expect((await engenho("snapshot", store, file)).told).toContain("use the server's URL");
+  expect((await engenho("snapshot", store, file)).stderr).toContain("use the server's URL");
   expect((await engenho("snapshot", server.url, file)).status).toBe(0);
   expect((await engenho("copy", server.url, copy)).status).toBe(0);
   expect((await engenho("diff", copy, server.url, "--exact")).status).toBe(0);
-  expect((await engenho("doctor", server.url)).printed).toContain(`${server.url}: 1 resource`);
-  expect((await engenho("restore", server.url, file)).told).toContain("stop the server");
-  expect((await server.stop()).told).toContain("Add --secure");
+  expect((await engenho("doctor", server.url)).stdout).toContain(`${server.url}: 1 resource`);
+  expect((await engenho("restore", server.url, file)).stderr).toContain("stop the server");
+  expect((await server.stop()).stderr).toContain("Add --secure");
   expect((await engenho("diff", file, store, "--exact")).status).toBe(0);
-  expect((await engenho("snapshot", server.url, `${file}2`)).told).toContain("does not answer");
+  expect((await engenho("snapshot", server.url, `${file}2`)).stderr).toContain("does not answer");
 });
 
 test("the URL's parameters name the certificate and the token", async () => {
@@ -72,9 +72,9 @@ test("the URL's parameters name the certificate and the token", async () => {
     [url.replace("https:", "http:"), "use https://"],
     [`${url.replace("https:", "http:")}?token-file=${path("token")}`, "require an https:// URL"],
   ] as const) {
-    const { status, told } = await engenho("get", "cm", "-s", address);
-    expect([status, told]).toEqual([1, expect.stringContaining(problem)]);
-    expect(told).not.toMatch(/right-token|wrong-token/);
+    const { status, stderr } = await engenho("get", "cm", "-s", address);
+    expect([status, stderr]).toEqual([1, expect.stringContaining(problem)]);
+    expect(stderr).not.toMatch(/right-token|wrong-token/);
   }
 });
 
@@ -83,9 +83,9 @@ test("--secure puts its credentials in the kubeconfig, which is used only for th
   const other = await serve("memory:", "--port", "0", "--secure");
   const doctor = (url: string) => start(["doctor", url], { KUBECONFIG: server.kubeconfig }).ended;
   expect((await doctor(server.url)).status).toBe(0);
-  expect((await doctor(other.url)).printed).toContain("not trusted");
+  expect((await doctor(other.url)).stdout).toContain("not trusted");
   expect((await engenho("get", "cm", "-s", server.url)).status).toBe(1);
-  expect((await server.stop()).told).not.toContain("Add --secure");
+  expect((await server.stop()).stderr).not.toContain("Add --secure");
 });
 
 test("the generated certificate is valid for names and both kinds of IP address", () => {
@@ -114,7 +114,7 @@ test.each([
   const path = await credentialFiles();
   const flags = ["--tls-cert", path(cert), "--tls-key", path(key), "--token-file", path(token)];
   const result = await engenho("serve", "memory:", "--port", "0", ...flags);
-  expect(result).toMatchObject({ status: 1, told: expect.stringMatching(message) });
+  expect(result).toMatchObject({ status: 1, stderr: expect.stringMatching(message) });
 });
 
 test("require-namespaces works as a flag and in a cluster file, also for the initial manifests", async () => {
@@ -129,5 +129,5 @@ test("require-namespaces works as a flag and in a cluster file, also for the ini
   const { url, kubeconfig } = await serve(file);
   const apply = start(["apply", "-f", manifests, "-s", url], { KUBECONFIG: kubeconfig });
   expect(url).toMatch(/^https:/);
-  expect((await apply.ended).told).toContain('"missing" not found');
+  expect((await apply.ended).stderr).toContain('"missing" not found');
 });

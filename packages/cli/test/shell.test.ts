@@ -13,9 +13,9 @@ test.each([
   ["watch dep", "deployments"],
   ["delete -f dep", ""],
 ])("bash completes %s", async (typed, offered) => {
-  const { printed } = await engenho("completion", "bash");
+  const { stdout } = await engenho("completion", "bash");
   const tab = `COMP_WORDS=(engenho ${typed}); COMP_CWORD=${typed.split(" ").length}; _engenho`;
-  const script = `${printed}\n${tab}; printf %s "\${COMPREPLY[*]}"`;
+  const script = `${stdout}\n${tab}; printf %s "\${COMPREPLY[*]}"`;
   expect(execFileSync("bash", ["-c", script], { encoding: "utf8" })).toBe(offered);
 });
 

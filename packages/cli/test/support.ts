@@ -8,27 +8,27 @@ import { main } from "../src/main.ts";
 
 export interface Result {
   readonly status: number;
-  readonly printed: string;
-  readonly told: string;
+  readonly stdout: string;
+  readonly stderr: string;
 }
 
 /** Starts a command. `stop`, or the end of the test, sends it a Ctrl-C. */
 export function start(args: readonly string[], environment: NodeJS.ProcessEnv = {}) {
-  const printed: string[] = [];
-  const told: string[] = [];
+  const stdout: string[] = [];
+  const stderr: string[] = [];
   const interrupt = Promise.withResolvers<void>();
   const ended = main(args, {
-    print: (line) => void printed.push(line),
-    log: (line) => void told.push(line),
+    print: (line) => void stdout.push(line),
+    log: (line) => void stderr.push(line),
     environment,
     untilInterrupted: () => interrupt.promise,
-  }).then((status): Result => ({ status, printed: printed.join("\n"), told: told.join("\n") }));
+  }).then((status): Result => ({ status, stdout: stdout.join("\n"), stderr: stderr.join("\n") }));
   const stop = (): Promise<Result> => {
     interrupt.resolve();
     return ended;
   };
   onTestFinished(async () => void (await stop()));
-  const output = (): string => [...printed, ...told].join("\n");
+  const output = (): string => [...stdout, ...stderr].join("\n");
   /** Waits until the output matches, and returns the pattern's first group. */
   const shows = async (pattern: RegExp): Promise<string> => {
     await expect.poll(output, { timeout: 60_000 }).toMatch(pattern);
@@ -57,7 +57,7 @@ export function configMap(name: string, colour = "blue"): string {
 /** Applies the manifests to a store, and returns its address. */
 export async function filled(store: string, manifests: string): Promise<string> {
   const file = await fileWith("manifests.yaml", manifests);
-  expect(await engenho("apply", "-f", file, "-s", store)).toMatchObject({ status: 0, told: "" });
+  expect(await engenho("apply", "-f", file, "-s", store)).toMatchObject({ status: 0, stderr: "" });
   return store;
 }
 
@@ -78,7 +78,7 @@ export async function directoryWith(files: Readonly<Record<string, string>>): Pr
 
 /** The output of `get -o name` in all namespaces. */
 export async function names(kinds: string, store: string): Promise<string> {
-  return (await engenho("get", kinds, "-A", "-o", "name", "-s", store)).printed;
+  return (await engenho("get", kinds, "-A", "-o", "name", "-s", store)).stdout;
 }
 
 /** A CustomResourceDefinition for a namespaced kind in example.com/v1. */

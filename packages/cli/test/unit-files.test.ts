@@ -15,7 +15,7 @@ test("a manifest is read as one, even under the name of a unit", async () => {
   const file = join(await directoryWith({ "web.service": service }), "web.service");
   expect(await engenho("apply", "-f", file, "-s", "memory:")).toMatchObject({
     status: 0,
-    printed: "service/web created",
+    stdout: "service/web created",
   });
 });
 
@@ -35,13 +35,13 @@ test("units in a directory are skipped by apply, delete and a cluster file", asy
   const run = (verb: string) => engenho(verb, "-f", app, "-s", join(root, "store"));
   expect(await run("apply")).toMatchObject({
     status: 0,
-    printed: "configmap/a created",
-    told: expect.stringContaining("node.service"),
+    stdout: "configmap/a created",
+    stderr: expect.stringContaining("node.service"),
   });
-  expect(await run("delete")).toMatchObject({ status: 0, printed: "configmap/a deleted" });
+  expect(await run("delete")).toMatchObject({ status: 0, stdout: "configmap/a deleted" });
   expect(await engenho("serve", join(root, "cluster.yaml"))).toMatchObject({
     status: 0,
-    told: expect.stringContaining("has 1 resource"),
+    stderr: expect.stringContaining("has 1 resource"),
   });
 });
 
@@ -62,12 +62,12 @@ test.for(["wait.socket.first.conf", "timer.a.conf"])(
     const file = join(await directoryWith({ [path]: "[Unit]\n" }), path);
     expect(await engenho("apply", "-f", file, "-s", "memory:")).toMatchObject({
       status: 1,
-      told: expect.stringContaining("rename"),
+      stderr: expect.stringContaining("rename"),
     });
   },
 );
 
 test("a unit's full name in the place of a kind gives a hint", async () => {
-  const { told } = await engenho("get", "my.web.service", "-s", "memory:");
-  expect(told).toContain("services.systemd my.web");
+  const { stderr } = await engenho("get", "my.web.service", "-s", "memory:");
+  expect(stderr).toContain("services.systemd my.web");
 });

@@ -36,7 +36,7 @@ function dial({ host, port }: Relay): Socket {
 }
 
 /** The reply, or undefined if the connection closes without one. */
-function ask(socket: Socket, request: string): Promise<string | undefined> {
+function send(socket: Socket, request: string): Promise<string | undefined> {
   socket.write(request);
   return new Promise((resolve) => {
     socket.once("data", (bytes) => resolve(String(bytes)));
@@ -56,7 +56,7 @@ test("the delay applies in each direction, and a shorter one does not reorder da
   const { relay, received } = await relayToEcho(30);
   const socket = dial(relay);
   const start = performance.now();
-  await ask(socket, "a");
+  await send(socket, "a");
   expect(performance.now() - start).toBeGreaterThanOrEqual(60);
 
   socket.write("b");
@@ -69,29 +69,29 @@ test("the delay applies in each direction, and a shorter one does not reorder da
 test("after a cut, a client can reconnect", async () => {
   const { relay } = await relayToEcho();
   const socket = dial(relay);
-  await ask(socket, "a");
+  await send(socket, "a");
   relay.cut();
-  expect(await ask(socket, "b")).toBeUndefined();
-  expect(await ask(dial(relay), "c")).toBe("c");
+  expect(await send(socket, "b")).toBeUndefined();
+  expect(await send(dial(relay), "c")).toBe("c");
 });
 
 test("nothing reaches the server between block and restore", async () => {
   const { relay, received } = await relayToEcho();
   relay.block();
-  expect(await ask(dial(relay), "a")).toBeUndefined();
+  expect(await send(dial(relay), "a")).toBeUndefined();
   relay.restore();
-  expect(await ask(dial(relay), "b")).toBe("b");
+  expect(await send(dial(relay), "b")).toBe("b");
   expect(received).toEqual(["b"]);
 });
 
 test("only the server sees a silent connection close", async () => {
   const { relay, received, accepted } = await relayToEcho();
   const socket = dial(relay);
-  await ask(socket, "a");
+  await send(socket, "a");
   relay.silence();
   socket.write("lost");
   await expect.poll(() => accepted[0]?.destroyed).toBe(true);
-  expect(await ask(dial(relay), "b")).toBe("b");
+  expect(await send(dial(relay), "b")).toBe("b");
   expect(received).toEqual(["a", "b"]);
   expect(socket.readyState).toBe("open");
 });
@@ -100,11 +100,11 @@ test("a dropped reply is one that the server has sent", async () => {
   const { relay, received } = await relayToEcho();
   const socket = dial(relay);
   const dropped = relay.dropReply(1);
-  expect(await ask(socket, "begin")).toBe("begin");
-  expect(await ask(socket, "commit")).toBeUndefined();
+  expect(await send(socket, "begin")).toBe("begin");
+  expect(await send(socket, "commit")).toBeUndefined();
   expect(await dropped).toBe(true);
   expect(received).toEqual(["begin", "commit"]);
-  expect(await ask(dial(relay), "again")).toBe("again");
+  expect(await send(dial(relay), "again")).toBe("again");
 });
 
 test("restore cancels a drop", async () => {
@@ -112,7 +112,7 @@ test("restore cancels a drop", async () => {
   const dropped = relay.dropReply();
   relay.restore();
   expect(await dropped).toBe(false);
-  expect(await ask(dial(relay), "a")).toBe("a");
+  expect(await send(dial(relay), "a")).toBe("a");
 });
 
 test("a client is disconnected if the server is down", async () => {
@@ -120,5 +120,5 @@ test("a client is disconnected if the server is down", async () => {
   const relay = await startRelay(stopped);
   onTestFinished(() => relay.close());
   await stopped.close();
-  expect(await ask(dial(relay), "a")).toBeUndefined();
+  expect(await send(dial(relay), "a")).toBeUndefined();
 });

@@ -22,8 +22,8 @@ async function openStore(): Promise<StoreBackend> {
   return variantOf(inner, {
     list: async (...request) => ({ ...(await inner.list(...request)), cursor: newCursor() }),
     watch: async (...request) =>
-      watchOf(await inner.watch(...request), async (ask) => {
-        const step = await ask();
+      watchOf(await inner.watch(...request), async (pull) => {
+        const step = await pull();
         if (step.done === true || step.value.type === "reset") return step;
         return { value: { ...step.value, cursor: newCursor() } };
       }),

@@ -20,12 +20,12 @@ async function openStore(): Promise<StoreBackend> {
       let isLive = false;
       /** The cursor of the previous live event. */
       let cursor: Cursor | undefined;
-      return watchOf(watch, async (ask) => {
+      return watchOf(watch, async (pull) => {
         const covered = cursor;
         cursor = undefined;
         if (covered !== undefined && !hasEnded())
           return { value: { type: "bookmark", cursor: covered } };
-        const step = await ask();
+        const step = await pull();
         if (step.done === true) return step;
         if (step.value.type === "reset") isLive = false;
         else if (step.value.type === "bookmark") isLive = true;

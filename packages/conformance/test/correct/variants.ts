@@ -39,8 +39,8 @@ export function readsWith(
       return { items: items.map(change), cursor };
     },
     watch: async (...request) =>
-      watchOf(await inner.watch(...request), async (ask) => {
-        const step = await ask();
+      watchOf(await inner.watch(...request), async (pull) => {
+        const step = await pull();
         if (step.done === true || !("resource" in step.value)) return step;
         return { value: { ...step.value, resource: change(step.value.resource) } };
       }),
@@ -54,7 +54,7 @@ export function readsWith(
  */
 export function watchOf(
   inner: Watch,
-  stepFrom: (ask: () => Promise<Step>) => Promise<Step>,
+  stepFrom: (pull: () => Promise<Step>) => Promise<Step>,
 ): Watch {
   let isClosed = false;
   const close = (): Promise<void> => {
@@ -66,11 +66,11 @@ export function watchOf(
     [Symbol.asyncDispose]: close,
     [Symbol.asyncIterator]: () => {
       const steps = inner[Symbol.asyncIterator]() as AsyncIterator<WatchEvent, undefined>;
-      const ask = (): Promise<Step> => steps.next();
+      const pull = (): Promise<Step> => steps.next();
       let before: Promise<unknown> = Promise.resolve();
       return {
         next: () => {
-          const step = before.then(() => (isClosed ? ask() : stepFrom(ask)));
+          const step = before.then(() => (isClosed ? pull() : stepFrom(pull)));
           before = step.catch(() => {});
           return step;
         },

@@ -46,7 +46,7 @@ test("a resource that is not in the store is not found, even if the system has i
   await using backend = await open(driver);
   await backend.apply("native", body("gone"));
   for (const name of ["other", "gone"]) {
-    expect(await failure(ask(backend, name))).toMatchObject({
+    expect(await failure(request(backend, name))).toMatchObject({
       code: "not_found",
       backend: "test",
       ref: ref(name),
@@ -68,7 +68,7 @@ test.each([
   });
   await using backend = await open(driver);
   await backend.apply("native", body("a"));
-  expect(await failure(ask(backend, "a"))).toMatchObject({ ...expected, outcome: "none" });
+  expect(await failure(request(backend, "a"))).toMatchObject({ ...expected, outcome: "none" });
   await backend.get(ref("a"), "native");
 });
 
@@ -78,7 +78,7 @@ test("a StoreFailedError from live fails the store", async () => {
   });
   await using backend = await open(driver);
   await backend.apply("native", body("a"));
-  expect((await failure(ask(backend, "a"))).code).toBe("unavailable");
+  expect((await failure(request(backend, "a"))).code).toBe("unavailable");
   expect((await failure(backend.get(ref("a"), "native"))).code).toBe("unavailable");
 });
 
@@ -92,12 +92,12 @@ test("aborting the call also aborts the driver's signal", async () => {
   await using backend = await open(driver);
   await backend.apply("native", body("a"));
   const controller = new AbortController();
-  const aborted = failure(ask(backend, "a", controller.signal));
+  const aborted = failure(request(backend, "a", controller.signal));
   await asked.passed;
   controller.abort();
   expect(await aborted).toMatchObject({ code: "aborted", outcome: "none" });
   expect(signals.map((signal) => signal.aborted)).toEqual([true]);
-  expect((await failure(ask(backend, "a", controller.signal))).code).toBe("aborted");
+  expect((await failure(request(backend, "a", controller.signal))).code).toBe("aborted");
   expect(signals).toHaveLength(1);
 });
 
@@ -111,23 +111,23 @@ test("close rejects pending and later calls", async () => {
   });
   const backend = await open(driver);
   await backend.apply("native", body("a"));
-  const closed = failure(ask(backend, "a"));
+  const closed = failure(request(backend, "a"));
   await asked.passed;
   await backend.close();
   expect(await closed).toMatchObject({ code: "closed", outcome: "none" });
   expect(signals.map((signal) => signal.aborted)).toEqual([true]);
-  expect((await failure(ask(backend, "a"))).code).toBe("closed");
+  expect((await failure(request(backend, "a"))).code).toBe("closed");
 });
 
 test("a reference and options of the wrong type are refused as by get", async () => {
   await using backend = await open(running(async () => crashing));
-  expect((await failure(ask(backend, "../a"))).code).toBe("invalid_reference");
+  expect((await failure(request(backend, "../a"))).code).toBe("invalid_reference");
   // @ts-expect-error: a number is not a signal
   await expect(backend.live?.(ref("a"), { signal: 1 })).rejects.toThrow(TypeError);
 });
 
 /** If the backend has no `live`, this throws an error that no test expects. */
-async function ask(
+async function request(
   backend: Awaited<ReturnType<typeof open>>,
   name: string,
   signal?: AbortSignal,

@@ -30,32 +30,32 @@ export class ObservedCalls {
   }
 
   readonly calls: FileCalls = {
-    lstat: (path) => this.#step(`look at ${this.#told(path)}`, () => lstat(path)),
-    mkdir: (path) => this.#step(`mkdir ${this.#told(path)}`, () => mkdir(path)),
+    lstat: (path) => this.#step(`look at ${this.#shown(path)}`, () => lstat(path)),
+    mkdir: (path) => this.#step(`mkdir ${this.#shown(path)}`, () => mkdir(path)),
     open: async (path, flags, mode) => {
-      const told = this.#told(path);
-      const file = await this.#step(`open ${told}`, () => open(path, flags, mode));
-      return this.#watched(file, told);
+      const received = this.#shown(path);
+      const file = await this.#step(`open ${received}`, () => open(path, flags, mode));
+      return this.#watched(file, received);
     },
     rename: (from, to) =>
-      this.#step(`rename ${this.#told(from)} → ${this.#told(to)}`, () => rename(from, to)),
-    unlink: (path) => this.#step(`unlink ${this.#told(path)}`, () => unlink(path)),
+      this.#step(`rename ${this.#shown(from)} → ${this.#shown(to)}`, () => rename(from, to)),
+    unlink: (path) => this.#step(`unlink ${this.#shown(path)}`, () => unlink(path)),
   };
 
-  #watched(file: OpenFile, told: string): OpenFile {
+  #watched(file: OpenFile, received: string): OpenFile {
     return {
-      writeFile: (data) => this.#step(`write ${told}`, () => file.writeFile(data)),
-      chown: (uid, gid) => this.#step(`chown ${told}`, () => file.chown(uid, gid)),
-      chmod: (mode) => this.#step(`chmod ${told}`, () => file.chmod(mode)),
-      sync: () => this.#step(`sync ${told}`, () => file.sync()),
+      writeFile: (data) => this.#step(`write ${received}`, () => file.writeFile(data)),
+      chown: (uid, gid) => this.#step(`chown ${received}`, () => file.chown(uid, gid)),
+      chmod: (mode) => this.#step(`chmod ${received}`, () => file.chmod(mode)),
+      sync: () => this.#step(`sync ${received}`, () => file.sync()),
       close: async () => {
         await file.close(); // always close: a real crash would release the descriptor too
-        await this.#step(`close ${told}`, () => Promise.resolve());
+        await this.#step(`close ${received}`, () => Promise.resolve());
       },
     };
   }
 
-  #told(path: string): string {
+  #shown(path: string): string {
     if (/^\.engenho-[0-9a-f-]{36}\.tmp$/.test(basename(path))) return "temporary";
     return relative(this.#directory, path) || ".";
   }

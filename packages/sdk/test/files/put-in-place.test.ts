@@ -108,8 +108,8 @@ describe.each([
           (step.startsWith("close") && step !== "close temporary") ||
           (step === "chown temporary" && errno === "EACCES");
         const isAfter = at > steps.findIndex((each) => each.startsWith("rename"));
-        const told = { outcome: isAfter ? "unknown" : "none", code: codeOf[errno] };
-        const expected = expect.objectContaining({ ...told, cause: hasCode(errno) });
+        const received = { outcome: isAfter ? "unknown" : "none", code: codeOf[errno] };
+        const expected = expect.objectContaining({ ...received, cause: hasCode(errno) });
         expect(failure, step).toEqual(isHarmless ? undefined : expected);
         expect(found(path), step).toBe(isHarmless || isAfter ? "new" : old);
       }

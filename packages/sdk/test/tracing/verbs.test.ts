@@ -101,8 +101,9 @@ test.each([false, true])(
   "the five messages come in the order of TracingChannel, with one context (fails: %s)",
   async (fails) => {
     const store = await openTraced();
-    const told: [string, VerbContext][] = [];
-    const listen = (event: string) => (context: VerbContext) => void told.push([event, context]);
+    const received: [string, VerbContext][] = [];
+    const listen = (event: string) => (context: VerbContext) =>
+      void received.push([event, context]);
     const stop = followVerbs({
       start: listen("start"),
       end: listen("end"),
@@ -112,18 +113,18 @@ test.each([false, true])(
     });
     const format = fails ? "xml" : "yaml";
     const call = store.apply(format, body);
-    expect(told.map(([event]) => event)).toEqual(["start", "end"]);
+    expect(received.map(([event]) => event)).toEqual(["start", "end"]);
     await Promise.allSettled([call]);
     stop();
     await store.apply("yaml", body);
-    expect(told.map(([event]) => event)).toEqual([
+    expect(received.map(([event]) => event)).toEqual([
       "start",
       "end",
       ...(fails ? ["error"] : []),
       "asyncStart",
       "asyncEnd",
     ]);
-    expect(new Set(told.map(([, context]) => context)).size).toBe(1);
+    expect(new Set(received.map(([, context]) => context)).size).toBe(1);
   },
 );
 

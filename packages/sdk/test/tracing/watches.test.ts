@@ -137,14 +137,14 @@ async function failAtTheThird(store: StoreBackend): Promise<void> {
 
 /** Collects watch messages in order. */
 function recordOrder(): readonly string[] {
-  const told: string[] = [];
+  const received: string[] = [];
   const stop = followWatches({
-    event: ({ type }) => void told.push(type),
+    event: ({ type }) => void received.push(type),
     end: ({ reason, error }) =>
-      void told.push(error === undefined ? reason : `${reason} ${error.code}`),
+      void received.push(error === undefined ? reason : `${reason} ${error.code}`),
   });
   onTestFinished(stop);
-  return told;
+  return received;
 }
 
 /** Reads until the watch ends or fails. */
@@ -157,23 +157,23 @@ async function readOut(iterator: AsyncIterator<unknown>): Promise<void> {
 
 test("when a failed store is closed, buffered events are published before the failure", async () => {
   const store = traceBackend(await openFailing());
-  const told = recordOrder();
+  const received = recordOrder();
   const iterator = await take(await store.watch("Secret", undefined, "yaml"), 1);
   await failAtTheThird(store);
   await store.close();
-  expect(told).toEqual(["bookmark"]);
+  expect(received).toEqual(["bookmark"]);
   await readOut(iterator);
-  expect(told).toEqual(["bookmark", "added", "added", "failed unavailable"]);
+  expect(received).toEqual(["bookmark", "added", "added", "failed unavailable"]);
 });
 
 test("nothing is published after the end", async () => {
   const store = traceBackend(await openFailing());
-  const told = recordOrder();
+  const received = recordOrder();
   const unread = await store.watch("Secret", undefined, "yaml");
   await failAtTheThird(store);
   await store.close();
   await readOut(unread[Symbol.asyncIterator]());
-  expect(told).toEqual(["backend-closed"]);
+  expect(received).toEqual(["backend-closed"]);
 });
 
 test("a failed close does not end any watch", async () => {
@@ -181,13 +181,13 @@ test("a failed close does not end any watch", async () => {
   const store = traceBackend(
     wrapBackend(inner, { close: () => Promise.reject(new BackendError("unavailable", "not now")) }),
   );
-  const told = recordOrder();
+  const received = recordOrder();
   const watch = await store.watch("Secret", undefined, "yaml");
   await expect(store.close()).rejects.toMatchObject({ code: "unavailable" });
   await take(watch, 1);
   await watch.close();
   await inner.close();
-  expect(told).toEqual(["bookmark", "closed"]);
+  expect(received).toEqual(["bookmark", "closed"]);
 });
 
 test("a watch aborted while opening publishes its end after its opening", async () => {
@@ -203,11 +203,11 @@ test("a watch aborted while opening publishes its end after its opening", async 
     }),
   );
   onTestFinished(() => inner.close());
-  const told: string[] = [];
-  onTestFinished(followVerbs({ asyncEnd: ({ verb }) => void told.push(verb) }));
-  onTestFinished(followWatches({ end: ({ reason }) => void told.push(reason) }));
+  const received: string[] = [];
+  onTestFinished(followVerbs({ asyncEnd: ({ verb }) => void received.push(verb) }));
+  onTestFinished(followWatches({ end: ({ reason }) => void received.push(reason) }));
   await store.watch("Secret", undefined, "yaml", { signal: controller.signal });
-  expect(told).toEqual(["watch", "aborted"]);
+  expect(received).toEqual(["watch", "aborted"]);
 });
 
 test("a watch that opens while the backend closes also publishes its end", async () => {
@@ -221,9 +221,9 @@ test("a watch that opens while the backend closes also publishes its end", async
       },
     }),
   );
-  const told = recordOrder();
+  const received = recordOrder();
   await store.watch("Secret", undefined, "yaml");
-  expect(told).toEqual(["backend-closed"]);
+  expect(received).toEqual(["backend-closed"]);
 });
 
 test("an abandoned watch is not kept alive by its backend or its signal", async () => {
@@ -267,7 +267,7 @@ test("optional iterator methods and their arguments are forwarded", async () => 
     }),
   );
   onTestFinished(() => inner.close());
-  const told = recordOrder();
+  const received = recordOrder();
   const iterate = async (): Promise<AsyncGenerator> =>
     (await store.watch("Secret", undefined, "yaml"))[Symbol.asyncIterator]() as AsyncGenerator;
 
@@ -277,13 +277,13 @@ test("optional iterator methods and their arguments are forwarded", async () => 
   await iterator.next("a value");
   expect(await iterator.throw("an error")).toEqual({ done: true, value: undefined });
   expect(given).toEqual(["a value", "an error"]);
-  expect(told).toEqual(["bookmark", "bookmark", "closed"]);
+  expect(received).toEqual(["bookmark", "bookmark", "closed"]);
 
   const disposed = await iterate();
   await disposed.next();
   await disposed[Symbol.asyncDispose]();
   expect(await disposed.next()).toEqual({ done: true, value: undefined });
-  expect(told.slice(3)).toEqual(["bookmark", "closed"]);
+  expect(received.slice(3)).toEqual(["bookmark", "closed"]);
 });
 
 /** Waits until the object has been garbage collected. */

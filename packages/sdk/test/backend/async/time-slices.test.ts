@@ -93,8 +93,10 @@ test("a long replay yields, and concurrent writes follow it", async () => {
   // This exceeds the buffer, but a consumer that is waiting for its replay is not reset.
   for (const name of ["new-1", "new-2", "new-3"]) await backend.apply("native", body(name));
   expect(await turns).toBeGreaterThan(20);
-  const told = events.map((event) => ("resource" in event ? event.resource.ref.name : event.type));
-  expect(told).toEqual([...names, "bookmark", "new-1", "new-2", "new-3"]);
+  const received = events.map((event) =>
+    "resource" in event ? event.resource.ref.name : event.type,
+  );
+  expect(received).toEqual([...names, "bookmark", "new-1", "new-2", "new-3"]);
 });
 
 test("a large snapshot yields, and excludes concurrent writes", async () => {

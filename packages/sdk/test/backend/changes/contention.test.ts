@@ -156,18 +156,18 @@ test("concurrent indeterminate writes share one load without sync", async () => 
 
 test("a stream that always has an event ready does not starve the event loop", async () => {
   const driver = new SystemDriver(new SharedSystem());
-  let told = 0n;
+  let received = 0n;
   driver.changes = async () =>
     (async function* () {
-      while (told < 5_000n) {
+      while (received < 5_000n) {
         const envelope = encodeEnvelope({ ref: ref("a"), payload: new Uint8Array() });
-        const entry = { ref: ref("a"), envelope, revision: `r${told}` as never };
-        yield { type: "changes", position: ++told, changes: [{ type: "put", entry }] };
+        const entry = { ref: ref("a"), envelope, revision: `r${received}` as never };
+        yield { type: "changes", position: ++received, changes: [{ type: "put", entry }] };
       }
       await new Promise(() => {});
     })();
   await using _ = await open(driver);
   let turns = 0;
-  for (; told < 5_000n; turns++) await new Promise((resolve) => setImmediate(resolve));
+  for (; received < 5_000n; turns++) await new Promise((resolve) => setImmediate(resolve));
   expect(turns).toBeGreaterThan(5);
 });

@@ -53,9 +53,9 @@ test("a gap causes a reload and one reset, even if nothing has changed", async (
   driver.system.put(ref("a"), body("a", "3"));
   driver.system.compacted = driver.system.head;
   gate.open();
-  const told = [await next(), await next(), await next()];
-  expect(told.map((event) => event?.type)).toEqual(["reset", "added", "bookmark"]);
-  expect(told[1]).toMatchObject({ resource: { body: body("a", "3") } });
+  const received = [await next(), await next(), await next()];
+  expect(received.map((event) => event?.type)).toEqual(["reset", "added", "bookmark"]);
+  expect(received[1]).toMatchObject({ resource: { body: body("a", "3") } });
   expect(driver.gaps).toBe(1);
 
   // A resource that came and went in the gap was missed as well.

@@ -10,10 +10,10 @@ const put = (name: string, revision = `r-${name}`): StoreChange => ({
   type: "put",
   entry: { ref: ref(name), envelope: body(name), revision: revision as Revision },
 });
-const changes = (position: unknown, ...told: StoreChange[]): FeedEvent => ({
+const changes = (position: unknown, ...received: StoreChange[]): FeedEvent => ({
   type: "changes",
   position: position as bigint,
-  changes: told,
+  changes: received,
 });
 
 test.each<[string, FeedEvent[], string[], RegExp]>([

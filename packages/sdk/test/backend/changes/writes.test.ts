@@ -23,11 +23,11 @@ test("a write resolves when the stream delivers it, with the system's revision",
   await using backend = await open(driver);
   const gate = new Gate();
   driver.at = (stage) => (stage === "event" ? gate.passed : undefined);
-  let told: unknown;
-  const write = backend.apply("native", body("a")).then((result) => (told = result));
+  let received: unknown;
+  const write = backend.apply("native", body("a")).then((result) => (received = result));
   await settle();
   expect(driver.system.head).toBe(1);
-  expect([told, backend.resourceCount()]).toEqual([undefined, 0]);
+  expect([received, backend.resourceCount()]).toEqual([undefined, 0]);
   gate.open();
   expect(await write).toMatchObject({ operation: "created", revision: "s-1" });
   expect(backend.resourceCount()).toBe(1);
@@ -51,9 +51,9 @@ test("a write that directly follows the visible position is shown at once, with 
   expect(backend.resourceCount()).toBe(0);
   gate.open();
   expect(await last).toMatchObject({ operation: "created", revision: "s-4" });
-  const told = [];
-  for (let i = 0; i < 4; i++) told.push((await events.next()).value);
-  expect(told.map((event) => `${event?.type} ${event?.resource?.ref.name}`)).toEqual([
+  const received = [];
+  for (let i = 0; i < 4; i++) received.push((await events.next()).value);
+  expect(received.map((event) => `${event?.type} ${event?.resource?.ref.name}`)).toEqual([
     "added a",
     "deleted a",
     "added b",
@@ -76,8 +76,8 @@ test("an earlier change is delivered before a write and never overwrites it", as
   gate.open();
   expect(await write).toMatchObject({ operation: "created", revision: "s-3" });
   expect(await text(backend)).toBe("2");
-  const told = [await events.next(), await events.next(), await events.next()];
-  expect(told.map(({ value }) => value?.type)).toEqual(["added", "deleted", "added"]);
+  const received = [await events.next(), await events.next(), await events.next()];
+  expect(received.map(({ value }) => value?.type)).toEqual(["added", "deleted", "added"]);
 });
 
 test("a write that loses a race is planned again against the new state", async () => {
@@ -259,9 +259,9 @@ test("a restore with a concurrent writer causes one reset that includes the othe
   };
   await backend.restore(encodeSnapshot([{ ref: ref("a"), envelope: body("a") }]));
   await settle();
-  const told = [];
-  for (const _ of "123") told.push((await events.next()).value);
-  expect(told.map((event) => event?.type)).toEqual(["reset", "added", "bookmark"]);
+  const received = [];
+  for (const _ of "123") received.push((await events.next()).value);
+  expect(received.map((event) => event?.type)).toEqual(["reset", "added", "bookmark"]);
   expect([...driver.system.state.values()].map((entry) => entry.ref.name)).toEqual(["a"]);
 });
 

@@ -53,8 +53,8 @@ describe("an apply", () => {
     driver.before = () => {
       throw error();
     };
-    const told = await failure(backend.apply("native", body("a")));
-    expect(told).toMatchObject({ ...expected, outcome: "none" });
+    const received = await failure(backend.apply("native", body("a")));
+    expect(received).toMatchObject({ ...expected, outcome: "none" });
     expect(driver.steps()).toEqual(["load", "check a"]);
   });
 

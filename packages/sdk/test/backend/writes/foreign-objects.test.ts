@@ -56,8 +56,8 @@ test.each([
     driver.system.remove(ref("a"));
     throw error();
   };
-  const told = failure(backend.apply("native", body("a"), { ifRevision: "absent" }));
+  const received = failure(backend.apply("native", body("a"), { ifRevision: "absent" }));
   await clock.move(1_000);
-  expect(await told).toMatchObject({ code: "conflict", outcome: "none", retryable });
+  expect(await received).toMatchObject({ code: "conflict", outcome: "none", retryable });
   expect(count).toBe(puts);
 });

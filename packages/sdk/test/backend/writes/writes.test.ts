@@ -240,8 +240,8 @@ describe("a driver that cannot mint a revision", () => {
     "is an internal error, and nothing was written: %s",
     async (error) => {
       await using backend = await open(unable(error));
-      const told = await failure(backend.apply("native", body("a")));
-      expect(told).toMatchObject({ code: "internal", outcome: "none" });
+      const received = await failure(backend.apply("native", body("a")));
+      expect(received).toMatchObject({ code: "internal", outcome: "none" });
       expect(backend.diagnostics().state).toBe("open");
     },
   );
