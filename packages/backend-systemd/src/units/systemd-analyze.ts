@@ -27,7 +27,10 @@ interface Request {
 /** The syslog priority of a warning. Lower numbers are more severe. */
 const warningPriority = 4;
 
-/** By a hash of the request. The same text is often applied again, or under many names. */
+/**
+ * By a hash of the request. The same text is often applied again, or under many names. After an
+ * upgrade of systemd, a process that keeps running may report the earlier version's remarks.
+ */
 const recent = new Map<string, Promise<readonly Remark[]>>();
 const maxRecent = 1_024;
 
@@ -52,7 +55,11 @@ export function remarksOn(unit: string, unitText: string): Promise<readonly Rema
 
 let capabilities: ReadonlySet<string> | undefined;
 const listCapabilities = batched<void, ReadonlySet<string>>(async () => {
-  capabilities ??= new Set((await analyze(["capability"])).output.match(/\bcap_\w+|\b\d+\b/g));
+  if (capabilities !== undefined) return capabilities;
+  const words = (await analyze(["capability"])).output.match(/\bcap_\w+|\b\d+\b/g);
+  // An empty list would make every capability look misspelled for as long as this process runs.
+  if (words === null) throw Object.assign(new Error("no capabilities"), { code: "ENODATA" });
+  capabilities = new Set(words);
   return capabilities;
 });
 
