@@ -11,10 +11,16 @@ export function openBucket(config: s3.S3ClientConfig, Bucket: string, prefix: st
     async list(after, abortSignal) {
       // The delimiter hides stores with longer prefixes.
       const input = { Bucket, Prefix: prefix, StartAfter: prefix + after, Delimiter: "/" };
-      const command = new s3.ListObjectsV2Command(input);
-      const page = await client.send(command, { abortSignal }).catch(rethrow);
-      const keys = (page.Contents ?? []).map(({ Key = "" }) => Key.slice(prefix.length));
-      return { keys, more: page.IsTruncated };
+      try {
+        // A page can be empty although more follow, for example after many deletes.
+        for await (const page of s3.paginateListObjectsV2({ client }, input, { abortSignal })) {
+          const keys = (page.Contents ?? []).map(({ Key = "" }) => Key.slice(prefix.length));
+          if (keys.length > 0) return { keys, more: page.IsTruncated };
+        }
+        return { keys: [] };
+      } catch (error) {
+        return rethrow(error);
+      }
     },
     async get(key, abortSignal) {
       try {

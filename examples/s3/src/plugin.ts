@@ -30,7 +30,8 @@ export const plugin: BackendPlugin = {
           ? { host: url.hostname.replaceAll(/[[\]]/g, ""), port: Number(url.port || 80) }
           : undefined,
       open({ create, readOnly, defaultNamespace, endpoint }) {
-        const relay = endpoint && new URL(`http://${endpoint.host}:${endpoint.port}`);
+        const relay =
+          endpoint && new URL(url?.pathname ?? "/", `http://${endpoint.host}:${endpoint.port}`);
         const objects = objectsAt({ ...place, url: relay ?? url });
         const options = { name: "s3", create, readOnly, defaultNamespace, pollMs };
         return createObjectStoreBackend(objects, options);

@@ -1,7 +1,8 @@
 /** The plugin's addresses, and the mistakes that a user makes first. */
 
 import type { StoreBackend } from "@engenho/sdk";
-import { beforeEach, describe, expect, test, vi } from "vitest";
+import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
+import { openBucket } from "../src/bucket.ts";
 import { plugin } from "../src/plugin.ts";
 import { addressOf, running } from "./server.ts";
 
@@ -45,6 +46,20 @@ describe.skipIf(running === undefined)("on a real server", () => {
   test("a wrong password is permission_denied", async () => {
     vi.stubEnv("AWS_SECRET_ACCESS_KEY", "wrong");
     await expect(open(addressOf("shop"))).rejects.toMatchObject({ code: "permission_denied" });
+  });
+
+  test("a store opens although its first page of keys is empty", async () => {
+    const config = { endpoint: `${running?.url}`, forcePathStyle: true };
+    const objects = openBucket(config, `${running?.bucket}`, "crowded/");
+    onTestFinished(() => objects.close?.());
+    const { signal } = new AbortController();
+    // A page holds 1,000 keys or nested prefixes, and these sort before the store's keys.
+    for (let first = 0; first < 1_020; first += 10) {
+      const keys = Array.from({ length: 10 }, (_, index) => `-${first + index}/a`);
+      await Promise.all(keys.map((key) => objects.create(key, Uint8Array.of(0), signal)));
+    }
+    await using store = await open(addressOf("crowded"));
+    expect(store.resourceCount()).toBe(0);
   });
 
   test("a store inside another one's prefix is separate", async () => {

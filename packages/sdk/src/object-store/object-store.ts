@@ -33,7 +33,7 @@ export interface KeyPage {
   /** The keys, without the store's prefix. */
   readonly keys: readonly string[];
   /**
-   * Whether more keys follow. If so, `keys` must be the first ones in ascending order, and `list` is
+   * Whether more keys follow. If so, `keys` must be the first ones, at least one, and `list` is
    * called again. Default: false.
    */
   readonly more?: boolean | undefined;
