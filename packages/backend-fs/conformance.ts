@@ -1,11 +1,20 @@
 /** The conformance subject for the directory backend. */
 
-import { existsSync, lstatSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { chmod, readFile, stat, truncate, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { defineSubject, samplesFrom, type StoreContext, type Subject } from "@engenho/conformance";
 import { decodeEnvelope, type ResourceRef, type StoreBackend } from "@engenho/sdk";
-import { layoutToRead } from "./src/choose-layout.ts";
+import { layoutToWrite } from "./src/choose-layout.ts";
 import { inProcessRunner } from "./src/commit/job-runners.ts";
 import { copyAtOneInstant, copyTree } from "./src/copy-tree.ts";
 import type { Disk } from "./src/disk.ts";
@@ -92,7 +101,9 @@ function fsSubject(name: string, options: Options): Subject {
         const path = await fileOf(context, ref);
         await truncate(path, Math.floor((await stat(path)).size / 2));
       },
-      block: async (context, ref) => await chmod(await fileOf(context, ref), 0o000),
+      ...(keepsModes() && {
+        block: async (context, ref) => await chmod(await fileOf(context, ref), 0o000),
+      }),
       outdate: async (context) => {
         const path = join(rootOf(context), "_meta.json");
         const text = await readFile(path, "utf8");
@@ -103,13 +114,27 @@ function fsSubject(name: string, options: Options): Subject {
   });
 }
 
+/** Whether the disk of the suite's stores has file modes. NTFS and exFAT have none. */
+function keepsModes(): boolean {
+  try {
+    const directory = mkdtempSync(join(tmpdir(), "engenho-modes-"));
+    const { mode } = lstatSync(directory);
+    rmSync(directory, { recursive: true });
+    return (mode & 0o777) === 0o700;
+  } catch {
+    // The suite reports a temporary directory that it cannot write.
+    return false;
+  }
+}
+
 function rootOf({ directory }: StoreContext): string {
   return join(directory, "store");
 }
 
 async function fileOf(context: StoreContext, ref: ResourceRef): Promise<string> {
-  const layout = await layoutToRead(rootOf(context));
-  return join(rootOf(context), layout.pathOf(ref));
+  const root = rootOf(context);
+  const { storePath } = await (evidence ??= gatherEvidence(root));
+  return join(root, (await layoutToWrite(root, storePath)).pathOf(ref));
 }
 
 /**
