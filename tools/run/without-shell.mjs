@@ -23,7 +23,8 @@ const SCRIPTS = { pnpm: "pnpm/bin/pnpm.mjs", tsc: "typescript/bin/tsc" };
 export function withoutShell(command, platform = process.platform) {
   if (platform !== "win32") return command;
   const [tool = "", ...args] = command;
-  const script = tool === "npm" ? npmScript() : scriptOf(tool);
+  if (tool === "npm") return [process.execPath, npmScript(), ...args];
+  const script = scriptOf(tool);
   return script === undefined ? command : ["node", script, ...args];
 }
 
