@@ -94,6 +94,19 @@ test("a kind that an earlier release let change can be changed back", async () =
   expect((await send("GET", `${recipesIn("v1")}/a`)).status).toBe(200);
 });
 
+test("a definition that kube-apiserver left half established is served", async () => {
+  const { send, store } = await serve();
+  const conditions = [
+    { type: "NamesAccepted", status: "True" },
+    { type: "Established", status: "False", reason: "Installing" },
+  ];
+  await store.apply("json", manifest({ ...definition("Recipe"), status: { conditions } }));
+  const groups = async () => (await send("GET", "/apis")).body["groups"];
+  await expect
+    .poll(groups, { timeout: 60_000 })
+    .toContainEqual(expect.objectContaining({ name: "example.com" }));
+});
+
 test("a watch ends when its definition is changed or deleted, after the last events", async () => {
   const { face, send } = await serve();
   await send("POST", definitions, definition("Recipe"));

@@ -4,6 +4,7 @@ import { createInMemoryBackend, type Watch, type WatchEvent } from "@engenho/sdk
 import { PassThrough } from "node:stream";
 import { expect, onTestFinished, test } from "vitest";
 import { KindCache } from "../src/cache/kind-cache.ts";
+import { KindFeed } from "../src/cache/kind-feed.ts";
 import { configMap, manifest, withOverride } from "./support.ts";
 
 function added(name: string, position: number): object {
@@ -53,4 +54,28 @@ test("a watch cannot continue from the middle of a gap, in which objects may hav
   const cache = await cacheAfter(bookmark(5), reset, added("a", 7), bookmark(9));
   expect(cache.changesSince(5n)).toMatchObject([{ type: "ADDED" }]);
   expect(cache.changesSince(8n)).toBeUndefined();
+});
+
+test("a catch-up ends although the reader is never idle, once it has the earlier changes", async () => {
+  await using store = await createInMemoryBackend({ defaultNamespace: "default" });
+  let written = 0;
+  const write = () => store.apply("json", manifest(configMap(`c${written++}`)));
+  const read: string[] = [];
+  const feed = new KindFeed(store, "ConfigMap", {
+    async read(event) {
+      if (event.type !== "added") return;
+      await write();
+      await new Promise((resolve) => setTimeout(resolve, 5));
+      read.push(event.resource.ref.name);
+    },
+    reach: () => {},
+  });
+  await feed.ready();
+  for (let round = 0; round < 3; round++) {
+    await write();
+    const { ref } = await write();
+    await feed.catchUp();
+    expect(read).toContain(ref.name);
+  }
+  await feed.close();
 });

@@ -145,6 +145,19 @@ describe.skipIf(server === undefined)("two servers", () => {
     expect((await near.send("GET", `${leases}/engenho-services`)).status).toBe(404);
   });
 
+  test("a damaged Lease does not keep Services from being created", async () => {
+    const { near } = await pair();
+    const leases = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases";
+    await near.send("POST", leases, { metadata: { name: "engenho-services" } });
+    const path = "Lease/kube-system/engenho-services";
+    const key = `pair${prefixes}/:g/${String(near.store.diagnostics()["generation"])}/${path}`;
+    const body = JSON.stringify({ key: btoa(key), value: btoa("damaged") });
+    await fetch(`${cluster.endpoints[0]}/v3/kv/put`, { method: "POST", body });
+    await expect.poll(() => near.store.diagnostics().damaged, { timeout: 60_000 }).toHaveLength(1);
+    const service = { metadata: { name: "a" }, spec: { ports: [{ port: 80 }] } };
+    expect((await near.send("POST", services, service)).status).toBe(201);
+  });
+
   test("watches and pages continue on the other server, and after a restart", async () => {
     const { near, far, start } = await pair();
     for (const name of ["a", "b"]) await near.send("POST", secrets, { metadata: { name } });

@@ -36,8 +36,11 @@ export class KindFeed {
   /** A recent point that the reader has reached. */
   #cursor: Cursor | undefined;
   #resets = 0;
+  /** The number of changes that the reader has finished, not counting replays. */
+  #changesRead = 0;
   /** Whether the reader is in the middle of an event or of a replay. */
   #isBusy = false;
+  #isReplaying = true;
   #onIdle: (() => void) | undefined;
   #retry: NodeJS.Timeout | undefined;
   #isClosed = false;
@@ -74,11 +77,15 @@ export class KindFeed {
   async #catchUpOnce(): Promise<void> {
     await this.ready();
     const resets = this.#resets;
-    const position = await this.#synchronize();
+    const changesRead = this.#changesRead;
+    const { position, missed } = await this.#synchronize();
+    // A reader that does I/O for each change may never be idle.
+    const hasReadMissed = (): boolean =>
+      resets === this.#resets && this.#changesRead >= changesRead + missed;
     // The open watch has those changes by now, and hands them over without I/O. So a reader that is
     // idle after a turn of the event loop has read them all.
     await nextTurn();
-    while (this.#isBusy) {
+    while (this.#isBusy && !hasReadMissed()) {
       await new Promise<void>((resolve) => (this.#onIdle = resolve));
       await nextTurn();
     }
@@ -88,18 +95,23 @@ export class KindFeed {
   }
 
   /**
-   * Makes the store catch up, and returns its position. Opening a second watch does that for just
-   * the parts of a mix that hold the kind, and unlike a list it sorts nothing.
+   * Makes the store catch up, and returns its position and how many changes followed the cursor.
+   * Opening a second watch does that for just the parts of a mix that hold the kind, and unlike a
+   * list it sorts nothing.
    */
-  async #synchronize(): Promise<string | undefined> {
+  async #synchronize(): Promise<{ position: string | undefined; missed: number }> {
+    const isCountable = this.#store.capabilities.resume && !this.#isReplaying;
     const options = { ...watchOptions, ...(this.#cursor !== undefined && { since: this.#cursor }) };
     const watch = await this.#store.watch(this.#kind, undefined, "json", options);
+    let missed = isCountable ? 0 : Number.POSITIVE_INFINITY;
     for await (const event of watch) {
       // Such a store would replay the whole kind for every request.
-      if (!this.#store.capabilities.resume) return undefined;
-      if (event.type !== "bookmark") continue;
-      this.#cursor = event.cursor;
-      return event.position;
+      if (!this.#store.capabilities.resume) return { position: undefined, missed };
+      if (event.type === "bookmark") {
+        this.#cursor = event.cursor;
+        return { position: event.position, missed };
+      }
+      missed = event.type === "reset" ? Number.POSITIVE_INFINITY : missed + 1;
     }
     throw new BackendError("closed", "the store is closed");
   }
@@ -121,22 +133,23 @@ export class KindFeed {
   }
 
   async #consume(watch: Watch, loaded: PromiseWithResolvers<void>): Promise<void> {
-    let isReplay = true;
+    this.#isReplaying = true;
     this.#resets++;
     await this.#reader.read({ type: "reset", reason: "the watch was opened" });
     for await (const event of watch) {
       this.#isBusy = true;
       if (event.type === "reset") {
         this.#resets++;
-        isReplay = true;
+        this.#isReplaying = true;
       }
       await this.#reader.read(event);
       if (event.type === "bookmark") {
-        isReplay = false;
+        this.#isReplaying = false;
         loaded.resolve();
       }
-      if (isReplay || event.type === "reset") continue;
+      if (this.#isReplaying || event.type === "reset") continue;
       this.#cursor = event.cursor;
+      if (event.type !== "bookmark") this.#changesRead++;
       this.#becomeIdle();
     }
   }

@@ -109,7 +109,9 @@ export class Cleaner {
   async #acceptNames(): Promise<true> {
     const definitions = await this.#store.cacheOf(definitionKind);
     for (const { name, stored } of [...definitions.values()]) {
-      if (nameConflictOf(stored) === undefined || isBeingDeleted(stored)) continue;
+      // kube-apiserver establishes a definition in a second write, which it may not have got to.
+      const isSettled = nameConflictOf(stored) === undefined && isEstablished(stored);
+      if (isSettled || isBeingDeleted(stored)) continue;
       await writeObject(this.#store, {
         kind: definitionKind,
         namespace: undefined,
