@@ -2,7 +2,7 @@
 
 import { type ChildProcess, spawn, type SpawnOptions } from "node:child_process";
 
-const patienceMs = 10_000;
+const stopTimeoutMs = 10_000;
 
 export class Program implements AsyncDisposable {
   /** Resolves to the exit code, and rejects if the program cannot be started. */
@@ -24,7 +24,7 @@ export class Program implements AsyncDisposable {
     // Without a pid, the program never started.
     if (this.#child.pid === undefined) return;
     this.#child.kill("SIGTERM");
-    const timer = setTimeout(() => this.#child.kill("SIGKILL"), patienceMs);
+    const timer = setTimeout(() => this.#child.kill("SIGKILL"), stopTimeoutMs);
     await this.exited.catch(() => {});
     clearTimeout(timer);
   }

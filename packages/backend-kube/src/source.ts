@@ -127,7 +127,7 @@ export class Source {
     return this.#start(true);
   }
 
-  /** Like `retry`, but gives the server the full time limit even if a brief attempt is under way. */
+  /** Like `retry`, but gives the server the full time limit even if a brief attempt is in progress. */
   async retryInFull(): Promise<void> {
     const joinsBriefAttempt = this.#run?.isNeeded === false;
     await this.retry();

@@ -40,12 +40,12 @@ test.skipIf(client === undefined || problem !== undefined)(
     const state = "/var/lib/engenho-serve";
     const flags = [`--kubeconfig=${state}/kubeconfig`, "--cache-dir=/tmp/cache"];
     const run = (...args: readonly string[]) => machine.run(path, ...flags, ...args);
-    const patience = { timeout: 120_000, interval: 500 };
+    const polling = { timeout: 120_000, interval: 500 };
     const starts = async (count: number): Promise<void> => {
       const journal = async () =>
         (await machine.run("journalctl", "--unit=engenho", "--output=cat")).output;
       await expect
-        .poll(journal, patience)
+        .poll(journal, polling)
         .toMatch(new RegExp(`(?:export KUBECONFIG[^]*){${count}}`));
     };
     await machine.run("systemctl", "daemon-reload");

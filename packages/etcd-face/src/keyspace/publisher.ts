@@ -7,7 +7,7 @@ import type { KeyValue } from "../protocol/messages.ts";
 export interface Turn {
   readonly change: KeyValue;
   /** How long finished writes wait for this one. */
-  readonly patienceMs: number;
+  readonly maxWaitMs: number;
   readonly onOvertaken: () => void;
   state: "writing" | "stored" | "dropped";
   onPublished: (() => void) | undefined;
@@ -31,10 +31,10 @@ export class Publisher {
   }
 
   /** Queues a write. Its revision must be greater than all earlier ones. */
-  begin(change: KeyValue, patienceMs: number, onOvertaken: () => void): Turn {
+  begin(change: KeyValue, maxWaitMs: number, onOvertaken: () => void): Turn {
     const turn: Turn = {
       change,
-      patienceMs,
+      maxWaitMs,
       onOvertaken,
       state: "writing",
       onPublished: undefined,
@@ -75,15 +75,15 @@ export class Publisher {
       first.onPublished?.();
     }
     if (first === undefined || this.#waiting === 0) return;
-    const { patienceMs } = first;
-    this.#timer ??= this.#clock.setTimeout(() => this.#overtake(patienceMs), patienceMs);
+    const { maxWaitMs } = first;
+    this.#timer ??= this.#clock.setTimeout(() => this.#overtake(maxWaitMs), maxWaitMs);
   }
 
   #overtake(waitedMs: number): void {
     this.#timer = undefined;
     const lastStored = this.#turns.findLastIndex(({ state }) => state === "stored");
     for (const turn of this.#turns.slice(0, lastStored)) {
-      if (turn.state !== "writing" || turn.patienceMs > waitedMs) continue;
+      if (turn.state !== "writing" || turn.maxWaitMs > waitedMs) continue;
       turn.state = "dropped";
       turn.onOvertaken();
     }

@@ -24,8 +24,8 @@ import { StateRecord } from "./state-record.ts";
 import { encodeKey } from "./stored-key.ts";
 
 /** How long finished writes wait for an unfinished one, and for one whose kind is known to be stalled. */
-const patienceMs = 1_000;
-const stalledPatienceMs = 5;
+const maxWaitMs = 1_000;
+const stalledWaitMs = 5;
 
 /** The memory that a key takes in the face and the store's cache, besides its key and value. */
 const keyOverhead = 2_048;
@@ -176,9 +176,9 @@ export class Engine {
     const change = this.#nextChange(home.key, content);
     const encoded = content && encodeKey(home.ref, change, home.format);
     const isStalled = attempt === 0 && this.#stalledKinds.has(kind);
-    const patience = isStalled ? stalledPatienceMs : patienceMs * 2 ** attempt;
+    const waitMs = isStalled ? stalledWaitMs : maxWaitMs * 2 ** attempt;
     let wasOvertaken = false;
-    const turn = this.#publisher.begin(encoded?.stored ?? change, patience, () => {
+    const turn = this.#publisher.begin(encoded?.stored ?? change, waitMs, () => {
       wasOvertaken = true;
       this.#stalledKinds.overtaken(kind);
     });
@@ -231,7 +231,7 @@ export class Engine {
     this.onPublish();
   }
 
-  /** Nobody has seen the write, so it is undone. Meanwhile the key can be read, but not written. */
+  /** No client has seen the write, so it is undone. Meanwhile the key can be read, but not written. */
   #doubt(home: Home, cause: unknown): RpcError {
     this.#doubtful.add(home.key);
     void this.#undo(home);
@@ -277,7 +277,7 @@ export class Engine {
       `another program or a restore has changed ${formatReference(ref)} in the store: kube-apiserver sees the change, but has not checked it`,
     );
     const change = this.#nextChange(key, found);
-    await this.#publisher.finish(this.#publisher.begin(change, patienceMs, () => {}));
+    await this.#publisher.finish(this.#publisher.begin(change, maxWaitMs, () => {}));
     return true;
   }
 

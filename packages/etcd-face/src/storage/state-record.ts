@@ -63,7 +63,7 @@ export class StateRecord {
         found = await findResource(this.#store, ref);
       } catch (error) {
         if (!BackendError.is(error, "corrupt")) throw error;
-        // No command can name this record, so nobody else could repair it.
+        // No command can name this record, so no other program could repair it.
         await this.#write(floor + this.#block, undefined);
         return floor;
       }

@@ -91,7 +91,7 @@ async function revisionOf(backend: StoreBackend, ref: ResourceRef): Promise<Revi
   try {
     return (await backend.get(ref, "native")).revision;
   } catch (error) {
-    // Nobody holds a damaged Lease, and it has nothing worth keeping.
+    // No server holds a damaged Lease, and it has nothing worth keeping.
     if (BackendError.is(error, "corrupt")) await backend.delete(ref).catch(() => {});
     else if (!BackendError.is(error, "not_found")) throw error;
     return undefined;

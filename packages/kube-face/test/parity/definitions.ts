@@ -6,7 +6,7 @@ import { at, listAt, textAt } from "../../src/values/read.ts";
 import { anyObject, definitions } from "../support.ts";
 import { type Client, uniqueName } from "./client.ts";
 
-const patience = { timeout: 60_000 };
+const polling = { timeout: 60_000 };
 
 function version(
   name: string,
@@ -41,7 +41,7 @@ export function definitionTests(client: Client): void {
       `/apis/${group}/${name}/namespaces/default/${plural}`;
     const statusOf = async (path: string) => (await client.send("GET", path)).status;
     await define({ kind: "Thing", plural: "things", shortNames: ["th"] });
-    await expect.poll(() => statusOf(pathIn("v1")), patience).toBe(200);
+    await expect.poll(() => statusOf(pathIn("v1")), polling).toBe(200);
     const thing = (name: string, apiVersion: string, content: object) => ({
       apiVersion: `${group}/${apiVersion}`,
       kind: "Thing",
@@ -67,16 +67,16 @@ export function definitionTests(client: Client): void {
     const conditions = async () => conditionsOf(await client.ok("GET", second));
     await define(names);
     await expect
-      .poll(conditions, patience)
+      .poll(conditions, polling)
       .toMatchObject({ NamesAccepted: "False", Established: "False" });
     expect(await statusOf(pathIn("v1", "others"))).toBe(404);
     await client.ok("DELETE", second);
-    await expect.poll(() => statusOf(second), patience).toBe(404);
+    await expect.poll(() => statusOf(second), polling).toBe(404);
     expect(await statusOf(`${pathIn("v1")}/a`)).toBe(200);
 
     await define(names);
     await client.ok("DELETE", path);
-    await expect.poll(() => statusOf(pathIn("v1", "others")), patience).toBe(200);
+    await expect.poll(() => statusOf(pathIn("v1", "others")), polling).toBe(200);
     expect((await client.ok("GET", pathIn("v1", "others")))["items"]).toEqual([]);
   });
 
@@ -88,7 +88,7 @@ export function definitionTests(client: Client): void {
     };
     await client.patch(path, { spec: upgrade });
     await expect
-      .poll(async () => (await client.ok("GET", path))["status"], patience)
+      .poll(async () => (await client.ok("GET", path))["status"], polling)
       .toMatchObject({ storedVersions: ["v1", "v2"], acceptedNames: { shortNames: ["t"] } });
     const removal = { spec: { versions: [version("v2", true)] } };
     const refusal = { code: 422, details: { causes: [{ field: "status.storedVersions[0]" }] } };
@@ -105,7 +105,7 @@ export function definitionTests(client: Client): void {
     const versions = async () =>
       listAt((await client.send("GET", `/apis/${group}`)).body, "versions");
     await expect
-      .poll(versions, patience)
+      .poll(versions, polling)
       .toMatchObject(["v1", "v2beta1", "v1alpha1"].map((name) => ({ version: name })));
     expect((await client.send("GET", pathIn("v1alpha1"))).warnings).toEqual([
       `299 - "${group}/v1alpha1 Thing is deprecated; use ${group}/v1 Thing"`,
@@ -117,7 +117,7 @@ export function definitionTests(client: Client): void {
     await client.patch(path, { spec: { versions: [version("v1", true, ["a"])] } });
     const object = `${pathIn("v1")}/a`;
     await expect
-      .poll(async () => (await client.ok("GET", object))["spec"], patience)
+      .poll(async () => (await client.ok("GET", object))["spec"], polling)
       .toEqual({ a: "1" });
     const { body } = await client.patch(object, { metadata: { labels: { a: "b" } } });
     expect(at(body, "metadata", "generation")).toBe(1);
@@ -148,6 +148,6 @@ export function definitionTests(client: Client): void {
       (await client.send("POST", `${path}/configmaps?dryRun=All`, { metadata: { name: "b" } }))
         .body;
     const causes = [{ reason: "NamespaceTerminating", field: "metadata.namespace" }];
-    await expect.poll(create, patience).toMatchObject({ code: 403, details: { causes } });
+    await expect.poll(create, polling).toMatchObject({ code: 403, details: { causes } });
   });
 }

@@ -53,7 +53,7 @@ export class Replica {
   hasFailed = false;
   readonly #requests: Requests;
   readonly #observer: ReplicaObserver | undefined;
-  /** Whether nobody has seen the state yet, so that it may skip to the newest checkpoint. */
+  /** Whether no reader has seen the state yet, so that it may skip to the newest checkpoint. */
   #isFresh = true;
   #running: Promise<void> = Promise.resolve();
 

@@ -24,7 +24,7 @@ const password = "testbed-password";
 const bucket = "testbed";
 
 /**
- * Starts a server that contacts nobody: its update check, telemetry and console are off.
+ * Starts a server that contacts no other host: its update check, telemetry and console are off.
  *
  * @throws Error With the end of the server's log.
  */

@@ -1,5 +1,5 @@
 /**
- * Mistakes from public bug reports. Each is written anew in the driver of the key-value server, and
+ * Mistakes from public bug reports. Each is reproduced in the driver of the key-value server, and
  * has the effect that its report describes.
  */
 

@@ -1,4 +1,4 @@
-/** Keeps track of calls that nobody may be waiting for any more. */
+/** Keeps track of calls whose callers may have stopped waiting. */
 
 import type { Clock } from "./clock.ts";
 import { settledWithin } from "./timeout.ts";

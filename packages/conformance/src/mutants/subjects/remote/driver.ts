@@ -124,7 +124,7 @@ function entryOf(row: StoredRow): StoredEntry {
 export function driverOf({ store, prefix, isExclusive, parts }: Handle): Driver {
   const rowOf = ({ ref, envelope }: StoredEntry): Row => ({ key: parts.keyOf(ref), ref, envelope });
   const conditionOf = (ref: ResourceRef, revision: Expected): Transaction["condition"] =>
-    // The SDK has checked the precondition, and nobody else writes to an exclusive store.
+    // The SDK has checked the precondition, and no other client writes to an exclusive store.
     revision === undefined || isExclusive ? undefined : { key: parts.keyOf(ref), revision };
   const commit = async (changes: Partial<Transaction>): Promise<Written> => {
     const transaction = { store, isFenced: isExclusive, deletes: [], puts: [], ...changes };
