@@ -77,8 +77,14 @@ test("files, sealed files and a directory store work", async () => {
 });
 
 test("a directory is conformant", async () => {
+  mkdirSync(join(project, "suite"));
   const part = isSoak ? [] : ["--filter", "/CORE-(00[1-5]|04[0-2]|061|10[02])|DUR-001/"];
-  const { code, output } = await conformance(String.raw`.\reports`, ...quickMode, ...part);
+  const { code, output } = await conformance(
+    String.raw`.\suite`,
+    ...quickMode,
+    "--workers=1",
+    ...part,
+  );
   expect(code, output).toBe(0);
 });
 

@@ -2,7 +2,7 @@
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { closeSync, openSync, readFileSync, writeFileSync } from "node:fs";
+import { closeSync, mkdirSync, openSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fetchNode } from "../../tools/run/fetch-node.mjs";
 import { runOrThrow } from "../../tools/workspace/run-or-throw.ts";
@@ -40,13 +40,17 @@ export class Wine {
   }
 
   async setUp(): Promise<void> {
-    const { code, output } = await this.#start(["winecfg", "-v", "win10"], this.#directory).result;
+    mkdirSync(join(this.#directory, "prefix"));
+    // Otherwise the server ends after each command, and the next one boots Wine's services again.
+    await this.#start("wineserver", ["--persistent=120"], this.#directory).result;
+    const configuring = this.#start("wine", ["winecfg", "-v", "win10"], this.#directory);
+    const { code, output } = await configuring.result;
     if (code !== 0) throw new Error(`Wine does not start:\n${output}`);
     await this.#addProcessPrng();
   }
 
   node(args: readonly string[], cwd: string): WineProcess {
-    return this.#start([this.#node, ...args], cwd);
+    return this.#start("wine", [this.#node, ...args], cwd);
   }
 
   /** Ends every process of this prefix. */
@@ -56,10 +60,10 @@ export class Wine {
   }
 
   /** Output goes to a file, because Node under Wine cannot write to a Unix pipe. */
-  #start(args: readonly string[], cwd: string): WineProcess {
+  #start(program: string, args: readonly string[], cwd: string): WineProcess {
     const log = join(this.#directory, `${this.#processes++}.log`);
     const file = openSync(log, "a");
-    const child = spawn("wine", args, {
+    const child = spawn(program, args, {
       cwd,
       env: this.#environment,
       stdio: ["ignore", file, file],
