@@ -10,8 +10,23 @@ import { addressOf, backendFlags, environment, running } from "./server.ts";
 
 const command = join(import.meta.dirname, "../../../packages/conformance/src/cli/bin.ts");
 
-/** Every requirement runs, but only the soak uses large stores and long scenarios. */
-const size = process.env["SOAK"] === "true" ? [] : ["--scenario-seconds=1", "--no-full"];
+/** Each makes thousands of requests, so only the soak runs them, and uses large stores. */
+const longest = [
+  "CORE-056",
+  "CORE-101",
+  "CORE-106",
+  "WATCH-034",
+  "SNAP-015",
+  "SNAP-024",
+  "CONC-005",
+  "CONC-007",
+  "CONC-010",
+  "EXT-013",
+];
+const size =
+  process.env["SOAK"] === "true"
+    ? []
+    : ["--scenario-seconds=1", "--no-full", ...longest.map((id) => `--skip=${id}`)];
 
 // The command has its own timeout for a store that makes no progress.
 test.skipIf(running === undefined)(
