@@ -36,14 +36,14 @@ describe.skipIf(server === undefined)("two servers", () => {
     const { hostname, port } = new URL(cluster.endpoints[0] ?? "");
     const relay = await startRelay({ host: hostname, port: Number(port), delayMs: 20 });
     onTestFinished(() => relay.close());
-    const open = async (endpoints: readonly string[]) => {
-      const store = await createRaftBackend({ endpoints, prefix, reads });
+    const open = async (endpoints: readonly string[], ownReads = reads) => {
+      const store = await createRaftBackend({ endpoints, prefix, reads: ownReads });
       onTestFinished(() => store.close());
       return serve({ requireNamespaces: true, ...options }, store);
     };
     const near = await open(cluster.endpoints);
     const far = await open([`http://${relay.host}:${relay.port}`]);
-    return { near, far, relay, start: () => open(cluster.endpoints) };
+    return { near, far, relay, start: () => open(cluster.endpoints, "linearizable") };
   }
 
   const versionOf = ({ body }: { body: object }) =>
@@ -52,7 +52,9 @@ describe.skipIf(server === undefined)("two servers", () => {
   test.each(["linearizable", "read-your-writes"] as const)(
     "a patch that undoes the other server's is stored, with %s reads",
     async (reads) => {
-      const { near, far } = await pair({}, reads);
+      const { near, far, start } = await pair({}, reads);
+      // A server with read-your-writes reads may still show the label after it is gone.
+      const witness = await start();
       await far.send("POST", configMaps, configMap("c"));
       await expect.poll(async () => (await near.send("GET", `${configMaps}/c`)).status).toBe(200);
       for (let round = 0; round < 5; round++) {
@@ -68,7 +70,7 @@ describe.skipIf(server === undefined)("two servers", () => {
           { metadata: { labels: { k: null } } },
           mergePatch,
         );
-        const { body } = await near.send("GET", `${configMaps}/c`);
+        const { body } = await witness.send("GET", `${configMaps}/c`);
         expect(at(body, "metadata", "labels")).toBeUndefined();
       }
     },
