@@ -4,7 +4,8 @@ import { Buffer } from "node:buffer";
 import { getBuiltinModule } from "node:process";
 import type { ConnectionOptions, PeerCertificate } from "node:tls";
 
-const certificateBlock = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
+const blockStart = "-----BEGIN CERTIFICATE-----";
+const blockEnd = "-----END CERTIFICATE-----";
 
 /**
  * Returns the options for connections to a host. They differ from Node's defaults in four ways:
@@ -41,7 +42,8 @@ export function clientTlsOptions(host: string, options: ConnectionOptions): Conn
 /** Node would stop at the first block that it cannot parse, and drop the certificates after it. */
 function certificatesIn(pem: string | Uint8Array): string[] {
   const text = Buffer.from(pem).toString();
-  return text.match(certificateBlock) ?? [text];
+  const certificates = blocksIn(text);
+  return certificates.length > 0 ? certificates : [text];
 }
 
 /** Some releases of Node take an IPv6 address for a host name in `tls.checkServerIdentity`. */
@@ -52,4 +54,13 @@ function checkAddress(address: string, { raw }: PeerCertificate): Error | undefi
   const names = certificate.subjectAltName ?? "none";
   const error = new Error(`${address} is not among the certificate's altnames: ${names}`);
   return Object.assign(error, { code: "ERR_TLS_CERT_ALTNAME_INVALID" });
+}
+
+/** Returns the certificates in PEM text, without whatever stands between them. */
+function blocksIn(text: string): string[] {
+  const [, ...rests] = text.split(blockStart);
+  return rests.flatMap((rest) => {
+    const end = rest.indexOf(blockEnd);
+    return end > 0 && end === rest.indexOf("-") ? [blockStart + rest.slice(0, end) + blockEnd] : [];
+  });
 }

@@ -43,7 +43,12 @@ export function warnOfIgnoredProxy(environment: Environment, server: URL): void 
 function isExcepted(host: string, port: string, exception: string): boolean {
   if (exception === "*" || exception === host) return true;
   if (exception.includes("/")) return isInNetwork(host, exception);
-  const [, name = "", ownPort = port] = /^\[?(.*?)\]?(?::(\d+))?$/.exec(exception) ?? [];
+  const colon = exception.lastIndexOf(":");
+  const hasPort = colon !== -1 && /^\d+$/.test(exception.slice(colon + 1));
+  const ownPort = hasPort ? exception.slice(colon + 1) : port;
+  const name = (hasPort ? exception.slice(0, colon) : exception)
+    .replace(/^\[/, "")
+    .replace(/\]$/, "");
   if (name === "" || ownPort !== port) return false;
   return host === name || host.endsWith(`.${name.replace(/^\*?\./, "")}`);
 }
