@@ -72,7 +72,8 @@ export class Wine {
     });
     this.#children.push(child);
     closeSync(file);
-    const output = (): string => readFileSync(log, "utf8");
+    // Wine's services write to the log of the command that started them. That is not its output.
+    const output = (): string => readFileSync(log, "utf8").replaceAll(/^wine: .*\n/gm, "");
     const result = once(child, "exit").then(([code]) => ({ code: code ?? 1, output: output() }));
     return { output, result };
   }
