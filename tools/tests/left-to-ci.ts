@@ -63,7 +63,8 @@ const longest: Readonly<Record<string, readonly string[]>> = {
   ],
   "packages/cli": [
     "test/kubernetes-storage.test.ts",
-    "test/real-cluster.test.ts",
+    "test/real-cluster/commands.test.ts",
+    "test/real-cluster/restores.test.ts",
     "test/real-kubernetes.test.ts",
     "test/removed-settings.test.ts",
     "test/running-pods.test.ts",

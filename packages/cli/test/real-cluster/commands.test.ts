@@ -1,0 +1,215 @@
+/** `apply`, `get`, `delete` and `serve` on a real cluster. */
+
+import { existsSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { fileWith, temporaryDirectory } from "../support.ts";
+import { eventually, startCluster } from "./cluster.ts";
+import { configMap, definition, deployment, manifest, namespace } from "./manifests.ts";
+
+const started = await startCluster();
+
+describe.skipIf(started === undefined)("on a real cluster", { timeout: 600_000 }, () => {
+  if (started === undefined) return;
+  const {
+    others,
+    objectOf,
+    isAlive,
+    address,
+    attempt,
+    engenho,
+    apply,
+    directoryWith,
+    serve,
+    collectGarbage,
+  } = started;
+
+  test("serve shows the cluster's own values, and deletes nothing when a definition leaves the store", async () => {
+    const store = address("served");
+    const crd = definition("Gadget", "example.com");
+    const service = manifest(
+      "v1",
+      "Service",
+      "name: outside",
+      "spec: { type: NodePort, ports: [{ port: 80 }] }",
+    );
+    await apply(store, crd + manifest("example.com/v1", "Gadget", "name: mine") + service);
+    const { spec, metadata } = await objectOf("service outside");
+    const { face, stop } = await serve(store);
+    for (const shown of [await engenho("get", "svc", "--store", store), await face("get svc")]) {
+      expect(shown).toContain(spec.clusterIP);
+      expect(shown).toContain(String(spec.ports[0].nodePort));
+    }
+    expect(await face("get svc outside -o jsonpath={.metadata.uid}")).toBe(metadata.uid);
+    const { resourceVersion } = (await objectOf("crd gadgets.example.com")).metadata;
+    await others(
+      "replace -f -",
+      crd.replace("metadata: {", `metadata: { resourceVersion: "${resourceVersion}",`),
+    );
+    await expect.poll(() => face("get crd -o name"), eventually).toBe("");
+    await collectGarbage();
+    await stop();
+    expect(await isAlive("gadget mine")).toBe(true);
+  });
+
+  test("apply makes what kubectl's server-side apply makes, also after others have scaled and edited", async () => {
+    const store = address("alike");
+    await others("create -f -", namespace("by-engenho") + namespace("by-kubectl"));
+    const both = async (line: string): Promise<void> => {
+      for (const where of ["by-engenho", "by-kubectl"]) await others(`${line} -n ${where}`);
+    };
+    const stateIn = async (where: string) => {
+      const { items } = await objectOf(`deployment/web configmap/web -n ${where}`);
+      type Item = { metadata: Record<string, Record<string, unknown> | undefined> } & Record<
+        string,
+        unknown
+      >;
+      return (items as Item[]).map(({ metadata, spec, data }) => {
+        const unmarked = (field: string) =>
+          Object.entries(metadata[field] ?? {}).filter(
+            ([key]) => !/^(engenho\.dev|deployment\.kubernetes\.io)\//.test(key),
+          );
+        const entries = metadata["managedFields"] as unknown as {
+          operation: string;
+          fieldsV1: Record<string, unknown>;
+        }[];
+        const owned = entries.find(({ operation }) => operation === "Apply")?.fieldsV1;
+        const ownedFields = [owned?.["f:spec"], owned?.["f:data"]];
+        return {
+          labels: unmarked("labels"),
+          annotations: unmarked("annotations"),
+          spec,
+          data,
+          ownedFields,
+        };
+      });
+    };
+    const applyBoth = async (text: string): Promise<void> => {
+      await apply(store, text, "-n", "by-engenho");
+      await others("apply --server-side --force-conflicts -n by-kubectl -f -", text);
+      expect(await stateIn("by-engenho")).toEqual(await stateIn("by-kubectl"));
+    };
+    await applyBoth(
+      deployment('env: [{ name: DEBUG, value: "on" }]') + configMap("name: web", "a: b, old: c"),
+    );
+    await both("scale deployment web --replicas=3");
+    await both('patch configmap web --patch={"data":{"a":"edited","theirs":"d"}}');
+    await both("set env deployment/web THEIRS=1");
+    await applyBoth(deployment() + configMap("name: web"));
+    await both("scale deployment web --replicas=2");
+    await applyBoth(deployment("", "") + configMap("name: web"));
+    const [{ spec } = {}, { data } = {}] = await stateIn("by-engenho");
+    expect(spec).toMatchObject({
+      replicas: 2,
+      template: { spec: { containers: [{ env: [{ name: "THEIRS" }] }] } },
+    });
+    expect(data).toEqual({ a: "b", theirs: "d" });
+  });
+
+  test("apply, get and delete use the context's namespace, also for a user with rights only there", async () => {
+    await others("create -f -", namespace("ops") + namespace("team"));
+    await others("create rolebinding guest --clusterrole=admin --user=guest -n team");
+    await expect
+      .poll(() => others("auth can-i list secrets --as guest -n team"), eventually)
+      .toBe("yes\n");
+    for (const [context, where] of [
+      ["ops", "ops"],
+      ["dev", "team"],
+    ]) {
+      const store = address("contexts", context);
+      await apply(store, configMap("name: settings"));
+      expect(await isAlive(`configmap settings -n ${where}`)).toBe(true);
+      expect(await engenho("get", "cm", "--store", store)).toContain("settings");
+      await engenho("snapshot", store, join(await temporaryDirectory(), "backup"));
+      await engenho("delete", "cm", "settings", "--store", store);
+      expect(await isAlive(`configmap settings -n ${where}`)).toBe(false);
+    }
+  });
+
+  test("delete reaches the cluster, and waits for a finalizer", async () => {
+    const store = address("finalizers");
+    await apply(store, configMap("name: held, finalizers: [example.com/cleanup]"));
+    const deleting = attempt("delete", "cm", "held", "--store", store);
+    await expect.poll(() => isAlive("configmap held"), eventually).toBe(false);
+    await others('patch configmap held --type=merge --patch={"metadata":{"finalizers":null}}');
+    expect(await deleting).toMatchObject({ status: 0 });
+  });
+
+  test("another user's definition, a very large definition and a user's EndpointSlice are accepted", async () => {
+    const store = address("ordinary");
+    await others("create -f -", definition("Certificate", "cert-manager.io"));
+    await others("wait --for condition=Established crd certificates.cert-manager.io");
+    await apply(store, manifest("cert-manager.io/v1", "Certificate", "name: web"));
+    expect(await engenho("get", "certificates", "--store", store)).toContain("web");
+    // Small as compact JSON, and more than 1 MiB when it is indented.
+    const leaves = Array.from({ length: 4_000 }, (_, index) => `f${index}: { type: string }`).join(
+      ", ",
+    );
+    const nested = `${"properties: { a: { type: object, ".repeat(25)}properties: { ${leaves} }${" } }".repeat(25)}`;
+    const large = (kind: string): string =>
+      definition(kind, "example.com").replace('description: ""', nested);
+    await apply(store, large("Giant"));
+    const slice = manifest(
+      "discovery.k8s.io/v1",
+      "EndpointSlice",
+      "name: database",
+      "addressType: IPv4\nendpoints: []",
+    );
+    await engenho("copy", await directoryWith(large("Titan") + slice), address("ordinary-copy"));
+    for (const what of [
+      "crd giants.example.com",
+      "crd titans.example.com",
+      "endpointslice database",
+    ])
+      expect(await isAlive(what), what).toBe(true);
+  });
+
+  test("a mix routes one namespace to the cluster", async () => {
+    await others("create namespace routed");
+    const cluster = `faces:
+  - name: shop
+    protocol: kubernetes
+    port: 0
+    store:
+      routes: [{ namespaces: [routed], store: "${address("routed")}" }]
+      otherwise: ./data
+`;
+    const file = await fileWith("cluster.yaml", cluster);
+    const { face } = await serve(file);
+    await face("create configmap remote -n routed");
+    await face("create configmap local");
+    await face("create service clusterip remote --tcp=80 -n routed");
+    expect(await face("get configmaps -A -o name")).toBe("configmap/local\nconfigmap/remote\n");
+    expect([await isAlive("configmap remote -n routed"), await isAlive("configmap local")]).toEqual(
+      [true, false],
+    );
+    const { clusterIP } = (await objectOf("service remote -n routed")).spec;
+    expect(await face("get services -n routed")).toContain(clusterIP);
+    expect(existsSync(join(dirname(file), "data"))).toBe(true);
+  });
+
+  test("objects that an earlier release wrote are read, changed and deleted", async () => {
+    // The apply requests of fea0000's command. It applied the Deployment again after another user had scaled it.
+    const recorded = join(import.meta.dirname, "earlier-cluster-objects.json");
+    await others("create namespace earlier");
+    await others(`apply --server-side --field-manager=engenho -f ${recorded}`);
+    const store = address("engenho");
+    const inStore = ["-n", "earlier", "--store", store];
+    const { clusterIP } = (await objectOf("service web -n earlier")).spec;
+    expect(await engenho("get", "svc", ...inStore)).toContain(clusterIP);
+    await apply(store, deployment() + configMap("name: web", "a: changed"), "-n", "earlier");
+    expect((await objectOf("configmap web -n earlier")).data).toEqual({ a: "changed" });
+    expect(
+      (await objectOf("deployment web -n earlier")).spec.template.spec.containers[0].env,
+    ).toBeUndefined();
+    // That release recorded the deletion of `held` only in its annotation, and never sent it.
+    const deleting = attempt("delete", "cm", "held", ...inStore);
+    await expect.poll(() => isAlive("configmap held -n earlier"), eventually).toBe(false);
+    await others(
+      'patch configmap held -n earlier --type=merge --patch={"metadata":{"finalizers":null}}',
+    );
+    expect(await deleting).toMatchObject({ status: 0 });
+    await engenho("delete", "svc", "web", ...inStore);
+    expect(await isAlive("service web -n earlier")).toBe(false);
+  });
+});
