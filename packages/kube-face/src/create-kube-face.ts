@@ -2,8 +2,8 @@
 
 import type { IncomingMessage, Server, ServerResponse } from "node:http";
 import type { AddressInfo, Socket } from "node:net";
-import { BackendError, type StoreBackend } from "@engenho/sdk";
-import { isHealthPath } from "@engenho/sdk/internal";
+import type { StoreBackend } from "@engenho/sdk";
+import { isHealthPath, listenError } from "@engenho/sdk/internal";
 import { openApi } from "./create-kube-api.ts";
 import { checkToken, refuseWebPages } from "./http/authenticate.ts";
 import { refuse } from "./http/route.ts";
@@ -110,21 +110,4 @@ function listen(server: Server, port: number, host: string): Promise<void> {
       resolve();
     });
   });
-}
-
-function listenError(cause: NodeJS.ErrnoException, port: number, host: string): BackendError {
-  const details = { verb: "open", outcome: "none", cause } as const;
-  if (cause.code === "EADDRINUSE") {
-    return new BackendError(
-      "conflict",
-      `port ${port} is already in use; choose another port`,
-      details,
-    );
-  }
-  const code = cause.code === "EACCES" ? "permission_denied" : "unavailable";
-  return new BackendError(
-    code,
-    `cannot listen on ${host}, port ${port}: ${cause.message}`,
-    details,
-  );
 }

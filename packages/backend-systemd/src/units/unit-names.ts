@@ -2,9 +2,7 @@
 
 import { extname } from "node:path";
 import type { KindDomain, ResourceRef } from "@engenho/sdk";
-
-/** The API group of units. It keeps their kind Service apart from Kubernetes' Service. */
-const unitGroup = "systemd.engenho.dev";
+import { unitGroup, type UnitKindName, unitKindNames } from "@engenho/sdk/internal";
 
 /** The pattern of namespaces. A namespace, a colon and a name fit in a file name. */
 export const namespacePattern: RegExp = /^[A-Za-z0-9_][A-Za-z0-9_.-]{0,99}$/;
@@ -20,17 +18,21 @@ const suffixes = "service|timer|socket|path|target|mount|automount|slice";
 /** `web.service.limits` is the file `limits.conf` in `web.service.d`. */
 const dropInName = `(${names}\\.(?:${suffixes}))\\.(\\w[\\w.-]{0,39})`;
 
-const domains: readonly KindDomain[] = [
-  ...["Service", "Timer", "Socket", "Path", "Target"].map((kind) => ({ kind, names })),
-  { kind: "Mount", names: pathNames, scope: "cluster" },
-  { kind: "Automount", names: pathNames, scope: "cluster" },
-  { kind: "Slice", names: pathNames },
-  { kind: "DropIn", names: dropInName },
-];
+const domains: Readonly<Record<UnitKindName, Omit<KindDomain, "kind">>> = {
+  Service: { names },
+  Timer: { names },
+  Socket: { names },
+  Path: { names },
+  Target: { names },
+  Mount: { names: pathNames, scope: "cluster" },
+  Automount: { names: pathNames, scope: "cluster" },
+  Slice: { names: pathNames },
+  DropIn: { names: dropInName },
+};
 
-export const unitKinds: readonly KindDomain[] = domains.map((domain) => ({
-  ...domain,
-  kind: `${domain.kind}.${unitGroup}`,
+export const unitKinds: readonly KindDomain[] = unitKindNames.map((kind) => ({
+  kind: `${kind}.${unitGroup}`,
+  ...domains[kind],
 }));
 
 /**

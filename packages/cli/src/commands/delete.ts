@@ -22,7 +22,6 @@ import { isContainer, nameOf } from "../kinds/kind.ts";
 import { withProgress } from "../terminal/progress.ts";
 import { type Selected, selectObjects } from "../kinds/select-objects.ts";
 import type { RowMetadata } from "../terminal/table-text.ts";
-import { deleteRank } from "../units/unit-order.ts";
 import { visible } from "../terminal/visible.ts";
 
 const pollIntervalMs = 100;
@@ -61,8 +60,8 @@ export const remove: Command = {
     // Custom resources go first, because they cannot be reached once their definition is gone.
     const containers = targets.filter(({ kind }) => isContainer(kind));
     const others = targets.filter(({ kind }) => !isContainer(kind));
-    const rank = ({ kind: { group, kind }, query }: Selected): number =>
-      deleteRank({ group, kind, name: query.name ?? "" });
+    const rank = ({ kind, query }: Selected): number =>
+      kind.ordering?.deleteRank(query.name ?? "") ?? 0;
     others.sort((a, b) => rank(a) - rank(b));
     let deleted = await deleteAll(others, terminal);
     deleted += await deleteAll(containers, terminal);

@@ -30,7 +30,7 @@ const restoreOptions: Command["options"] = {
 export const snapshot: Command = {
   name: "snapshot",
   usage: "ADDRESS FILE",
-  help: "write all resources to a new file, or to standard output with -",
+  help: "write the store's resources to a new file, or to standard output with -",
   options: {},
   async run(values, _, terminal) {
     const [address = "", file = ""] = exactly(values, "ADDRESS", "FILE");

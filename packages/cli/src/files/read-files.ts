@@ -13,10 +13,11 @@ import {
   type ResourceRef,
   writeJson,
 } from "@engenho/sdk";
+import { unitGroup } from "@engenho/sdk/internal";
 import { findFiles, type FindOptions } from "./find-files.ts";
 import { findPasteMistake } from "./paste-mistakes.ts";
 import { at, readText } from "./read-input.ts";
-import { isUnitFile, looksLikeUnitFile, unitGroup, unitManifest } from "../units/unit-file.ts";
+import { isUnitFile, looksLikeUnitFile, unitManifest } from "../units/unit-file.ts";
 
 /** A manifest and the place it was read from. */
 export interface ReadManifest {

@@ -3,14 +3,13 @@
 import { basename } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError } from "@engenho/sdk";
+import { unitGroup } from "@engenho/sdk/internal";
 import type { Client } from "./client.ts";
 import type { Terminal } from "../command.ts";
 import { definitionOf, groupOf, isCustomGroup } from "./definitions.ts";
 import { type Applied, isContainer, type Kind, nameOf } from "./kind.ts";
 import type { ReadManifest } from "../files/read-files.ts";
 import { counted } from "../terminal/table-text.ts";
-import { unitGroup } from "../units/unit-file.ts";
-import { mayNeedLaterUnit, rankOf } from "../units/unit-order.ts";
 import { visible } from "../terminal/visible.ts";
 
 /** How often, and how many times, to check whether a cluster serves a newly defined kind. */
@@ -36,18 +35,23 @@ export async function applyAll(
   namespace: string | undefined,
   terminal: Terminal,
 ): Promise<Failures> {
-  const others = manifests.filter((one) => !isContainer(one));
-  const stages = [manifests.filter(isContainer), others.toSorted((a, b) => rankOf(a) - rankOf(b))];
+  const stages = [manifests.filter(isContainer), manifests.filter((one) => !isContainer(one))];
   const applied: ReadManifest[] = [];
   const results = new Map<ReadManifest, Applied>();
   for (const stage of stages) {
     if (stage.length === 0) continue;
     const kinds = await kindsIncluding(client, applied);
-    const queue = [...stage];
+    const rank = (manifest: ReadManifest): number =>
+      kindOf(manifest, kinds)?.ordering?.applyRank(manifest.ref.name) ?? 0;
+    const queue = stage.toSorted((a, b) => rank(a) - rank(b));
     // The loop also visits what it adds.
     for (const [index, manifest] of queue.entries()) {
+      const kind = kindOf(manifest, kinds);
+      if (kind === undefined) {
+        terminal.log(visible(`${manifest.place}: ${describeUnknownKind(manifest, kinds)}`));
+        continue;
+      }
       try {
-        const kind = kindOf(manifest, kinds);
         const answer = await kind.apply(manifest, namespace);
         const { result, warnings } = answer;
         results.set(manifest, answer);
@@ -57,7 +61,7 @@ export async function applyAll(
         terminal.print(visible(`${nameOf(kind, manifest.ref.name)} ${result}`));
       } catch (error) {
         if (!BackendError.is(error)) throw error;
-        const isEarly = index < stage.length - 1 && mayNeedLaterUnit(manifest, error);
+        const isEarly = index < stage.length - 1 && kind.ordering?.mayRetryLater(error);
         if (isEarly) queue.push(manifest);
         else terminal.log(visible(`${manifest.place}: ${error.reason}`));
       }
@@ -109,12 +113,10 @@ async function kindsIncluding(
   }
 }
 
-function kindOf(manifest: ReadManifest, kinds: readonly Kind[]): Kind {
-  const found = kinds.find(
+function kindOf(manifest: ReadManifest, kinds: readonly Kind[]): Kind | undefined {
+  return kinds.find(
     ({ kind, apiVersion }) => kind === manifest.kind && apiVersion === manifest.apiVersion,
   );
-  if (found !== undefined) return found;
-  throw new BackendError("invalid_manifest", describeUnknownKind(manifest, kinds));
 }
 
 /** Says that the store does not have the manifest's kind, and suggests the most likely fix. */

@@ -1,5 +1,6 @@
 /** The operations that `apply`, `get`, `watch` and `delete` need, for Kubernetes, Nomad and systemd kinds alike. */
 
+import type { BackendError } from "@engenho/sdk";
 import type { ReadManifest } from "../files/read-files.ts";
 import type { Table } from "../terminal/table-text.ts";
 
@@ -36,6 +37,14 @@ export interface Outcome {
   readonly failure?: string;
 }
 
+/** Where a kind's objects go in a command that has several. Lower ranks go first, and equal ones as they were given. */
+export interface Ordering {
+  applyRank(name: string): number;
+  deleteRank(name: string): number;
+  /** Whether a rejected apply may succeed after the command's other manifests. */
+  mayRetryLater(error: BackendError): boolean;
+}
+
 export interface Kind {
   readonly group: string;
   readonly apiVersion: string;
@@ -44,8 +53,10 @@ export interface Kind {
   /** Plural, singular, then short names. */
   readonly names: readonly string[];
   readonly categories: readonly string[];
-  /** Whether this is a kind of unit, and the store does more than store it. */
-  readonly isRunBySystemd?: boolean;
+  /** Whether an apply starts the object, and has an {@link Applied.outcome}. */
+  readonly startsOnApply?: boolean;
+  /** Default: rank 0, and no retries. */
+  readonly ordering?: Ordering | undefined;
   apply(manifest: ReadManifest, namespace: string | undefined): Promise<Applied>;
   /** @throws BackendError `not_found` if the query names an object that does not exist. */
   table(query: Query): Promise<Table>;

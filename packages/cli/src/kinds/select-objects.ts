@@ -1,8 +1,8 @@
 /** Resolves arguments such as `pods`, `deploy/web`, `pods,svc` and `all`. */
 
+import { unitGroup } from "@engenho/sdk/internal";
 import { type Command, namespaceOption, type Options, textOption, UsageError } from "../command.ts";
 import type { Kind, Query } from "./kind.ts";
-import { unitGroup } from "../units/unit-file.ts";
 
 /** All objects of a kind, or one by name. */
 export interface Selected {

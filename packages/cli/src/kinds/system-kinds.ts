@@ -7,30 +7,19 @@ import {
   type ResourceRef,
   type StoreBackend,
 } from "@engenho/sdk";
+import { unitGroup, unitKindNames } from "@engenho/sdk/internal";
 import { UsageError } from "../command.ts";
 import { readinessOf } from "../stores/store-reader.ts";
 import type { Table } from "../terminal/table-text.ts";
-import { unitGroup } from "../units/unit-file.ts";
+import { unitOrdering } from "../units/unit-order.ts";
 import type { Applied, Kind, Query } from "./kind.ts";
 import { awaitingOutcome } from "../units/unit-outcome.ts";
-
-const unitKinds = [
-  "Service",
-  "Timer",
-  "Socket",
-  "Path",
-  "Target",
-  "Mount",
-  "Automount",
-  "Slice",
-  "DropIn",
-];
 
 /** Adds these kinds to `others`. They come first if the store cannot hold the Kubernetes kind of that name: on Nomad, `jobs` means Nomad jobs. */
 export function withSystemKinds(store: StoreBackend, others: readonly Kind[]): readonly Kind[] {
   const own = [
     systemKind(store, "nomad", "Job"),
-    ...unitKinds.map((kind) => systemKind(store, unitGroup, kind)),
+    ...unitKindNames.map((kind) => systemKind(store, unitGroup, kind)),
   ].flat();
   const leads = ({ kind }: Kind): boolean => !holds(store, kind, "yaml");
   const leading = own.filter(leads).map((kind) => ({ ...kind, categories: ["all"] }));
@@ -93,7 +82,7 @@ function systemKind(store: StoreBackend, group: string, kind: string): readonly 
         `this Nomad job would replace the Kubernetes Job ${name}: rename one of them`,
       );
   };
-  const isRunBySystemd = !isJob && lists(store, stored) && store.live !== undefined;
+  const startsOnApply = !isJob && lists(store, stored) && store.live !== undefined;
   const described: Kind = {
     group,
     kind,
@@ -101,7 +90,8 @@ function systemKind(store: StoreBackend, group: string, kind: string): readonly 
     isNamespaced: true,
     names: [`${singular}s`, singular],
     categories: [],
-    isRunBySystemd,
+    startsOnApply,
+    ordering: isJob ? undefined : unitOrdering(kind),
     async apply(manifest, namespace) {
       if (namespace !== undefined && manifest.ref.namespace === undefined)
         throw new BackendError(
@@ -117,7 +107,7 @@ function systemKind(store: StoreBackend, group: string, kind: string): readonly 
         result,
         warnings: [...warnings, ...onlyStoredWarning(store, stored)],
       };
-      return isRunBySystemd ? awaitingOutcome(store, ref, applied) : applied;
+      return startsOnApply ? awaitingOutcome(store, ref, applied) : applied;
     },
     table: async (query) => tableOf(store, await find(query)),
     async text(query, wanted) {

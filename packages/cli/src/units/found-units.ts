@@ -1,6 +1,7 @@
 /** A directory of manifests may also hold unit files that are not meant for the store, such as the application's own. */
 
 import { BackendError } from "@engenho/sdk";
+import { unitGroup } from "@engenho/sdk/internal";
 import type { Client } from "../kinds/client.ts";
 import type { Terminal } from "../command.ts";
 import type { ReadManifest } from "../files/read-files.ts";
@@ -18,7 +19,8 @@ export async function manifestsFor(
 ): Promise<readonly ReadManifest[]> {
   const units = manifests.filter(({ found }) => found !== undefined);
   if (units.length === 0) return manifests;
-  if ((await client.kinds()).some(({ isRunBySystemd }) => isRunBySystemd)) {
+  const kinds = await client.kinds();
+  if (kinds.some(({ group, startsOnApply }) => group === unitGroup && startsOnApply)) {
     for (const { found } of units) if (found?.error !== undefined) throw found.error;
     return manifests;
   }

@@ -3,8 +3,7 @@
 import { readlinkSync } from "node:fs";
 import { basename, dirname, resolve } from "node:path";
 import { BackendError, type ManifestValue, writeYaml } from "@engenho/sdk";
-
-export const unitGroup = "systemd.engenho.dev";
+import { unitGroup } from "@engenho/sdk/internal";
 
 const unitName = /^(.+)\.(service|timer|socket|path|target|mount|automount|slice|swap)$/;
 

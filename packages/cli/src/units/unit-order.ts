@@ -1,38 +1,22 @@
-/** The order in which units are applied and deleted. Other kinds keep the order in which they were given. */
+/** The order in which units are applied and deleted. */
 
-import type { BackendError } from "@engenho/sdk";
-import type { ReadManifest } from "../files/read-files.ts";
-import { groupOf } from "../kinds/definitions.ts";
-import { unitGroup } from "./unit-file.ts";
+import type { Ordering } from "../kinds/kind.ts";
 
-interface Named {
-  readonly group: string;
-  readonly kind: string;
-  readonly name: string;
+/** The order of one kind of unit, such as `Service`. */
+export function unitOrdering(kind: string): Ordering {
+  const isTrigger = ["Automount", "Path", "Socket", "Timer"].includes(kind);
+  return {
+    applyRank: (name) => applyRank(kind, name),
+    // The reverse, except that triggers go first: they could start a service again while it is being deleted.
+    deleteRank: (name) => (isTrigger ? -1 : -applyRank(kind, name)),
+    // A drop-in is checked against its unit as it is now, and the same apply may create or change that unit.
+    mayRetryLater: ({ code }) => kind === "DropIn" && code === "invalid_manifest",
+  };
 }
 
 /** A service should not run without its settings, although systemd would start it. An instance is applied before a unit starts it. */
-function applyRank({ group, kind, name }: Named): number {
-  if (group !== unitGroup) return 3;
-  if (["DropIn", "Mount", "Slice", "Socket"].includes(kind)) return 0;
-  if (name.endsWith("@")) return 1;
-  return name.includes("@") ? 2 : 3;
-}
-
-/** The reverse, except that triggers go first: they could start a service again while it is being deleted. */
-export function deleteRank(one: Named): number {
-  const isTrigger = ["Automount", "Path", "Socket", "Timer"].includes(one.kind);
-  return one.group === unitGroup && isTrigger ? -4 : -applyRank(one);
-}
-
-export function rankOf({ apiVersion, kind, ref }: ReadManifest): number {
-  return applyRank({ group: groupOf(apiVersion), kind, name: ref.name });
-}
-
-/** A drop-in is checked against its unit as it is now, and the same apply may create or change that unit. */
-export function mayNeedLaterUnit(
-  { apiVersion, kind }: ReadManifest,
-  { code }: BackendError,
-): boolean {
-  return groupOf(apiVersion) === unitGroup && kind === "DropIn" && code === "invalid_manifest";
+function applyRank(kind: string, name: string): number {
+  if (["DropIn", "Mount", "Slice", "Socket"].includes(kind)) return -3;
+  if (name.endsWith("@")) return -2;
+  return name.includes("@") ? -1 : 0;
 }

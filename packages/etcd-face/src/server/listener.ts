@@ -3,7 +3,7 @@
 import { createServer as createHttp2Server, type ServerHttp2Stream } from "node:http2";
 import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
 import { createServer as createTlsServer, type TLSSocket } from "node:tls";
-import { BackendError } from "@engenho/sdk";
+import { listenError } from "@engenho/sdk/internal";
 import type { EtcdFaceTls } from "../etcd-face-options.ts";
 import { streamWindowBytes } from "./grpc-calls.ts";
 
@@ -136,20 +136,4 @@ export class Listener {
   #handOver(socket: Socket, isHttp2: boolean): void {
     void this.#dispatch.promise.then((dispatch) => dispatch(socket, isHttp2));
   }
-}
-
-function listenError(cause: NodeJS.ErrnoException, port: number, host: string): BackendError {
-  const details = { verb: "open", outcome: "none", cause } as const;
-  if (cause.code === "EADDRINUSE")
-    return new BackendError(
-      "conflict",
-      `port ${port} is already in use; choose another port`,
-      details,
-    );
-  const code = cause.code === "EACCES" ? "permission_denied" : "unavailable";
-  return new BackendError(
-    code,
-    `cannot listen on ${host}, port ${port}: ${cause.message}`,
-    details,
-  );
 }

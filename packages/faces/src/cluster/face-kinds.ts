@@ -1,6 +1,7 @@
 /** The five kinds of faces, and what each requires of its backend. */
 
 import type { ResourceFormat, StoreBackend } from "@engenho/sdk";
+import { unitGroup } from "@engenho/sdk/internal";
 import { faceError } from "../face-error.ts";
 import { entryOf, formatsOf } from "../mix/kinds.ts";
 
@@ -69,7 +70,7 @@ export const faces = {
 const typical: Readonly<Record<FaceKind["protocol"], readonly [kind: string, ResourceFormat]>> = {
   kubernetes: ["ConfigMap", "json"],
   nomad: ["Job", "hcl"],
-  systemd: ["Service.systemd.engenho.dev", "yaml"],
+  systemd: [`Service.${unitGroup}`, "yaml"],
   "pure-raft": ["*", "native"],
   "bare-metal-supervisor": ["Pod", "yaml"],
 };
