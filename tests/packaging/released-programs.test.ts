@@ -26,9 +26,16 @@ afterAll(() => rm(project, { recursive: true, force: true }));
 
 test("every export is there, and the programs' types are right", { timeout }, async () => {
   const compilerOptions = {
-    ...{ noEmit: true, strict: true, exactOptionalPropertyTypes: true, skipLibCheck: true },
-    ...{ module: "nodenext", target: "es2024", lib: ["esnext"], allowImportingTsExtensions: true },
-    ...{ types: ["node"], typeRoots: [join(repository, "node_modules/@types")] },
+    noEmit: true,
+    strict: true,
+    exactOptionalPropertyTypes: true,
+    skipLibCheck: true,
+    module: "nodenext",
+    target: "es2024",
+    lib: ["esnext"],
+    allowImportingTsExtensions: true,
+    types: ["node"],
+    typeRoots: [join(repository, "node_modules/@types")],
   };
   // That folder imports the testbed, which is not published.
   const exclude = ["node_modules", "examples/raft-cluster/test"];

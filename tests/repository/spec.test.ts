@@ -28,7 +28,11 @@ test("there is a line for every error code, and for no other", () => {
 describe("npm run spec", () => {
   const mark = (what: string): string => `<!-- npm run spec: ${what} -->\n`;
   const requirement = (id: string, more: Partial<Requirement> = {}): Requirement => ({
-    ...{ id, level: "MUST", profile: "core", title: `Title of ${id}.`, ...more },
+    id,
+    level: "MUST",
+    profile: "core",
+    title: `Title of ${id}.`,
+    ...more,
     check: () => Promise.resolve(),
   });
 

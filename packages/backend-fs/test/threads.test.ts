@@ -18,7 +18,7 @@ vi.mock("node:worker_threads", async (importOriginal) => {
   return {
     ...original,
     Worker: class extends original.Worker {
-      constructor(...[script, options]: ConstructorParameters<typeof original.Worker>) {
+      constructor(script: string | URL, options?: threads.WorkerOptions) {
         if (system.left-- <= 0) throw new Error("Worker initialization failure: EAGAIN");
         super(script, options);
         system.begun.add(this);

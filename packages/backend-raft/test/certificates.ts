@@ -27,8 +27,19 @@ export function makeAuthority(): (host: string) => Certificate {
     );
     openssl("req", ...newKey, "-keyout", "node.key", "-out", "node.csr", "-subj", "/CN=node");
     openssl(
-      ...["x509", "-req", "-in", "node.csr", "-CA", "ca.pem", "-CAkey", "ca.key"],
-      ...["-CAcreateserial", "-extfile", "extensions", "-out", "node.pem"],
+      "x509",
+      "-req",
+      "-in",
+      "node.csr",
+      "-CA",
+      "ca.pem",
+      "-CAkey",
+      "ca.key",
+      "-CAcreateserial",
+      "-extfile",
+      "extensions",
+      "-out",
+      "node.pem",
     );
     const [ca = "", cert = "", key = ""] = ["ca.pem", "node.pem", "node.key"].map((name) =>
       readFileSync(place(name), "utf8"),

@@ -302,7 +302,8 @@ describe("the command", () => {
     const directory = await mkdtemp(join(tmpdir(), "interop-test-"));
     onTestFinished(() => rm(directory, { recursive: true }));
     const subjects = [
-      ...["subjects/in-memory.ts", "../../examples/custom-backend/conformance.ts"],
+      "subjects/in-memory.ts",
+      "../../examples/custom-backend/conformance.ts",
       "test/fixtures/lossy.ts",
     ];
     const { status, stdout, stderr } = await runCommand([

@@ -28,9 +28,15 @@ const vitest = join(
 /** Runs vitest over the fixture; resolves to what it prints. */
 function runVitest(reportPath: string): Promise<string> {
   const args = [
-    ...[vitest, "run", "--root", packageDirectory],
-    ...["--config", "test/fixtures/vitest-entry/vitest.config.ts"],
-    ...["--reporter=verbose", "--reporter=json", `--outputFile.json=${reportPath}`],
+    vitest,
+    "run",
+    "--root",
+    packageDirectory,
+    "--config",
+    "test/fixtures/vitest-entry/vitest.config.ts",
+    "--reporter=verbose",
+    "--reporter=json",
+    `--outputFile.json=${reportPath}`,
   ];
   const env = { ...process.env, NO_COLOR: "1" };
   return new Promise((resolve) => {

@@ -33,9 +33,22 @@ test("tracing with subscribers, around a pass-through wrapper, keeps the contrac
   }
   expect([...reported]).toEqual(
     expect.arrayContaining([
-      ...["apply", "get", "list", "delete", "watch", "snapshot", "restore", "close"],
-      ...["added", "modified", "deleted", "bookmark", "reset"],
-      ...["closed", "aborted", "backend-closed"],
+      "apply",
+      "get",
+      "list",
+      "delete",
+      "watch",
+      "snapshot",
+      "restore",
+      "close",
+      "added",
+      "modified",
+      "deleted",
+      "bookmark",
+      "reset",
+      "closed",
+      "aborted",
+      "backend-closed",
     ]),
   );
 });

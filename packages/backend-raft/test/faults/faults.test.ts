@@ -20,7 +20,9 @@ test.skipIf(server === undefined)(
     const seed = Number(process.env["SEED"]);
     console.log(`seed ${seed}: npm run faults -- raft --seed ${seed}`);
     const result = await runFaults({
-      ...{ server, seed, minutes: 0 },
+      server,
+      seed,
+      minutes: 0,
       progress: (round) => console.log(roundLine(round)),
     });
     console.log([...faultsTable(result.rounds), heapLine(result)].join("\n"));

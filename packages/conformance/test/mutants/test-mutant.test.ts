@@ -24,7 +24,10 @@ function requirement(
   check: (context: CheckContext) => Promise<void> | void,
 ): Requirement {
   return {
-    ...{ id, level: "MUST", profile: "core", title: `title of ${id}` },
+    id,
+    level: "MUST",
+    profile: "core",
+    title: `title of ${id}`,
     check: async (context) => check(context),
   };
 }

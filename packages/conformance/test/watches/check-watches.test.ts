@@ -62,7 +62,10 @@ test("a missing change is reported with the delivered changes around it", () => 
 test("resources may share a revision, and a missing event for one of them is still found", () => {
   const shared = (resource: string) => ({ resource, body: resource, revision: "r1" });
   const history = ["a", "b"].map((resource, client) => ({
-    ...{ client, resource, call: 2 + client, return: 4 + client },
+    client,
+    resource,
+    call: 2 + client,
+    return: 4 + client,
     input: { verb: "apply", body: resource } as const,
     result: { type: "created", revision: "r1" } as const,
   }));
@@ -84,7 +87,10 @@ test("resources may share a revision, and a missing event for one of them is sti
 
 test("a watch that has lost half of 100,000 changes costs little more than one that has lost none", () => {
   const history = Array.from({ length: 100_000 }, (_, i) => ({
-    ...{ client: 1, resource: "a", call: 3 * i + 1, return: 3 * i + 2 },
+    client: 1,
+    resource: "a",
+    call: 3 * i + 1,
+    return: 3 * i + 2,
     input: { verb: "apply", body: `${i}` } as const,
     result: { type: i === 0 ? "created" : "replaced", revision: `r${i}` } as const,
   }));

@@ -7,7 +7,9 @@ import {
   createInMemoryBackend,
   decodeSnapshot,
   encodeSnapshot,
+  type KeptResource,
   type ReadOptions,
+  type RemovalPlan,
   type ResourceRef,
   type RestoreOptions,
   type SnapshotEntry,
@@ -22,8 +24,6 @@ interface MixLimits {
   readonly adapters: AdapterRegistry;
   readonly defaultNamespace?: string | undefined;
 }
-
-type WouldKeep = NonNullable<StoreBackend["wouldKeep"]>;
 
 /** Validates every entry before any part is written, by restoring into a temporary in-memory store with the same limits. */
 export async function checkedEntries(
@@ -95,8 +95,9 @@ export async function validateParts(
 /** Asks each part about its own resources. A delete in one part never cascades into another. */
 export async function keptByParts(
   placement: Placement,
-  ...[{ removing, staying, writing = [] }, options]: Parameters<WouldKeep>
-): ReturnType<WouldKeep> {
+  { removing, staying, writing = [] }: RemovalPlan,
+  options?: ReadOptions,
+): Promise<readonly KeptResource[]> {
   const answers = placement.parts.map(async (part) => {
     const isInPart = (ref: ResourceRef): boolean => placement.partOf(ref) === part;
     const plan = {

@@ -32,7 +32,10 @@ async function run(): Promise<void> {
   const { only } = values;
   console.log(`seed ${seed}`);
   const result = await runFaults({
-    ...{ server: await findServer(etcd), seed, minutes, only },
+    server: await findServer(etcd),
+    seed,
+    minutes,
+    only,
     progress: (round) => console.log(roundLine(round)),
   });
   for (const line of ["", ...faultsTable(result.rounds), "", heapLine(result)]) console.log(line);

@@ -286,8 +286,10 @@ async function* losesFirstMissed(
 
 /** Also delivers the resources of a kind with a longer name. */
 async function matchesKindsByPrefix(
-  ...[inner, [kind, namespace, format, options], reached]: Parameters<Parameters<typeof opening>[0]>
-): ReturnType<StoreBackend["watch"]> {
+  inner: StoreBackend,
+  [kind, namespace, format, options]: Parameters<StoreBackend["watch"]>,
+  reached: Reached,
+): Promise<Watch> {
   const watch = await inner.watch(kind, namespace, format, options);
   const { items } = await inner.list(`${kind}s`, namespace, format);
   if (items.length > 0) reached();

@@ -19,7 +19,11 @@ export interface Watched {
 export function simulateWatches(random: Random): Watched {
   const changes: SimulatedChange[] = [];
   const history = simulate(random, {
-    ...{ clients: 2 + random.below(4), calls: 20, resources: 2, unknown: 10, uniqueBodies: true },
+    clients: 2 + random.below(4),
+    calls: 20,
+    resources: 2,
+    unknown: 10,
+    uniqueBodies: true,
     report: (change) => changes.push(change),
   });
   const story = new Story(changes);
